@@ -45,6 +45,7 @@ LAYERS: dict[str, list[tuple[str, ...]]] = {
         ("formats", "analysis"),
         ("reassign", "client"),
         ("api",),
+        ("deprecated",),
         ("lib",),
     ],
     "podstripe/formats": [("text",), ("records",), ("*",), ("any",), ("mod",)],

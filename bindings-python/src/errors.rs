@@ -1,6 +1,5 @@
 //! The core's errors as Python exceptions, and panics kept inside.
 
-use podstripe::value::ToJson as _;
 use podstripe::{Error, ErrorCode};
 use pyo3::prelude::*;
 use std::panic::{AssertUnwindSafe, catch_unwind};

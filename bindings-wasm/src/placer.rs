@@ -3,7 +3,7 @@
 use podstripe::{
     Error,
     api::{self, Reply},
-    value::{ToJson as _, Value},
+    value::Value,
 };
 
 /// As [`api::call`], of these alone: the glue has no others.

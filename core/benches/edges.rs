@@ -6,7 +6,7 @@
 use criterion::{Criterion, criterion_group, criterion_main};
 use podstripe::{
     api::{PlaceRequest, place},
-    value::{ToJson as _, Value},
+    value::Value,
 };
 use std::{fmt::Write as _, hint::black_box};
 

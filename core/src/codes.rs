@@ -1,6 +1,6 @@
 //! Codes to branch on: enums that know the name of each code in answers, and what it means.
 //!
-//! The types of the bindings and `docs/codes.md` list the same codes; `core/tests/codes.rs` holds them against these.
+//! The types of the bindings and `docs/codes.md` list the same codes; `core/tests/it/codes.rs` holds them against these.
 
 /// Makes such an enum. The comment of a code is one line: what it means, for people who run clusters.
 macro_rules! codes {

@@ -1,5 +1,6 @@
-//! Kafka replica placement with broker pods and canary partitions (KIP-1095), bit for bit what Kafka's own
-//! controller places from the same seed.
+//! Kafka replica placement with broker pods and canary partitions (KIP-1095).
+//! Within a set of eligible brokers, the result is identical to that of Kafka's placer for the same seed.
+//! The pod rule is our reading of the KIP, which no Kafka release implements.
 //!
 //! ```
 //! use podstripe::api::{PlaceRequest, TopicRequest, place};
@@ -43,6 +44,7 @@ pub mod analysis;
 pub mod api;
 pub mod client;
 mod codes;
+mod deprecated;
 pub mod error;
 pub mod formats;
 pub mod limits;

@@ -1,5 +1,6 @@
-//! Kafka's replica placers, with broker pods and canary partitions (KIP-1095): bit for bit what Kafka's own controller
-//! places from the same seed.
+//! Kafka's replica placers, with broker pods and canary partitions (KIP-1095).
+//! Within a set of eligible brokers, the result is identical to that of Kafka's placer for the same seed.
+//! The pod rule is our reading of the KIP, which no Kafka release implements.
 //!
 //! This crate is the placer alone, for whoever embeds it. Requests, answers, Kafka's text formats and reports over
 //! finished assignments are in the crate `podstripe`, which re-exports all of this one.

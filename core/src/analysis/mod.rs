@@ -48,6 +48,7 @@ mod unfinishable;
 mod walk;
 mod what_if;
 
+pub use crate::deprecated::analysis::*;
 pub use crate::state::{Group, GroupType};
 pub use audit::{Audit, AuditOptions, Isolation, RackSpread, audit};
 pub use balance::{Extent, SetBalance};
@@ -82,7 +83,7 @@ pub(crate) use named_brokers::{NamedBrokers, brokers_by_pod, brokers_by_rack, un
 pub use not_checked::NotChecked;
 pub use other_changes::OtherChanges;
 pub(crate) use partition_check::{VACUOUS, ignored_rules};
-pub(crate) use partition_condition::partition_conditions;
+pub(crate) use partition_condition::listed_conditions;
 pub use partition_condition::{PartitionCondition, Trouble};
 pub(crate) use plan_check::leaders_left_skewed;
 pub use plan_check::{PlanOptions, check_plan};
@@ -105,5 +106,5 @@ pub(crate) use topic_hashes::hex;
 pub use topic_hashes::{GroupHash, TopicHash, TopicHashes, topic_hashes};
 pub(crate) use unfinishable::unfinishable;
 pub(crate) use walk::{Topics, by_name, leader_of, located, place_of, topics_of, with_replicas};
-pub(crate) use what_if::largest_factor;
+pub(crate) use what_if::{TopicKinds, largest_factor, what_if as what_if_rows};
 pub use what_if::{WhatIf, WhatIfChoices};

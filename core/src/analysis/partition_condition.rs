@@ -36,7 +36,7 @@ pub struct PartitionCondition {
 }
 
 /// The partitions that are not as they should be, in the order of the listing. Brokers are taken to be as the ISR shows them.
-pub(crate) fn partition_conditions(state: &ClusterState) -> Vec<PartitionCondition> {
+pub(crate) fn listed_conditions(state: &ClusterState) -> Vec<PartitionCondition> {
     let mut found = Vec::new();
     for topic in &state.topics {
         let min_isr = min_isr(topic, None);

@@ -52,7 +52,7 @@ const SIZES: usize = 8;
 
 /// How many topics there are of each kind: few kinds, however many topics.
 #[derive(Clone, Debug, Default)]
-pub(super) struct TopicKinds(BTreeMap<Kind, u64>);
+pub(crate) struct TopicKinds(BTreeMap<Kind, u64>);
 
 /// What topics of one kind have alike.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -64,7 +64,7 @@ struct Kind {
 
 impl TopicKinds {
     /// A topic of so many partitions, with so many replicas each. One without partitions is none.
-    pub(super) fn add(&mut self, partitions: u64, replicas: u64) {
+    pub(crate) fn add(&mut self, partitions: u64, replicas: u64) {
         if partitions > 0 {
             *self.0.entry(Kind { partitions, replicas }).or_default() += 1;
         }
@@ -73,7 +73,7 @@ impl TopicKinds {
 
 /// The rows, by interval and pod size in the order given. Where no intervals are given, 2, 5, 10, 20, 50 and 100; where
 /// no sizes, the multiples of the largest replication factor that leave a broker for the others, eight at most.
-pub(super) fn what_if(TopicKinds(kinds): &TopicKinds, brokers: u64, choices: &WhatIfChoices) -> Vec<WhatIf> {
+pub(crate) fn what_if(TopicKinds(kinds): &TopicKinds, brokers: u64, choices: &WhatIfChoices) -> Vec<WhatIf> {
     let (mut all_topics, mut all, mut all_replicas, mut largest) = (0, 0, 0, 1);
     for (kind, topics) in kinds {
         all_topics += topics;

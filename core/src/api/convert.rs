@@ -8,7 +8,7 @@ use serde::{Serialize, Serializer};
 
 use super::{answered::requested, inputs::half_from};
 use crate::{
-    analysis::{PartitionCondition, partition_conditions},
+    analysis::{PartitionCondition, listed_conditions},
     cluster::BrokerId,
     error::Error,
     formats::{
@@ -221,7 +221,7 @@ impl<'a> From<&'a Document> for DocumentData<'a> {
             what: format.what(),
             brokers: content.brokers().map(BrokerList),
             topics: state.map(|state| state.topics.as_slice()),
-            conditions: state.map(partition_conditions),
+            conditions: state.map(listed_conditions),
             log_dirs: content.log_dirs(),
             notes,
             ..Self::default()

@@ -27,7 +27,7 @@ use crate::{error::Error, placement::PlacementSpec, value::Value};
 /// # Ok::<(), podstripe::Error>(())
 /// ```
 #[derive(Clone, Debug)]
-pub struct FlatPlacement(Placement);
+pub struct FlatPlacement(pub(crate) Placement);
 
 /// The long lists of a topic that was placed.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -16,7 +16,7 @@ use crate::{
     cluster::{BrokerId, BrokerOrder},
     error::{Error, ErrorCode},
     state::ClusterState,
-    value::{Note, Value},
+    value::{Note, Value, same_name},
 };
 
 /// What [`generate`](super::generate()) is asked.
@@ -80,6 +80,7 @@ impl GenerateRequest {
     /// It has `brokers`, `current` and `seed`, and may have `topicsToMove`, `brokerIds`, `replicationFactor`, `logDirs`, `kafkaVersion`
     /// and what [`PlaceRequest`] has but topics. `brokers`, `current`, `topicsToMove`, `brokerIds` and `logDirs` may be
     /// text. With the log directories, the current assignment shows where each replica lies, as Kafka's tool shows it.
+    /// `brokerList` is a deprecated alias of `brokerIds`.
     ///
     /// # Errors
     /// `INVALID_REQUEST` and those of the formats, naming the field.
@@ -93,7 +94,10 @@ impl GenerateRequest {
             "logDirs",
             "kafkaVersion",
         ];
-        requested(request, "a generate request", &[&own, &OPTIONS], |object| {
+        // Known only where it is used, so that error messages do not suggest it.
+        let alias =
+            request.entries().iter().any(|(key, _)| same_name("brokerList", key)).then_some("brokerList");
+        requested(request, "a generate request", &[&own, &OPTIONS, alias.as_slice()], |object| {
             let mut notes = Vec::new();
             let brokers = object.required("brokers", "a list of brokers, or their text")?;
             let brokers = brokers_from_input(&brokers, &mut notes)?;
@@ -108,7 +112,12 @@ impl GenerateRequest {
             if let Some(topics) = object.get("topicsToMove")? {
                 request.topics = Some(topics_from_input(&topics, &mut notes)?);
             }
-            if let Some(ids) = object.get("brokerIds")? {
+            let (ids, former) = (object.get("brokerIds")?, object.get("brokerList")?);
+            if let (Some(_), Some(former)) = (ids, former) {
+                let message = format_args!("the broker ids are given twice; remove this deprecated field");
+                return Err(former.error(ErrorCode::InvalidRequest, message));
+            }
+            if let Some(ids) = ids.or(former) {
                 if request.place.broker_order == BrokerOrder::Given && matches!(ids.value(), Value::Set(_)) {
                     return Err(
                         ids.expected(format_args!("a list of broker ids, as their order is to count"))

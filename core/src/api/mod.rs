@@ -99,6 +99,7 @@ mod validate;
 mod warning;
 mod what_if;
 
+pub use crate::deprecated::api::*;
 pub use crate::placement::Spread;
 pub use assign_partitions::{AssignPartitionsRequest, assign_partitions};
 pub use audit::{AuditRequest, audit};

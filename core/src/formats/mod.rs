@@ -63,6 +63,7 @@ mod topicctl;
 mod topics_to_move;
 mod zookeeper;
 
+pub use crate::deprecated::formats::*;
 pub use crate::value::{Note, NoteCode};
 pub use any::{BrokersText, Content, Document, parse_brokers, parse_name_map, read_document, snapshot_json};
 pub(crate) use any::{SnapshotText, unknown_from};

@@ -1,6 +1,6 @@
 //! What holds for any bytes at all: what the fuzz targets check, and the core's own tests on every text that was kept.
 
-use podstripe::{Error, ErrorCode, api, formats::Format, value::ToJson as _};
+use podstripe::{Error, ErrorCode, api, formats::Format};
 
 mod calls;
 mod formats;

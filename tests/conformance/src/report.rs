@@ -6,7 +6,6 @@
 use podstripe::{
     Error,
     api::{Reply, call},
-    value::ToJson as _,
 };
 use serde_json::{Map, Value, json};
 

@@ -11,7 +11,6 @@ use core::{hint, panic::PanicInfo};
 use podstripe::{
     api::{PlaceRequest, Placement, TopicRequest, place},
     cluster::Broker,
-    value::ToJson as _,
 };
 
 #[panic_handler]

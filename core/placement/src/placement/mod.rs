@@ -12,6 +12,7 @@
 mod assignment;
 mod canary;
 mod classic;
+mod deprecated;
 mod eligibility;
 mod kafka_placer;
 mod lanes;
@@ -28,6 +29,7 @@ mod striped;
 pub use assignment::Assignment;
 pub use canary::{CanarySpec, DEFAULT_CANARY_POD};
 pub use classic::ClassicPlacer;
+pub use deprecated::*;
 pub use eligibility::{Eligibility, EligibleSet};
 pub use kafka_placer::{KafkaBrokers, KafkaPlacer};
 pub use placer::{PlacerError, ReplicaPlacer};
