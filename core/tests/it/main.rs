@@ -1,0 +1,37 @@
+//! All integration tests of the crate, in one binary so that it is linked once.
+//!
+//! Run one module with `cargo test -p podstripe --test it audit::`.
+
+mod answers;
+mod arguments;
+mod assign;
+mod audit;
+mod bad_input;
+mod blast_radius;
+mod cases;
+mod causes;
+mod clients;
+mod codes;
+mod compare;
+mod consistency;
+mod corpus;
+mod deprecated;
+mod explain;
+mod feasibility;
+mod flat;
+mod formats;
+mod impact;
+mod judgments;
+mod limits;
+mod memory;
+mod mock_random;
+mod odd_clusters;
+mod preflight;
+mod properties;
+mod reassign;
+mod rollout;
+mod spread;
+mod strays;
+mod support;
+mod tiered;
+mod topic_hash;
