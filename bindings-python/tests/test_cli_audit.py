@@ -191,7 +191,7 @@ class TestBlastRadius:
 
     def test_bytes(self) -> None:
         job = ("blast-radius", "--current", DESCRIBE, "--broker-list", "4,5", "--log-dirs", KAFKA / "log-dirs.txt")
-        assert re.search(r"bytes of all replicas there +1\.9 MB +of 5\.6 MB\n", podstripe(*job).out)
+        assert re.search(r"bytes of all replicas there +1877594 +of 5633301 bytes\n", podstripe(*job).out)
 
     def test_brokers_without_a_pod_are_named(self, fleet: str) -> None:
         ended = podstripe("blast-radius", "--brokers", FLEET, "--pods", FLEET_PODS, "--current", "-", stdin=fleet)

@@ -36,7 +36,7 @@ class TestBatches:
         assert (ended.code, ended.err) == (0, "")
         rows = ended.out.splitlines()
         assert rows[0] == "3 batches: 9 partitions, 14 new replicas"
-        assert rows[2] == "  batch  partitions  new replicas     bytes  minimum time"
+        assert rows[2] == "  batch  partitions  new replicas    bytes  minimum time"
         assert [row.split()[:2] for row in rows[3:]] == [["1", "4"], ["2", "4"], ["3", "1"]]
 
     def test_files_are_the_plan_together(self, plan: Path, tmp_path: Path) -> None:

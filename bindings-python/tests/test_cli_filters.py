@@ -101,13 +101,13 @@ def test_a_choice_is_named_without_the_words_of_a_library() -> None:
     assert "'--to': 'xml' is not one of 'brokers', " in podstripe("convert", DESCRIBE, "--to", "xml").err
 
 
-def test_a_very_long_table_is_cut_in_a_pipe_too(tmp_path: Path) -> None:
+def test_a_very_long_table_is_whole_in_a_pipe(tmp_path: Path) -> None:
     plan = tmp_path / "plan.json"
     rows = [{"topic": "t", "partition": at, "replicas": [at % 3]} for at in range(12_000)]
     plan.write_text(json.dumps({"version": 1, "partitions": rows}))
-    cut, whole = podstripe("show", plan), podstripe("show", plan, "--all")
-    assert cut.err == "podstripe: 3900 of 12000 partitions left out; --all shows all\n"
-    assert (whole.err, whole.out.count("\n") - 12_000 < 10) == ("", True) and cut.out.count("\n") < 8_200
+    plain, whole = podstripe("show", plan), podstripe("show", plan, "--all")
+    assert plain == whole
+    assert plain.err == "" and 12_000 < plain.out.count("\n") < 12_010
 
 
 @pytest.mark.parametrize(

@@ -43,8 +43,8 @@ def plan(tmp_path: Path) -> Path:
 
 
 SHOWN = """\
-copied    2 replicas of 2 partitions, 622.9 kB, or 339.7 kB from the last tiered offset on
-time      at least 5 min 10 s at 1.0 kB a second
+copied    2 replicas of 2 partitions, 622892 bytes, or 339673 bytes from the last tiered offset on
+time      at least 5 min 10 s at 1000 bytes a second
 leaders   none must move; 0 preferred leaders differ
 groups    1 of 3 bumped, up to 3 times in all
 exposure  brokers 3,4,5: a replica of 9 of 10 partitions -> 8 of 10
@@ -52,11 +52,11 @@ canary    partitions that break the rule: 9 -> 7
 strays    none left
 
 disks and time: bytes received before any are freed, bytes freed, minimum times
-  broker  pod     receives     freed    time out     time in
-       0  stable  309.7 kB  313.2 kB              5 min 10 s
-       2  stable                      5 min 10 s
-       3  canary   30.0 kB  309.7 kB                    30 s
-       5  canary                            30 s
+  broker  pod     receives   freed    time out     time in
+       0  stable    309673  313219              5 min 10 s
+       2  stable                    5 min 10 s
+       3  canary     30000  309673                    30 s
+       5  canary                          30 s
 """
 
 
@@ -67,7 +67,7 @@ def test_the_costs_of_a_plan(plan: Path) -> None:
     rows = [row.split() for row in ended.out.splitlines()]
     assert ["fraud", "share", "no", "no", "no", "0", "refunds"] in rows
     assert ["billing", "consumer", "yes", "yes", "no", "up", "to", "3"] in rows
-    assert ["a", "replica", "on", "them", "9", "->", "8", "-1", "1.9", "MB", "->", "1.6", "MB"] in rows
+    assert ["a", "replica", "on", "them", "9", "->", "8", "-1", "1877767", "->", "1568094"] in rows
     assert "\nisolation: others with a replica in the pod, after the plan\n  partition\n  orders-0\n" in ended.out
     assert "partial local logs: " in ended.out and ["orders-4", "3", "950"] in rows
     assert not any(command in ended.out for command in COMMANDS)
@@ -116,15 +116,15 @@ def test_a_throttle_that_is_too_low(plan: Path, tmp_path: Path) -> None:
     logs = tmp_path / "logs.json"
     logs.write_text('[{"topic": "orders", "partition": 1, "localBytes": 5000, "writeRate": 1000}]')
     ended = podstripe("impact", plan, *CLUSTER, "--logs", logs, "--throttle", 1000)
-    assert "time     never done: at 1.0 kB a second, producers write faster than replicas are copied\n" in ended.out
-    assert "2 replicas of 2 partitions, 5.0 kB; 1 partition of unknown size left out\n" in ended.out
+    assert "time     never done: at 1000 bytes a second, producers write faster than replicas are copied\n" in ended.out
+    assert "2 replicas of 2 partitions, 5000 bytes; 1 partition of unknown size left out\n" in ended.out
 
 
 def test_replicas_of_offline_brokers_are_left(tmp_path: Path) -> None:
     moved = written(tmp_path / "plan.json", orders_0=[0, 1, 2])
     ended = podstripe("impact", moved, "--brokers", FENCED, "--current", DESCRIBE, "--log-dirs", LOG_DIRS)
     assert ended.code == 0
-    assert "\nstrays   2 replicas left on offline brokers, 628.6 kB\n" in ended.out
+    assert "\nstrays   2 replicas left on offline brokers, 628642 bytes\n" in ended.out
     assert "that alone frees no bytes." in ended.out
     assert not any(command in ended.out for command in COMMANDS)
 
@@ -202,8 +202,8 @@ def test_a_broker_without_room_is_named(plan: Path, tmp_path: Path) -> None:
     ended = podstripe("impact", plan, *EVERYTHING, "--usable-bytes", usable)
     assert ended.code == 0
     assert "disks     broker 0 would receive more bytes than it has free\n" in ended.out
-    assert "  broker  pod     receives  over free     freed    time out     time in\n" in ended.out
-    assert "       0  stable  309.7 kB     1.0 kB  313.2 kB              5 min 10 s\n" in ended.out
+    assert "  broker  pod     receives  over free   freed    time out     time in\n" in ended.out
+    assert "       0  stable    309673       1000  313219              5 min 10 s\n" in ended.out
     found = json.loads(podstripe("impact", plan, *EVERYTHING, "--usable-bytes", usable, "--json").out)
     assert found["disk"]["over"] == [{"broker": 0, "extra": "309673", "usable": "1000"}]
 

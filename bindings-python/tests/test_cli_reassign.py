@@ -51,10 +51,10 @@ def test_the_report_answers_first() -> None:
     assert (ended.code, ended.err) == (0, "")
     rows = ended.out.splitlines()
     assert rows[0] == (
-        "9 partitions change: 14 new replicas (2.5 MB), 3 preferred leaders change; isolation violations: 9 -> 0"
+        "9 partitions change: 14 new replicas (2503345 bytes), 3 preferred leaders change; isolation violations: 9 -> 0"
     )
     assert "  canary  a          3        2  ->  0  -2         6  ->  1  -5" in rows
-    assert "time      at least 15 min 39 s at 1.0 kB a second" in rows
+    assert "time      at least 15 min 39 s at 1000 bytes a second" in rows
     assert "findings" not in ended.out
     assert [
         row.split()[0]

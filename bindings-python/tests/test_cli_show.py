@@ -27,8 +27,8 @@ SHOWN = {
     "list-endpoints.txt": "  broker  rack\n       0  a\n",
     "list-running.txt": "  orders          1  1,2,3,4,0    3,4     0         > reassigning\n",
     "list.txt": "nothing is being reassigned\n",
-    "log-dirs-reassigning.txt": "       0  /var/lib/kafka/b0         6    1.3 MB\n",
-    "log-dirs.txt": "  orders                 6        18   5.6 MB        3: 316.7 kB\n",
+    "log-dirs-reassigning.txt": "       0  /var/lib/kafka/b0         6  1253291\n",
+    "log-dirs.txt": "  orders                 6        18  5633301                  3     316666\n",
 }
 
 OTHERS = {

@@ -18,19 +18,19 @@ JOB = ("strays", "--all-topics", "--current", DESCRIBE, "--log-dirs")
 COMMANDS = ("rm ", "rm -r", "kafka-delete-records", "delete-records", "kafka-topics", "unlink")
 
 SHOWN = """\
-3 stray replicas, 8.8 MB, on 1 broker
+3 stray replicas, 8777681 bytes, on 1 broker
 
-strays: 3 logs, 8.8 MB
-  broker  log directory      replica             size  why
-       3  /var/lib/kafka/b3  clicks-7          8.4 MB  x no such topic
-       3  /var/lib/kafka/b3  orders-0        314.3 kB  x not among its replicas
-       3  /var/lib/kafka/b3  pay-ments.v1-2   51.2 kB  x of an earlier topic of this name
+strays: 3 logs, 8777681 bytes
+  broker  log directory      replica           bytes  why
+       3  /var/lib/kafka/b3  clicks-7        8412160  x no such topic
+       3  /var/lib/kafka/b3  orders-0         314321  x not among its replicas
+       3  /var/lib/kafka/b3  pay-ments.v1-2    51200  x of an earlier topic of this name
 
 When a broker that holds a stray replica starts, it renames its directory to end in -stray; that alone frees no bytes.
 
-already moved aside: 1 log, 311.3 kB
-  broker  log directory      replica       size
-       3  /var/lib/kafka/b3  orders-2  311.3 kB  ! kept as stray (-stray)
+already moved aside: 1 log, 311257 bytes
+  broker  log directory      replica    bytes
+       3  /var/lib/kafka/b3  orders-2  311257  ! kept as stray (-stray)
 
 missing: replicas that are not on their broker's disks
   broker  replica
@@ -60,8 +60,8 @@ def test_the_text_of_kafka_log_dirs_from_standard_input() -> None:
     current = json.dumps(plan)
     ended = podstripe("strays", "--all-topics", "--current", "-", "--log-dirs", LOG_DIRS, stdin=current)
     assert ended.code == 1
-    assert "\nbrokers: bytes of strays\n  broker  strays      size\n" in ended.out
-    assert "       2       6  939.0 kB\n" in ended.out
+    assert "\nbrokers: bytes of strays\n  broker  strays   bytes\n" in ended.out
+    assert "       2       6  938970\n" in ended.out
     assert "  x no such topic\n" in ended.out and "  x not among its replicas\n" in ended.out
     only_json = LOG_DIRS.read_text().splitlines()[-1]
     assert podstripe(*JOB, "-", stdin=only_json).out == podstripe(*JOB, LOG_DIRS).out
@@ -77,7 +77,7 @@ def test_some_topics_alone() -> None:
     current = json.dumps({"version": 1, "partitions": [{"topic": "orders", "partition": 0, "replicas": [4, 5, 0]}]})
     ended = podstripe("strays", "--current", "-", "--log-dirs", LISTING, "--incremental", stdin=current)
     assert ended.code == 1
-    assert ended.out.startswith("1 stray replica, 314.3 kB, on 1 broker\n")
+    assert ended.out.startswith("1 stray replica, 314321 bytes, on 1 broker\n")
     assert "unknown: " in ended.out and ". not in the listing, which may be partial\n" in ended.out
     assert "missing" not in ended.out
 

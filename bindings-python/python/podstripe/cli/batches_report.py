@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from pathlib import Path
 
-from rich.filesize import decimal
-
 from .. import Batch, Batches
+from .byte_counts import size_cell
 from .costs import timed
 from .findings import verdict_line, write_findings, write_not_checked
 from .grid import Column, counted
@@ -44,7 +43,7 @@ def write_batches(
 
 def _columns(page: Page, rows: Sequence[tuple[int, Batch]]) -> list[Column]:
     batches = [batch for _, batch in rows]
-    sizes = [Span("" if batch.bytes is None else decimal(batch.bytes)) for batch in batches]
+    sizes = [Span("" if batch.bytes is None else size_cell(page, batch.bytes)) for batch in batches]
     times = [Span("" if batch.seconds is None else timed(batch.seconds)) for batch in batches]
     return [
         Column("batch", [Span(str(number), Tone.LEADER) for number, _ in rows], right=True),

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 
-from rich.filesize import decimal
-
 from .. import (
     Broker,
     BrokersReach,
@@ -16,6 +14,7 @@ from .. import (
     LeaderChanges,
 )
 from .._answer import unbuilt
+from .byte_counts import size_cell, size_heading, size_text
 from .changes import before_and_after
 from .findings import verdict_line, write_findings, write_not_checked
 from .grid import Column, counted, write_table
@@ -76,7 +75,7 @@ def cost_facts(page: Page, impact: Impact, throttle: int | None) -> Iterable[Fac
         yield Fact("canary", f"partitions that break the rule: {broken[0]} -> {broken[1]}", tone)
     if impact.directory_moves:
         sizes = [move.bytes for move in impact.directory_moves if move.bytes is not None]
-        size = f", {decimal(sum(sizes))}" if sizes else ""
+        size = f", {size_text(page, sum(sizes))}" if sizes else ""
         seconds = impact.directories.seconds if impact.directories else None
         time = f", at least {timed(seconds)}" if seconds is not None else ""
         yield Fact(
@@ -103,9 +102,9 @@ def _copied(page: Page, impact: Impact) -> str:
     if copied.full_local is None:
         text += "; sizes unknown: pass --log-dirs"
     else:
-        text += f", {decimal(copied.full_local)}"
+        text += f", {size_text(page, copied.full_local)}"
         if copied.last_tiered not in (None, copied.full_local):
-            text += f", or {decimal(copied.last_tiered or 0)} from the last tiered offset on"
+            text += f", or {size_text(page, copied.last_tiered or 0)} from the last tiered offset on"
         if copied.unknown:
             text += f"; {counted('partition', len(copied.unknown))} of unknown size left out"
     if copied.retry_first:
@@ -120,7 +119,7 @@ def _time(page: Page, impact: Impact, throttle: int | None) -> Fact:
         return Fact("time", "none")
     if impact.time is None or throttle is None:
         return Fact("time", "unknown: pass --throttle", Tone.QUIET)
-    rate = f"{decimal(throttle)} a second"
+    rate = f"{size_text(page, throttle)} a second"
     if impact.bytes.full_local is None:
         return Fact("time", "unknown: pass --log-dirs", Tone.QUIET)
     if impact.time.seconds is None:
@@ -184,7 +183,7 @@ def _strays_told(page: Page, impact: Impact) -> Fact:
     if not left:
         return Fact("strays", "none left", Tone.GOOD)
     known = [stray.size for stray in left if stray.size is not None]
-    size = f", {decimal(sum(known))}" if known else ""
+    size = f", {size_text(page, sum(known))}" if known else ""
     return Fact("strays", f"{counted('replica', len(left))} left on offline brokers{size}", Tone.WARNING)
 
 
@@ -212,10 +211,10 @@ def _write_brokers(page: Page, brokers: Sequence[Broker], impact: Impact) -> Non
         lambda picked: [
             Column("broker", [Span(str(broker), Tone.LEADER) for broker in picked], right=True),
             Column("pod", [Span(printable(pod(broker) or NONE) if has_pods else "") for broker in picked]),
-            _bytes_column("receives", [disk.peak_extra_by_broker.get(broker) for broker in picked]),
-            _bytes_column("over free", [free.get(broker) for broker in picked], Tone.BAD),
-            _bytes_column("freed", [disk.freed_by_broker.get(broker) for broker in picked]),
-            _bytes_column("left as stray", [disk.left_as_stray_by_broker.get(broker) for broker in picked]),
+            _bytes_column(page, "receives", [disk.peak_extra_by_broker.get(broker) for broker in picked]),
+            _bytes_column(page, "over free", [free.get(broker) for broker in picked], Tone.BAD),
+            _bytes_column(page, "freed", [disk.freed_by_broker.get(broker) for broker in picked]),
+            _bytes_column(page, "left as stray", [disk.left_as_stray_by_broker.get(broker) for broker in picked]),
             Column("time out", [_seconds(seconds, (broker, "out")) for broker in picked], right=True),
             Column("time in", [_seconds(seconds, (broker, "in")) for broker in picked], right=True),
         ],
@@ -223,8 +222,8 @@ def _write_brokers(page: Page, brokers: Sequence[Broker], impact: Impact) -> Non
     )
 
 
-def _bytes_column(name: str, sizes: Sequence[int | None], tone: Tone = Tone.NORMAL) -> Column:
-    cells = [Span("" if size is None else decimal(size), tone) for size in sizes]
+def _bytes_column(page: Page, name: str, sizes: Sequence[int | None], tone: Tone = Tone.NORMAL) -> Column:
+    cells = [Span("" if size is None else size_cell(page, size), tone) for size in sizes]
     return Column(name, cells, right=True)
 
 
@@ -292,9 +291,9 @@ def write_exposure(page: Page, impact: Impact) -> None:
     ]
     if before.bytes and after.bytes:
         columns += [
-            _bytes_column("size before", _reached(before.bytes)),
+            _bytes_column(page, "size before", _reached(before.bytes)),
             Column("", [Span("->", Tone.QUIET) for _ in REACHED]),
-            _bytes_column("size after", _reached(after.bytes)),
+            _bytes_column(page, "size after", _reached(after.bytes)),
         ]
     write_table(page, columns)
 
@@ -326,8 +325,8 @@ def _partition(topic: str, partition: int) -> str:
     return f"{printable(topic)}-{partition}"
 
 
-def _copied_column(name: str, sizes: Sequence[int | None]) -> Column:
-    cells = [Span(UNKNOWN_SIZE, Tone.QUIET) if size is None else Span(decimal(size)) for size in sizes]
+def _copied_column(page: Page, name: str, sizes: Sequence[int | None]) -> Column:
+    cells = [Span(UNKNOWN_SIZE, Tone.QUIET) if size is None else Span(size_cell(page, size)) for size in sizes]
     return Column(name, cells, right=True)
 
 
@@ -366,7 +365,7 @@ def _write_strays(page: Page, impact: Impact) -> None:
         lambda rows: [
             Column("broker", without_repeats(page, [str(row.broker) for row in rows], Tone.LEADER), right=True),
             Column("replica", [Span(_partition(row.topic, row.partition)) for row in rows]),
-            _copied_column("size", [row.size for row in rows]),
+            _copied_column(page, size_heading(page), [row.size for row in rows]),
         ],
         noun="replica",
     )

@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from pathlib import Path
 
-from rich.filesize import decimal
-
 from ..fleet import ChoiceView, ClusterView, Fleet
+from .byte_counts import size_cell
 from .grid import Column, counted, write_table
 from .listing import write_listing
 from .page import Page, Span, Tone, printable
@@ -37,16 +36,16 @@ def write_fleet(page: Page, fleet: Fleet, table: Path | None) -> None:
     if table is not None:
         page.paragraph(f"all rows: {table}", Tone.QUIET)
     write_title(page, "choices", "what a bad build on the canary pod can hurt, over all clusters that fit")
-    write_table(page, _choices(fleet.choices))
+    write_table(page, _choices(page, fleet.choices))
     write_title(page, "clusters", "the worst first, each with the choice that leaves least to hurt")
-    write_listing(page, fleet.clusters, _clusters, noun="cluster")
+    write_listing(page, fleet.clusters, lambda rows: _clusters(page, rows), noun="cluster")
     wrong = [view for view in fleet.clusters if view.error]
     if wrong:
         write_title(page, "what does not fit or cannot be read", "the first reason of each cluster")
         write_listing(page, wrong, lambda rows: [_names(rows)], noun="cluster", sentence=_why)
 
 
-def _choices(rows: Sequence[ChoiceView]) -> list[Column]:
+def _choices(page: Page, rows: Sequence[ChoiceView]) -> list[Column]:
     asked = [
         Column(heading, [_asked(row.asked[name]) for row in rows], right=True)
         for name, heading in HEADINGS.items()
@@ -58,11 +57,13 @@ def _choices(rows: Sequence[ChoiceView]) -> list[Column]:
         Column("% now", [_percent(row.reached_now, row.partitions) for row in rows], right=True),
         Column("% then", [_percent(row.reached, row.partitions) for row in rows], right=True),
         Column("replicas to copy", [_count(row.replicas_moved if row.fitting else None) for row in rows], right=True),
-        Column("bytes", [_bytes(row.bytes_moved if row.fitting else None) for row in rows], right=True, optional=True),
+        Column(
+            "bytes", [_bytes(page, row.bytes_moved if row.fitting else None) for row in rows], right=True, optional=True
+        ),
     ]
 
 
-def _clusters(rows: Sequence[ClusterView]) -> list[Column]:
+def _clusters(page: Page, rows: Sequence[ClusterView]) -> list[Column]:
     return [
         _names(rows),
         Column("brokers", [_count(row.brokers) for row in rows], right=True),
@@ -71,7 +72,7 @@ def _clusters(rows: Sequence[ClusterView]) -> list[Column]:
         Column("% now", [_percent(row.reached_now, row.partitions) for row in rows], right=True),
         Column("% then", [_percent(row.reached, row.partitions) for row in rows], right=True),
         Column("replicas to copy", [_count(row.replicas_moved) for row in rows], right=True),
-        Column("bytes", [_bytes(row.bytes_moved) for row in rows], right=True, optional=True),
+        Column("bytes", [_bytes(page, row.bytes_moved) for row in rows], right=True, optional=True),
     ]
 
 
@@ -99,5 +100,5 @@ def _percent(part: int | None, whole: int | None) -> Span:
     return Span(NONE, Tone.QUIET) if part is None or not whole else Span(f"{100 * part / whole:.1f}")
 
 
-def _bytes(size: int | None) -> Span:
-    return Span(NONE, Tone.QUIET) if size is None else Span(decimal(size))
+def _bytes(page: Page, size: int | None) -> Span:
+    return Span(NONE, Tone.QUIET) if size is None else Span(size_cell(page, size))

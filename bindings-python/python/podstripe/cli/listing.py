@@ -10,7 +10,7 @@ from itertools import islice
 from typing import Protocol, TypeVar
 
 from .grid import GAP, Column, counted, fitted, heading, row, width_of, write_left_out
-from .page import Line, Page, Span, Tone, say
+from .page import Line, Page, Span, Tone
 
 Row = TypeVar("Row")
 Row_co = TypeVar("Row_co", covariant=True)
@@ -58,11 +58,7 @@ def write_listing(
     write_left_out(page, every, table)
     hidden = len(rows) - len(picked)
     if hidden:
-        left_out = f"{hidden} of {counted(noun, len(rows))} left out; --all shows all"
-        page.paragraph(f"  {left_out}", Tone.QUIET)
-        if page.plain:
-            # Whatever the pipe leads to may drop the line.
-            say(left_out)
+        page.paragraph(f"  {hidden} of {counted(noun, len(rows))} left out; --all shows all", Tone.QUIET)
 
 
 def _wrapped(text: str, width: int) -> list[str]:

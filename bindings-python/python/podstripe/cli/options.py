@@ -200,7 +200,7 @@ _DECLARED = (
         "The least severe finding that makes the exit code 1.",
         "warning",
     ),
-    _flag("everything", "Show all rows of long tables.", flag="--all"),
+    _flag("everything", "Show all rows of long tables on a terminal.", flag="--all"),
     _flag("as_json", "Print the whole answer as JSON.", flag="--json"),
     _flag("as_reassignment", "Print the plan that kafka-reassign-partitions takes.", flag="--reassignment-json"),
     _flag("as_rollback", "Print the plan that undoes it, for kafka-reassign-partitions.", flag="--rollback-json"),
@@ -209,7 +209,7 @@ _DECLARED = (
     option(
         str | None,
         "bootstrap_server",
-        "Read the cluster itself, for what no file is given. Needs podstripe[kafka].",
+        "Read the cluster itself, for what no file is given. Needs kafka-python.",
         metavar="HOST:PORT",
     ),
     _file("command_config", "Properties of the client, as for Kafka's tools: TLS, SASL."),

@@ -90,17 +90,15 @@ class Page(Protocol):
 
 
 A_SCREEN = Window(whole=50, head=30, notable=10, tail=5)
-A_FILE = Window(whole=10_000, head=8_000, notable=1_000, tail=100)
-"""More than that nobody reads, and a program has --json."""
 
 
 def open_page(everything: bool) -> Page:
-    """The page that standard output is. With `everything`, all rows of long tables are shown."""
+    """Returns the page for standard output. Only a terminal shortens long tables, unless `everything` is set."""
     if sys.stdout.isatty():
         return Terminal(WHOLE if everything else A_SCREEN)
     if os.environ.get("FORCE_COLOR") and not os.environ.get("NO_COLOR"):
-        return ColouredPipe(sys.stdout, WHOLE if everything else A_FILE)
-    return Pipe(sys.stdout, WHOLE if everything else A_FILE)
+        return ColouredPipe(sys.stdout)
+    return Pipe(sys.stdout)
 
 
 class Pipe:
@@ -108,6 +106,7 @@ class Pipe:
 
     plain = True
     width: int | None = None
+    window = WHOLE
     isolated = "*"
     marks: Mapping[Tone, str] = ASCII_MARKS
     gap = ":"
@@ -115,8 +114,7 @@ class Pipe:
     rule = ""
     blocks = ""
 
-    def __init__(self, out: TextIO, window: Window) -> None:
-        self.window = window
+    def __init__(self, out: TextIO) -> None:
         if reconfigure := getattr(out, "reconfigure", None):
             # A name that the locale cannot write must not end the command.
             reconfigure(errors="backslashreplace")
@@ -136,10 +134,10 @@ class Pipe:
 class ColouredPipe(Pipe):
     """The same lines in colour, for a pager."""
 
-    def __init__(self, out: TextIO, window: Window) -> None:
+    def __init__(self, out: TextIO) -> None:
         from rich.console import Console
 
-        super().__init__(out, window)
+        super().__init__(out)
         self._console: Console = Console(file=out, force_terminal=True, color_system="standard", highlight=False)
 
     def lines(self, lines: Iterable[Line]) -> None:

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from rich.filesize import decimal
-
 from .. import BlastRadius, FailingSet, GroupCoordinator, Radius, SetRadius, Share, TouchedTopic
+from .byte_counts import size_cell, size_heading, size_text
 from .grid import Column, counted
 from .listing import ids, numbers, write_listing
 from .page import BLANK, Page, Span, Tone, printable
@@ -93,7 +92,7 @@ def _facts(page: Page, radius: Radius) -> list[Counted]:
     facts = [fact for fact in facts if not isinstance(fact.number, Share) or fact.number.whole]
     for what, size in (("bytes of all replicas there", radius.bytes_hosted), ("bytes led there", radius.bytes_led)):
         if size is not None and radius.bytes_total is not None:
-            facts.append(Counted(what, decimal(size), remark=f"of {decimal(radius.bytes_total)}"))
+            facts.append(Counted(what, size_cell(page, size), remark=f"of {size_text(page, radius.bytes_total)}"))
     return facts
 
 
@@ -135,8 +134,8 @@ def _coordinators(rows: Sequence[SetRadius]) -> list[Column]:
 
 
 def _bytes_column(page: Page, rows: Sequence[SetRadius]) -> list[Column]:
-    cells = [Span("" if row.bytes_hosted is None else decimal(row.bytes_hosted)) for row in rows]
-    return [Column("size", cells, right=True, optional=True)]
+    cells = [Span("" if row.bytes_hosted is None else size_cell(page, row.bytes_hosted)) for row in rows]
+    return [Column(size_heading(page), cells, right=True, optional=True)]
 
 
 def _group_columns(rows: Sequence[GroupCoordinator], failing: FailingSet | None) -> list[Column]:

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from rich.filesize import decimal
-
 from .. import Broker, Impact, Reassigned
+from .byte_counts import size_text
 from .changes import leaders_change, write_broker_changes
 from .costs import cost_facts, violations, write_exposure
 from .findings import verdict_line, write_findings, write_not_checked
@@ -54,7 +53,7 @@ def without_plan(planned: Reassigned) -> str:
 def _answer(page: Page, planned: Reassigned, costs: Impact) -> str:
     """The plan in one sentence, without counts that are zero."""
     summary, size = planned.summary, costs.bytes.full_local
-    copied = f" ({decimal(size)})" if size else ""
+    copied = f" ({size_text(page, size)})" if size else ""
     # A replica that moves is removed too: only other numbers say more.
     removed = summary.replicas_removed if summary.replicas_removed != summary.replicas_added else 0
     parts = [

@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Sequence
 
-from rich.filesize import decimal
-
 from .. import LogDirs, ReplicaSize
+from .byte_counts import size_cell, size_heading, size_text
 from .grid import Column, bar, counted
 from .listing import numbers, without_repeats, write_listing
 from .page import Page, Span, Tone, printable
@@ -24,7 +23,7 @@ def write_log_dirs(page: Page, log_dirs: LogDirs) -> None:
     failed = {(row.broker, row.log_dir): row.error for row in log_dirs.failed}
     what = f"{counted('broker', len(log_dirs.brokers))}, {_dirs(len(log_dirs.dirs))}"
     offline = f", {len(failed)} of them failed" if failed else ""
-    page.paragraph(f"{what}{offline}; {counted('replica', len(log_dirs.sizes))}, {decimal(total)}")
+    page.paragraph(f"{what}{offline}; {counted('replica', len(log_dirs.sizes))}, {size_text(page, total)}")
 
     write_title(page, "log directories")
     of_dir: dict[Dir, list[ReplicaSize]] = {(row.broker, row.log_dir): [] for row in log_dirs.dirs}
@@ -65,23 +64,30 @@ def write_log_dirs(page: Page, log_dirs: LogDirs) -> None:
             ),
             Column("replicas", numbers(len(of_topic[name]) for name in rows), right=True),
             *_size_columns(page, [_sum(of_topic[name]) for name in rows], most),
-            Column(
-                "largest partition",
-                [Span(f"{largest[name].partition}: {decimal(largest[name].size)}") for name in rows],
-                right=True,
-                optional=True,
-            ),
+            *_largest_columns(page, [largest[name] for name in rows]),
         ],
         noun="topic",
     )
 
 
 def _size_columns(page: Page, sizes: Sequence[int], most: int) -> list[Column]:
-    columns = [Column("size", [Span(decimal(size)) for size in sizes], right=True)]
+    columns = [Column(size_heading(page), [Span(size_cell(page, size)) for size in sizes], right=True)]
     if page.blocks:
         bars = [bar(page.blocks, size, most, BAR) for size in sizes]
         columns.append(Column("", [Span(text.ljust(BAR), Tone.BAR) for text in bars], optional=True))
     return columns
+
+
+def _largest_columns(page: Page, sizes: Sequence[ReplicaSize]) -> list[Column]:
+    """Returns the largest replica of each topic. In a pipe, its partition and its size are separate columns."""
+    name = "largest partition"
+    if page.plain:
+        return [
+            Column(name, numbers(size.partition for size in sizes), right=True),
+            Column("its bytes", numbers(size.size for size in sizes), right=True),
+        ]
+    cells = [Span(f"{size.partition}: {size_cell(page, size.size)}") for size in sizes]
+    return [Column(name, cells, right=True, optional=True)]
 
 
 def _sum(sizes: Sequence[ReplicaSize]) -> int:

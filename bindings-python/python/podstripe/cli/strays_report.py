@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Sequence
 
-from rich.filesize import decimal
-
 from .. import FoundLog, Strays
+from .byte_counts import size_cell, size_heading, size_text
 from .grid import Column, counted
 from .listing import numbers, without_repeats, write_listing
 from .page import BLANK, Page, Span, Tone, printable
@@ -62,14 +61,14 @@ def _verdict(page: Page, found: Strays) -> Span:
     if not found.strays:
         return Span("no stray replicas", Tone.GOOD)
     brokers = len({log.broker for log in found.strays})
-    size = decimal(found.stray_bytes)
+    size = size_text(page, found.stray_bytes)
     return Span(f"{counted('stray replica', len(found.strays))}, {size}, on {counted('broker', brokers)}", Tone.BAD)
 
 
 def _write_logs(page: Page, title: str, logs: Sequence[FoundLog], why: Callable[[FoundLog], str], tone: Tone) -> None:
     if not logs:
         return
-    total = decimal(sum(log.size for log in logs))
+    total = size_text(page, sum(log.size for log in logs))
     write_title(page, title, f"{counted('log', len(logs))}, {total}")
     write_listing(
         page,
@@ -88,7 +87,7 @@ def _write_logs(page: Page, title: str, logs: Sequence[FoundLog], why: Callable[
 
 
 def _size_column(page: Page, sizes: Sequence[int]) -> Column:
-    return Column("size", [Span(decimal(size)) for size in sizes], right=True)
+    return Column(size_heading(page), [Span(size_cell(page, size)) for size in sizes], right=True)
 
 
 def _write_by_broker(page: Page, found: Strays) -> None:
