@@ -35,7 +35,7 @@ export interface Rule {
   pod: string;
   interval?: number | null;
   /** Partition ids from the first up to, but without, the end. */
-  ranges?: readonly (readonly [first: number, end: number])[] | null;
+  ranges?: Iterable<readonly [first: number, end: number]> | null;
   partitions?: readonly number[] | Int32Array | Uint32Array | null;
 }
 
@@ -190,6 +190,9 @@ export interface PlacementWarning {
   topics?: string[];
   brokers?: number[];
 }
+
+/** @deprecated Use `PlacementWarning`. */
+export type Warning = Omit<PlacementWarning, "code"> & { code: string };
 
 /**
  * The answer of `placeFlat`: that of `place`, with what grows with the partitions in lists of 32-bit integers, and without
@@ -376,7 +379,7 @@ export interface Engine {
 /** What runs the calls, and why if it is not what was installed for it. */
 export function engine(): Engine;
 
-/** Places topics as Kafka's own controller would. */
+/** Places topics with Kafka's placement algorithm, extended with pods and canary partitions (KIP-1095). */
 export function place(request: PlaceRequest): Placement;
 
 /** The same as JSON text: the same bytes from every engine. */
@@ -735,6 +738,8 @@ export interface GenerateRequest extends Omit<PlaceRequest, "topics" | "errors" 
   topicsToMove?: readonly string[] | string | null;
   /** Ids, or text as `--broker-list` takes it; all available brokers if it is not given. */
   brokerIds?: readonly number[] | string | null;
+  /** @deprecated Use `brokerIds`. */
+  brokerList?: readonly number[] | string | null;
   /** The text of kafka-log-dirs: the current assignment then shows where each replica lies. */
   logDirs?: LogDirsLike | null;
   /** In place of the one that each topic has. */

@@ -12,6 +12,8 @@
 // And all of the caller's own code (getters, proxies) runs here, before the engine is entered: what it throws passes
 // through no frame of WebAssembly, whose stack and tables would stay as they were at that moment.
 
+import { isIterableRanges } from "./deprecated.js";
+
 /** More than core reads, so that it refuses what has been written until there: nothing endless is written. */
 const [DEEPEST, MOST] = [64, 2 ** 25];
 /** How deep the parts of a request lie that are large: lists of brokers, topics or partitions. */
@@ -85,7 +87,10 @@ class Writer {
 
   #list(list, depth) {
     const items = [];
-    for (let at = 0; at < list.length && this.#left > 0; at += 1) items.push(this.value(list[at], depth + 1));
+    for (const item of list) {
+      if (this.#left <= 0) break;
+      items.push(this.value(item, depth + 1));
+    }
     return `[${items.join()}]`;
   }
 
@@ -107,7 +112,8 @@ class Writer {
   /** A property that is undefined is not there; an entry that is called by an id is, and has nothing. */
   #entry(entries, key, value, depth) {
     if ((value === undefined && !isId(key)) || this.#left <= 0) return;
-    entries.push(`${JSON.stringify(key.toWellFormed())}:${this.value(value, depth + 1)}`);
+    const text = isIterableRanges(key, value) ? this.#list(value, depth + 1) : this.value(value, depth + 1);
+    entries.push(`${JSON.stringify(key.toWellFormed())}:${text}`);
   }
 }
 
@@ -150,6 +156,7 @@ function hasPlainParts(value, depth, budget) {
   const prototype = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null) return false;
   for (const key of Object.keys(value)) {
+    if (isIterableRanges(key, value[key])) return false;
     if (!isPlain(value[key], depth + 1, budget) || (value[key] === undefined && isId(key))) return false;
   }
   return true;

@@ -18,7 +18,7 @@ import { pascal } from "./text.mjs";
 
 const FILE = join(import.meta.dirname, "../../bindings-wasm/index.d.ts");
 const { SyntaxKind } = ts;
-const LISTS = new Set(["Int32Array", "Uint32Array"]);
+const LISTS = new Set(["Int32Array", "Uint32Array", "Iterable"]);
 const MAPS = new Set(["Record", "ReadonlyMap", "Map"]);
 // What only JavaScript has, and the calls that take several arguments, which each host writes by hand.
 const OF_JAVASCRIPT = new Set([
@@ -64,6 +64,8 @@ export function read() {
       if (written === undefined) throw new Error(`${name}.${symbol.name}: write its type beside its name`);
       // What a member of a union must not have.
       if (isEmpty(written)) continue;
+      // An alias that Go and Java never had. A new component would change the constructor of the Java record.
+      if (symbol.name === "brokerList" && name === "GenerateRequest") continue;
       const entry = seen.get(symbol.name) ?? { count: 0, isOptional: false, mayBeAbsent: false };
       entry.count += 1;
       entry.mayBeAbsent ||= (symbol.flags & ts.SymbolFlags.Optional) !== 0;

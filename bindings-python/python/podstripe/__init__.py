@@ -1,12 +1,12 @@
 """Kafka replica placement with broker pods and canary partitions (KIP-1095).
 
-Bit for bit what Kafka's own controller places from the same seed. Start with `place`; `read_brokers` reads the cluster
-from what Kafka's tools print.
+Start with `place`; `read_brokers` reads the cluster from what Kafka's tools print.
 """
 
 from collections.abc import Sequence
 from importlib import import_module
 
+from . import _deprecated
 from ._native import VERSION, Replicas
 
 __version__ = VERSION
@@ -259,6 +259,8 @@ Sequence.register(Replicas)
 
 
 def __getattr__(name: str) -> object:
+    if name in _deprecated.RENAMED:
+        return _deprecated.alias(name, __getattr__(_deprecated.RENAMED[name]))
     if name not in _HOMES:
         raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
     value = globals()[name] = getattr(import_module(f".{_HOMES[name]}", __name__), name)

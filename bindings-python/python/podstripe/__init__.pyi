@@ -232,3 +232,8 @@ from ._types import (
 
 __all__: list[str]
 __version__: str
+
+# Deprecated names.
+PartitionMetadata = PartitionState
+TopicMetadata = TopicState
+Warning = PlacementWarning

@@ -3,18 +3,20 @@
 from __future__ import annotations
 
 import json
-import re
 from typing import Any, cast
 
 from ._codes import ErrorCode
+from ._deprecated import Numbers, snake_case
 
 
 class PlacementError(ValueError):
     """Why a call did nothing. Branch on the class or on `code`; show `str(error)` to a person."""
 
-    def __init__(self, details: str, message: str, field: str | None = None) -> None:
-        super().__init__(details, message, field)
+    def __init__(self, details: str, message: str | None = None, field: str | None = None) -> None:
         self._details: dict[str, Any] = json.loads(details)
+        if message is None:
+            message, field = self._details.get("message", ""), field or self._details.get("field")
+        super().__init__(details, message, field)
 
     def __str__(self) -> str:
         return str(self.args[1])
@@ -57,7 +59,7 @@ class PlacementError(ValueError):
         """The numbers involved, by name: `replication_factor`, `brokers`, `partition`, `line`."""
         numbers = {name: value for name, value in self._details.items() if isinstance(value, int)}
         numbers.pop("kafkaCode", None)
-        return {re.sub("[A-Z]", lambda letter: f"_{letter[0].lower()}", name): numbers[name] for name in numbers}
+        return Numbers({snake_case(name): number for name, number in numbers.items()})
 
     def to_json(self) -> str:
         """The error as one JSON object, the same bytes from every engine: its names are in camelCase."""

@@ -36,7 +36,7 @@ def place(
     require_racks: bool | None = None,
     fixed_start_index: int | None = None,
 ) -> _native.Placement:
-    """Place topics as Kafka's own controller would, with pods and canary partitions (KIP-1095).
+    """Place topics with Kafka's placement algorithm, extended with pods and canary partitions (KIP-1095).
 
     All topics are placed in the order given, from one random stream. Without a seed one is drawn; the answer has it.
     With `best_of`, so many seeds are tried from that one on, and the answer is the most even placement: the one whose

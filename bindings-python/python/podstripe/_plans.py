@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Any, TypedDict, Unpack
 
-from . import _native
+from . import _deprecated, _native
 from ._options import with_options
 from ._place import seed_or_drawn
 
@@ -86,6 +86,7 @@ class GenerateOptions(TypedDict, total=False):
     require_racks: bool | None
     fixed_start_index: int | None
     kafka_version: str | None
+    broker_list: IdsLike | None
 
 
 @with_options(GenerateOptions)
@@ -94,7 +95,7 @@ def generate(brokers: BrokersLike, current: CurrentLike, **options: Unpack[Gener
 
     Without `topics_to_move`, all are placed anew; without `broker_ids`, over all brokers that are available. Without a
     seed one is drawn; the answer has it. With the text of kafka-log-dirs, the current assignment shows where each
-    replica lies.
+    replica lies. `broker_list` is a deprecated alias of `broker_ids`.
 
     >>> plan = '{"partitions": [{"topic": "t", "partition": 0, "replicas": [1]}]}'
     >>> generate([{"id": 1, "rack": None}, {"id": 2, "rack": None}], plan, seed=42).proposed.partitions[0].replicas
@@ -112,6 +113,8 @@ def generate_text(brokers: BrokersLike, current: CurrentLike, **options: Unpack[
 
 
 def _generate_request(brokers: Any, current: Any, options: GenerateOptions) -> dict[str, Any]:
+    if options.get("broker_list") is not None:
+        _deprecated.warn("broker_list", "broker_ids", stacklevel=3)
     return {"brokers": brokers, "current": current, **options, "seed": seed_or_drawn(options.get("seed"))}
 
 

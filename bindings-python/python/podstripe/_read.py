@@ -14,7 +14,6 @@ if TYPE_CHECKING:
 
 def read_brokers(
     brokers: BrokersLike,
-    *,
     racks: TextLike | Mapping[Any, Any] | None = None,
     pods: TextLike | Mapping[Any, Any] | None = None,
 ) -> BrokersText:

@@ -1,6 +1,7 @@
 import { answers } from "./answers.mjs";
 import { cases } from "./cases.mjs";
 import { clients } from "./clients.mjs";
+import { deprecated } from "./deprecated.mjs";
 import { errors } from "./errors.mjs";
 import { hostile } from "./hostile.mjs";
 import { inputs } from "./inputs.mjs";
@@ -16,5 +17,7 @@ import { surface } from "./surface.mjs";
 export const contract = (api, data) =>
   Object.assign(
     {},
-    ...[surface, answers, cases, inputs, clients, numbers, errors, hostile, partitioner].map((part) => part(api, data)),
+    ...[surface, answers, cases, inputs, clients, numbers, errors, hostile, partitioner, deprecated].map((part) =>
+      part(api, data),
+    ),
   );

@@ -25,7 +25,9 @@ for (const [resolution, options] of Object.entries(RESOLUTIONS)) {
   test(`right programs, ${resolution}`, () =>
     tsc(
       ...options,
-      ...["right", "right-node", "right-place", "right-reports", "right-plans"].map((name) => `types/${name}.mts`),
+      ...["right", "right-node", "right-place", "right-reports", "right-plans", "right-deprecated"].map(
+        (name) => `types/${name}.mts`,
+      ),
     ));
 }
 
