@@ -1,5 +1,6 @@
-//! `podstripe-public-api [--write]`: compares the public items of the crates with the lists in the repository, so that a
+//! `podstripe-public-api [--write | --full]`: compares the public items of the crates with the lists in the repository, so that a
 //! change of them is seen in review; with `--write` renews the lists.
+//! `--full` prints the items with their derived and auto traits instead, for `tools/compat`.
 
 use std::{
     collections::BTreeSet,
@@ -31,15 +32,21 @@ fn main() -> ExitCode {
 
 /// Whether the lists are those of the crates.
 fn run() -> Result<bool, Box<dyn Error>> {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let write = match env::args_os().nth(1) {
         None => false,
         Some(option) if option == "--write" => true,
-        Some(_) => return Err("usage: podstripe-public-api [--write]".into()),
+        Some(option) if option == "--full" => {
+            for (name, _) in LISTS {
+                print!("{}", public_items(&root, name, true)?);
+            }
+            return Ok(true);
+        }
+        Some(_) => return Err("usage: podstripe-public-api [--write | --full]".into()),
     };
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
     let mut same = true;
     for (name, list) in LISTS {
-        let items = public_items(&root, name)?;
+        let items = public_items(&root, name, false)?;
         let path = root.join(list);
         if write {
             fs::write(path, items)?;
@@ -55,8 +62,8 @@ fn run() -> Result<bool, Box<dyn Error>> {
     Ok(same)
 }
 
-/// One item a line, as `cargo public-api -sss` prints them: without what the compiler derives or implies.
-fn public_items(root: &Path, name: &str) -> Result<String, Box<dyn Error>> {
+/// Returns one item per line, like `cargo public-api -sss`, or like `cargo public-api -s` if `full` is set.
+fn public_items(root: &Path, name: &str, full: bool) -> Result<String, Box<dyn Error>> {
     let cargo = env::var_os("CARGO").unwrap_or_else(|| OsString::from("cargo"));
     let target = env::var_os("CARGO_TARGET_DIR").map_or_else(|| root.join("target"), PathBuf::from);
     let status = Command::new(cargo)
@@ -73,8 +80,8 @@ fn public_items(root: &Path, name: &str) -> Result<String, Box<dyn Error>> {
     let json = target.join("doc").join(name.replace('-', "_")).with_extension("json");
     let api = public_api::Builder::from_rustdoc_json(json)
         .omit_blanket_impls(true)
-        .omit_auto_trait_impls(true)
-        .omit_auto_derived_impls(true)
+        .omit_auto_trait_impls(!full)
+        .omit_auto_derived_impls(!full)
         .build()?;
     Ok(api.to_string())
 }

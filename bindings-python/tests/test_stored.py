@@ -1,0 +1,51 @@
+"""Files that 900cf7f saved open with the same content."""
+
+import csv
+import json
+import shutil
+from pathlib import Path
+
+import pytest
+from test_cli import podstripe
+
+
+@pytest.fixture(autouse=True)
+def among_stored_files(root, tmp_path, monkeypatch):
+    monkeypatch.chdir(shutil.copytree(root / "tests/compat/stored-900cf7f", tmp_path / "stored"))
+
+
+def stored(name):
+    return json.loads(Path(name).read_bytes())
+
+
+def test_the_snapshot_is_read_whole():
+    # The fixture is already redacted. Redacting it again parses and rewrites it, where a plain copy would not.
+    Path("podstripe.toml").unlink()
+    assert json.loads(podstripe("snapshot", "--snapshot", "cluster.json", "--redact").out) == stored("cluster.json")
+
+
+def test_every_setting_is_read():
+    rows = [line.split() for line in podstripe("config").out.splitlines()[2:]]
+    assert {option: value for option, value, source in rows if source == "podstripe.toml"} == {
+        "--pods": "pods.json",
+        "--canary-name": "canary",
+        "--canary-interval": "2",
+        "--min-insync-replicas": "2",
+        "--kafka-version": "4.4",
+    }
+
+
+def test_the_plan_is_read_whole_and_satisfies_the_stored_rule():
+    rows = json.loads(podstripe("convert", "plan.json", "--to", "reassignment").out)["partitions"]
+    assert rows == [row | {"log_dirs": ["any"] * 3} for row in stored("plan.json")["partitions"]]
+    audit = json.loads(podstripe("audit", "--snapshot", "cluster.json", "--current", "plan.json", "--json").out)
+    assert (audit["isolation"]["partitions"]["part"], audit["isolation"]["violations"]) == (3, 0)
+
+
+def test_a_fleet_run_resumes_from_the_journal():
+    _, saved = stored("fleet.csv.journal")
+    ended = podstripe("fleet", "cluster.json", "--intervals", 2, "--pod-sizes", 3, "-o", "fleet.csv")
+    assert "1 of them from an earlier run" in ended.out
+    (row,) = csv.DictReader(Path("fleet.csv").read_text().splitlines())
+    for name, value in saved.items():
+        assert row[name].lower() == ("" if value is None else str(value).lower()), name

@@ -1,0 +1,60 @@
+"""Fails if the current interfaces break programs written against a release recorded in tests/compat/releases."""
+
+from __future__ import annotations
+
+import argparse
+import json
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+import surfaces
+
+RECORDS = Path(__file__).parents[2] / "tests/compat/releases"
+READERS = (surfaces.rust, surfaces.python, surfaces.command, surfaces.typescript, surfaces.results)
+
+
+def breaks(released: dict[str, list[str]], current: dict[str, list[str]]) -> Iterator[str]:
+    """Yields one line for each incompatible change."""
+    for item, facts in released.items():
+        if item not in current:
+            yield f"{item}: removed"
+            continue
+        for fact in facts:
+            if fact not in current[item] and not fact.startswith(surfaces.REQUIRES):
+                yield f"{item}: lost `{fact}`"
+        for fact in current[item]:
+            if fact not in facts and fact.startswith(surfaces.REQUIRES):
+                yield f"{item}: now {fact}"
+
+
+def record(release: Path) -> None:
+    """Saves the current interfaces, one item per line."""
+    release.mkdir(parents=True)
+    for read in READERS:
+        items = surfaces.collect(read(Path.cwd()))
+        lines = ",\n".join(f"{json.dumps(item)}: {json.dumps(facts)}" for item, facts in items.items())
+        (release / f"{read.__name__}.json").write_text(f"{{\n{lines}\n}}\n", encoding="utf-8")
+
+
+def check() -> bool:
+    """Prints the incompatible changes, and returns whether there are none."""
+    accepted = (RECORDS.parent / "accepted.txt").read_text(encoding="utf-8").splitlines()
+    is_compatible = True
+    for read in READERS:
+        current = surfaces.collect(read(Path.cwd()))
+        for release in sorted(filter(Path.is_dir, RECORDS.iterdir())):
+            released = json.loads((release / f"{read.__name__}.json").read_bytes())
+            found = [line for line in breaks(released, current) if line not in accepted]
+            print(f"{read.__name__}: {len(released)} items of {release.name}, {len(found)} broken", *found, sep="\n  ")
+            is_compatible &= not found
+    return is_compatible
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--record", metavar="RELEASE", help="save the current interfaces as a new release")
+    if name := parser.parse_args().record:
+        record(RECORDS / name)
+    elif not check():
+        sys.exit("Released programs would break. See 'Compatibility' in CONTRIBUTING.md.")

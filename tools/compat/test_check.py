@@ -1,0 +1,65 @@
+"""The compatibility check reports breaking changes and accepts additions."""
+
+from dataclasses import make_dataclass
+
+import pytest
+import surfaces
+import typer
+from check import breaks
+
+
+def broken(before, after):
+    return list(breaks(surfaces.collect(before), surfaces.collect(after)))
+
+
+@pytest.mark.parametrize(
+    ("after", "expected"),
+    [
+        (lambda a, b=1, c=None: None, []),
+        (lambda a=0, b=1: None, []),
+        (lambda a: None, ["f: lost `defaults b=1`", "f: lost `takes b at 1`", "f: lost `takes b=`"]),
+        (lambda a, *, b=1: None, ["f: lost `takes b at 1`"]),
+        (lambda a, b=2: None, ["f: lost `defaults b=1`"]),
+        (lambda a, b=1, *, c: None, ["f: now requires c"]),
+    ],
+)
+def test_python_parameters(after, expected):
+    assert broken(surfaces.python_object("f", lambda a, b=1: None), surfaces.python_object("f", after)) == expected
+
+
+def test_dataclass_fields_keep_their_positions():
+    before, after = (surfaces.python_object("C", make_dataclass("C", fields)) for fields in ("ab", "ba"))
+    assert broken(before, after) == ["C: lost `takes a at 0`", "C: lost `takes b at 1`"]
+
+
+def test_a_removed_flag():
+    def flags(function):
+        app = typer.Typer()
+        app.command()(function)
+        return surfaces.command_tree("run", typer.main.get_command(app))
+
+    assert broken(flags(lambda seed=None: None), flags(lambda salt=None: None)) == ["run: lost `--seed VALUE`"]
+
+
+@pytest.mark.parametrize(
+    ("attribute", "expected"), [("", ["podstripe::S: now requires b"]), ("#[non_exhaustive] ", [])]
+)
+def test_only_a_non_exhaustive_rust_type_may_gain_a_field(attribute, expected):
+    before = [f"{attribute}pub struct podstripe::S", "pub podstripe::S::a: u8"]
+    after = [*before, "pub podstripe::S::b: u8", "pub fn podstripe::S::new() -> Self"]
+    assert broken(surfaces.rust_listing(before), surfaces.rust_listing(after)) == expected
+
+
+def test_rust_signatures_and_traits():
+    before = ["pub fn podstripe::f(u8)", "pub struct podstripe::S", "impl core::clone::Clone for podstripe::S"]
+    after = ["pub fn podstripe::f(u16)", "pub struct podstripe::S"]
+    assert broken(surfaces.rust_listing(before), surfaces.rust_listing(after)) == [
+        "podstripe::S: lost `impl Clone for S`",
+        "podstripe::f: lost `pub fn f(u8)`",
+    ]
+
+
+def test_json_fields_and_their_types():
+    before = surfaces.json_fields("r", {"rows": [{"size": "1", "note": None}]})
+    after = surfaces.json_fields("r", {"rows": [{"size": 1, "added": True}]})
+    assert broken(before, after) == ["r.rows[]: lost `note`", "r.rows[]: lost `size: str`"]
