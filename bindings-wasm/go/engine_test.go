@@ -1,6 +1,7 @@
 package podstripe
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"os"
@@ -87,8 +88,12 @@ func TestACallLeavesTheProcessToOthers(t *testing.T) {
 		_, err := engine.Place(ctx, request)
 		done <- err
 	}()
+	// Wait until the call has entered the module.
+	stacks := make([]byte, 1<<20)
+	for len(done) == 0 && !bytes.Contains(stacks[:runtime.Stack(stacks, true)], []byte("podstripe.ask(")) {
+		runtime.Gosched()
+	}
 	for range 20 {
-		time.Sleep(10 * time.Millisecond)
 		runtime.GC()
 	}
 	cancel()

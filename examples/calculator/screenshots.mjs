@@ -1,6 +1,7 @@
 // The pictures of docs/calculator.md, after the page was built: make calculator-pictures
 import { mkdirSync } from "node:fs";
 import { Site, data, hundred, inRepository, racked } from "./test/page.mjs";
+import { settled } from "./test/settled.mjs";
 
 const folder = inRepository("docs/calculator/");
 mkdirSync(folder, { recursive: true });
@@ -57,7 +58,7 @@ for (const { name, viewport = wide, colorScheme = "light", state, drawing, point
   }
   for (const key of keys) await canvas.press(key);
   if (keys) await page.evaluate(() => scrollTo(0, 0));
-  await page.waitForTimeout(700);
+  await settled(page);
   await page.screenshot({ path: `${folder}${name}.png` });
   await close();
 }

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { after, before, test } from "node:test";
 import { Site, data, hundred, racked } from "./page.mjs";
+import { settled } from "./settled.mjs";
 
 let site;
 before(async () => {
@@ -27,7 +28,7 @@ for (const { name, state, scheme = "light", width = 1400, open = [] } of [
     const options = { bypassCSP: true, colorScheme: scheme, viewport: { width, height: 900 } };
     const { page, close } = await site.page(state, options);
     for (const words of open) await page.getByText(words, { exact: true }).click();
-    await page.waitForTimeout(800);
+    await settled(page);
     await page.evaluate(axe);
     const { violations } = await page.evaluate(() => globalThis.axe.run());
     const said = violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(" ")).join("; ")}`);

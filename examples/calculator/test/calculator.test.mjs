@@ -4,6 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { Site, data, drop, hundred, inRepository, paste, pressed, printed, racked, says } from "./page.mjs";
+import { settled } from "./settled.mjs";
 
 let site;
 before(async () => {
@@ -197,7 +198,7 @@ test("odd settings get a sentence each, and the page goes on", async () => {
     const { page, faults, close } = await site.page(state);
     await says(page, words);
     await page.getByRole("spinbutton", { name: "Partitions" }).fill("7");
-    await page.waitForTimeout(50);
+    await settled(page);
     assert.deepEqual(faults, []);
     await close();
   }
@@ -214,7 +215,7 @@ test("long names do not widen the page, and the answer stays in sight", async ()
     for (const state of clusters) {
       const { page, close } = await site.page(state, { viewport: { width, height: 844 } });
       await page.locator("placement-matrix canvas").waitFor();
-      await page.waitForTimeout(500);
+      await settled(page);
       for (const words of ["Build one", "Choose the canary pod", "One by one"]) {
         const summary = page.getByText(words, { exact: true });
         if ((await summary.count()) > 0) await summary.click();
@@ -239,14 +240,14 @@ test("the address holds the state", async () => {
   const design = await shown();
   assert.match(design.join(), /With brokers 4, 5 broken.*Pinned: With brokers 1, 4, 5 broken/s);
   // The address follows when nothing changes for a while.
-  await page.waitForTimeout(500);
+  await settled(page);
   await page.reload();
   await page.locator(".pinned", { hasText: /\w/ }).waitFor();
   assert.deepEqual(await shown(), design);
   await paste(page, data("kafka-4.4/describe.txt"));
   await page.getByRole("button", { name: "broker 4 is canary" }).click();
   await says(page, "A bad build on pod canary reaches");
-  await page.waitForTimeout(500);
+  await settled(page);
   const cluster = await shown();
   await page.reload();
   await says(page, "A bad build on pod canary reaches");
@@ -268,7 +269,7 @@ test("once it is loaded nothing is asked of anybody", async () => {
   await page.getByRole("button", { name: "Draw" }).click();
   await page.getByRole("button", { name: "Copy link" }).click();
   await page.locator("placement-matrix canvas").hover();
-  await page.waitForTimeout(500);
+  await settled(page);
   assert.deepEqual(asked, []);
   await close();
 });
@@ -333,7 +334,9 @@ test("zoom by keys, wheel, fingers and the strip", async () => {
   const scrolled = await page.evaluate(() => scrollY);
   await page.mouse.wheel(0, 100);
   await page.waitForFunction((before) => scrollY > before, scrolled);
-  await page.waitForTimeout(600);
+  // The wheel zooms only once the page has stopped scrolling, so move the last scroll into the past.
+  await settled(page);
+  await page.locator("placement-matrix").evaluate((matrix) => (matrix.scrolled = -Infinity));
   for (let turn = 0; turn < 10; turn += 1) await page.mouse.wheel(0, -100);
   const [from, to] = await shown();
   assert.ok(from > 0 && to < 9999 && to - from < 1500, `${from} to ${to}`);

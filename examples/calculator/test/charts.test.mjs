@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { Site, hundred, racked, says } from "./page.mjs";
+import { settled } from "./settled.mjs";
 
 let site;
 before(async () => {
@@ -14,7 +15,7 @@ const chart = (page, id) => page.locator(`placement-charts #${id} svg`);
 /** Presses the middle of a mark, by its place among all of its kind. */
 async function press(page, id, marks, at) {
   // Charts are drawn anew once nothing changes for a while.
-  await page.waitForTimeout(600);
+  await settled(page);
   await chart(page, id).scrollIntoViewIfNeeded();
   const { x, y, width, height } = await chart(page, id).locator(marks).nth(at).boundingBox();
   await page.mouse.move(x + width / 2 - 1, y + height / 2);
@@ -56,7 +57,7 @@ for (const { name, state, width } of [
   test(`no chart is cut off: ${name}`, async () => {
     const { page, close } = await site.page(state, { viewport: { width, height: 900 } });
     await chart(page, "skew").waitFor();
-    await page.waitForTimeout(300);
+    await settled(page);
     const cut = await page.locator("placement-charts").evaluate((charts) => {
       const outer = charts.getBoundingClientRect();
       const { shadowRoot } = charts;

@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { Site, data, racked } from "./page.mjs";
+import { settled } from "./settled.mjs";
 
 let site;
 before(async () => {
@@ -91,14 +92,6 @@ async function hasEffect(page, name) {
     [changed, ...elsewhere].map(async (effect) => (await effect) || Promise.reject(new Error())),
   ).catch(() => false);
 }
-
-/** Waits until nothing is asked of the workers any more. */
-const settled = (page) =>
-  page.waitForFunction(async () => {
-    const before = globalThis.seen();
-    await new Promise((resume) => setTimeout(resume, 120));
-    return globalThis.seen() === before;
-  });
 
 /** In the page: its controls, wherever they are, and all that somebody can see of it. */
 function prepare() {

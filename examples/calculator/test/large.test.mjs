@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { Site, says } from "./page.mjs";
+import { settled } from "./settled.mjs";
 
 let site;
 before(async () => {
@@ -15,7 +16,7 @@ const PARTITIONS = 313_000;
 for (const way of ["pasted", "dropped"]) {
   test(`thirty megabytes, ${way}`, async (context) => {
     const { page, faults, close } = await site.page();
-    await page.waitForTimeout(1500);
+    await settled(page);
     const size = await page.evaluate(arrive, { way, partitions: PARTITIONS });
     assert.ok(size > 30e6, `${size} characters`);
     await says(page, "No broker is in pod canary");
@@ -42,7 +43,6 @@ async function arrive({ way, partitions }) {
   const clipboardData = new DataTransfer();
   if (way === "pasted") clipboardData.setData("text", text);
   else clipboardData.items.add(new File([text], "describe.txt"));
-  await new Promise((resume) => setTimeout(resume, 1000));
   const start = performance.now();
   globalThis.seen = { frames: [], shown: 0 };
   let last = start;

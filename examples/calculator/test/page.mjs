@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { preview, runnerImport } from "vite";
+import { trackTimers } from "./settled.mjs";
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 const { chromium } = createRequire(here("../../../tools/npm/package.json"))("playwright-core");
@@ -24,8 +25,7 @@ const { fieldsOf } = (await runnerImport(here("../src/link.ts"))).module;
 
 /** Waits until the address holds such a state. */
 export async function linked(page, isSuch) {
-  const fields = () => (page.url().includes("#") ? fieldsOf(new URL(page.url()).hash) : {});
-  while (!isSuch(fields())) await page.waitForTimeout(50);
+  await page.waitForURL(({ hash }) => Boolean(isSuch(hash ? fieldsOf(hash) : {})));
 }
 
 /** Brokers in five racks, a tenth of them in the canary pod. */
@@ -68,6 +68,7 @@ export class Site {
   async page(state, options = {}) {
     const context = await this.browser.newContext({ viewport: { width: 1400, height: 900 }, ...options });
     await context.grantPermissions(["clipboard-read", "clipboard-write"]);
+    await context.addInitScript(trackTimers);
     const page = await context.newPage();
     const faults = [];
     page.on("pageerror", (error) => faults.push(error.message));

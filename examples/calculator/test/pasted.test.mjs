@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { Site, data, drop, fragmentOf, inRepository, paste, pressed, printed, says } from "./page.mjs";
+import { settled } from "./settled.mjs";
 
 let site;
 before(async () => {
@@ -230,7 +231,7 @@ test("a plan that is pasted after the topics is held against them, and drawn as 
   await page.getByText("6 brokers, 2 topics (pasted, as planned)").first().waitFor();
   const drawn = () => page.locator("placement-matrix").evaluate(({ grid }) => [...grid.ids.subarray(3, 6)]);
   assert.deepEqual(await drawn(), [2, 0, 1]);
-  await page.waitForTimeout(400);
+  await settled(page);
   await page.reload();
   await page.getByText("6 brokers, 2 topics (pasted, as planned)").first().waitFor();
   assert.deepEqual(await drawn(), [2, 0, 1]);

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { isDeepStrictEqual } from "node:util";
 import { audit, blastRadius, parse } from "podstripe";
 import { Site, data, fragmentOf, hundred, inRepository, racked, says } from "./page.mjs";
+import { settled } from "./settled.mjs";
 
 let site;
 before(async () => {
@@ -167,9 +167,9 @@ test("marks are never those of another placement", async () => {
   for (let value = 0; value < 10; value += 1) {
     await seed.fill(String(value));
     if (value % 3 === 0) await page.getByRole("button", { name: "broker 1, pod stable" }).click();
-    await page.waitForTimeout(value % 2 === 0 ? 150 : 20);
+    if (value % 2 === 0) await settled(page);
   }
-  await page.waitForTimeout(300);
+  await settled(page);
   const seen = await page.evaluate(() => [...globalThis.seen.values()]);
   assert.ok(seen.length > 3, `${seen.length} pictures with marks`);
   for (const { ids, broken, without } of seen) {
@@ -190,7 +190,7 @@ test("the legend lists what is drawn at this size", async () => {
   assert.deepEqual((await legendOf(page)).toSorted(), shades.toSorted());
   const canvas = page.locator("placement-matrix canvas");
   for (const key of "+++++++++") await canvas.press(key);
-  await page.waitForTimeout(100);
+  await settled(page);
   assert.deepEqual(await legendOf(page), [
     "replicas in a band, the leader among them",
     "replicas in a band",
@@ -254,10 +254,7 @@ test("every sample is drawn as it stands", async () => {
       }));
     await page.goto(site.address + fragmentOf({ mode: "cluster", cluster: { texts: [text], topic: topic.name } }));
     // What was drawn before stays until there is an answer.
-    for (let times = 0; times < 50; times += 1) {
-      if (isDeepStrictEqual(await drawnBy(page), expected)) break;
-      await page.waitForTimeout(100);
-    }
+    await settled(page);
     assert.deepEqual(await drawnBy(page), expected, name);
     compared += 1;
   }

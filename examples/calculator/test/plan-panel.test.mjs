@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { after, before, test } from "node:test";
 import { Site, data, inRepository, pressed, says } from "./page.mjs";
+import { settled } from "./settled.mjs";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
@@ -43,7 +44,7 @@ test("a plan is saved, run and drawn as the command gives it", async () => {
   const { page, faults, close } = await site.page(six(3));
   const panel = page.locator("plan-panel");
   await panel.getByText("9 partitions change: 14 new replicas, 5 preferred leaders change.").waitFor();
-  assert.ok(isolate(3).startsWith("9 partitions change: 14 new replicas (2.8 MB), 5 preferred leaders change"));
+  assert.match(isolate(3), /^9 partitions change: 14 new replicas \(28\d{5} bytes\), 5 preferred leaders change/);
   assert.deepEqual(await saved(page, "Save plan.json"), ["plan.json", isolate(3, "--reassignment-json")]);
   assert.deepEqual(await saved(page, "Save rollback.json"), ["rollback.json", isolate(3, "--rollback-json")]);
 
@@ -65,7 +66,7 @@ test("a plan is saved, run and drawn as the command gives it", async () => {
     .getByText("The topics, checked against the brokers and the rule: nothing found.")
     .waitFor();
   await page.waitForFunction(() => location.hash.length > 1);
-  await page.waitForTimeout(500);
+  await settled(page);
   await page.reload();
   await says(page, "reaches 3 of 10 partitions");
   await panel.getByRole("button", { name: "the topics as they stand" }).click();

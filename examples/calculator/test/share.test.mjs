@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { Site, data, fragmentOf, hundred, inRepository, linked, pressed, racked, says } from "./page.mjs";
+import { settled } from "./settled.mjs";
 
 let site;
 before(async () => {
@@ -104,11 +105,13 @@ test("what is dragged or typed is one step", async () => {
   const before = await page.evaluate(() => history.length);
   const slider = page.getByRole("slider", { name: "Partitions, slider" });
   await slider.focus();
+  // Edits merge only if they are close in time. A stopped clock keeps that true on a slow machine.
+  await page.evaluate(() => void (performance.now = () => 0));
   for (let step = 0; step < 8; step += 1) {
     await page.keyboard.press("ArrowRight");
-    await page.waitForTimeout(step % 2 === 0 ? 300 : 20);
+    if (step % 2 === 0) await settled(page);
   }
-  await page.waitForTimeout(400);
+  await settled(page);
   assert.equal(await page.evaluate(() => history.length), before + 1);
   await button(page, "Undo").click();
   await says(page, "2 of 20 partitions");
@@ -160,7 +163,7 @@ test("another file is not imported, and said to be another one", async () => {
   ]) {
     await page.locator("share-panel input[type=file]").setInputFiles(given);
     await page.locator("share-panel").getByRole("status").getByText(words).waitFor();
-    await page.waitForTimeout(300);
+    await settled(page);
     assert.equal(await page.locator(".sentence").innerText(), sentence);
     assert.ok(await button(page, "Undo").isDisabled());
   }
@@ -174,7 +177,7 @@ test("JSON of no use that is dropped changes nothing, and is said to be of none"
     { interval: 3, text: data("kafka-4.4/describe.txt") },
   ]) {
     const { page, faults, close } = await site.page(state);
-    await page.waitForTimeout(500);
+    await settled(page);
     const shown = () => page.locator(".sentence, paste-field li").allInnerTexts();
     const before = await shown();
     for (const [name, text, words] of [
@@ -183,7 +186,7 @@ test("JSON of no use that is dropped changes nothing, and is said to be of none"
     ]) {
       await drop(page, name, text);
       await page.getByRole("alert").getByText(words).waitFor();
-      await page.waitForTimeout(500);
+      await settled(page);
       assert.deepEqual(await shown(), before);
       assert.ok(await button(page, "Undo").isDisabled());
     }
@@ -199,7 +202,7 @@ test("the card as SVG, PNG and Markdown", async () => {
   ]) {
     const { page, faults, close } = await site.page(state);
     await says(page, state.broken ? "With brokers 4, 5, 6 broken" : "A bad build on pod canary reaches");
-    await page.waitForTimeout(500);
+    await settled(page);
     const sentence = (await page.locator(".sentence").innerText()).trim();
     const svg = readFileSync(await saved(page, "Save card as SVG"), "utf8");
     assert.match(svg, /^<svg/);
@@ -229,7 +232,7 @@ test("the card as SVG, PNG and Markdown", async () => {
 test("on paper there are the answer, the tables and the link, and no control", async () => {
   const { page, close } = await site.page({ broken: [4] }, { colorScheme: "dark" });
   await says(page, "With broker 4 broken");
-  await page.waitForTimeout(500);
+  await settled(page);
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
   const card = page.locator("share-panel .paper");
@@ -252,7 +255,7 @@ test("no two buttons have the same name", async () => {
   ]) {
     const { page, close } = await site.page(state);
     await button(page, "Save card as PNG").and(page.locator(":enabled")).waitFor();
-    await page.waitForTimeout(1000);
+    await settled(page);
     const names = await page
       .locator("wa-button, button:not([part])")
       .evaluateAll((all) => all.map((own) => own.getAttribute("aria-label") ?? own.innerText.trim()));

@@ -1,6 +1,8 @@
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -16,6 +18,8 @@ final class CanaryClients {
     String topic = arguments[1];
     int count = Integer.parseInt(arguments[2]);
     AtomicInteger read = new AtomicInteger();
+    Map<String, Integer> generations = new ConcurrentHashMap<>();
+    CountDownLatch joined = new CountDownLatch(1);
     List<Thread> members = List.of("canary", "other").stream().map(traffic -> new Thread(() -> {
       var settings = settings(bootstrap, traffic);
       settings.putAll(Map.of("group.id", "java", "auto.offset.reset", "earliest", "partition.assignment.strategy", "CanaryAssignor"));
@@ -26,11 +30,17 @@ final class CanaryClients {
             System.out.println(traffic + "\t" + one.partition() + "\t" + one.value() + "\t" + (one.key() == null ? "" : one.key()));
             read.incrementAndGet();
           }
+          if (!consumer.assignment().isEmpty()) {
+            generations.put(traffic, consumer.groupMetadata().generationId());
+          }
+          if (generations.size() == 2 && generations.get("canary").equals(generations.get("other"))) {
+            joined.countDown();
+          }
         }
       }
     })).toList();
     members.forEach(Thread::start);
-    Thread.sleep(5000);
+    joined.await();
     for (String traffic : List.of("canary", "other")) {
       var settings = settings(bootstrap, traffic);
       settings.put("partitioner.class", "CanaryPartitioner");

@@ -1,7 +1,7 @@
 // How quick it is: reported, never asserted, as machines differ. Times are those of the browser's own trace.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { Site, hundred } from "./page.mjs";
+import { Site, hundred } from "../test/page.mjs";
 
 let site;
 before(async () => {

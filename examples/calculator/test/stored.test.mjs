@@ -1,0 +1,32 @@
+// Links that 900cf7f made open with the same content.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, before, test } from "node:test";
+import { Site, inRepository, pressed } from "./page.mjs";
+import { settled } from "./settled.mjs";
+
+let site;
+before(async () => {
+  site = await Site.open();
+});
+after(() => site?.close());
+
+const { links } = JSON.parse(readFileSync(inRepository("tests/compat/stored-900cf7f/links.json"), "utf8"));
+const words = (text) => text.replaceAll(/[\s|]+/g, " ").trim();
+
+for (const { name, fragment, sentence, subject, plan, pinned, costs, podTable, assignment } of links) {
+  test(`a stored link opens: ${name}`, async () => {
+    const { page, faults, close } = await site.page(fragment);
+    await settled(page);
+    const texts = async (locator) => (await locator.allInnerTexts()).map(words);
+    assert.deepEqual(await texts(page.locator(".sentence")), [sentence]);
+    for (const text of [subject, plan, pinned].filter(Boolean)) await page.getByText(text).first().waitFor();
+    if (costs) assert.deepEqual(await texts(page.locator("plan-panel dl").first().locator("dt, dd")), costs);
+    if (podTable) {
+      assert.deepEqual(await texts(page.locator("answers-panel table").first().locator("tr")), podTable.map(words));
+    }
+    if (assignment) assert.equal(await pressed(page, page.locator("answers-panel copy-button#create")), assignment);
+    assert.deepEqual(faults, []);
+    await close();
+  });
+}
