@@ -1,0 +1,16 @@
+//! Aliases for the names of earlier releases. Each submodule is re-exported by the public module of the same name.
+//!
+//! `docs/upgrading.md` lists the changes that an alias cannot cover.
+
+/// Declares deprecated type aliases.
+macro_rules! renamed {
+    ($($old:ident $(<$lifetime:lifetime>)? = $new:ty;)*) => {$(
+        #[doc = concat!("The former name of `", stringify!($new), "`.")]
+        #[deprecated = "renamed; use the type that this alias refers to"]
+        pub type $old $(<$lifetime>)? = $new;
+    )*};
+}
+
+pub(crate) mod analysis;
+pub(crate) mod api;
+pub(crate) mod formats;
