@@ -15,7 +15,7 @@
 import { isIterableRanges } from "./deprecated.js";
 
 /** More than core reads, so that it refuses what has been written until there: nothing endless is written. */
-const [DEEPEST, MOST] = [64, 2 ** 25];
+const [DEEPEST, MOST] = [33, 2 ** 25];
 /** How deep the parts of a request lie that are large: lists of brokers, topics or partitions. */
 const LARGE = 2;
 /** From this length on, a text is quicker handed over than escaped and read again. */

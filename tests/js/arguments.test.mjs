@@ -89,6 +89,12 @@ test("a long text is handed over beside", () => {
 test("what has no end is left off where core has refused it", () => {
   const looped = [];
   looped.push(looped, looped);
-  assert.ok(text(looped).startsWith("[".repeat(60)));
+  assert.ok(text(looped).startsWith("[".repeat(34)), "deeper than the 32 levels that core accepts");
   assert.ok(text({ a: looped, seed: 1n }).length < 1000);
+});
+
+test("writing stops at the depth limit and at the limit on values", () => {
+  const nested = (levels, width) => (levels === 0 ? 0 : Array(width).fill(nested(levels - 1, width)));
+  assert.ok(text(nested(40, 2)).length < 1000);
+  assert.ok(text(nested(8, 100)).length < 2 ** 27);
 });
