@@ -237,11 +237,11 @@ test("the address holds the state", async () => {
   await page.getByRole("button", { name: "Pin to compare" }).click();
   await page.getByRole("button", { name: "broker 1, pod stable" }).click();
   const shown = () => page.locator(".sentence, .pinned, paste-field b, .name").allInnerTexts();
+  await settled(page);
   const design = await shown();
   assert.match(design.join(), /With brokers 4, 5 broken.*Pinned: With brokers 1, 4, 5 broken/s);
-  // The address follows when nothing changes for a while.
-  await settled(page);
   await page.reload();
+  await settled(page);
   await page.locator(".pinned", { hasText: /\w/ }).waitFor();
   assert.deepEqual(await shown(), design);
   await paste(page, data("kafka-4.4/describe.txt"));
@@ -250,6 +250,7 @@ test("the address holds the state", async () => {
   await settled(page);
   const cluster = await shown();
   await page.reload();
+  await settled(page);
   await says(page, "A bad build on pod canary reaches");
   await page.locator("paste-field b").waitFor();
   assert.deepEqual(await shown(), cluster);
@@ -279,6 +280,7 @@ test("once it was loaded it works without a network", async () => {
   await page.evaluate(() => navigator.serviceWorker.ready);
   await page.context().setOffline(true);
   await page.reload();
+  await settled(page);
   await says(page, "2 of 20 partitions");
   await page.getByRole("spinbutton", { name: "Partitions" }).fill("30");
   await says(page, "3 of 30 partitions");

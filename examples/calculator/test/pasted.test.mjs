@@ -233,6 +233,7 @@ test("a plan that is pasted after the topics is held against them, and drawn as 
   assert.deepEqual(await drawn(), [2, 0, 1]);
   await settled(page);
   await page.reload();
+  await settled(page);
   await page.getByText("6 brokers, 2 topics (pasted, as planned)").first().waitFor();
   assert.deepEqual(await drawn(), [2, 0, 1]);
   await close();

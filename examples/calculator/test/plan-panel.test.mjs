@@ -68,6 +68,7 @@ test("a plan is saved, run and drawn as the command gives it", async () => {
   await page.waitForFunction(() => location.hash.length > 1);
   await settled(page);
   await page.reload();
+  await settled(page);
   await says(page, "reaches 3 of 10 partitions");
   await panel.getByRole("button", { name: "the topics as they stand" }).click();
   await says(page, "reaches 9 of 10 partitions");

@@ -22,8 +22,8 @@ export function trackTimers() {
 export const settled = (page) =>
   page.waitForFunction(
     (idle) => {
-      const { engine } = document.querySelector("placement-calculator");
-      const isBusy = engine.pending.size > 0 || globalThis.pendingTimers.size > 0;
+      const engine = document.querySelector("placement-calculator")?.engine;
+      const isBusy = !engine || engine.pending.size > 0 || globalThis.pendingTimers.size > 0;
       idle.frames = isBusy || !customElements.get("placement-charts") ? 0 : idle.frames + 1;
       return idle.frames >= 3;
     },

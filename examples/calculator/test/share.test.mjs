@@ -93,6 +93,7 @@ test("undo and redo: buttons, keys, and the browser's Back and Forward", async (
   await button(page, "Undo").click();
   await says(page, "With broker 1 broken");
   await page.reload();
+  await settled(page);
   await says(page, "With broker 1 broken");
   await button(page, "Undo").click();
   await says(page, "3 of 30 partitions");

@@ -21,7 +21,14 @@ for (const { name, fragment, sentence, subject, plan, pinned, costs, podTable, a
     const texts = async (locator) => (await locator.allInnerTexts()).map(words);
     assert.deepEqual(await texts(page.locator(".sentence")), [sentence]);
     for (const text of [subject, plan, pinned].filter(Boolean)) await page.getByText(text).first().waitFor();
-    if (costs) assert.deepEqual(await texts(page.locator("plan-panel dl").first().locator("dt, dd")), costs);
+    // Sizes are rendered in shadow roots, which only the accessibility tree includes.
+    if (costs) {
+      const lines = (await page.locator("plan-panel dl").first().ariaSnapshot()).split("\n");
+      assert.deepEqual(
+        lines.map((line) => line.replaceAll(/^- \w+: |"/g, "")),
+        costs,
+      );
+    }
     if (podTable) {
       assert.deepEqual(await texts(page.locator("answers-panel table").first().locator("tr")), podTable.map(words));
     }
