@@ -17,7 +17,6 @@ TEXTS = {
     "client.id": "client_id",
     "sasl.kerberos.service.name": "sasl_kerberos_service_name",
     "sasl.mechanism": "sasl_mechanism",
-    "security.protocol": "security_protocol",
     "ssl.key.password": "ssl_password",
 }
 NUMBERS = {
@@ -29,6 +28,10 @@ NUMBERS = {
     "retry.backoff.ms": "retry_backoff_ms",
 }
 """Properties that only have another name."""
+
+PROTOCOLS = ("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL")
+BLANKS = "".join(map(chr, range(ord(" ") + 1)))
+"""The characters that Kafka trims from every value."""
 
 STORES = {"ssl.truststore": ("ssl_cafile",), "ssl.keystore": ("ssl_certfile", "ssl_keyfile")}
 
@@ -48,7 +51,8 @@ OAUTH_HANDLER = "OAuthBearerLoginCallbackHandler"
 
 def client_config(path: Path) -> dict[str, Any]:
     """The options that a file of --command-config stands for."""
-    properties = parse_properties(read_text("--command-config", path))
+    parsed = parse_properties(read_text("--command-config", path))
+    properties = {name: value.strip(BLANKS) for name, value in parsed.items()}
     # Kafka's own tools too go by --bootstrap-server.
     properties.pop("bootstrap.servers", None)
     try:
@@ -63,6 +67,11 @@ def client_config(path: Path) -> dict[str, Any]:
 def _options(properties: dict[str, str]) -> dict[str, Any]:
     """Takes the properties that are understood."""
     options: dict[str, Any] = {TEXTS[name]: properties.pop(name) for name in TEXTS if name in properties}
+    if "security.protocol" in properties:
+        options["security_protocol"] = properties.pop("security.protocol").upper()
+        # kafka-python connects in plaintext if it does not recognise the protocol.
+        if options["security_protocol"] not in PROTOCOLS:
+            raise ValueError(f"security.protocol: expected one of {', '.join(PROTOCOLS)}")
     for name in NUMBERS.keys() & properties.keys():
         value = properties.pop(name)
         if not (value.isascii() and value.isdigit()):
@@ -77,7 +86,10 @@ def _options(properties: dict[str, str]) -> dict[str, Any]:
                 raise ValueError(f"{store}.type: {kind} stores cannot be read; {cure}")
             options |= dict.fromkeys(names, location)
     if "ssl.endpoint.identification.algorithm" in properties:
-        options["ssl_check_hostname"] = properties.pop("ssl.endpoint.identification.algorithm").lower() == "https"
+        algorithm = properties.pop("ssl.endpoint.identification.algorithm").lower()
+        if algorithm not in ("https", ""):
+            raise ValueError("ssl.endpoint.identification.algorithm: expected https, or no value to skip the check")
+        options["ssl_check_hostname"] = algorithm == "https"
     login = properties.pop("sasl.jaas.config", None)
     if options.get("sasl_mechanism") == "OAUTHBEARER":
         options["sasl_oauth_token_provider"] = _token_provider(properties, login)
