@@ -6,7 +6,7 @@ from types import SimpleNamespace
 from typing import Any
 
 import pytest
-from confluent_kafka import KafkaError, KafkaException, Producer
+from confluent_kafka import KafkaError, KafkaException, Producer, SerializingProducer
 
 from podstripe.kafka import CanaryAssignor, CanaryPartitioner, _partitioner
 
@@ -93,3 +93,13 @@ def test_a_topic_that_is_not_there_yet(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(_partitioner, "LONGEST_WAIT", 0)
     with pytest.raises(KafkaException, match="UNKNOWN_TOPIC_OR_PART"):
         CanaryPartitioner(RULE).produce(Client(0, 0), "orders", b"v", b"k")
+
+
+@pytest.mark.parametrize("kind", [Producer, SerializingProducer])
+def test_a_record_keeps_its_key_and_value(kind):
+    # librdkafka's mock cluster, which listens on loopback.
+    producer = kind({"test.mock.num.brokers": 1})
+    delivered = []
+    CanaryPartitioner(RULE).produce(producer, "orders", b"value", b"key", on_delivery=lambda *it: delivered.append(it))
+    producer.flush(30)
+    assert [(error, record.key(), record.value()) for error, record in delivered] == [(None, b"key", b"value")]

@@ -91,7 +91,8 @@ class CanaryPartitioner(Base):  # type: ignore[misc]
                 count, available = len(partitions), [id for id, one in partitions.items() if one.leader >= 0]
             self._known[topic] = (time.monotonic(), count, available)
         partition = _next(self._of(topic, count), key, len(value or b""), lambda: available)
-        producer.produce(topic, value, key, partition=partition, **options)
+        # By keyword, because `Producer` and `SerializingProducer` take these in opposite orders.
+        producer.produce(topic, value=value, key=key, partition=partition, **options)
 
 
 def _partitions(producer: Any, topic: str, *, is_known: bool) -> dict[int, Any]:
