@@ -46,13 +46,19 @@ def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Path]:
     """Ray keeps files in the home folder, and would tell its makers that it is used."""
     monkeypatch.setenv("HOME", str(tmp_path))
     monkeypatch.setenv("RAY_USAGE_STATS_ENABLED", "0")
+    # Listen on loopback only.
+    monkeypatch.setenv("RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER", "0")
+    # Without this file Ray queries cloud metadata services, even with usage statistics off.
+    (tmp_path / "ray_bootstrap_config.yaml").write_text("{}")
     yield tmp_path
 
 
+@pytest.mark.integration
 def test_ray(snapshots: Path, expected: bytes, home: Path) -> None:
     assert table(snapshots, fleet.Ray("local")) == expected
 
 
+@pytest.mark.integration
 def test_dask_with_a_worker_that_is_killed(snapshots: Path, expected: bytes) -> None:
     distributed = importlib.import_module("distributed")
     with distributed.LocalCluster(

@@ -97,7 +97,10 @@ def main(folder: Path, count: int = 500) -> None:
     # Ray keeps its files, a token among them, in the home folder.
     home = folder.resolve() / "home"
     home.mkdir(exist_ok=True)
-    environment = os.environ | {"HOME": str(home), "RAY_USAGE_STATS_ENABLED": "0"}
+    # Without this file Ray queries cloud metadata services. The last variable keeps it on loopback.
+    (home / "ray_bootstrap_config.yaml").write_text("{}")
+    ray = {"RAY_USAGE_STATS_ENABLED": "0", "RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER": "0"}
+    environment = os.environ | {"HOME": str(home)} | ray
     first = None
     for name in ENGINES:
         table = folder / f"{name.replace(' ', '-').replace(',', '')}.csv"
