@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The main job of podstripe on the clusters of examples/data. Needs `podstripe` on PATH: pip install 'podstripe[cli]'
+# The main job of podstripe on the clusters of examples/data. Needs `podstripe` on PATH: `make demo` builds it.
 set -euo pipefail
 cd "$(dirname "$0")/data"
 

@@ -1,5 +1,5 @@
 // Prints how large the .wasm files of the npm package are, and fails above a limit: node tools/wasm-size.mjs FOLDER [--parts]
-// FOLDER is what tools/wasm-build made. With --parts, also which modules of the code the bytes belong to.
+// FOLDER is the release build of the package. With --parts, also which modules of the code the bytes belong to.
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { brotliCompressSync, gzipSync } from "node:zlib";
@@ -22,7 +22,8 @@ function moduleOf(name) {
 
 /** The bytes of each module, the largest first, as the optimiser counts them. */
 function parts(file) {
-  const metrics = execFileSync(OPTIMISER, ["-all", "--func-metrics", file], { encoding: "utf8", maxBuffer: 1 << 28 });
+  const options = ["-Oz", "--debuginfo", "--func-metrics", file];
+  const metrics = execFileSync(OPTIMISER, options, { encoding: "utf8", maxBuffer: 1 << 28 });
   const data = Number(/\[memory-data\] *: (\d+)/.exec(metrics)[1]);
   const sizes = new Map([["data (texts, tables)", data]]);
   for (const [, name, size] of metrics.matchAll(/^func: (.*)\n \[binary-bytes\] *: (\d+)/gm)) {
@@ -41,7 +42,7 @@ for (const [name, limit] of Object.entries(LIMITS)) {
   );
   if (packed > limit * KB) process.exitCode = 1;
   if (option !== "--parts") continue;
-  for (const [part, size] of parts(`${folder}.${name.replace(/.*\//, "")}.named.wasm`)) {
+  for (const [part, size] of parts(`target/modules/release.${name.replace(/.*\//, "")}.wasm`)) {
     console.log(`${shown(size).padStart(9)} KB  ${part}`);
   }
 }

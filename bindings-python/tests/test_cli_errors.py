@@ -3,6 +3,7 @@
 import os
 import shlex
 import signal
+import socket
 import subprocess
 from pathlib import Path
 
@@ -118,11 +119,14 @@ def test_a_directory(tmp_path: Path) -> None:
     assert_one_line(ended.code, ended.out, ended.err)
 
 
-def test_a_file_that_cannot_be_read() -> None:
-    # It opens for anyone, and fails at the first byte for the superuser too.
-    ended = podstripe("place", "--brokers", "/proc/self/mem", *TOPIC)
+def test_a_file_that_cannot_be_read(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    # A socket exists, but not even the superuser can read it as a file.
+    monkeypatch.chdir(tmp_path)
+    with socket.socket(socket.AF_UNIX) as unreadable:
+        unreadable.bind("brokers.sock")
+        ended = podstripe("place", "--brokers", "brokers.sock", *TOPIC)
     assert_one_line(ended.code, ended.out, ended.err)
-    assert "/proc/self/mem" in ended.err
+    assert "brokers.sock" in ended.err
 
 
 def test_a_file_over_the_limit_is_refused_by_the_core(tmp_path: Path) -> None:
@@ -169,11 +173,12 @@ def test_a_reader_that_leaves_early_is_no_error() -> None:
 
 @pytest.mark.parametrize("machine", [(), ("--json",)])
 def test_output_that_cannot_be_written(machine: tuple[str, ...]) -> None:
-    with open("/dev/full", "w") as full:
+    # Writing to a read-only descriptor fails on every platform.
+    with open(os.devnull) as read_only:
         ended = subprocess.run(
-            command([*MAIN_JOB, *machine]), stdout=full, stderr=subprocess.PIPE, text=True, timeout=60
+            command([*MAIN_JOB, *machine]), stdout=read_only, stderr=subprocess.PIPE, text=True, timeout=60
         )
-    assert (ended.returncode, ended.stderr) == (74, "podstripe: standard output: No space left on device\n")
+    assert (ended.returncode, ended.stderr) == (74, "podstripe: standard output: Bad file descriptor\n")
 
 
 @pytest.mark.parametrize(

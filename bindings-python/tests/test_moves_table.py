@@ -6,7 +6,10 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
 
+
+@pytest.mark.integration
 def test_the_document_is_what_the_example_writes(root: Path) -> None:
     example = root / "examples/python/moves_table.py"
     written = subprocess.run([sys.executable, example], check=True, capture_output=True, text=True, timeout=300)

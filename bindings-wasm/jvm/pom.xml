@@ -6,7 +6,7 @@
   <!-- That of Cargo.toml, which tools/jvm-build gives. -->
   <version>${revision}</version>
   <name>podstripe</name>
-  <description>Kafka replica placement with broker pods and canary partitions (KIP-1095), bit-identical to Kafka's own placer</description>
+  <description>Kafka replica placement with broker pods and canary partitions (KIP-1095)</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

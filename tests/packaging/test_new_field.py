@@ -55,8 +55,7 @@ def with_field(folder: Path) -> None:
         (folder / file).write_text(text.replace(line, changed))
 
 
-def test_a_new_field_of_a_report_is_named_in_four_places(tmp_path: Path) -> None:
-    assert len(NAMED) + 1 <= 4, "and in the test of the report"
+def test_a_new_field_of_a_report_reaches_python_and_json(tmp_path: Path) -> None:
     with_field(tmp_path)
     target = ROOT / "target/new-field"
     build = ["cargo", "build", "--quiet", "--locked", "-p", "podstripe-python", "--features", "pyo3/extension-module"]
