@@ -16,6 +16,7 @@ const withVersion = (dependencies, version) =>
 /** The package.json of a package of this repository. */
 export function whole({ name, ...source }, version) {
   const manifest = { name, version, ...source };
+  delete manifest.scripts;
   for (const kind of ["dependencies", "optionalDependencies", "peerDependencies"]) {
     if (manifest[kind]) manifest[kind] = withVersion(manifest[kind], version);
   }
@@ -43,7 +44,8 @@ export function ofPlatform({ name, license, engines }, version, platform) {
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const [source, folder, platform] = process.argv.slice(2);
   const version = execFileSync(fileURLToPath(new URL("version", import.meta.url)), { encoding: "utf8" }).trim();
-  const described = JSON.parse(readFileSync(source, "utf8"));
+  // An installation from source has the built files in dist/npm. A tarball has them at its top level.
+  const described = JSON.parse(readFileSync(source, "utf8").replaceAll("dist/npm/", ""));
   const manifest = platform ? ofPlatform(described, version, platform) : whole(described, version);
   writeFileSync(join(folder, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
 }

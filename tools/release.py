@@ -154,10 +154,6 @@ def commands(version: str) -> list[str]:
         f"for file in ./dist/addons/*.tgz ./dist/podstripe{{,-node,-elements}}-{version}.tgz; do",
         '  npm publish "$file"',
         "done",
-        f"mvn -f bindings-wasm/jvm/pom.xml deploy -Drevision={version}",
-        # The module for Go is fetched from the repository: what is built of it stands on its tag alone.
-        "git switch --detach && git add -f bindings-wasm/go/podstripe.wasm bindings-wasm/go/types.go",
-        f"git commit -m 'podstripe {version} for Go' && git tag bindings-wasm/go/v{version} && git switch -",
     ]
 
 
@@ -182,6 +178,7 @@ def main() -> int:
     if date == "unreleased":
         print(f"\nCHANGELOG.md calls {version} unreleased: replace that by the date before publishing.")
     print("\nTo publish:", *commands(version), sep="\n  ")
+    print("\nThe Go and JVM modules are not published: `make install-go` and `make install-jvm` install them.")
     return 0
 
 

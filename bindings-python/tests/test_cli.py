@@ -140,4 +140,4 @@ def test_without_its_packages_the_command_says_what_to_install(missing: str) -> 
     blocked = f"import sys; sys.modules[{missing!r}] = None; from podstripe.__main__ import main; sys.exit(main())"
     ended = subprocess.run([sys.executable, "-c", blocked], capture_output=True, text=True, timeout=60)
     assert (ended.returncode, ended.stdout) == (2, "")
-    assert ended.stderr == (f"podstripe: the command needs the package {missing}: pip install 'podstripe[cli]'\n")
+    assert ended.stderr == (f"podstripe: the command needs the package {missing}: pip install typer rich\n")

@@ -39,7 +39,20 @@ def test_no_other_file_has_a_copy() -> None:
     )
     texts = (name for name in TRACKED if re.search(r"\.(toml|json|md|py|mjs|js|ts|html|yml)$", name))
     found = [name for name in texts if not re.fullmatch(OWN_WAY, name) and copy.search((ROOT / name).read_text())]
-    assert found == ["Cargo.toml"]
+    assert found == ["Cargo.toml", "bindings-wasm/package.json", "package.json"]
+
+
+def test_the_npm_manifests_for_installing_from_source_agree() -> None:
+    root, binding = (json.loads((ROOT / folder / "package.json").read_text()) for folder in (".", "bindings-wasm"))
+    assert root | {"scripts": None} == binding | {"scripts": None}
+    assert root["version"] == VERSION
+
+
+def test_the_python_manifests_agree() -> None:
+    root = tomllib.loads((ROOT / "pyproject.toml").read_text().replace("bindings-python/", ""))
+    binding = tomllib.loads((ROOT / "bindings-python/pyproject.toml").read_text())
+    assert (root["build-system"], root["project"]) == (binding["build-system"], binding["project"])
+    assert root["tool"]["maturin"] == binding["tool"]["maturin"] | {"manifest-path": "Cargo.toml"}
 
 
 @pytest.mark.parametrize("source", ["bindings-wasm/package.json", "bindings-node/package.json"])

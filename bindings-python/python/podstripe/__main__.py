@@ -22,7 +22,7 @@ def main() -> int:
         from .cli.ending import run
     except ModuleNotFoundError as missing:
         print(
-            f"podstripe: the command needs the package {missing.name}: pip install 'podstripe[cli]'",
+            f"podstripe: the command needs the package {missing.name}: pip install typer rich",
             file=sys.stderr,
         )
         return 2

@@ -27,7 +27,7 @@ def read_live(server: str, config: Path | None, timeout: int | None, parts: Coll
     try:
         import kafka.admin  # noqa: F401  # Loaded here, so that it takes nothing from the time limit.
     except ModuleNotFoundError as missing:
-        cure = "pip install 'podstripe[cli,kafka]'"
+        cure = "pip install 'kafka-python>=3.0.12,<4'"
         raise CommandError(f"--bootstrap-server needs the package kafka-python: {cure}") from missing
 
     from ..kafka import read

@@ -137,6 +137,6 @@ def _store(url: str) -> tuple[Any, str]:
     try:
         from fsspec.core import url_to_fs
     except ModuleNotFoundError as missing:
-        raise ModuleNotFoundError(f"{url}: URLs need the package fsspec: pip install 'podstripe[fleet]'") from missing
+        raise ModuleNotFoundError(f"{url}: URLs need the package fsspec: pip install fsspec") from missing
     store, path = url_to_fs(url)
     return store, path

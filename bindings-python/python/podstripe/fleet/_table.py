@@ -69,7 +69,6 @@ def _pyarrow(path: Path) -> Any:
         import pyarrow
     except ModuleNotFoundError as missing:
         raise ModuleNotFoundError(
-            f"{path}: Parquet needs the package pyarrow: pip install 'podstripe[fleet]'; "
-            "a name that ends in .csv does without"
+            f"{path}: Parquet needs the package pyarrow: pip install pyarrow; a name that ends in .csv does without"
         ) from missing
     return pyarrow

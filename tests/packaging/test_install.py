@@ -1,0 +1,106 @@
+"""Each documented installation route works outside the checkout and gives the same placement.
+
+Routes that compile do so without optimisation and share their compiled dependencies. With FULL_INSTALL=1 they build
+exactly as they do for a user.
+"""
+
+import json
+import os
+import shutil
+import subprocess
+import sys
+import venv
+from pathlib import Path
+
+import pytest
+
+ROOT = Path(__file__).parents[2]
+PROJECTS = Path(__file__).with_name("projects")
+BROKERS = ROOT / "examples/data/kafka-4.4/list-endpoints.txt"
+EXPECTED = "5:3:1,0:4:2,1:5:3,2:0:4"
+VERSION = json.loads((ROOT / "package.json").read_text())["version"]
+QUICK = {
+    "CARGO_TARGET_DIR": str(ROOT / "target/install"),
+    "CARGO_PROFILE_RELEASE_OPT_LEVEL": "0",
+    "CARGO_PROFILE_RELEASE_LTO": "off",
+    "CARGO_PROFILE_RELEASE_CODEGEN_UNITS": "16",
+    "CARGO_INCREMENTAL": "0",
+    "PODSTRIPE_PROFILE": "dev",
+}
+
+
+def run(*command, cwd, quick=False, **variables):
+    inherited = {name: value for name, value in os.environ.items() if name not in ("PYTHONPATH", "MAKEFLAGS")}
+    if quick and not os.environ.get("FULL_INSTALL"):
+        variables |= QUICK
+    ran = subprocess.run(command, cwd=cwd, env=inherited | variables, capture_output=True, text=True)
+    assert ran.returncode == 0, ran.stdout + ran.stderr
+    return ran.stdout.strip()
+
+
+@pytest.fixture(scope="module")
+def clone(tmp_path_factory):
+    """A repository with the working tree's sources and nothing built."""
+    folder = tmp_path_factory.mktemp("clone")
+    run("git", "init", "-q", cwd=folder)
+    run("git", "--work-tree", ROOT, "add", "--all", cwd=folder)
+    settings = ("-c", "user.name=test", "-c", "user.email=test@example.invalid", "-c", "commit.gpgsign=false")
+    run("git", *settings, "commit", "-qm", "Sources", cwd=folder)
+    run("git", "checkout", "-q", ".", cwd=folder)
+    return folder
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "{wheel}[cli]",
+        ".[cli]",
+        "podstripe[cli] @ git+file://{clone}",
+        "podstripe[cli] @ git+file://{clone}#subdirectory=bindings-python",
+    ],
+)
+def test_pip(source, clone, tmp_path):
+    (wheel,) = (ROOT / "dist").glob("*.whl")
+    venv.create(tmp_path, symlinks=True)
+    pip = (sys.executable, "-m", "pip", "--python", tmp_path / "bin/python")
+    run(*pip, "install", "--no-compile", source.format(wheel=wheel, clone=clone), cwd=clone, quick=True)
+    topic = ("--topic", "orders", "--partitions", "4", "--replication-factor", "3", "--seed", "42")
+    assert run("bin/podstripe", "place", "--brokers", BROKERS, *topic, "--replica-assignment", cwd=tmp_path) == EXPECTED
+
+
+@pytest.mark.parametrize("source", ["{tarball}", "git+file://{clone}", "{clone}", "{clone}/bindings-wasm"])
+def test_npm(source, clone, tmp_path):
+    project = shutil.copytree(PROJECTS / "node", tmp_path / "project")
+    source = source.format(tarball=ROOT / f"dist/podstripe-{VERSION}.tgz", clone=clone)
+    run("npm", "install", "--no-audit", "--no-fund", source, cwd=project, quick=True, NODE_ENV="production")
+    assert run("node", "main.mjs", BROKERS, cwd=project).split() == [EXPECTED, EXPECTED]
+
+
+def test_cargo(clone, tmp_path):
+    project = shutil.copytree(PROJECTS / "rust", tmp_path / "project")
+    run("cargo", "init", "--vcs", "none", cwd=project)
+    run("cargo", "add", "podstripe", "--git", clone.as_uri(), cwd=project)
+    assert run("cargo", "run", "-q", BROKERS, cwd=project, quick=True) == EXPECTED
+
+
+def test_go(tmp_path):
+    project = shutil.copytree(PROJECTS / "go", tmp_path / "my project")
+    run(ROOT / "tools/go", "mod", "init", "example.com/project", cwd=project)
+    run("make", "install-go", f"PROJECT={project}", cwd=ROOT)
+    run(ROOT / "tools/go", "vet", ".", cwd=project)
+    assert run(ROOT / "tools/go", "run", ".", BROKERS, cwd=project) == EXPECTED
+
+
+def test_maven(tmp_path):
+    # A local repository that shares the user's downloads, but not their installation of podstripe.
+    repository = tmp_path / "repository"
+    repository.mkdir()
+    for group in (Path.home() / ".m2/repository").glob("*"):
+        if group.name != "podstripe":
+            (repository / group.name).symlink_to(group)
+    options = f"{os.environ.get('MAVEN_OPTS', '')} -Dmaven.repo.local={repository}"
+    project = shutil.copytree(PROJECTS / "java", tmp_path / "project")
+    run("make", "install-jvm", cwd=ROOT, MAVEN_OPTS=options)
+    goal = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies"
+    run("mvn", "-q", "-B", goal, f"-Dpodstripe.version={VERSION}", cwd=project, MAVEN_OPTS=options)
+    assert run("java", "-cp", "target/dependency/*", "Main.java", BROKERS, cwd=project) == EXPECTED
