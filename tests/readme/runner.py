@@ -12,7 +12,7 @@ from pathlib import Path
 ROOT = Path(__file__).parents[2]
 # Commands, a program, or a link to one; and what it prints.
 EXAMPLE = re.compile(
-    r"^(?:```(?P<language>sh|python|go|java)\n(?P<code>.*?)^```|\[[^\]]+\]\((?:\.\./)?(?P<program>\S+\.(?:py|mjs|rs|go|java))\))$"
+    r"^(?:```(?P<language>sh|python|js|go|java)\n(?P<code>.*?)^```|\[[^\]]+\]\((?:\.\./)?(?P<program>\S+\.(?:py|mjs|rs|go|java))\))$"
     r"(?P<printed>\n\n```text\n.*?^```$)?",
     re.M | re.S,
 )
@@ -82,6 +82,8 @@ def run_lines(language: str, code: str, folder: Path) -> subprocess.CompletedPro
     match language:
         case "sh":
             return run("bash", "-c", code, folder=folder)
+        case "js":
+            return run("node", "--input-type=module", "-e", code, folder=ROOT / "target/npm")
         case "go":
             module = folder / "go"
             module.mkdir()

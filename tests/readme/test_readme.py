@@ -1,11 +1,11 @@
-"""The first example is the same in the README and in each language, and runs."""
+"""The first example prints the same in each language, and the pages name only commands that work."""
 
 from __future__ import annotations
 
 import re
 
 import pytest
-from runner import ROOT, run_program
+from runner import ROOT, run, run_program
 
 README = (ROOT / "README.md").read_text(encoding="utf-8")
 LIBRARY = (ROOT / "docs/library.md").read_text(encoding="utf-8")
@@ -18,8 +18,11 @@ def test_each_language_prints_the_same(name: str) -> None:
     assert run_program(name).stdout == shown[1]
 
 
-def test_readme_shows_the_python_example() -> None:
-    assert f"```python\n{(ROOT / 'examples/python/canary.py').read_text(encoding='utf-8')}```" in README
+def test_nothing_suggests_installing_from_a_registry() -> None:
+    by_name = r"""(pip install|npm install|cargo add)\s+["']?podstripe[\w\[\],-]*+(?! @ | --git )"""
+    files = run("git", "ls-files", "*.md", "*.py", "*.js", "*.ts", "*.rs", "*.sh").stdout.splitlines()
+    assert "README.md" in files
+    assert [name for name in files if re.search(by_name, (ROOT / name).read_text(encoding="utf-8"))] == []
 
 
 def test_readme_names_the_commands_that_the_makefile_has() -> None:
