@@ -10,6 +10,7 @@ const COMMON = [
   "README.md",
   "api.js",
   "arguments.js",
+  "deprecated.js",
   "error.js",
   "fields.js",
   "index.d.ts",

@@ -15,7 +15,7 @@ toReplicaAssignment("orders"); // wrong
 place({ brokers, topics: [], spread: "even" }); // wrong
 audit({ brokers }); // wrong
 generate({ brokers, current: [], bestOf: 2 }); // wrong
-place({ brokers, topics: [], rules: [{ pod: "canary", ranges: new Set([[0, 1] as const]) }] }); // wrong
+place({ brokers, topics: [], rules: [{ pod: "canary", ranges: new Set([0, 1]) }] }); // wrong
 preflight({ brokers, topics: [{ name: "orders", partitions: 20 }] }); // wrong
 blastRadius({ current: [], pods: "canary" }); // wrong
 explain({ brokers, topics: [], resonance: 100 }); // wrong
