@@ -80,11 +80,13 @@ public-api:
 # Tier 2: the suites that need only Rust, Python and Node, on development builds.
 .PHONY: test test-rust test-no-std test-python test-js test-vectors test-compat
 
+# test-compat runs after lint, because both write rustdoc's JSON to the same file.
 test:
 	@tools/need rust python node
 	$(MAKE) $(IN_PARALLEL) $(VENV)/test.group js
 	$(MAKE) $(IN_PARALLEL) python npm-tools
-	$(MAKE) $(IN_PARALLEL) test-python test-rust lint test-unit test-js test-no-std test-vectors test-compat
+	$(MAKE) $(IN_PARALLEL) test-python test-rust lint test-unit test-js test-no-std test-vectors
+	$(MAKE) --no-print-directory test-compat
 
 test-rust:
 	@tools/need rust

@@ -47,7 +47,9 @@ def with_field(folder: Path) -> None:
     )
     for member in members:
         shutil.copytree(
-            ROOT / member, folder / member, ignore=shutil.ignore_patterns("node_modules", "*.so", "__pycache__")
+            ROOT / member,
+            folder / member,
+            ignore=shutil.ignore_patterns("node_modules", "target", "*.so", "__pycache__"),
         )
     for file, (line, changed) in NAMED.items():
         text = (folder / file).read_text()
