@@ -133,7 +133,10 @@ class TestOnATerminal:
     def test_sizes_and_times_are_for_people(self, plan: Path) -> None:
         shown = on_terminal("impact", plan, *EVERYTHING, columns=100)
         rows = plain(shown).splitlines()
-        assert rows[:2] == SHOWN.splitlines()[:2]
+        assert rows[:2] == [
+            "copied    2 replicas of 2 partitions, 622.9 kB, or 339.7 kB from the last tiered offset on",
+            "time      at least 5 min 10 s at 1.0 kB a second",
+        ]
         assert "\x1b[33mpartitions that break the rule: 9 -> 7" in shown
 
     @pytest.mark.parametrize("columns", [60, 100, 160])
