@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import subprocess
 import sys
-import tarfile
 import venv
 import zipfile
 from pathlib import Path
@@ -58,8 +57,8 @@ def test_the_wheel(tmp_path: Path) -> None:
 
 def test_a_wheel_built_from_the_source_archive(tmp_path: Path) -> None:
     archive = only("podstripe-*.tar.gz")
-    with tarfile.open(archive) as files:
-        files.extractall(tmp_path / "unpacked", filter="data")
+    (tmp_path / "unpacked").mkdir()
+    subprocess.run(["tar", "-xzf", archive], cwd=tmp_path / "unpacked", check=True)
     (source,) = (tmp_path / "unpacked").iterdir()
     built = run(
         *(sys.executable, "-m", "maturin", "build", "-q", "--offline", "-o", tmp_path / "wheels"),
