@@ -66,10 +66,10 @@ test("a link that is copied opens with all that was seen", async () => {
 
 test("undo and redo: buttons, keys, and the browser's Back and Forward", async () => {
   const { page, faults, close } = await site.page();
-  const settled = (count) => linked(page, ({ design }) => design?.partitions === count);
+  const linkedTo = (count) => linked(page, ({ design }) => design?.partitions === count);
   assert.ok(await button(page, "Undo").isDisabled());
   await partitions(page).fill("30");
-  await settled(30);
+  await linkedTo(30);
   await button(page, "broker 1, pod stable").click();
   await says(page, "With broker 1 broken, of 30 partitions");
   await linked(page, ({ design }) => design?.broken.length === 1);
