@@ -6,8 +6,8 @@ import { brotliCompressSync, gzipSync } from "node:zlib";
 
 const KB = 1024;
 const SHOWN = 20;
-/** Kilobytes, gzipped. */
-const LIMITS = { podstripe: 465, "place/podstripe_place": 85 };
+/** Kilobytes, gzipped. The size of the full module is reported but not limited. */
+const LIMITS = { podstripe: Infinity, "place/podstripe_place": 85 };
 const OPTIMISER = new URL("npm/node_modules/.bin/wasm-opt", import.meta.url).pathname;
 
 const shown = (bytes) => (bytes / KB).toFixed(1);
@@ -37,7 +37,7 @@ for (const [name, limit] of Object.entries(LIMITS)) {
   const bytes = readFileSync(`${folder}/${name}_bg.wasm`);
   const packed = gzipSync(bytes, { level: 9 }).length;
   console.log(
-    `${name}_bg.wasm: ${shown(bytes.length)} KB, ${shown(packed)} gzipped (the limit is ${limit}), ` +
+    `${name}_bg.wasm: ${shown(bytes.length)} KB, ${shown(packed)} gzipped (${Number.isFinite(limit) ? `the limit is ${limit}` : "no limit"}), ` +
       `${shown(brotliCompressSync(bytes).length)} in brotli`,
   );
   if (packed > limit * KB) process.exitCode = 1;

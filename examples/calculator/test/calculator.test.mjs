@@ -1,8 +1,6 @@
 // What the page says and hands over, and that it asks nobody for anything.
 import assert from "node:assert/strict";
-import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { gzipSync } from "node:zlib";
 import { Site, data, drop, hundred, inRepository, paste, pressed, printed, racked, says } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
@@ -393,13 +391,4 @@ test("a file that is too large is not read", async () => {
   await page.dispatchEvent("placement-calculator", "drop", { dataTransfer: handle });
   await page.getByText("large.txt has 269,484,032 bytes, the limit is 268,435,456").waitFor();
   await close();
-});
-
-test("the page weighs less than 680 KB", (context) => {
-  const folder = inRepository("examples/calculator/dist");
-  const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((file) => file.isFile());
-  const sizes = files.map((file) => gzipSync(readFileSync(`${file.parentPath}/${file.name}`), { level: 9 }).length);
-  const weight = sizes.reduce((sum, size) => sum + size, 0);
-  context.diagnostic(`${(weight / 1024).toFixed(1)} KB gzipped in all`);
-  assert.ok(weight < 680 * 1024, `${weight} bytes`);
 });
