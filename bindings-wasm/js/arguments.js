@@ -77,8 +77,14 @@ class Writer {
 
   #parts(value, depth) {
     if (depth > DEEPEST) this.#left = 0;
-    const plain = depth <= LARGE ? plainText(value, depth) : undefined;
-    if (plain !== undefined) return plain;
+    if (depth <= LARGE) {
+      const budget = { left: this.#left };
+      const plain = plainText(value, depth, budget);
+      if (plain !== undefined) {
+        this.#left = budget.left;
+        return plain;
+      }
+    }
     if (value instanceof Int32Array) return `[${Int32Array.prototype.join.call(value)}]`;
     if (value instanceof DataView) return mark("DataView");
     if (Array.isArray(value) || ArrayBuffer.isView(value)) return this.#list(value, depth);
@@ -121,8 +127,8 @@ class Writer {
  * What the language's own writer says, which is two to three times as quick, if it says all exactly as the one above does:
  * so it is for nearly every request.
  */
-function plainText(value, depth) {
-  if (!isPlain(value, depth, { left: MOST })) return undefined;
+function plainText(value, depth, budget) {
+  if (!isPlain(value, depth, budget)) return undefined;
   const text = JSON.stringify(value);
   // What may be a lone surrogate.
   return text.includes("\\ud") ? undefined : text;

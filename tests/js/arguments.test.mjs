@@ -96,5 +96,6 @@ test("what has no end is left off where core has refused it", () => {
 test("writing stops at the depth limit and at the limit on values", () => {
   const nested = (levels, width) => (levels === 0 ? 0 : Array(width).fill(nested(levels - 1, width)));
   assert.ok(text(nested(40, 2)).length < 1000);
+  assert.ok(text(nested(4, 1000)).length < 2 ** 27);
   assert.ok(text(nested(8, 100)).length < 2 ** 27);
 });
