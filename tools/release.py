@@ -25,7 +25,7 @@ CRATES = ("podstripe-placement", "podstripe")
 # crates.io takes no more.
 LIMIT = 10 * 1024 * 1024
 # Of what pip installs beside the package. They ask for their notice alone; the Rust crates are judged by deny.toml.
-LICENCES = {"Apache-2.0", "BSD-2-Clause", "BSD-3-Clause", "ISC", "MIT", "PSF-2.0"}
+LICENCES = {"Apache-2.0", "BSD-2-Clause", "BSD-3-Clause", "ISC", "MIT", "MIT-0", "PSF-2.0"}
 # What npm packages need that is not ours: under the BSD licence.
 FOREIGN = {"lit"}
 # Packages without a licence expression name it in words.
@@ -164,7 +164,8 @@ def main() -> int:
     wrong = [f"{file.relative_to(ROOT)} is not built" for file in expected if not file.exists()]
     wrong += faults(packages, version)
     licences = python_dependencies(ROOT)
-    wrong += [f"{name} has the licence {named}" for name, named in licences.items() if named not in LICENCES]
+    rejected = [name for name, named in licences.items() if not set(named.split(" OR ")) <= LICENCES]
+    wrong += [f"{name} has the licence {licences[name]}" for name in rejected]
     date, entry = changes((ROOT / "CHANGELOG.md").read_text(), version)
     if not entry:
         wrong.append(f"CHANGELOG.md has no entry for {version}")
