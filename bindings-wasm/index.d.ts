@@ -239,18 +239,22 @@ export type NoteCode =
   | "ONLY_CANARY_MEMBERS"
   | "ONLY_CANARY_PARTITIONS"
   | "OVER_LIMIT"
+  | "PARTIAL_VIEW"
   | "PARTITIONS_MISSING"
   | "PARTITIONS_OFFLINE"
   | "PARTITION_ERRORS"
+  | "PLAN_NOT_JSON"
   | "RACKS_UNKNOWN"
   | "REASSIGNMENT_IN_FLIGHT"
   | "RENAMED_LOGS_NOT_SHOWN"
   | "RULE_IGNORED"
   | "SEVERAL_OUTPUTS"
+  | "SIMILAR_LABELS"
   | "SUBSCRIPTIONS_UNKNOWN"
   | "THROTTLE_OVERRUN"
   | "TOPIC_ERRORS"
   | "TOPIC_ID_UNKNOWN"
+  | "TOPIC_RECREATED"
   | "TOPICS_MISSING"
   | "UNKNOWN_BROKERS";
 
@@ -843,6 +847,7 @@ export type FindingCode =
   | "BROKER_FENCED"
   | "BROKER_NOT_REGISTERED"
   | "BROKER_SHUTTING_DOWN"
+  | "CANARY_NOT_DEPLOYED"
   | "CANARY_OUTSIDE_POD"
   | "CANCEL_FIRST"
   | "CONFLICTING_POD_RULES"
@@ -875,7 +880,9 @@ export type FindingCode =
   | "OFFLINE_BROKER"
   | "OFFLINE_PARTITION"
   | "ORDINARY_INSIDE_POD"
+  | "PARTIAL_VIEW"
   | "PLAN_CHANGES_NOTHING"
+  | "PLAN_NOT_JSON"
   | "PLAN_WITHHELD"
   | "PODLESS_BROKER"
   | "PODLESS_BROKERS"
@@ -885,6 +892,7 @@ export type FindingCode =
   | "POD_RACKS_NARROW"
   | "POD_TOO_SMALL"
   | "PREFERRED_LEADER_UNAVAILABLE"
+  | "QUORUM_AT_RISK"
   | "RACKS_NARROW"
   | "RACKS_UNKNOWN"
   | "REASSIGNMENT_IN_FLIGHT"
@@ -893,7 +901,10 @@ export type FindingCode =
   | "REPLICATION_FACTOR"
   | "REPLICATION_FACTOR_CHANGE"
   | "REPLICA_SKEW"
+  | "RESTART_BLOCKED"
+  | "RESTART_NEEDS_DOWNTIME"
   | "RULE_IGNORED"
+  | "SIMILAR_LABELS"
   | "TOO_FEW_BROKERS"
   | "TOPIC_MARKED_FOR_DELETION"
   | "UNAVAILABLE_BROKER"
@@ -1421,7 +1432,14 @@ export interface BlastRadius {
 /** Which partitions a pod, a rack or any set of brokers can hurt. */
 export function blastRadius(request: BlastRadiusRequest): BlastRadius;
 
-export interface RolloutRequest extends RulesOptions {
+export interface RolloutSafeguards {
+  /** The voters of the KRaft quorum, or `[]` for ZooKeeper. Defaults to those of a snapshot among the inputs. */
+  voters?: readonly number[] | string | null;
+  /** Also schedules restarts that are unsafe even on a healthy cluster, as with a replication factor of 1. */
+  allowDowntime?: boolean | null;
+}
+
+export interface RolloutRequest extends RulesOptions, RolloutSafeguards {
   brokers: BrokersLike;
   current: CurrentLike;
   minInsyncReplicas?: number | null;
@@ -1462,6 +1480,10 @@ export interface Rollout {
   margin: number;
   notChecked: NotChecked[];
   notes: Note[];
+  verdict: "fine" | "findings";
+  counts: Counts;
+  /** Why brokers must wait, and the risks that remain. A broker that waits for the quorum or the canary pod has a `count` of 0. */
+  findings: Finding[];
 }
 
 /** The order of a deployment: the canary pod first, and which brokers can be down together. */
@@ -1818,6 +1840,9 @@ export function copyTime(request: {
 /** Whose records and readers are meant: those of clients that run a new build first, or of all others. */
 export type Traffic = "canary" | "other";
 
+/** The key hash of the Java client and kafkajs, of librdkafka, or of `@platformatic/kafka`. */
+export type KeyHash = "murmur2" | "crc32" | "murmur2-unsigned";
+
 /** What a producer sends to a topic. */
 export interface Producer {
   /** How many partitions the topic has. */
@@ -1827,6 +1852,10 @@ export interface Producer {
   traffic?: Traffic | null;
   /** For so many bytes, records without a key stay with a partition: `batch.size`, 16384 if it is not given. */
   batchSize?: number | null;
+  /** Defaults to `"murmur2"`. With `preserveKeys`, a plug-in defaults to its client's hash. */
+  hash?: KeyHash | null;
+  /** Whether a key keeps its stock partition, unless that belongs to the other traffic. Defaults to false. */
+  preserveKeys?: boolean | null;
 }
 
 /** Says for each record which partition it goes to. */
@@ -1857,7 +1886,7 @@ export function createPartitioner(
 ): () => (record: {
   topic: string;
   partitionMetadata: { partitionId: number; leader: number }[];
-  message: { key?: string | Uint8Array | null; value: string | Uint8Array | null };
+  message: { key?: string | Uint8Array | null; value: string | Uint8Array | null; partition?: number | null };
 }) => number;
 
 /**
@@ -1879,6 +1908,8 @@ export interface KeyPartitions {
   /** The same if the producer knew of no canary; `null` for a record without a key. */
   withoutRule: (number | null)[];
   notes: Note[];
+  /** The share of all keys that change partition when a producer with the same hash adopts this partitioner. */
+  moved: Share;
 }
 
 /** The partitions of many records at once. `null` stands for a record without a key. */

@@ -29,4 +29,7 @@ mod _native {
     /// How long a text may be, so that nobody reads a longer file.
     #[pymodule_export]
     const MAX_TEXT_BYTES: usize = podstripe::limits::MAX_TEXT_BYTES;
+    /// The maximum size of a JSON input.
+    #[pymodule_export]
+    const MAX_JSON_BYTES: usize = podstripe::limits::MAX_JSON_BYTES;
 }

@@ -157,6 +157,11 @@ impl Placement {
         guarded(py, || Ok(self.answer().to_reassignment_json()))
     }
 
+    /// Passes the same plan to `write` in pieces, so that it need not fit in memory.
+    fn write_reassignment_json(&self, write: &Bound<'_, PyAny>) -> PyResult<()> {
+        self.answer().write_reassignment_json(|piece| write.call1((piece,)).map(drop))
+    }
+
     /// All placed replicas in columns, which every data frame takes: `polars.DataFrame(placed.to_columns())`.
     ///
     /// `topic`, `partition`, `position` (0 for the preferred leader) and `broker`, a row for each replica.

@@ -45,6 +45,14 @@ function comment(doc, fields, indent = "") {
   return about.length + parameters.length === 0 ? [] : [`${indent}/**`, ...about, ...parameters, `${indent} */`];
 }
 
+/** Fields added since 900cf7f. Their records keep a constructor without them, so that existing programs compile. */
+const ADDED = {
+  KeyPartitions: ["moved"],
+  PartitionForRequest: ["hash", "preserveKeys"],
+  Rollout: ["verdict", "counts", "findings"],
+  RolloutRequest: ["voters", "allowDowntime"],
+};
+
 function record({ name, doc, fields }, isAsked) {
   const components = fields.map((field) => {
     // A limit that an error names may be beyond 32 bits; counts and ids of answers are not.
@@ -72,20 +80,23 @@ function record({ name, doc, fields }, isAsked) {
     "@JsonInclude(JsonInclude.Include.NON_NULL)",
     `public record ${name}(`,
     `    ${listed.join(",\n    ")}) {`,
+    ...(ADDED[name] ? constructorWithout(name, components, ({ own }) => ADDED[name].includes(own)) : []),
     ...body,
     "}",
     "",
   ];
 }
 
+function constructorWithout(name, components, isOmitted) {
+  const needed = components.filter((component) => !isOmitted(component));
+  const all = components.map((component) => (isOmitted(component) ? "null" : component.own));
+  return [`  public ${name}(${needed.map(({ text }) => text).join(", ")}) {`, `    this(${all.join(", ")});`, "  }"];
+}
+
 /** The short constructor, and a copy with one field changed for each. */
 function making(name, components) {
-  const needed = components.filter(({ isOptional }) => !isOptional);
-  const all = components.map(({ own, isOptional }) => (isOptional ? "null" : own));
   return [
-    `  public ${name}(${needed.map(({ text }) => text).join(", ")}) {`,
-    `    this(${all.join(", ")});`,
-    "  }",
+    ...constructorWithout(name, components, ({ isOptional }) => isOptional),
     ...components.flatMap(({ own, text }) => [
       "",
       `  public ${name} with${pascal(own)}(${text}) {`,

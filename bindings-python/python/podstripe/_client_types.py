@@ -79,6 +79,8 @@ class KeyPartitions(Answer):
     partitions: tuple[int | None, ...]
     without_rule: tuple[int | None, ...]
     notes: tuple[Note, ...] = ()
+    moved: Share | None = None
+    """The share of all keys that change partition when a producer with the same hash adopts this partitioner."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -1,12 +1,13 @@
 """The compiled part. `stubtest` holds this file against it."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, final, overload
 
 from ._errors import PlacementError
 from ._types import BrokerLoad, Exposure, PlacementWarning, Spec
 
 __all__ = [
+    "MAX_JSON_BYTES",
     "MAX_TEXT_BYTES",
     "VERSION",
     "AnswerJson",
@@ -22,6 +23,7 @@ __all__ = [
     "topic_at",
 ]
 
+MAX_JSON_BYTES: int
 MAX_TEXT_BYTES: int
 VERSION: str
 
@@ -62,6 +64,8 @@ class Placement:
     @property
     def load(self) -> tuple[BrokerLoad, ...]: ...
     def to_json(self) -> str: ...
+    def write_reassignment_json(self, write: Callable[[str], object]) -> None:
+        """Passes the same plan to `write` in pieces, so that it need not fit in memory."""
     def to_columns(self) -> dict[str, list[Any]]: ...
     def to_reassignment_json(self) -> str: ...
     def to_replica_assignment(self, topic: str | None = None) -> str: ...

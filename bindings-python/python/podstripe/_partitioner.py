@@ -10,7 +10,7 @@ from ._native import Partitioner as Partitioner
 
 if TYPE_CHECKING:
     from ._client_types import KeyGrowth, KeyPartitions
-    from .typing import CanaryLike, Traffic
+    from .typing import CanaryLike, KeyHash, Traffic
 
 
 def partitioner(
@@ -20,12 +20,17 @@ def partitioner(
     traffic: Traffic | None = None,
     batch_size: int | None = None,
     topic: str | None = None,
+    hash: KeyHash | None = None,
+    preserve_keys: bool | None = None,
 ) -> Partitioner:
     """Make a producer's partitioner for a topic with so many partitions, to be asked for each record.
 
     Canary traffic goes to canary partitions and all other traffic to the others: within these as Kafka's own
     partitioner does it within a topic. Records without a key stay with a partition for `batch_size` bytes, by default
     16384. Errors name the `topic`, if it is given.
+
+    With `preserve_keys`, a key keeps the partition that the stock partitioner with this `hash` (default "murmur2")
+    gives it, unless that partition belongs to the other traffic.
 
     >>> own = partitioner(20, canary={"interval": 10}, traffic="canary")
     >>> own.partition(b"order-1"), own.partition(None, size=120, random=1)
@@ -44,6 +49,8 @@ def partition_for(
     sizes: Sequence[int] | None = None,
     random: Sequence[int] | None = None,
     available: Sequence[int] | None = None,
+    hash: KeyHash | None = None,
+    preserve_keys: bool | None = None,
 ) -> KeyPartitions:
     """Say which partitions records with these keys go to, all at once; `None` stands for a record without a key.
 

@@ -25,12 +25,18 @@ def rollout(
     at_once: int | None = None,
     pod_order: Sequence[str] | None = None,
     controller: int | None = None,
+    voters: Sequence[int] | str | None = None,
+    allow_downtime: bool | None = None,
 ) -> Rollout:
     """Order the brokers for a deployment: the canary pod first, and in each pod groups that can be down together.
 
     No step takes a partition offline, or below its minimum in sync plus `margin`. With the rule "strict", no two
     brokers of a group share a partition. At most `at_once` brokers are down together; the active `controller` comes
     last.
+
+    A majority of the quorum's `voters` keeps running. They default to those of a snapshot among the inputs; pass `[]`
+    for ZooKeeper. `allow_downtime` also schedules restarts that are unsafe even on a healthy cluster, as with a
+    replication factor of 1.
 
     >>> rows = [{"partition": 0, "replicas": [1, 2, 3]}, {"partition": 1, "replicas": [2, 3, 4]}]
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 5)]

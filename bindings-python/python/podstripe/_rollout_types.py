@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Literal
 
 from ._answer import Answer, Rows, with_rows
 from ._impact_types import PartitionAt
-from ._types import NotChecked, Note, Share
+from ._states import Counts, Finding
+from ._types import NotChecked, Note, Share, Verdict
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +44,9 @@ class RolloutStep:
 @with_rows
 @dataclass(frozen=True, slots=True)
 class WaitingBroker:
-    """A broker whose restart would take `count` partitions below their minimum in sync; the first of them are named."""
+    """A broker whose restart would take `count` partitions below their minimum in sync; the first of them are named.
+
+    `count` is 0 if it waits for the quorum or the canary pod."""
 
     broker: int
     count: int
@@ -62,3 +65,6 @@ class Rollout(Answer):
     margin: int
     not_checked: Rows[NotChecked] = ()
     notes: Rows[Note] = ()
+    verdict: Verdict = "fine"
+    counts: Counts = field(default_factory=dict, hash=False)
+    findings: Rows[Finding] = ()

@@ -29,6 +29,7 @@ __all__ = [
     "GroupsLike",
     "Half",
     "IdsLike",
+    "KeyHash",
     "LogDirsLike",
     "MembersLike",
     "NamesLike",
@@ -50,6 +51,9 @@ __all__ = [
 BrokerOrder = Literal["controller", "given"]
 Half = Literal["current", "proposed"]
 """Which plan is meant of a text that has two."""
+KeyHash = Literal["murmur2", "crc32", "murmur2-unsigned"]
+"""The key hash of the Java client, of librdkafka, or of @platformatic/kafka."""
+
 Traffic = Literal["canary", "other"]
 """Whose records are meant: those of clients that run a new build first, or of all others."""
 

@@ -31,6 +31,7 @@ pub(super) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::ObserversLost => ("partition", "have observers, which the plan makes ordinary replicas"),
         FindingCode::TopicMarkedForDeletion => ("topic", "of the plan are marked for deletion"),
         FindingCode::DirectoryMove => ("partition", "have replicas that move to another log directory"),
+        FindingCode::SimilarLabels => ("name", "of pods or racks are blank or look like another name"),
         FindingCode::NoOp => ("partition", "of the plan stay as they are"),
         _ => return None,
     })

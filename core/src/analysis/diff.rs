@@ -11,6 +11,7 @@
 //! ```
 
 use alloc::{
+    collections::BTreeSet,
     format,
     string::{String, ToString},
     sync::Arc,
@@ -151,6 +152,16 @@ pub struct BrokerChange {
 /// If the second is a plan, partitions that it does not name stay as they are and are not listed.
 #[must_use]
 pub fn diff(before: &[Row<'_>], after: &[Row<'_>], after_is_plan: bool) -> Diff {
+    diff_with_recreated(before, after, after_is_plan, &BTreeSet::new())
+}
+
+/// Like [`diff`], but lists every partition of the `recreated` topics as removed and added.
+pub(crate) fn diff_with_recreated(
+    before: &[Row<'_>],
+    after: &[Row<'_>],
+    after_is_plan: bool,
+    recreated: &BTreeSet<&str>,
+) -> Diff {
     let mut diff = Diff::default();
     let index = BrokerIndex::new(before.iter().chain(after).flat_map(|row| row.replicas).copied());
     diff.brokers =
@@ -162,6 +173,11 @@ pub fn diff(before: &[Row<'_>], after: &[Row<'_>], after_is_plan: bool) -> Diff 
             (None, None) => break,
             (Some(_), None) => Ordering::Less,
             (None, Some(_)) => Ordering::Greater,
+            (Some(before), Some(after))
+                if before.topic == after.topic && recreated.contains(before.topic) =>
+            {
+                Ordering::Less
+            }
             (Some(before), Some(after)) => before.key().cmp(&after.key()),
         };
         let before = if order == Ordering::Greater { None } else { before.next() };

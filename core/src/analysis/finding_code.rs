@@ -16,6 +16,8 @@ codes! {
         BrokerNotRegistered = "BROKER_NOT_REGISTERED",
         /// A broker with replicas is shutting down.
         BrokerShuttingDown = "BROKER_SHUTTING_DOWN",
+        /// No broker of an isolated pod can be restarted, so a new build cannot be tried there first.
+        CanaryNotDeployed = "CANARY_NOT_DEPLOYED",
         /// A partition that a rule confines to a pod has replicas outside it.
         CanaryOutsidePod = "CANARY_OUTSIDE_POD",
         /// A reassignment in flight has to be cancelled first: it keeps the plan from completing, or from keeping all its replicas.
@@ -80,8 +82,12 @@ codes! {
         OfflinePartition = "OFFLINE_PARTITION",
         /// A partition that no rule matches has replicas in an isolated pod.
         OrdinaryInsidePod = "ORDINARY_INSIDE_POD",
+        /// Topics or their settings may be missing from the input, so the result does not cover the whole cluster.
+        PartialView = "PARTIAL_VIEW",
         /// Every partition of the plan stays as it is: perhaps it is the saved current assignment.
         PlanChangesNothing = "PLAN_CHANGES_NOTHING",
+        /// The plan file has text before its JSON, so kafka-reassign-partitions rejects it.
+        PlanNotJson = "PLAN_NOT_JSON",
         /// No plan is given because it would not reach the goal; a partial one can be asked for.
         PlanWithheld = "PLAN_WITHHELD",
         /// A broker with replicas has no pod, so it belongs to every pod.
@@ -100,6 +106,8 @@ codes! {
         PodTooSmall = "POD_TOO_SMALL",
         /// The reassignment would make a broker the preferred leader that is not in sync and cannot lead.
         PreferredLeaderUnavailable = "PREFERRED_LEADER_UNAVAILABLE",
+        /// Restarting a voter would leave the controller quorum without a majority.
+        QuorumAtRisk = "QUORUM_AT_RISK",
         /// The replicas of a partition are in fewer racks than they could be.
         RacksNarrow = "RACKS_NARROW",
         /// The source of the brokers cannot show racks, so the spread over them is not judged.
@@ -116,8 +124,14 @@ codes! {
         ReplicationFactorChange = "REPLICATION_FACTOR_CHANGE",
         /// A broker has far more replicas than an even share.
         ReplicaSkew = "REPLICA_SKEW",
+        /// Brokers cannot be restarted until other replicas are back in sync.
+        RestartBlocked = "RESTART_BLOCKED",
+        /// Partitions have no spare replica even when all are in sync, so waiting does not make a restart safe.
+        RestartNeedsDowntime = "RESTART_NEEDS_DOWNTIME",
         /// A rule does nothing, as no broker that can take replicas declares its pod.
         RuleIgnored = "RULE_IGNORED",
+        /// Names of pods or racks are blank or look alike, but count as separate pods or racks.
+        SimilarLabels = "SIMILAR_LABELS",
         /// Too few brokers can take the replicas of partitions: these cannot reach the goal, or never keep their rule.
         TooFewBrokers = "TOO_FEW_BROKERS",
         /// A topic of the plan is marked for deletion.
@@ -169,6 +183,7 @@ impl FindingCode {
             | Self::UnknownPod => &[Error],
             // An error of what cannot be done; a plan that is made around it warns.
             Self::CancelFirst
+            | Self::CanaryNotDeployed
             | Self::KeptReplicaUnavailable
             | Self::NothingLeftInSync
             | Self::NothingToCopyFrom

@@ -13,6 +13,7 @@ use crate::{
     cluster::{Broker, BrokerId, Cluster},
     error::Error,
     placement::{Eligibility, EligibleSet},
+    state::is_stopped_in_unknown_rack,
 };
 
 /// Up to so many replicas are compared with each other, more are sorted.
@@ -78,9 +79,9 @@ impl<'a> Judge<'a> {
             members,
             sets: Vec::new(),
         };
-        judge.racks = judge.racks_of(judge.index.ids());
+        judge.racks = judge.racks_of(&judge.located(judge.index.ids()));
         for set in eligibility.sets() {
-            let racks = judge.racks_of(&set.brokers);
+            let racks = judge.racks_of(&judge.located(&set.brokers));
             judge.sets.push(Set { brokers: BrokerIndex::of(set.brokers.clone()), racks });
         }
         judge
@@ -139,6 +140,10 @@ impl<'a> Judge<'a> {
         let lacks = [
             (self.eligibility.active_rules().is_empty(), NotChecked::ISOLATION),
             (self.rack_aware && self.cluster.racks_unknown(), NotChecked::RACKS),
+            (
+                self.racks_known && self.cluster.brokers().iter().any(is_stopped_in_unknown_rack),
+                NotChecked::STOPPED_RACKS,
+            ),
         ];
         lacks.into_iter().filter(|(lacks, _)| *lacks).map(|(_, check)| check).collect()
     }
@@ -216,6 +221,15 @@ impl<'a> Judge<'a> {
         let racks = self.sets.get(set).filter(|_| self.racks_known)?.racks;
         let (has, could) = (self.racks_of(replicas), racks.min(replicas.len()));
         (has < could).then_some((has, could))
+    }
+
+    /// Returns the brokers whose racks count towards the possible spread.
+    pub(crate) fn located(&self, brokers: &[BrokerId]) -> Vec<BrokerId> {
+        brokers
+            .iter()
+            .copied()
+            .filter(|id| !self.broker(*id).is_some_and(is_stopped_in_unknown_rack))
+            .collect()
     }
 
     /// How many racks these brokers are in. No rack counts as one more; brokers that are not there, as none.

@@ -18,6 +18,13 @@ impl NotChecked {
     pub(crate) const BROKERS: Self = Self { what: "brokers", needs: "the brokers of the cluster" };
     /// Whether racks are spread over.
     pub(crate) const RACKS: Self = Self { what: "racks", needs: "brokers with their racks" };
+    /// The rack spread of partitions on stopped brokers.
+    pub(crate) const STOPPED_RACKS: Self = Self { what: "racks of stopped brokers", needs: "a rack map" };
+    /// Whether a rollout keeps a majority of the controllers running.
+    pub(crate) const QUORUM: Self = Self { what: "the controller quorum", needs: "the ids of its voters" };
+    /// Whether the voters that are not brokers are running.
+    pub(crate) const VOTERS: Self =
+        Self { what: "whether dedicated controllers are running", needs: "a snapshot of the cluster" };
     /// Whether isolation holds.
     pub(crate) const ISOLATION: Self =
         Self { what: "isolation", needs: "a canary pod and interval, or other rules" };

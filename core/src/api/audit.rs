@@ -4,6 +4,7 @@ use alloc::vec::Vec;
 
 use super::{
     answered::requested,
+    input_findings::InputFindings,
     inputs::{state_from_input, version_from},
     place_request::RULES,
     ruled::RuledCluster,
@@ -158,6 +159,9 @@ pub fn audit(request: &AuditRequest) -> Result<Audit, Error> {
     cluster.judged(|judge| {
         let mut audit = analysis::audit(current, judge, options)?;
         audit.notes.clone_from(&request.notes);
+        (audit.verdict, audit.counts) = InputFindings::take(&mut audit.notes, &cluster.cluster)
+            .explained_in(&mut audit.causes)
+            .add_to(&mut audit.findings);
         if is_empty {
             let message = "the listing has no partition: nothing is known but that its filter found none";
             audit.notes.push(Note::new(NoteCode::EmptyListing, message));

@@ -4,9 +4,10 @@ use alloc::{borrow::Cow, collections::BTreeMap, string::String, vec::Vec};
 
 use super::answered::{requested, text_from};
 use crate::{
+    analysis::similar_labels,
     cluster::{Broker, BrokerId, Rack},
     error::{Error, ErrorCode, listed, named},
-    formats::{BrokersText, NoteCode, parse_brokers, parse_name_map, refused},
+    formats::{BrokersText, Note, NoteCode, parse_brokers, parse_name_map, refused},
     value::{ToJson as _, Value, quoted},
 };
 
@@ -86,14 +87,14 @@ fn text_or_json<'a>(name: &str, what: &str, argument: &'a Value) -> Result<Cow<'
 /// ```
 ///
 /// # Errors
-/// Those of the formats; `BROKER_ID_NOT_REGISTERED` if a map names a broker that is not there; `INVALID_REQUEST` if a map
+/// Those of the formats; `BROKER_ID_NOT_REGISTERED` if a map names a broker that a complete listing lacks; `INVALID_REQUEST` if a map
 /// and the brokers' text give a broker different names.
 pub fn read_brokers(request: &BrokersRequest<'_>) -> Result<BrokersText, Error> {
     let mut read = parse_brokers("brokers", &request.brokers)?;
     let BrokersText { brokers, notes } = &mut read;
     if let Some(racks) = &request.racks {
         let racks = parse_name_map("racks", racks)?;
-        check_known("racks", &racks, brokers)?;
+        check_known("racks", &racks, brokers, notes)?;
         for broker in &mut *brokers {
             // A rack map speaks of all brokers: one that it leaves out has no rack.
             let rack = racks.get(&broker.id).cloned().flatten();
@@ -103,6 +104,7 @@ pub fn read_brokers(request: &BrokersRequest<'_>) -> Result<BrokersText, Error> 
                 }
                 (Rack::Named(known), _) => Rack::Named(known.clone()),
                 (_, Some(rack)) => Rack::Named(rack),
+                (Rack::Unknown, None) if broker.fenced => Rack::Unknown,
                 (_, None) => Rack::None,
             };
         }
@@ -110,7 +112,7 @@ pub fn read_brokers(request: &BrokersRequest<'_>) -> Result<BrokersText, Error> 
     }
     if let Some(pods) = &request.pods {
         let pods = parse_name_map("pods", pods)?;
-        check_known("pods", &pods, brokers)?;
+        check_known("pods", &pods, brokers, notes)?;
         for broker in &mut *brokers {
             match (&broker.pod, pods.get(&broker.id).cloned().flatten()) {
                 (Some(known), Some(pod)) if *known != pod => {
@@ -121,6 +123,7 @@ pub fn read_brokers(request: &BrokersRequest<'_>) -> Result<BrokersText, Error> 
             }
         }
     }
+    notes.extend(similar_labels(brokers).iter().map(|message| Note::new(NoteCode::SimilarLabels, message)));
     Ok(read)
 }
 
@@ -128,12 +131,21 @@ fn check_known(
     source: &str,
     map: &BTreeMap<BrokerId, Option<String>>,
     brokers: &[Broker],
+    notes: &mut Vec<Note>,
 ) -> Result<(), Error> {
     let mut ids: Vec<BrokerId> = brokers.iter().map(|broker| broker.id).collect();
     ids.sort_unstable();
     let unknown: Vec<BrokerId> = map.keys().filter(|id| ids.binary_search(id).is_err()).copied().collect();
     match unknown.first() {
         None => Ok(()),
+        Some(_) if notes.iter().any(|note| note.code == NoteCode::FencedBrokersMissing) => {
+            let message = format_args!(
+                "{source}: ignored {}, which the cluster does not list; a stopped broker is missing from this input",
+                named(&unknown)
+            );
+            notes.push(Note::new(NoteCode::UnknownBrokers, message));
+            Ok(())
+        }
         Some(first) => Err(refused(
             source,
             ErrorCode::BrokerIdNotRegistered,

@@ -5,11 +5,11 @@ use alloc::{collections::BTreeSet, format, vec::Vec};
 use super::{Partitions, PlaceRequest};
 use crate::{
     cluster::Cluster,
-    error::{Error, ErrorCode},
+    error::{Error, ErrorCode, named},
     limits::{MAX_PARTITIONS, MAX_REPLICAS, MAX_RULES, MAX_TOPICS},
     placement::{CanarySpec, IsolationRule, IsolationRules},
     spelling::Name,
-    state::name_fault,
+    state::{ids_where, is_stopped_in_unknown_rack, name_fault},
     value::quoted,
 };
 
@@ -66,6 +66,17 @@ pub(super) fn check_racks(cluster: &Cluster) -> Result<(), Error> {
     }
     let message = "brokers: this input cannot carry racks, so replicas of one partition might share one; give the racks (a \
                    rack map), or say that racks do not matter";
+    Err(Error::new(ErrorCode::RacksUnknown, message).with_field("brokers"))
+}
+
+/// Rejects stopped brokers in unknown racks. The placer would treat them as one more rack and favour them as followers.
+pub(super) fn check_stopped_racks(cluster: &Cluster) -> Result<(), Error> {
+    let stopped = ids_where(cluster.brokers(), is_stopped_in_unknown_rack);
+    if stopped.is_empty() || cluster.brokers().iter().all(|broker| broker.rack.name().is_none()) {
+        return Ok(());
+    }
+    let message =
+        format_args!("brokers: the rack of stopped {} is unknown; add it to a rack map", named(&stopped));
     Err(Error::new(ErrorCode::RacksUnknown, message).with_field("brokers"))
 }
 

@@ -14,11 +14,12 @@ use super::{
     Choice, ChoiceOutcome, CompareRequest, ComparedChoice, Comparison, GenerateRequest, PlaceRequest,
     RuledCluster,
     generate::generate,
+    input_findings::InputFindings,
     place::{check_steps, unevenness},
 };
 use crate::{
     analysis::{
-        BrokerChange, Counts, Finding, FindingCode, Judge,
+        BrokerChange, Finding, FindingCode, Judge,
         impact::{Impact, Input, Located, impact_on},
         with_pod_of,
     },
@@ -258,7 +259,8 @@ fn outcome(
 ) -> ChoiceOutcome {
     let Impact { findings, moves, leaders, bytes, exposure, canary, .. } = costs;
     let mut findings: Vec<Finding> = made.findings.into_iter().chain(findings).collect();
-    let verdict = Counts::ordered(&mut findings).verdict();
+    let (verdict, _) =
+        InputFindings::take(&mut request.notes.clone(), &request.cluster).add_to(&mut findings);
     let mut codes: Vec<FindingCode> = findings.iter().map(|finding| finding.code).collect();
     codes.sort_unstable();
     codes.dedup();

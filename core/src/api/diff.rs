@@ -1,6 +1,6 @@
 //! `diff`: two assignments, or an assignment and a plan, side by side.
 
-use alloc::{format, vec::Vec};
+use alloc::{collections::BTreeMap, format, vec::Vec};
 
 use super::{
     answered::requested,
@@ -9,8 +9,9 @@ use super::{
 use crate::{
     analysis::{self, Diff, KafkaVersion, unfinishable},
     cluster::Broker,
-    error::{Error, count_of},
+    error::{Error, count_of, listed},
     formats::Half,
+    state::TopicId,
     value::{Note, NoteCode, Value},
 };
 
@@ -97,8 +98,16 @@ impl DiffRequest {
 pub fn diff(request: &DiffRequest) -> Result<Diff, Error> {
     let DiffRequest { before, after, brokers, kafka_version, notes } = request;
     let after_is_plan = matches!((before, after), (StateOrPlan::State(_), StateOrPlan::Plan(_)));
-    let mut diff = analysis::diff(&before.rows(), &after.rows(), after_is_plan);
+    let new_ids = topic_ids(after);
+    let changed =
+        topic_ids(before).into_iter().filter(|(name, id)| new_ids.get(name).is_some_and(|new| new != id));
+    let recreated = changed.map(|(name, _)| name).collect();
+    let mut diff = analysis::diff_with_recreated(&before.rows(), &after.rows(), after_is_plan, &recreated);
     diff.notes.clone_from(notes);
+    if !recreated.is_empty() {
+        let message = format_args!("deleted and re-created with a new topic id: {}", listed(&recreated));
+        diff.notes.push(Note::new(NoteCode::TopicRecreated, message));
+    }
     if let (StateOrPlan::State(current), false) = (before, brokers.is_empty()) {
         diff.findings = unfinishable(current, &after.rows(), brokers, *kafka_version);
     }
@@ -111,4 +120,14 @@ pub fn diff(request: &DiffRequest) -> Result<Diff, Error> {
         diff.notes.push(Note::new(NoteCode::DirectoriesUnknown, message));
     }
     Ok(diff)
+}
+
+/// Returns the known topic ids. Kafka reports the zero id for a topic that has none.
+fn topic_ids(side: &StateOrPlan) -> BTreeMap<&str, TopicId> {
+    let StateOrPlan::State(state) = side else { return BTreeMap::new() };
+    let ids = state
+        .topics
+        .iter()
+        .filter_map(|topic| Some((topic.name.as_str(), TopicId::parse(topic.id.as_ref()?)?)));
+    ids.filter(|(_, id)| (id.most, id.least) != (0, 0)).collect()
 }

@@ -6,6 +6,7 @@ use core::num::NonZeroU64;
 use super::{
     answered::requested,
     copy_time::amount,
+    input_findings::InputFindings,
     inputs::{
         groups_from_input, half_from, ids_from_input, log_dirs_from_input, plan_from_input, state_from_input,
         version_from,
@@ -329,5 +330,7 @@ pub fn impact(request: &ImpactRequest) -> Result<Impact, Error> {
         }
     }
     found.notes.splice(..0, request.notes.iter().cloned());
+    (found.verdict, found.counts) =
+        InputFindings::take(&mut found.notes, &request.cluster.cluster).add_to(&mut found.findings);
     Ok(found)
 }

@@ -11,12 +11,12 @@ use crate::{
     cluster::{Broker, BrokerId},
     error::{Error, ErrorCode},
     formats::{
-        Content, Format, Half, Note, SnapshotText, brokers_from, groups_from, parse_broker_list,
-        parse_log_dirs, parse_topics_to_move, plan_from, read_document, state_from, topic_name,
+        Content, Format, Half, Note, NoteCode, SnapshotText, brokers_from, groups_from, parse_broker_list,
+        parse_log_dirs, parse_topics_to_move, plan_from, read_document, refused, state_from, topic_name,
         topics_to_move_from,
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_REPLICAS, MAX_TEXT_BYTES, MAX_TOPICS},
-    state::{ClusterState, FailedLogDir, LogDir, LogDirs, Plan, ReplicaSize, Row},
+    state::{ClusterState, FailedLogDir, LogDir, LogDirs, Plan, Quorum, ReplicaSize, Row},
     value::{Field, Object, Top, Value, opens_json},
 };
 
@@ -92,6 +92,30 @@ fn part_of_answer<'f>(
     Err(field.error(ErrorCode::UnexpectedFormat, format_args!("it holds {has}; expected {what}")))
 }
 
+/// Returns a note from a result of `parse` that is used as an input.
+pub(super) fn parsed_note(parsed: &Value, code: NoteCode) -> Option<Note> {
+    let Value::List(notes) = parsed.at("notes")? else { return None };
+    let note = notes.iter().find(|note| note.text_at("code") == Some(code.name()))?;
+    Some(Note::new(code, note.text_at("message")?))
+}
+
+/// Reads the controller quorum from `voters` (ids or a snapshot), or else from a snapshot among the other inputs.
+pub(super) fn quorum_from_input(object: &Object<'_>) -> Result<Option<Quorum>, Error> {
+    for name in ["voters", "brokers", "current"] {
+        let Some(field) = object.get(name)? else { continue };
+        #[expect(
+            clippy::redundant_closure_for_method_calls,
+            reason = "the method is not generic over the lifetime"
+        )]
+        match of_snapshot(&field, |snapshot| snapshot.quorum())? {
+            Some(Some(quorum)) => return Ok(Some(quorum)),
+            None if name == "voters" => return Ok(Some(Quorum::new(ids_from_input(&field)?))),
+            _ => {}
+        }
+    }
+    Ok(None)
+}
+
 /// Brokers.
 pub(super) fn brokers_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Vec<Broker>, Error> {
     if !matches!(field.value(), Value::Text(_)) {
@@ -111,10 +135,13 @@ pub(super) fn brokers_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Re
 
 /// Topics as they stand. A plan says what they are to be, and can stand for it.
 pub(super) fn state_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
-    Ok(match state_or_plan_from(field, Some(Half::Current), notes)? {
+    let state = match state_or_plan_from(field, Some(Half::Current), notes)? {
         StateOrPlan::State(state) => state,
         StateOrPlan::Plan(plan) => ClusterState::from_plan(&plan),
-    })
+    };
+    // Formats that list partitions, such as plans, do not count topics while they are read.
+    field.check_count(state.topics.len(), "topics", MAX_TOPICS)?;
+    Ok(state)
 }
 
 /// A plan.
@@ -136,6 +163,7 @@ pub(super) fn state_or_plan_from(
     notes: &mut Vec<Note>,
 ) -> Result<StateOrPlan, Error> {
     if !matches!(field.value(), Value::Text(_)) {
+        notes.extend(parsed_note(field.value(), NoteCode::PartialView));
         let parts: &[&str] = match half {
             Some(Half::Current) => &["topics", "current", "plan"],
             _ => &["proposed", "plan", "topics"],
@@ -152,6 +180,10 @@ pub(super) fn state_or_plan_from(
         };
     }
     if let Some(state) = of_snapshot(field, |snapshot| snapshot.topics(notes))? {
+        if state.topics.is_empty() && has_all_topics(field)? == Some(false) {
+            let what = "not authorized to describe any topic; grant the Describe permission on all topics";
+            return Err(refused(&field.path(), ErrorCode::InvalidRequest, what, &"0 topics"));
+        }
         return Ok(StateOrPlan::State(state));
     }
     let mut content = content_of(field, half, notes)?;

@@ -70,6 +70,7 @@ mod generate_request;
 mod hashes;
 mod held_partitions;
 mod impact;
+mod input_findings;
 mod inputs;
 mod key_growth;
 mod metadata;

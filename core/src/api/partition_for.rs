@@ -10,10 +10,9 @@ use super::{
 };
 use crate::{
     analysis::Share,
-    client::{Draw, PartitionSet, Partitioner, Traffic},
+    client::{Draw, Partitioner},
     error::Error,
     limits::MAX_VALUES,
-    placement::CanarySpec,
     value::{Note, Value},
 };
 
@@ -55,7 +54,7 @@ impl PartitionForRequest {
     /// Reads a request from plain data.
     ///
     /// It has `partitions` and `keys`: texts, lists of bytes, and null for a record without a key. It may have `canary`,
-    /// `traffic`, `batchSize`, `sizes`, `random` and `available`.
+    /// `traffic`, `batchSize`, `hash`, `preserveKeys`, `sizes`, `random` and `available`.
     ///
     /// # Errors
     /// `INVALID_REQUEST`, `INVALID_PARTITIONS`, `INVALID_CONFIG`, `LIMIT_EXCEEDED`, naming the field.
@@ -92,6 +91,8 @@ pub struct KeyPartitions {
     pub without_rule: Vec<Option<u32>>,
     /// Whether all clients share the topic.
     pub notes: Vec<Note>,
+    /// The share of all keys that change partition when a producer with this hash adopts the partitioner.
+    pub moved: Share,
 }
 
 /// Says which partitions records go to.
@@ -99,8 +100,6 @@ pub struct KeyPartitions {
 pub fn partition_for(request: PartitionForRequest) -> KeyPartitions {
     let PartitionForRequest { mut partitioner, keys, sizes, random, available, notes } = request;
     let set = partitioner.set().clone();
-    let whole = PartitionSet::new(set.partitions(), &CanarySpec::default(), Traffic::Other);
-    let plain = Partitioner::new(whole, 0);
     let mut random = random.into_iter();
     let mut draw = || Ok::<_, ()>(Draw { random: random.next().ok_or(())?, available: available.clone() });
     let sizes = sizes.into_iter().chain(iter::repeat(0));
@@ -112,7 +111,8 @@ pub fn partition_for(request: PartitionForRequest) -> KeyPartitions {
     KeyPartitions {
         used: Share { part: set.len().into(), whole: set.partitions().into() },
         partitions,
-        without_rule: keys.iter().map(|key| Some(plain.for_key(key.as_deref()?))).collect(),
+        without_rule: keys.iter().map(|key| Some(partitioner.stock_partition(key.as_deref()?))).collect(),
         notes,
+        moved: partitioner.moved_keys(),
     }
 }

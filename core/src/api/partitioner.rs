@@ -4,7 +4,7 @@ use alloc::{borrow::ToOwned as _, vec::Vec};
 
 use super::{answered::requested, place_request::canary_from};
 use crate::{
-    client::{DEFAULT_BATCH_SIZE, Draw, PartitionSet, Partitioner, Traffic},
+    client::{DEFAULT_BATCH_SIZE, Draw, KeyHash, PartitionSet, Partitioner, Traffic},
     error::{Error, ErrorCode},
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_VALUES},
     placement::CanarySpec,
@@ -12,9 +12,11 @@ use crate::{
 };
 
 /// The fields that say what a producer sends to a topic.
-pub(super) const PRODUCER: [&str; 4] = ["partitions", "canary", "traffic", "batchSize"];
+pub(super) const PRODUCER: [&str; 6] =
+    ["partitions", "canary", "traffic", "batchSize", "hash", "preserveKeys"];
 
-/// Makes a partitioner for one topic from `{topic, partitions, canary, traffic, batchSize}`. Errors name the topic, if it is given.
+/// Makes a partitioner for one topic from `{topic, partitions, canary, traffic, batchSize, hash, preserveKeys}`.
+/// Errors name the topic, if it is given.
 ///
 /// Plug-ins of Kafka's clients keep it for as long as the topic has so many partitions: plain data for every record would
 /// take longer than all the rest.
@@ -112,7 +114,10 @@ pub(super) fn partitioner_from(object: &Object<'_>) -> Result<(Partitioner, Opti
     // Who speaks of no canary at all does not have to be told that there is none.
     let note =
         if canary.is_none() && traffic.is_none() { None } else { set.note(&canary.unwrap_or_default()) };
-    Ok((Partitioner::new(set, batch_size.unwrap_or(DEFAULT_BATCH_SIZE)), note))
+    let partitioner = Partitioner::new(set, batch_size.unwrap_or(DEFAULT_BATCH_SIZE))
+        .with_hash(object.optional_choice("hash", KeyHash::NAMES)?.unwrap_or_default())
+        .with_preserve_keys(object.flag_or("preserveKeys", false)?);
+    Ok((partitioner, note))
 }
 
 /// How many partitions a topic has.

@@ -7,7 +7,7 @@ use core::fmt;
 
 use super::{
     Algorithm, OnError, PlaceRequest, Placement, TopicAnswer, TopicPlacement, TopicRequest,
-    check::{check_racks, check_topics, checked_rules, over},
+    check::{check_racks, check_stopped_racks, check_topics, checked_rules, over},
     placement_warnings::{of_cluster, of_placement},
 };
 use crate::{
@@ -147,6 +147,7 @@ impl Ready {
         let cluster = Cluster::new(request.brokers.clone())?;
         if request.require_racks && request.rack_aware {
             check_racks(&cluster)?;
+            check_stopped_racks(&cluster)?;
         }
         let as_controller = program == Program::Controller && request.algorithm == Algorithm::Striped;
         let view = if as_controller {

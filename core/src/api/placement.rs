@@ -140,17 +140,20 @@ impl Placement {
         formats::reassignment_json(self.rows())
     }
 
+    /// Passes the same plan to `write` in pieces, so that it need not fit in memory.
+    ///
+    /// # Errors
+    /// Returns the first error of `write`.
+    pub fn write_reassignment_json<E>(&self, write: impl FnMut(&str) -> Result<(), E>) -> Result<(), E> {
+        let mut topics: Vec<_> = self.placed().collect();
+        topics.sort_by_key(|(topic, _)| *topic);
+        formats::write_reassignment(topics.into_iter().flat_map(rows_of), write)
+    }
+
     /// All placed partitions, in the order of the request.
     #[must_use]
     pub fn rows(&self) -> Vec<Row<'_>> {
-        let mut rows = Vec::new();
-        for (topic, placed) in self.placed() {
-            for (partition, replicas) in placed.assignment.partitions() {
-                let partition = i32::try_from(partition).unwrap_or(i32::MAX);
-                rows.push(Row { topic, partition, replicas, log_dirs: None, removing: 0 });
-            }
-        }
-        rows
+        self.placed().flat_map(rows_of).collect()
     }
 
     /// One topic as the `--replica-assignment` argument of `kafka-topics`: see [`formats::replica_assignment`]. It need
@@ -177,4 +180,11 @@ impl Placement {
     pub fn to_client_call(&self, client: &str, call: &str) -> Result<String, Error> {
         formats::client_call(client, call, &self.rows())
     }
+}
+
+fn rows_of<'a>((topic, placed): (&'a str, &'a TopicPlacement)) -> impl Iterator<Item = Row<'a>> {
+    placed.assignment.partitions().map(move |(partition, replicas)| {
+        let partition = i32::try_from(partition).unwrap_or(i32::MAX);
+        Row { topic, partition, replicas, log_dirs: None, removing: 0 }
+    })
 }

@@ -3,8 +3,8 @@
 use alloc::{collections::BTreeSet, vec::Vec};
 
 use super::{
-    answered::requested, check::check_unique, inputs::state_from_input, place_request::RULES,
-    ruled::RuledCluster, what_if::what_if_from,
+    answered::requested, check::check_unique, input_findings::InputFindings, inputs::state_from_input,
+    place_request::RULES, ruled::RuledCluster, what_if::what_if_from,
 };
 use crate::{
     analysis::{self, PlannedTopic, Preflight, WhatIfChoices, largest_factor},
@@ -181,6 +181,8 @@ pub fn preflight(request: &PreflightRequest) -> Result<Preflight, Error> {
     let mut found =
         analysis::preflight(cluster, rules, *rack_aware, &topics, &factors, request.what_if.as_ref());
     found.notes.clone_from(&request.notes);
+    (found.verdict, found.counts) =
+        InputFindings::take(&mut found.notes, cluster).add_to(&mut found.findings);
     Ok(found)
 }
 

@@ -7,6 +7,7 @@ use super::{
     check::check_racks,
     failing::Failing,
     impact::positive,
+    input_findings::InputFindings,
     inputs::{log_dirs_from_input, state_from_input, version_from},
     place_request::RULES,
     ruled::RuledCluster,
@@ -249,6 +250,8 @@ pub fn reassign(request: &ReassignRequest) -> Result<Reassigned, Error> {
             kafka_version: *kafka_version,
         })?;
         planned.notes.clone_from(notes);
+        (planned.verdict, planned.counts) =
+            InputFindings::take(&mut planned.notes, &cluster.cluster).add_to(&mut planned.findings);
         Ok(planned)
     })
 }

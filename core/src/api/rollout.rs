@@ -2,14 +2,20 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::{answered::requested, inputs::state_from_input, place_request::RULES, ruled::RuledCluster};
+use super::{
+    answered::requested,
+    input_findings::InputFindings,
+    inputs::{quorum_from_input, state_from_input},
+    place_request::RULES,
+    ruled::RuledCluster,
+};
 use crate::{
-    analysis::{self, GroupRule, Rollout, RolloutOptions, brokers_by_pod, unknown_name},
+    analysis::{self, GroupRule, Rollout, RolloutOptions, Safeguards, brokers_by_pod, unknown_name},
     error::{Error, ErrorCode},
     formats::nothing,
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
-    state::ClusterState,
-    value::{Note, Object, Value, quoted},
+    state::{ClusterState, Quorum},
+    value::{Note, NoteCode, Object, Value, quoted},
 };
 
 /// What [`rollout()`] is asked.
@@ -41,13 +47,24 @@ pub struct RolloutRequest {
     pub options: RolloutOptions,
     /// What the readers of the inputs had to say; the answer repeats it.
     pub notes: Vec<Note>,
+    /// The controller quorum. It is not checked if this is `None`.
+    pub quorum: Option<Quorum>,
+    /// Whether to schedule restarts that interrupt service even on a healthy cluster, as with a replication factor of 1.
+    pub allow_downtime: bool,
 }
 
 impl RolloutRequest {
     /// A request for the order with the fewest steps.
     #[must_use]
     pub fn new(cluster: RuledCluster, current: ClusterState) -> Self {
-        Self { cluster, current, options: RolloutOptions::default(), notes: Vec::new() }
+        Self {
+            cluster,
+            current,
+            options: RolloutOptions::default(),
+            notes: Vec::new(),
+            quorum: None,
+            allow_downtime: false,
+        }
     }
 
     /// Sets the cluster's `min.insync.replicas`.
@@ -67,13 +84,24 @@ impl RolloutRequest {
     /// Reads a request from plain data.
     ///
     /// It has `brokers` and `current`, which may be text or plain data, and any of `canary`, `rules`, `rackAware`,
-    /// `minInsyncReplicas`, `rule` (`exact` or `strict`), `margin`, `atOnce`, `podOrder` and `controller`.
+    /// `minInsyncReplicas`, `rule` (`exact` or `strict`), `margin`, `atOnce`, `podOrder`, `controller`, `voters` and
+    /// `allowDowntime`.
     ///
     /// # Errors
     /// `INVALID_REQUEST` and those of the formats, naming the field.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let own =
-            ["brokers", "current", "minInsyncReplicas", "rule", "margin", "atOnce", "podOrder", "controller"];
+        let own = [
+            "brokers",
+            "current",
+            "minInsyncReplicas",
+            "rule",
+            "margin",
+            "atOnce",
+            "podOrder",
+            "controller",
+            "voters",
+            "allowDowntime",
+        ];
         requested(request, "a rollout request", &[&own, &RULES], |object| {
             let mut notes = Vec::new();
             let current = state_from_input(&object.required("current", "topics as they stand")?, &mut notes)?;
@@ -88,7 +116,15 @@ impl RolloutRequest {
                 pods: pods_from(&object, &cluster)?,
                 controller: object.optional_id("controller")?,
             };
-            Ok(Self { cluster, current, options, notes })
+            let quorum = quorum_from_input(&object)?;
+            Ok(Self {
+                cluster,
+                current,
+                options,
+                notes,
+                quorum,
+                allow_downtime: object.flag_or("allowDowntime", false)?,
+            })
         })
     }
 }
@@ -112,14 +148,26 @@ fn pods_from(object: &Object<'_>, cluster: &RuledCluster) -> Result<Option<Vec<S
 /// # Errors
 /// `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
 pub fn rollout(request: &RolloutRequest) -> Result<Rollout, Error> {
-    let RolloutRequest { cluster, current, options, notes } = request;
+    let RolloutRequest { cluster, current, options, notes, quorum, allow_downtime } = request;
     if cluster.cluster.brokers().is_empty() {
         return Err(nothing("brokers", "broker"));
     }
     if current.topics.iter().all(|topic| topic.partitions.is_empty()) {
         return Err(nothing("current", "partition"));
     }
-    let mut order = cluster.judged(|judge| analysis::rollout(current, judge, options))?;
-    order.notes = notes.iter().cloned().chain(cluster.ignored_rules()?).collect();
+    let mut notes: Vec<Note> = notes.iter().cloned().chain(cluster.ignored_rules()?).collect();
+    if current.topics.iter().any(|topic| topic.partial)
+        || notes.iter().any(|note| note.code == NoteCode::PartitionsMissing)
+    {
+        let message = "the listing is filtered or cut off, so a step may interrupt partitions that it does not show; \
+                       describe all topics";
+        notes.push(Note::new(NoteCode::PartialView, message));
+    }
+    let is_partial = notes.iter().any(|note| note.code == NoteCode::PartialView);
+    let safeguards = Safeguards { quorum: quorum.as_ref(), allow_downtime: *allow_downtime, is_partial };
+    let mut order = cluster.judged(|judge| analysis::guarded_rollout(current, judge, options, safeguards))?;
+    order.notes = notes;
+    (order.verdict, order.counts) =
+        InputFindings::take(&mut order.notes, &cluster.cluster).add_to(&mut order.findings);
     Ok(order)
 }

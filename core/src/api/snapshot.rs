@@ -8,11 +8,11 @@ use crate::{
     cluster::BrokerId,
     error::{Error, count_of, listed},
     formats::{
-        SnapshotText, brokers_from, groups_from, names_from, snapshot_json, state_from, topic_name,
-        unknown_from,
+        SnapshotText, brokers_from, described_quorum_from, disks_from, groups_from, names_from,
+        snapshot_json, state_from, throttles_from, topic_name, unknown_from,
     },
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_TOPICS},
-    state::{ClusterState, Fact, LogDirs, ReplicaSize, Snapshot, TopicState, Unknown},
+    state::{ClusterState, Fact, LogDirs, ReplicaSize, Snapshot, TopicState, Unknown, add_stopped_brokers},
     value::{Object, Value},
 };
 
@@ -46,6 +46,9 @@ impl SnapshotRequest {
     /// |---|---|
     /// | `clusterId`, `brokers` | the cluster's id and its brokers |
     /// | `metadataVersion` | the newest `metadata.version` that a broker supports, which tells its release |
+    /// | `kafkaVersion` | the release, for brokers without a `metadata.version` |
+    /// | `quorum` | the metadata partition of a `DescribeQuorum` response |
+    /// | `disks`, `throttles` | capacities and broker throttles, in the form that a snapshot stores |
     /// | `topics` | topics with their partitions |
     /// | `topicNames` | the names of all topics, those that may not be described too |
     /// | `configs` | configs by topic and name |
@@ -72,6 +75,10 @@ impl SnapshotRequest {
             "emptyLogDirs",
             "groups",
             "unknown",
+            "kafkaVersion",
+            "quorum",
+            "disks",
+            "throttles",
         ];
         requested(request, "a snapshot request", &[&known], |object| {
             let redact = object.flag_or("redact", false)?;
@@ -92,11 +99,15 @@ fn read_from(object: &Object<'_>) -> Result<Snapshot, Error> {
     let mut read = Snapshot {
         cluster_id: object.optional_text("clusterId", "the cluster's id", MAX_NAME_BYTES)?.map(Into::into),
         unknown: object.get("unknown")?.map_or(Ok(Vec::new()), |field| unknown_from(&field))?,
+        quorum: object.get("quorum")?.map(|field| described_quorum_from(&field)).transpose()?,
+        disks: object.get("disks")?.map_or(Ok(Vec::new()), |field| disks_from(&field))?,
+        throttles: object.get("throttles")?.map_or(Ok(Vec::new()), |field| throttles_from(&field))?,
         ..Snapshot::default()
     };
-    if let Some(level) = object.optional_wide("metadataVersion")? {
-        read.kafka_version = KafkaVersion::of_metadata_version(level).map(|version| format!("{version}"));
-    }
+    let reported = object.optional_wide("metadataVersion")?.and_then(KafkaVersion::of_metadata_version);
+    let inferred =
+        object.optional_text("kafkaVersion", "a release", MAX_NAME_BYTES)?.and_then(KafkaVersion::parse);
+    read.kafka_version = reported.or(inferred).map(|version| format!("{version}"));
     let mut cordoned = Vec::new();
     if let Some(dirs) = object.get("emptyLogDirs")? {
         cordoned = DiskReader::read_log_dirs(&dirs, &mut Vec::new())?.1;
@@ -123,6 +134,11 @@ fn read_from(object: &Object<'_>) -> Result<Snapshot, Error> {
         add_configs(&mut state, object)?;
         add_reassignments(&mut state, object)?;
         read.unknown.extend(left_out(&mut state, object)?);
+        if let Some(brokers) = &mut read.brokers
+            && read.unknown.iter().any(|unknown| unknown.what == Fact::FencedBrokers)
+        {
+            add_stopped_brokers(brokers, &state);
+        }
         read.topics = Some(state);
     }
     if let Some(groups) = object.get("groups")? {
@@ -167,6 +183,7 @@ fn add_configs(state: &mut ClusterState, object: &Object<'_>) -> Result<(), Erro
                 of_topic.push((String::from(name), value.text("the config's value", MAX_TEXT_BYTES)?.into()));
             }
         }
+        of_topic.retain(|(_, value): &(String, String)| !value.is_empty());
         of_topic.sort_unstable();
         by_topic.insert(topic, of_topic);
     }

@@ -5,7 +5,8 @@ use serde::Serialize;
 
 use super::{
     answered::requested,
-    inputs::{half_from, plan_from_input, state_from_input, version_from},
+    input_findings::InputFindings,
+    inputs::{half_from, parsed_note, plan_from_input, state_from_input, version_from},
     place_request::RULES,
     ruled::RuledCluster,
 };
@@ -16,9 +17,9 @@ use crate::{
     },
     cluster::Cluster,
     error::{Error, ErrorCode},
-    formats::nothing,
+    formats::{Format, nothing, read_document},
     state::{ClusterState, Plan},
-    value::{Note, Object, Value},
+    value::{Note, NoteCode, Object, Value},
 };
 
 /// What [`validate`] is asked. What is not given is not looked at.
@@ -106,7 +107,13 @@ impl ValidateRequest {
     /// `INVALID_REQUEST` and those of the formats, naming the field.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(request, "a validate request", &[&Self::FIELDS, &RULES], |object| {
-            Self::from_object(&object)
+            let mut read = Self::from_object(&object)?;
+            if has_text_before_json(object.required("plan", "a plan")?.value()) {
+                let message = "the plan file has a comment, a byte order mark or other text before its JSON, so \
+                               kafka-reassign-partitions rejects it; save only the JSON, as UTF-8";
+                read.notes.push(Note::new(NoteCode::PlanNotJson, message));
+            }
+            Ok(read)
         })
     }
 
@@ -179,7 +186,7 @@ pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
         Some(current) if !current.shows_isr() => not_checked.push(NotChecked::IN_SYNC),
         Some(_) => {}
     }
-    let (mut findings, causes) =
+    let (mut findings, mut causes) =
         match cluster.as_ref().filter(|cluster| !cluster.cluster.brokers().is_empty()) {
             None => {
                 not_checked.extend([NotChecked::BROKERS, NotChecked::RACKS, NotChecked::ISOLATION]);
@@ -198,14 +205,31 @@ pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
         };
     let no_brokers = Cluster::default();
     let brokers = cluster.as_ref().map_or(&no_brokers, |cluster| &cluster.cluster);
-    let counts = Counts::ordered(&mut findings);
+    let mut notes = notes.clone();
+    let (verdict, counts) =
+        InputFindings::take(&mut notes, brokers).explained_in(&mut causes).add_to(&mut findings);
     Ok(Validation {
-        verdict: counts.verdict(),
+        verdict,
         counts,
         findings,
         causes,
         load: BrokerLoad::of_plan(plan, brokers),
         not_checked,
-        notes: notes.clone(),
+        notes,
     })
+}
+
+/// Returns whether the input is a plan file that Kafka's JSON parser rejects. That parser ignores trailing text.
+fn has_text_before_json(plan: &Value) -> bool {
+    match plan {
+        Value::Text(text) => {
+            !text.trim_ascii_start().starts_with('{')
+                && read_document("plan", text, None, None)
+                    .is_ok_and(|read| read.format == Format::Reassignment)
+        }
+        parsed => {
+            parsed.text_at("format") == Some(Format::Reassignment.name())
+                && parsed_note(parsed, NoteCode::LinesSkipped).is_some()
+        }
+    }
 }

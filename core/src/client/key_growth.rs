@@ -70,7 +70,7 @@ pub fn key_growth(from: u32, to: u32, canary: &CanarySpec) -> KeyGrowth {
     }
 }
 
-fn moved(before: &PartitionSet, after: &PartitionSet) -> Share {
+pub(super) fn moved(before: &PartitionSet, after: &PartitionSet) -> Share {
     let (from, to) = (u64::from(before.len()), u64::from(after.len()));
     let common = gcd(from, to).max(1);
     let period = from / common * to;

@@ -7,7 +7,8 @@
 //! # Rules
 //! 1. Canary traffic uses the canary partitions of a topic, all other traffic the others. Which these are, the rule of the
 //!    placement says: every Nth partition.
-//! 2. Within its partitions each client does exactly what Kafka does within a topic.
+//! 2. Within its partitions each client does exactly what Kafka does within a topic. In key-preserving mode a key
+//!    instead keeps the partition that the stock partitioner gives it, unless that belongs to the other traffic.
 //! 3. Where one kind of traffic would have no partition at all, it uses the whole topic, and the answer says so.
 //!
 //! ```text
@@ -18,6 +19,7 @@
 
 mod assign;
 mod key_growth;
+mod key_hash;
 mod member;
 mod murmur2;
 mod partition_set;
@@ -26,6 +28,7 @@ mod sticky;
 
 pub use assign::{Assigned, AssignedMember, Assignor, ClientRadius, ClientReach, assign};
 pub use key_growth::{KeyGrowth, SetGrowth, key_growth};
+pub use key_hash::KeyHash;
 pub use member::{CanaryMembers, GroupTopic, Member};
 pub use murmur2::murmur2;
 pub use partition_set::{PartitionSet, Traffic};

@@ -1,6 +1,7 @@
 //! Which partition each record goes to that one producer sends to one topic.
 
-use super::{Draw, PartitionSet, Sticky, murmur2, murmur2::positive};
+use super::{Draw, KeyHash, PartitionSet, Sticky, Traffic, key_growth::moved};
+use crate::{analysis::Share, placement::CanarySpec};
 
 /// A producer's partitioner for one topic: Kafka's own, within the partitions that its traffic uses.
 ///
@@ -15,13 +16,43 @@ use super::{Draw, PartitionSet, Sticky, murmur2, murmur2::positive};
 pub struct Partitioner {
     set: PartitionSet,
     sticky: Sticky,
+    hash: KeyHash,
+    preserve_keys: bool,
 }
 
 impl Partitioner {
     /// One that has sent nothing yet. Records without a key stay with a partition for so many bytes.
     #[must_use]
     pub const fn new(set: PartitionSet, batch_size: u32) -> Self {
-        Self { set, sticky: Sticky::new(batch_size) }
+        Self { set, sticky: Sticky::new(batch_size), hash: KeyHash::Murmur2, preserve_keys: false }
+    }
+
+    /// Sets the key hash. The default is murmur2.
+    #[must_use]
+    pub const fn with_hash(mut self, hash: KeyHash) -> Self {
+        self.hash = hash;
+        self
+    }
+
+    /// Sets whether a key keeps its stock partition wherever this traffic may use it. The default is `false`.
+    #[must_use]
+    pub const fn with_preserve_keys(mut self, preserve_keys: bool) -> Self {
+        self.preserve_keys = preserve_keys;
+        self
+    }
+
+    /// Returns the partition that the stock partitioner with the same hash gives a key.
+    pub(crate) fn stock_partition(&self, key: &[u8]) -> u32 {
+        self.hash.of(key) % self.set.partitions().max(1)
+    }
+
+    /// Returns the share of all keys that this partitioner maps differently from that stock partitioner.
+    pub(crate) fn moved_keys(&self) -> Share {
+        let partitions = self.set.partitions();
+        if self.preserve_keys {
+            return Share { part: (partitions - self.set.len()).into(), whole: partitions.into() };
+        }
+        moved(&PartitionSet::new(partitions, &CanarySpec::default(), Traffic::Other), &self.set)
     }
 
     /// The partitions that it uses.
@@ -33,7 +64,16 @@ impl Partitioner {
     /// The partition of all records with this key, whether it has a leader or not.
     #[must_use]
     pub fn for_key(&self, key: &[u8]) -> u32 {
-        self.set.at(positive(murmur2(key)) % self.set.len().max(1))
+        let mut hash = self.hash.of(key);
+        if self.preserve_keys {
+            let stock = hash % self.set.partitions().max(1);
+            if self.set.contains(stock) {
+                return stock;
+            }
+            // The redirected hashes share a few residues, so without rehashing they would miss some partitions.
+            hash = KeyHash::Murmur2.of(&hash.to_be_bytes());
+        }
+        self.set.at(hash % self.set.len().max(1))
     }
 
     /// The partition of the next record, which may have no key; see [`Sticky::next`].

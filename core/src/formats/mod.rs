@@ -5,6 +5,7 @@
 //! | `list_endpoints` | the table of `kafka-cluster list-endpoints` | yes | |
 //! | `api_versions` | the brokers in what `kafka-broker-api-versions` prints | yes | |
 //! | `rpk_cluster_info`, `tool_brokers` | brokers as `rpk` and other tools list them, as text and in JSON | yes | |
+//! | `inventory`, `msk`, `node_pools` | brokers as CSV or TSV; Amazon MSK's nodes; Strimzi's node pools | yes | |
 //! | `kcat`, `kcat_text` | `kcat -L -J`; the text of `kcat -L` | yes | |
 //! | `describe` | the listing of `kafka-topics --describe` | yes | yes |
 //! | `zookeeper` | `ZooKeeper`'s nodes of brokers and topics | yes | |
@@ -47,11 +48,14 @@ mod cruise_control;
 mod describe;
 mod group_members;
 mod in_flight;
+mod inventory;
 mod kcat;
 mod kcat_text;
 mod list_endpoints;
 mod log_dirs;
 mod move_commands;
+mod msk;
+mod node_pools;
 mod proposals;
 mod reassignment;
 mod records;
@@ -84,8 +88,9 @@ pub use proposals::{Proposal, parse_proposals, proposals_json, proposals_plan};
 pub use reassignment::{GenerateOutput, Half, generate_text, parse_generate, parse_reassignment};
 pub use records::{attribute_names, reassignment_json};
 pub(crate) use records::{
-    brokers_from, check_rows, check_whole, groups_from, names_from, nothing, one_topic, placed_rows,
-    plan_from, rows_of_topic, state_from, topic_name,
+    brokers_from, check_rows, check_whole, described_quorum_from, disks_from, groups_from, names_from,
+    nothing, one_topic, placed_rows, plan_from, rows_of_topic, state_from, throttles_from, topic_name,
+    write_reassignment,
 };
 pub use replica_assignment::{parse_replica_assignment, replica_assignment};
 pub use rpk_cluster_info::parse_rpk_cluster_info;

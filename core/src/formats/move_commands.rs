@@ -6,7 +6,8 @@
 //! | rpk | `-p orders/0:1,2,3` | a blank |
 //! | kafkactl | `alter partition orders 0 -r 1,2,3` | one command a line |
 //!
-//! Names of topics are such as Kafka allows: no shell finds anything in them to expand.
+//! Names of topics are such as Kafka allows: no shell finds anything in them to expand. A name may start with a
+//! dash, and is then written after `--` so that it is not read as an option.
 
 use alloc::{format, string::String, vec::Vec};
 
@@ -21,7 +22,10 @@ pub fn kcl_text(rows: &[Row<'_>]) -> String {
         let partitions: Vec<String> = rows.iter().map(partition).collect();
         format!("{}:{}", rows.first().map_or("", |row| row.topic), partitions.join(" ;"))
     };
-    let lines: Vec<String> = rows.chunk_by(|left, right| left.topic == right.topic).map(line).collect();
+    let mut lines: Vec<String> = rows.chunk_by(|left, right| left.topic == right.topic).map(line).collect();
+    if lines.iter().any(|line| line.starts_with('-')) {
+        lines.insert(0, "--".into());
+    }
     lines.join("\n")
 }
 
@@ -39,7 +43,12 @@ pub fn rpk_text(rows: &[Row<'_>]) -> String {
 #[must_use]
 pub fn kafkactl_text(rows: &[Row<'_>]) -> String {
     let command = |Row { topic, partition, replicas, .. }: &Row<'_>| {
-        format!("alter partition {topic} {partition} -r {}", Joined(replicas, ","))
+        let replicas = Joined(replicas, ",");
+        if topic.starts_with('-') {
+            format!("alter partition -r {replicas} -- {topic} {partition}")
+        } else {
+            format!("alter partition {topic} {partition} -r {replicas}")
+        }
     };
     let commands: Vec<String> = rows.iter().map(command).collect();
     commands.join("\n")

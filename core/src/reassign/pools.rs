@@ -99,7 +99,7 @@ impl<'j> Pools<'j> {
     ) -> Self {
         let (mut all, mut members) = (Vec::new(), BTreeMap::<BrokerId, Member>::new());
         for (set, brokers) in judge.all_members().enumerate() {
-            let spread = RackCounts::new(judge, brokers.ids()).len();
+            let spread = RackCounts::new(judge, &judge.located(brokers.ids())).len();
             let mut pool = Pool { spread, ..Pool::default() };
             for broker in brokers.ids() {
                 let takes = judge.broker(*broker).is_some_and(|broker| broker.is_usable() && !broker.fenced);

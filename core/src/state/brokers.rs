@@ -1,8 +1,27 @@
 //! Brokers as answers show them: the placer's crate, where [`Broker`] is, knows no serde.
 
+use alloc::{collections::BTreeSet, vec::Vec};
 use serde::{Serialize, Serializer};
 
+use super::ClusterState;
 use crate::cluster::{Broker, BrokerId, Rack};
+
+/// Completes a list of live brokers: any other broker that holds a replica is added as fenced, with an unknown rack.
+pub(crate) fn add_stopped_brokers(brokers: &mut Vec<Broker>, state: &ClusterState) {
+    let mut known: BTreeSet<BrokerId> = brokers.iter().map(|broker| broker.id).collect();
+    let partitions = state.topics.iter().flat_map(|topic| &topic.partitions);
+    for id in partitions.flat_map(|partition| &partition.replicas) {
+        if known.insert(*id) {
+            brokers.push(Broker { fenced: true, rack: Rack::Unknown, ..Broker::new(*id) });
+        }
+    }
+    brokers.sort_by_key(|broker| broker.id);
+}
+
+/// Returns whether a broker is down and its rack is unknown. It must not count as one more rack.
+pub(crate) fn is_stopped_in_unknown_rack(broker: &Broker) -> bool {
+    broker.fenced && broker.rack == Rack::Unknown
+}
 
 /// One broker. `rack` is absent where nobody said, and null where there is none.
 #[derive(Serialize)]

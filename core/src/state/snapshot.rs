@@ -2,7 +2,7 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::{ClusterState, Group, LogDirs};
+use super::{BrokerThrottle, ClusterState, DiskCapacity, Group, LogDirs, Quorum};
 use crate::cluster::Broker;
 
 /// What was read of a cluster. A part that was not read is `None`.
@@ -23,6 +23,12 @@ pub struct Snapshot {
     pub groups: Option<Vec<Group>>,
     /// What could not be read, or only in part.
     pub unknown: Vec<Unknown>,
+    /// The controller quorum.
+    pub quorum: Option<Quorum>,
+    /// The capacities that brokers reported (Kafka 3.3 and later). That of any other log directory is unknown.
+    pub disks: Vec<DiskCapacity>,
+    /// The throttles of the brokers whose configs were read. Those of any other broker are unknown.
+    pub throttles: Vec<BrokerThrottle>,
 }
 
 /// Something that a snapshot lacks.

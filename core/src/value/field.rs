@@ -232,7 +232,7 @@ impl<'a> Field<'a> {
         Ok(entries.iter().map(move |(key, value)| (key.as_str(), Field { value, top })))
     }
 
-    fn check_count(&self, count: usize, what: &str, most: usize) -> Result<(), Error> {
+    pub(crate) fn check_count(&self, count: usize, what: &str, most: usize) -> Result<(), Error> {
         if count <= most {
             return Ok(());
         }

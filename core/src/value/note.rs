@@ -52,12 +52,16 @@ codes! {
         OnlyCanaryPartitions = "ONLY_CANARY_PARTITIONS",
         /// Partitions need more than the limits of a batch allow, or have no known size, so each is a batch of its own.
         OverLimit = "OVER_LIMIT",
+        /// Topics or their settings may be missing from the snapshot.
+        PartialView = "PARTIAL_VIEW",
         /// Not all partitions of the topics are shown.
         PartitionsMissing = "PARTITIONS_MISSING",
         /// Partitions have no leader.
         PartitionsOffline = "PARTITIONS_OFFLINE",
         /// Partitions carry an error, and are taken as they are shown.
         PartitionErrors = "PARTITION_ERRORS",
+        /// The plan file has text before its JSON.
+        PlanNotJson = "PLAN_NOT_JSON",
         /// The source cannot show racks: they are unknown, not none.
         RacksUnknown = "RACKS_UNKNOWN",
         /// Partitions are being reassigned, so old and new replicas are listed together.
@@ -68,6 +72,8 @@ codes! {
         RuleIgnored = "RULE_IGNORED",
         /// The text holds the outputs of several tools, which were read as one cluster.
         SeveralOutputs = "SEVERAL_OUTPUTS",
+        /// Names of pods or racks are blank or look alike, but count as separate pods or racks.
+        SimilarLabels = "SIMILAR_LABELS",
         /// The text does not show what the members of a group are subscribed to.
         SubscriptionsUnknown = "SUBSCRIPTIONS_UNKNOWN",
         /// The throttle is so low that the first fetch of each copy overruns it, so copying may take less time.
@@ -76,6 +82,8 @@ codes! {
         TopicErrors = "TOPIC_ERRORS",
         /// Topics come without an id, so they have no hash, and their order in the group coordinator is not known.
         TopicIdUnknown = "TOPIC_ID_UNKNOWN",
+        /// Topics have the same name but a new id: they were deleted and created again.
+        TopicRecreated = "TOPIC_RECREATED",
         /// Members read topics that are not among those given.
         TopicsMissing = "TOPICS_MISSING",
         /// Brokers with replicas are not registered, so they are in no pod and no rack.

@@ -27,6 +27,7 @@ mod memory;
 mod mock_random;
 mod odd_clusters;
 mod preflight;
+mod production;
 mod properties;
 mod reassign;
 mod rollout;

@@ -150,11 +150,13 @@ export class RolloutPanel extends LitElement {
     this.dispatchEvent(new CustomEvent("order", { detail: atOnce }));
   }
 
-  private timeline({ steps, waiting, down, notChecked, isolated, subject: { canary } }: RolledOut) {
+  private timeline({ steps, waiting, findings, down, notChecked, isolated, subject: { canary } }: RolledOut) {
+    const heldBack = waiting.filter((broker) => broker.count > 0);
     const brokers = steps.reduce((sum, step) => sum + step.brokers.length, 0);
     return html`
       ${steps.some(({ pod }) => pod === canary.pod) ? emptyCanary(isolated, canary) : nothing}
-      ${steps.length > 0 ? this.controls(steps) : nothing} ${waiting.length > 0 ? mustWait(waiting) : nothing}
+      ${steps.length > 0 ? this.controls(steps) : nothing} ${heldBack.length > 0 ? mustWait(heldBack) : nothing}
+      ${findings.map(({ severity, message }) => html`<p><b>${severity}:</b> ${message}</p>`)}
       ${steps.length > 0 ? this.table(steps) : nothing}
       <p>
         ${counted(brokers, "broker")} in ${counted(steps.length, "step")}. The brokers of a step can be down together.

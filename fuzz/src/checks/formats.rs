@@ -59,7 +59,7 @@ pub(crate) fn check_format(format: Format, text: &str) -> bool {
 fn check_written(content: &Content, format: Format, written: &str) {
     let again = read_document("text", written, Some(format), None);
     let again = again.unwrap_or_else(|error| panic!("written and refused: {error}\n{written}"));
-    assert_eq!(plain(&again.content, format), plain(content, format), "{written}");
+    assert_eq!(plain(&again.content, format), escaped(plain(content, format), format), "{written}");
     assert_eq!(again.content.write(format, topic_of(content)).as_deref(), Ok(written));
 }
 
@@ -81,6 +81,21 @@ fn plain(content: &Content, format: Format) -> Content {
             }
         }
         _ => {}
+    }
+    content
+}
+
+/// Returns the content with control characters escaped, as a listing must write them.
+fn escaped(mut content: Content, format: Format) -> Content {
+    let escape =
+        |letter: char| if letter.is_control() { letter.escape_default().to_string() } else { letter.into() };
+    if let (Content::State(state), Format::Describe) = (&mut content, format) {
+        for topic in &mut state.topics {
+            let configs = topic.configs.iter_mut().flatten().flat_map(|(name, value)| [name, value]);
+            for text in configs.chain(&mut topic.id) {
+                *text = text.chars().map(escape).collect();
+            }
+        }
     }
     content
 }

@@ -1,7 +1,7 @@
 //! The order in which brokers can be restarted for a deployment: which may be down together, and which must wait.
 //!
 //! # Goals
-//! 1. No step takes a partition below its minimum in sync, by the ISR as it is.
+//! 1. No step takes a partition below its minimum in sync, by the ISR as it is, or stops a majority of the voters.
 //! 2. As few steps as a good search finds, the canary pod first: a bad build is seen there, before it reaches the others.
 //! 3. What each step can hurt is said before it is taken.
 //!
@@ -22,27 +22,26 @@
 //! holds it back, and that is listed first. A partition that is below its minimum already keeps at least one replica in sync:
 //! it can still be read, and no step takes it offline.
 
+mod constraints;
 mod creation;
 mod groups;
+mod options;
 
-use alloc::{
-    collections::{BTreeMap, BTreeSet},
-    string::String,
-    vec,
-    vec::Vec,
-};
+use alloc::{format, string::String, vec, vec::Vec};
 use serde::Serialize;
 
-pub use self::creation::BlockedCreation;
-use self::{
-    creation::Factors,
-    groups::{Limit, group},
+pub(crate) use self::options::Safeguards;
+use self::{constraints::Constraints, creation::Factors};
+pub use self::{
+    constraints::WaitingBroker,
+    creation::BlockedCreation,
+    options::{GroupRule, RolloutOptions},
 };
 use super::{
-    BrokerIndex, Condition, Coordinates, Judge, NotChecked, Share, brokers_by_pod, by_name,
+    Condition, Coordinates, Counts, Finding, FindingCode, Judge, NotChecked, Severity, Share, Verdict,
+    brokers_by_pod, by_name,
     condition::in_sync,
     disjoint_sets::{DisjointSets, Hosting},
-    impact::PartitionAt,
     leader_of,
     min_isr::known_min_isr,
     radius::Tally,
@@ -50,37 +49,9 @@ use super::{
 use crate::{
     cluster::BrokerId,
     error::Error,
-    state::{ClusterState, PartitionState},
-    value::Note,
+    state::ClusterState,
+    value::{Note, quoted},
 };
-
-/// Which brokers may be down together.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "lowercase")]
-pub enum GroupRule {
-    /// Those that leave every partition its minimum in sync.
-    #[default]
-    Exact,
-    /// Those that share no partition.
-    Strict,
-}
-
-/// What is asked of the order.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct RolloutOptions {
-    /// The cluster's `min.insync.replicas`, for topics that do not show their own.
-    pub min_isr: Option<u32>,
-    /// Which brokers may be down together.
-    pub rule: GroupRule,
-    /// How many more than the minimum must stay in sync.
-    pub margin: u32,
-    /// How many brokers may be down at once.
-    pub at_once: Option<u32>,
-    /// The pods in their order; those that are not named come after them.
-    pub pods: Option<Vec<String>>,
-    /// The broker that is the active controller, which comes last.
-    pub controller: Option<BrokerId>,
-}
 
 /// Brokers that can be restarted together.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -111,19 +82,6 @@ pub struct RolloutStep {
     pub ends_wave: bool,
 }
 
-/// A broker that cannot be restarted as the cluster is.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub struct WaitingBroker {
-    /// The broker.
-    pub broker: BrokerId,
-    /// How many partitions its restart would take below their minimum in sync.
-    pub count: u64,
-    /// The first of them, by topic and partition.
-    pub partitions: Vec<PartitionAt>,
-}
-
 /// The order of a deployment.
 ///
 /// ```json
@@ -151,10 +109,13 @@ pub struct Rollout {
     pub not_checked: Vec<NotChecked>,
     /// What the readers of the inputs had to say.
     pub notes: Vec<Note>,
+    /// Fine if there are no warnings or errors.
+    pub verdict: Verdict,
+    /// The number of findings of each severity.
+    pub counts: Counts,
+    /// Why brokers must wait, and the risks that remain.
+    pub findings: Vec<Finding>,
 }
-
-/// How many partitions are named for a broker that waits.
-const NAMED: usize = 10;
 
 /// Puts the brokers of a cluster in order.
 ///
@@ -165,8 +126,18 @@ pub fn rollout(
     judge: &Judge<'_>,
     options: &RolloutOptions,
 ) -> Result<Rollout, Error> {
+    guarded_rollout(current, judge, options, Safeguards::default())
+}
+
+/// Like [`rollout`], with the quorum and other safeguards.
+pub(crate) fn guarded_rollout(
+    current: &ClusterState,
+    judge: &Judge<'_>,
+    options: &RolloutOptions,
+    safeguards: Safeguards<'_>,
+) -> Result<Rollout, Error> {
     let index = judge.index();
-    let mut found = Constraints::new(index);
+    let mut found = Constraints::new(index, safeguards);
     let mut lacks_min_isr = false;
     for topic in by_name(&current.topics) {
         let known = known_min_isr(topic, options.min_isr);
@@ -175,6 +146,10 @@ pub fn rollout(
             found.add(judge, &topic.name, partition, known.unwrap_or(1), options);
         }
     }
+    let mut findings = found.findings(options.margin);
+    findings.extend(safeguards.quorum.and_then(|quorum| found.add_quorum(judge, current, quorum)));
+    findings.extend(check_canaries(judge, options, &mut found));
+    let counts = Counts::ordered(&mut findings);
     let waves = waves(judge, options);
     let mut groups = Vec::new();
     for (pod, brokers) in waves {
@@ -191,6 +166,9 @@ pub fn rollout(
         rule: options.rule,
         margin: options.margin,
         not_checked: judge.not_checked(),
+        verdict: counts.verdict(),
+        counts,
+        findings,
         ..Rollout::default()
     };
     if !current.shows_isr() {
@@ -199,8 +177,61 @@ pub fn rollout(
     if lacks_min_isr {
         answer.not_checked.push(NotChecked::MIN_ISR);
     }
+    match safeguards.quorum {
+        None => answer.not_checked.push(NotChecked::QUORUM),
+        Some(quorum) => {
+            let brokers = quorum.voters.iter().filter(|id| judge.broker(**id).is_some()).count();
+            if quorum.lagging.is_none() && (1..quorum.voters.len()).contains(&brokers) {
+                answer.not_checked.push(NotChecked::VOTERS);
+            }
+        }
+    }
     answer.steps = described(current, judge, groups, options.min_isr)?;
     Ok(answer)
+}
+
+/// Reports isolated pods that get no step. If one is entirely down, every broker after it in the order must wait.
+fn check_canaries(
+    judge: &Judge<'_>,
+    options: &RolloutOptions,
+    constraints: &mut Constraints<'_>,
+) -> Vec<Finding> {
+    let first = options.pods.iter().flatten().next();
+    let pods = ordered_pods(judge, options);
+    let mut findings = Vec::new();
+    for (at, (pod, ids)) in pods.iter().enumerate() {
+        let Some(pod) = pod.as_ref().filter(|pod| is_ruled(judge, pod) || Some(*pod) == first) else {
+            continue;
+        };
+        let later = pods.iter().skip(at + 1).flat_map(|(_, ids)| ids).filter(|id| judge.is_up(**id));
+        let live = || ids.iter().filter(|id| judge.is_up(**id));
+        let waits = |id: &BrokerId| constraints.waits(judge.index(), *id);
+        let (severity, problem) = if live().next().is_none() {
+            constraints.blocked.extend(later);
+            (
+                Severity::Error,
+                "are down, possibly because of the new build; later pods must wait until it is back",
+            )
+        } else if live().all(waits) && !later.clone().all(waits) {
+            (
+                Severity::Warning,
+                "are down or must wait, so these steps would deploy a build that it has not run",
+            )
+        } else {
+            continue;
+        };
+        let message = format!("all brokers of pod {} {problem}", quoted(pod));
+        findings
+            .push(Finding::new(FindingCode::CanaryNotDeployed, severity, message).with_brokers(ids.clone()));
+        if severity == Severity::Error {
+            break;
+        }
+    }
+    findings
+}
+
+fn is_ruled(judge: &Judge<'_>, pod: &str) -> bool {
+    judge.eligibility().active_rules().iter().any(|rule| rule.pod == pod)
 }
 
 /// Brokers that can be down together, before it is counted what they reach.
@@ -210,19 +241,21 @@ struct Group {
     ends_wave: bool,
 }
 
-/// The waves: the pod, and its live brokers. The controller's broker is a wave of its own, the last.
-fn waves(judge: &Judge<'_>, options: &RolloutOptions) -> Vec<(Option<String>, Vec<BrokerId>)> {
-    let rules = judge.eligibility().active_rules();
-    let is_ruled = |pod: &str| rules.iter().any(|rule| rule.pod == pod);
+/// Returns the pods with their brokers, in deployment order.
+fn ordered_pods(judge: &Judge<'_>, options: &RolloutOptions) -> Vec<(Option<String>, Vec<BrokerId>)> {
     let brokers = judge.cluster().brokers();
     let mut pods = brokers_by_pod(brokers);
     let given = options.pods.as_deref().unwrap_or_default();
     pods.sort_by_key(|pod| {
         let place = pod.name.and_then(|name| given.iter().position(|given| given == name));
-        (place.unwrap_or(usize::MAX), pod.name.is_none(), !pod.name.is_some_and(is_ruled))
+        (place.unwrap_or(usize::MAX), pod.name.is_none(), !pod.name.is_some_and(|name| is_ruled(judge, name)))
     });
-    let mut waves: Vec<(Option<String>, Vec<BrokerId>)> =
-        pods.iter().map(|pod| (pod.name.map(Into::into), pod.ids())).collect();
+    pods.iter().map(|pod| (pod.name.map(Into::into), pod.ids())).collect()
+}
+
+/// The waves: the pod, and its live brokers. The controller's broker is a wave of its own, the last.
+fn waves(judge: &Judge<'_>, options: &RolloutOptions) -> Vec<(Option<String>, Vec<BrokerId>)> {
+    let mut waves = ordered_pods(judge, options);
     if waves.is_empty() {
         waves.push((None, judge.index().ids().to_vec()));
     }
@@ -236,102 +269,6 @@ fn waves(judge: &Judge<'_>, options: &RolloutOptions) -> Vec<(Option<String>, Ve
     waves.extend(last);
     waves.retain(|(_, ids)| !ids.is_empty());
     waves
-}
-
-/// What partitions ask of the order.
-struct Constraints {
-    /// For each partition that could be hurt: the brokers that count, and how many of them may be down together.
-    limits: BTreeSet<(Vec<u32>, u32)>,
-    /// By the place of a broker: the partitions that its restart alone would take below their minimum.
-    held_back: Vec<WaitingBroker>,
-}
-
-impl Constraints {
-    fn new(index: &BrokerIndex) -> Self {
-        let waiting = |broker: &BrokerId| WaitingBroker { broker: *broker, count: 0, partitions: Vec::new() };
-        Self { limits: BTreeSet::new(), held_back: index.ids().iter().map(waiting).collect() }
-    }
-
-    fn add(
-        &mut self,
-        judge: &Judge<'_>,
-        topic: &str,
-        partition: &PartitionState,
-        min_isr: u32,
-        options: &RolloutOptions,
-    ) {
-        let condition = Condition::of(partition, min_isr, |id| judge.is_up(id));
-        let places = |ids: &[BrokerId]| -> Vec<u32> {
-            let live = ids.iter().filter(|id| judge.is_up(**id));
-            let mut places: Vec<u32> =
-                live.filter_map(|id| u32::try_from(judge.index().place(*id)?).ok()).collect();
-            places.sort_unstable();
-            places.dedup();
-            places
-        };
-        if options.rule == GroupRule::Strict {
-            let hosts = places(&partition.replicas);
-            if hosts.len() > 1 {
-                self.limits.insert((hosts, 1));
-            }
-        }
-        if condition.offline() {
-            return;
-        }
-        let margin = usize::try_from(options.margin).unwrap_or(usize::MAX);
-        let kept =
-            if condition.under_min_isr() { 1 } else { condition.needed().max(1).saturating_add(margin) };
-        let spare = condition.in_sync.saturating_sub(kept);
-        let members = places(&in_sync(partition));
-        if spare == 0 {
-            for place in members {
-                if let Some(waiting) = self.held_back.get_mut(place as usize) {
-                    waiting.count += 1;
-                    if waiting.partitions.len() < NAMED {
-                        waiting
-                            .partitions
-                            .push(PartitionAt { topic: topic.into(), partition: partition.partition });
-                    }
-                }
-            }
-        } else if spare < members.len() && options.rule == GroupRule::Exact {
-            self.limits.insert((members, u32::try_from(spare).unwrap_or(u32::MAX)));
-        }
-    }
-
-    fn waits(&self, index: &BrokerIndex, broker: BrokerId) -> bool {
-        index.place(broker).and_then(|at| self.held_back.get(at)).is_some_and(|waiting| waiting.count > 0)
-    }
-
-    fn waiting(&self, index: &BrokerIndex) -> Vec<WaitingBroker> {
-        let all = index.ids().iter().filter_map(|id| self.held_back.get(index.place(*id)?));
-        all.filter(|waiting| waiting.count > 0).cloned().collect()
-    }
-
-    /// The brokers of a wave, in groups.
-    fn groups(
-        &self,
-        index: &BrokerIndex,
-        brokers: &[BrokerId],
-        options: &RolloutOptions,
-    ) -> Vec<Vec<BrokerId>> {
-        let numbers =
-            brokers.iter().zip(0_u32..).filter_map(|(id, number)| Some((index.place(*id)?, number)));
-        let numbers: BTreeMap<usize, u32> = numbers.collect();
-        let mut limits: BTreeSet<(Vec<u32>, u32)> = BTreeSet::new();
-        for (members, most) in &self.limits {
-            let members: Vec<u32> =
-                members.iter().filter_map(|place| numbers.get(&(*place as usize))).copied().collect();
-            if members.len() > *most as usize {
-                limits.insert((members, *most));
-            }
-        }
-        let limits: Vec<Limit> = limits.into_iter().map(|(members, most)| Limit { members, most }).collect();
-        let size = options.at_once.map_or(usize::MAX, |size| usize::try_from(size).unwrap_or(usize::MAX));
-        let groups = group(brokers.len(), &limits, size);
-        let ids = |group: &Vec<usize>| group.iter().filter_map(|at| brokers.get(*at)).copied().collect();
-        groups.iter().map(ids).collect()
-    }
 }
 
 /// The steps with what each reaches: they share no broker, so one pass counts them all.

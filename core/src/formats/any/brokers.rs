@@ -8,10 +8,15 @@ use crate::{
     cluster::{Broker, Cluster},
     error::{Error, ErrorCode},
     formats::{
-        kcat, parse_api_versions, parse_kcat_text, parse_list_endpoints, parse_rpk_cluster_info,
-        parse_zookeeper,
+        inventory::parse_inventory,
+        kcat,
+        msk::msk_brokers_from,
+        parse_api_versions, parse_kcat_text, parse_list_endpoints, parse_rpk_cluster_info, parse_zookeeper,
         records::brokers_from,
-        text::{Format, as_printed, json_alone, kind_of_json, kind_of_text, outputs, refused, unexpected},
+        text::{
+            Format, as_printed, json_alone, kind_of_json, kind_of_text, outputs, refused, table::Table,
+            unexpected,
+        },
         tool_brokers::tool_brokers_from,
     },
     limits::MAX_TEXT_BYTES,
@@ -48,7 +53,7 @@ const KNOWN: [&str; 11] = [
     "endpointType",
 ];
 
-/// Reads brokers as JSON (a list, or an object with `brokers`), the table that `kafka-cluster list-endpoints` prints, or
+/// Reads brokers as JSON (a list, or an object with `brokers`), CSV or TSV, the table that `kafka-cluster list-endpoints` prints, or
 /// what `kcat -L` prints. `source` names the text in errors.
 ///
 /// # Errors
@@ -76,8 +81,11 @@ pub fn parse_brokers(source: &str, text: &str) -> Result<BrokersText, Error> {
         Some(Format::RpkClusterInfo) => parse_rpk_cluster_info(source, text, notes)?,
         Some(Format::Kcat) => parse_kcat_text(source, text, notes)?.0,
         Some(Format::ZooKeeper) => parse_zookeeper(source, text, notes)?.0,
-        _ if opens_json(text) => parse_json(source, text, notes)?,
-        _ => return Err(unexpected(source, kind_of_text(text), EXPECTED)),
+        _ => match Table::find(text) {
+            Some(table) => parse_inventory(source, table, notes)?,
+            None if opens_json(text) => parse_json(source, text, notes)?,
+            None => return Err(unexpected(source, kind_of_text(text), EXPECTED)),
+        },
     };
     if read.brokers.is_empty() {
         return Err(refused(source, ErrorCode::ParseError, "there is no broker in it", &"0 brokers"));
@@ -129,7 +137,7 @@ fn parse_json(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<Vec<Bro
         }
         Some(_) => {}
     }
-    if let Some(brokers) = tool_brokers_from(&field, notes)? {
+    if let Some(brokers) = tool_brokers_from(&field, notes)?.or(msk_brokers_from(&field, notes)?) {
         return Ok(brokers);
     }
     if !matches!(value, Value::List(_)) {

@@ -6,31 +6,48 @@
 //! {"brokerSets": [{"brokerSetId": "canary", "brokerIds": [4, 5], "doc": "first to get a new build"}]}
 //! ```
 //!
-//! The last is Cruise Control's `brokerSets.json`.
+//! The last is Cruise Control's `brokerSets.json`. A CSV inventory and Strimzi's node pools are read too.
 
-use alloc::{borrow::ToOwned as _, collections::BTreeMap, string::String};
+use alloc::{borrow::ToOwned as _, collections::BTreeMap, string::String, vec::Vec};
 
 use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
     formats::{
         broker_sets::broker_sets_from,
+        inventory::parse_inventory,
+        node_pools::{node_pools_from, parse_node_pool_table},
         records::{broker_id_key, name_from},
-        text::{is_file_name, kind_of_json, kind_of_text, unexpected},
+        text::{
+            invalid, is_file_name, is_yaml, kind_of_json, kind_of_text,
+            table::{POD, RACK, Table},
+            unexpected,
+        },
     },
-    limits::MAX_BROKERS,
-    value::{Field, Top, Value},
+    limits::{MAX_BROKERS, MAX_JSON_BYTES},
+    value::{Field, Top, Value, checked_text},
 };
 
 /// Reads a map: the name of each broker that the text speaks of; `None` where it says that there is none. `source` names
-/// the text in errors: "pods", "racks".
+/// the text in errors: "pods", "racks". It also selects the column of an inventory.
 ///
 /// # Errors
 /// `PARSE_ERROR` for what is no JSON; `INVALID_REQUEST` for a field, and for a broker that is given two names.
 pub fn parse_name_map(source: &str, text: &str) -> Result<BTreeMap<BrokerId, Option<String>>, Error> {
     let expected = "a map from broker id to name, from name to broker ids, or a brokerSets file";
+    let plain = checked_text(source, text, MAX_JSON_BYTES)?;
+    if let Some(table) = Table::find(plain) {
+        return names_in_table(source, table);
+    }
+    if let Some(pods) = parse_node_pool_table(source, plain)? {
+        return Ok(pods);
+    }
     let value = Value::from_json(source, text).map_err(|error| {
-        if is_file_name(text) { unexpected(source, kind_of_text(text), expected) } else { error }
+        if is_file_name(plain) || is_yaml(plain) {
+            unexpected(source, kind_of_text(plain), expected)
+        } else {
+            error
+        }
     })?;
     let top = Top::of_text(source, &value);
     let field = top.field();
@@ -41,6 +58,9 @@ pub fn parse_name_map(source: &str, text: &str) -> Result<BTreeMap<BrokerId, Opt
             .iter()
             .flat_map(|set| set.brokers.iter().map(|id| (*id, Some(set.id.clone()))))
             .collect());
+    }
+    if value.text_at("kind").is_some() {
+        return node_pools_from(&field);
     }
     if let Some(kind) = kind_of_json(&value) {
         return Err(unexpected(source, kind, expected));
@@ -64,4 +84,16 @@ pub fn parse_name_map(source: &str, text: &str) -> Result<BTreeMap<BrokerId, Opt
         }
     }
     Ok(names)
+}
+
+fn names_in_table(source: &str, table: Table<'_>) -> Result<BTreeMap<BrokerId, Option<String>>, Error> {
+    let is_racks = source == "racks";
+    let (column, names) = if is_racks { ("rack", RACK) } else { ("pod", POD) };
+    if table.columns(names).is_empty() {
+        return Err(invalid(source, format_args!("the table has no {column} column"), &column));
+    }
+    let brokers = parse_inventory(source, table, &mut Vec::new())?.into_iter();
+    Ok(brokers
+        .map(|broker| (broker.id, if is_racks { broker.rack.name().map(Into::into) } else { broker.pod }))
+        .collect())
 }

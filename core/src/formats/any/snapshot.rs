@@ -10,7 +10,10 @@
 //!  "unknown": [{"what": "reassignments", "why": "the client cannot list them"}]}
 //! ```
 //!
-//! A part that was not read is absent. There is no time in it: a cluster that did not change gives the same bytes.
+//! A part that was not read is absent. The document has no timestamp.
+//!
+//! Version 2 adds `quorum`, `disks` and `throttles`, and always lists the stopped brokers that hold replicas. A snapshot
+//! without these three parts is written as version 1, so that older releases can read it.
 //!
 //! Each input of a report takes the whole document and reads its own part; the others are skipped, not built.
 
@@ -21,17 +24,30 @@ use crate::{
     error::{Error, ErrorCode, listed},
     formats::{
         log_dirs::{log_dirs_from, log_dirs_json},
-        records::{brokers_from, groups_from, state_from},
+        records::{brokers_from, disks_from, groups_from, quorum_from, state_from, throttles_from},
         text::{refused, state_notes},
     },
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
-    state::{BrokerList, ClusterState, Fact, Group, LogDirs, Part, Snapshot, Unknown},
+    state::{
+        BrokerList, ClusterState, Fact, Group, LogDirs, Part, Quorum, Snapshot, Unknown, add_stopped_brokers,
+    },
     value::{Field, Note, NoteCode, ToJson, Top, Value, add_text, json_parts, quoted},
 };
 
 const VERSION: &str = "podstripeSnapshot";
-const KNOWN: [&str; 8] =
-    [VERSION, "clusterId", "kafkaVersion", "brokers", "topics", "logDirs", "groups", "unknown"];
+const KNOWN: [&str; 11] = [
+    VERSION,
+    "clusterId",
+    "kafkaVersion",
+    "brokers",
+    "topics",
+    "logDirs",
+    "groups",
+    "unknown",
+    "quorum",
+    "disks",
+    "throttles",
+];
 
 /// A snapshot whose parts are still text.
 #[derive(Debug)]
@@ -57,9 +73,9 @@ impl<'t> SnapshotText<'t> {
             return Err(refused(&format!("{source}.{key}"), ErrorCode::InvalidRequest, what, &quoted(key)));
         }
         let mut snapshot = Self { source, parts, unknown: Vec::new() };
-        if snapshot.text_of(VERSION) != Some("1") {
+        if !matches!(snapshot.text_of(VERSION), Some("1" | "2")) {
             let shown = snapshot.text_of(VERSION).unwrap_or("null");
-            let what = format_args!("expected 1, the only version there is, got {shown}");
+            let what = format_args!("expected version 1 or 2, got {shown}");
             return Err(refused(&format!("{source}.{VERSION}"), ErrorCode::InvalidRequest, what, &shown));
         }
         snapshot.unknown = snapshot.read("unknown", unknown_from)?.unwrap_or_default();
@@ -116,7 +132,28 @@ impl<'t> SnapshotText<'t> {
     /// The brokers.
     pub(crate) fn brokers(&self, notes: &mut Vec<Note>) -> Result<Vec<Broker>, Error> {
         let brokers = self.part(Part::Brokers, notes, |field, _| brokers_from(field))?;
-        brokers.ok_or_else(|| self.missing(Part::Brokers))
+        let mut brokers = brokers.ok_or_else(|| self.missing(Part::Brokers))?;
+        if self.lacks(Fact::FencedBrokers) {
+            let message =
+                "a stopped broker is known only from the replicas that it holds, and its rack is unknown";
+            notes.push(Note::new(NoteCode::FencedBrokersMissing, message));
+            if self.text_of(VERSION) == Some("1")
+                && let Some(state) =
+                    self.read(Part::Topics.name(), |field| state_from(field, &mut Vec::new()))?
+            {
+                add_stopped_brokers(&mut brokers, &state);
+            }
+        }
+        Ok(brokers)
+    }
+
+    fn lacks(&self, fact: Fact) -> bool {
+        self.unknown.iter().any(|unknown| unknown.what == fact)
+    }
+
+    /// Returns the controller quorum, if it was read.
+    pub(crate) fn quorum(&self) -> Result<Option<Quorum>, Error> {
+        self.read("quorum", quorum_from)
     }
 
     /// The topics.
@@ -126,12 +163,25 @@ impl<'t> SnapshotText<'t> {
             state_notes(&state, notes);
             Ok(state)
         })?;
-        topics.ok_or_else(|| self.missing(Part::Topics))
+        let topics = topics.ok_or_else(|| self.missing(Part::Topics))?;
+        if !self.has_all_topics() {
+            let message = "topics may be hidden from the user who read the cluster, and those were not checked; grant \
+                           that user the Describe permission on all topics";
+            notes.push(Note::new(NoteCode::PartialView, message));
+        } else if self.lacks(Fact::Brokers) && self.text_of(Part::Brokers.name()).is_some() {
+            let message = "a broker or the controller did not respond, so this state may be out of date; read the cluster again";
+            notes.push(Note::new(NoteCode::PartialView, message));
+        } else if self.lacks(Fact::Configs) {
+            let message = "topic configs could not be read, so min.insync.replicas may be higher than assumed; grant \
+                           the DescribeConfigs permission on all topics";
+            notes.push(Note::new(NoteCode::PartialView, message));
+        }
+        Ok(topics)
     }
 
     /// Whether the topics are all that the cluster has.
     pub(crate) fn has_all_topics(&self) -> bool {
-        !self.unknown.iter().any(|unknown| matches!(unknown.what, Fact::Topics | Fact::HiddenTopics))
+        !self.lacks(Fact::Topics) && !self.lacks(Fact::HiddenTopics)
     }
 
     /// The log directories, for a report that is about them.
@@ -167,6 +217,9 @@ impl<'t> SnapshotText<'t> {
             log_dirs: self.log_dirs_if_read(notes)?,
             groups: self.groups_if_read(notes)?,
             unknown: self.unknown.clone(),
+            quorum: self.quorum()?,
+            disks: self.read("disks", disks_from)?.unwrap_or_default(),
+            throttles: self.read("throttles", throttles_from)?.unwrap_or_default(),
         })
     }
 }
@@ -185,7 +238,18 @@ pub(crate) fn unknown_from(field: &Field<'_>) -> Result<Vec<Unknown>, Error> {
 /// Writes a snapshot, in one line.
 #[must_use]
 pub fn snapshot_json(snapshot: &Snapshot) -> String {
-    let Snapshot { cluster_id, kafka_version, brokers, topics, log_dirs, groups, unknown } = snapshot;
+    let Snapshot {
+        cluster_id,
+        kafka_version,
+        brokers,
+        topics,
+        log_dirs,
+        groups,
+        unknown,
+        quorum,
+        disks,
+        throttles,
+    } = snapshot;
     let parts = [
         ("clusterId", cluster_id.as_ref().map(ToJson::to_json)),
         ("kafkaVersion", kafka_version.as_ref().map(ToJson::to_json)),
@@ -194,8 +258,14 @@ pub fn snapshot_json(snapshot: &Snapshot) -> String {
         (Part::LogDirs.name(), log_dirs.as_ref().map(log_dirs_json)),
         (Part::Groups.name(), groups.as_ref().map(ToJson::to_json)),
     ];
-    let mut text = String::from(r#"{"podstripeSnapshot":1"#);
-    for (name, json) in parts {
+    let newer = [
+        ("quorum", quorum.as_ref().map(ToJson::to_json)),
+        ("disks", (!disks.is_empty()).then(|| disks.to_json())),
+        ("throttles", (!throttles.is_empty()).then(|| throttles.to_json())),
+    ];
+    let version = if newer.iter().any(|(_, json)| json.is_some()) { 2 } else { 1 };
+    let mut text = format!(r#"{{"{VERSION}":{version}"#);
+    for (name, json) in parts.into_iter().chain(newer) {
         if let Some(json) = json {
             text.push(',');
             add_text(&mut text, name);

@@ -275,7 +275,7 @@ pub fn describe_text(state: &ClusterState) -> String {
 fn write_topic(text: &mut String, topic: &TopicState) {
     put(text, "Topic: ", &topic.name);
     if let Some(id) = &topic.id {
-        put(text, "\tTopicId: ", id);
+        put_escaped(text, "\tTopicId: ", id);
     }
     let partitions = i32::try_from(topic.partitions.len()).unwrap_or(i32::MAX);
     put(text, "\tPartitionCount: ", topic.partition_count.unwrap_or(partitions));
@@ -286,8 +286,8 @@ fn write_topic(text: &mut String, topic: &TopicState) {
     if let Some(configs) = &topic.configs {
         text.push_str("\tConfigs: ");
         for (at, (key, value)) in configs.iter().enumerate() {
-            put(text, if at > 0 { "," } else { "" }, key);
-            put(text, "=", value);
+            put_escaped(text, if at > 0 { "," } else { "" }, key);
+            put_escaped(text, "=", value);
         }
     }
     end_line(text, topic);
@@ -324,6 +324,18 @@ fn write_partition(text: &mut String, topic: &TopicState, partition: &PartitionS
 fn put(text: &mut String, label: &str, value: impl Display) {
     // Writing into a string cannot fail.
     let _ = write!(text, "{label}{value}");
+}
+
+/// Escapes control characters, which could act on a terminal or forge a line.
+fn put_escaped(text: &mut String, label: &str, value: &str) {
+    text.push_str(label);
+    for letter in value.chars() {
+        if letter.is_control() {
+            text.extend(letter.escape_default());
+        } else {
+            text.push(letter);
+        }
+    }
 }
 
 fn put_ids(text: &mut String, label: &str, ids: &[BrokerId]) {

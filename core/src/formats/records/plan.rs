@@ -1,7 +1,7 @@
 //! The plan that `kafka-reassign-partitions` takes with `--reassignment-json-file`, and prints.
 
 use alloc::{format, string::String, vec::Vec};
-use core::fmt::Write as _;
+use core::{convert::Infallible, fmt::Write as _};
 
 use super::{
     fields::{partition_twice, topic_name, versioned},
@@ -9,10 +9,10 @@ use super::{
 };
 use crate::{
     error::{Error, ErrorCode},
-    formats::text::Joined,
+    formats::text::{Joined, invalid},
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS},
     state::{Plan, PlanEntry, Row, partition_repeated, sort_rows},
-    value::{Field, Note, add_text},
+    value::{Field, Note, Value, add_text},
 };
 
 /// A plan, byte for byte as Kafka's tool prints it: compact, keys in its order, sorted by topic and partition; log
@@ -30,9 +30,26 @@ use crate::{
 pub fn reassignment_json<'a>(rows: impl IntoIterator<Item = Row<'a>>) -> String {
     let mut rows: Vec<Row<'_>> = rows.into_iter().collect();
     sort_rows(&mut rows);
+    let mut plan = String::new();
+    let Ok(()) = write_reassignment(rows, |piece| {
+        plan.push_str(piece);
+        Ok::<_, Infallible>(())
+    });
+    plan
+}
+
+/// Writes the plan of rows that are already sorted, in pieces of about 64 KiB.
+pub(crate) fn write_reassignment<'a, E>(
+    rows: impl IntoIterator<Item = Row<'a>>,
+    mut write: impl FnMut(&str) -> Result<(), E>,
+) -> Result<(), E> {
     let mut text = String::from(r#"{"version":1,"partitions":["#);
     let mut comma = "";
-    for Row { topic, partition, replicas, log_dirs, .. } in &rows {
+    for Row { topic, partition, replicas, log_dirs, .. } in rows {
+        if text.len() >= 1 << 16 {
+            write(&text)?;
+            text.clear();
+        }
         let joined = Joined(replicas, ",");
         // Writing into a string cannot fail.
         let _ = write!(
@@ -52,7 +69,7 @@ pub fn reassignment_json<'a>(rows: impl IntoIterator<Item = Row<'a>>) -> String 
         comma = ",";
     }
     text.push_str("]}");
-    text
+    write(&text)
 }
 
 /// Reads a plan as plain data.
@@ -72,6 +89,13 @@ pub(crate) fn plan_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Plan
         let known = ["topic", "partition", "replicas", "log_dirs"];
         let object = entry.open_object("a partition {topic, partition, replicas}")?;
         ignored.all_but(&object, &known);
+        if !object.has("replicas")?
+            && list.list("partitions", most)?.all(|entry| is_partition_only(entry.value()))
+        {
+            let what = "this is a list of partitions without replicas, such as a leader election or delete-records \
+                        file; expected a reassignment plan";
+            return Err(invalid(&format!("{}.replicas", entry.path()), what, &"null"));
+        }
         let replicas = object.required("replicas", "a list of broker ids")?;
         let ids = replicas.ids("replicas", i16::MAX.unsigned_abs().into())?;
         if ids.is_empty() {
@@ -94,6 +118,11 @@ pub(crate) fn plan_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Plan
     check_repeated(&list, &plan)?;
     ignored.note(notes);
     Ok(plan)
+}
+
+fn is_partition_only(entry: &Value) -> bool {
+    entry.at("topic").is_some()
+        && entry.entries().iter().all(|(key, _)| matches!(key.as_str(), "topic" | "partition" | "offset"))
 }
 
 pub(crate) fn log_dirs_from(field: &Field<'_>, replicas: usize) -> Result<Vec<String>, Error> {

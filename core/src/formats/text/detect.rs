@@ -9,6 +9,7 @@ use super::{
     format::Format,
     json_pieces::{Piece, json_pieces},
     line::Line,
+    table::Table,
 };
 use crate::value::{Value, opens_json};
 
@@ -84,6 +85,9 @@ fn of_lines(text: &str) -> Option<Format> {
     if any(|line| rpk_brokers_heading(line).is_some()) {
         return Some(Format::RpkClusterInfo);
     }
+    if Table::find(text).is_some() {
+        return Some(Format::Brokers);
+    }
     let is_list = |text: &str| {
         !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit() || b",: \r\n\t".contains(&byte))
     };
@@ -143,13 +147,14 @@ const LISTS: [(&str, Format); 3] = [
     ("id|nodeId|brokerId|broker|node_id|broker_id", Format::Brokers),
 ];
 /// The same for an object. A key behind a dot stands one level down.
-const OBJECTS: [(&str, Format); 17] = [
+const OBJECTS: [(&str, Format); 18] = [
     ("podstripeSnapshot", Format::Snapshot),
     ("originating_broker|controllerid", Format::KcatJson),
     ("current proposed", Format::Generate),
     ("KafkaPartitionState", Format::CruiseControlState),
     // Brokers as other tools list them: see `tool_brokers`.
     ("hosts brokers|cluster_name brokers|Controller Brokers|data .broker_id .port", Format::Brokers),
+    ("NodeInfoList|nodeInfoList", Format::Brokers),
     // A plan may have a name; without it, it is one topic.
     ("partitions .topic", Format::Reassignment),
     ("name partitions|topic partitions|topicName partitions", Format::State),
@@ -167,7 +172,8 @@ const OBJECTS: [(&str, Format); 17] = [
 
 /// What other tools print and nothing here reads, though some looks like one of the above. The order of replicas says who
 /// is the preferred leader: a tool that sorts them hides it.
-const UNREAD: [(&str, &str); 4] = [
+const UNREAD: [(&str, &str); 5] = [
+    ("apiVersion kind", "a Kubernetes resource (Strimzi node pools give pods)"),
     (
         "data .partition_id|data .topic_name",
         "topics of Confluent's REST API, which shows the replicas of one partition at a time",

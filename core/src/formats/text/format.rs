@@ -5,7 +5,7 @@
 pub enum Format {
     /// A snapshot of a cluster.
     Snapshot,
-    /// Brokers as JSON: ours, and a client's description of a cluster.
+    /// Brokers as JSON (ours, a client's or another tool's), CSV or TSV.
     Brokers,
     /// The table of `kafka-cluster list-endpoints`.
     ListEndpoints,

@@ -12,6 +12,7 @@ use super::{
     json_pieces::{Piece, begins_json, json_pieces},
     other_kind::{kind_of_json, kind_of_text, unexpected},
     pasted::as_printed,
+    table::Table,
 };
 use crate::{
     error::{Error, ErrorCode, count_of},
@@ -61,7 +62,7 @@ pub(crate) fn json_alone<'t>(
 ) -> Result<Cow<'t, str>, Error> {
     let is_json =
         matches!(format, Some(Format::Snapshot | Format::State | Format::Brokers | Format::KcatJson));
-    if !is_json || begins_json(text.trim_start()) {
+    if !is_json || begins_json(text.trim_start()) || Table::find(text).is_some() {
         return Ok(Cow::Borrowed(text));
     }
     let (pieces, others) = json_pieces(Piece { line: 1, text });

@@ -7,6 +7,7 @@
 //! | `broker_lines` | brokers that are found line by line |
 //! | `pasted` | text that was quoted in a mail or copied from a web page |
 //! | `json_pieces` | where in a text there is JSON |
+//! | `table` | the header and rows of CSV or TSV |
 //! | `format`, `detect` | the kinds of text; which kind a text is |
 //! | `outputs` | the outputs of several tools in one text |
 //! | `other_kind` | the error that it is another kind than the one asked for |
@@ -27,6 +28,7 @@ mod other_tools;
 mod outputs;
 mod pasted;
 mod state_notes;
+pub(super) mod table;
 mod topic_lines;
 
 pub(super) use broker_lines::{BrokerLines, rack_in};
@@ -41,6 +43,7 @@ pub(super) use json_file::{
 pub(super) use json_pieces::{Piece, json_pieces};
 pub(super) use line::{Line, Skipped, broker_ids};
 pub(super) use other_kind::{is_file_name, kind_of_json, kind_of_text, no_such_line, unexpected};
+pub(super) use other_tools::{is_node_pool_heading, is_yaml};
 pub(super) use outputs::{Output, outputs};
 pub(super) use pasted::as_printed;
 pub(super) use state_notes::{kcat_notes, live_brokers_note, state_notes};

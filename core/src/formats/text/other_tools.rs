@@ -38,11 +38,43 @@ pub(crate) fn output_of(text: &str) -> Option<&'static str> {
     if text.lines().all(|line| line.is_empty() || is_offset(line)) {
         return Some("the output of kafka-get-offsets");
     }
+    if is_node_pool_heading(first) {
+        return Some("a table of Strimzi node pools, which gives pods");
+    }
+    if is_yaml(text) {
+        return Some("YAML");
+    }
+    let cells = |line: &str| line.split([',', ';', '\t']).count();
+    if cells(first) > 1
+        && !first.contains(['{', '[', ':'])
+        && lines.clone().next().is_some_and(|line| cells(line) == cells(first))
+    {
+        return Some("CSV or TSV without a header such as id,rack,pod");
+    }
     let is_name =
         |line: &str| line.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte));
     // One word alone may be anything.
     (is_name(first) && lines.next().is_some_and(is_name) && lines.all(is_name))
         .then_some("a list of names, such as kafka-topics --list prints")
+}
+
+/// Returns whether a line is the heading of `kubectl get kafkanodepools`.
+pub(crate) fn is_node_pool_heading(line: &str) -> bool {
+    line.starts_with("NAME") && line.contains("ROLES") && line.contains("NODEIDS")
+}
+
+/// Returns whether a text looks like a YAML block: every unindented line is a list item or has a key.
+pub(crate) fn is_yaml(text: &str) -> bool {
+    let is_entry = |line: &str| {
+        let key = line.split_once(": ").map(|(key, _)| key).or_else(|| line.trim_end().strip_suffix(':'));
+        // Error messages have the same shape, but start with a capital.
+        let is_key = |key: &str| {
+            !key.contains([' ', '{', '[']) && !key.starts_with(|first: char| first.is_ascii_uppercase())
+        };
+        line.starts_with("- ") || line.trim_end() == "---" || key.is_some_and(is_key)
+    };
+    let mut lines = text.lines().filter(|line| !line.is_empty() && !line.starts_with([' ', '#'])).peekable();
+    lines.peek().is_some() && lines.all(is_entry)
 }
 
 /// `topic:partition:offset`.

@@ -177,10 +177,7 @@ fn kafkas_own_topics_keep_their_names() {
 #[test]
 fn what_is_wrong_is_named() {
     for (text, message) in [
-        (
-            r#"{"podstripeSnapshot": 2}"#,
-            "text.podstripeSnapshot: expected 1, the only version there is, got 2",
-        ),
+        (r#"{"podstripeSnapshot": 3}"#, "text.podstripeSnapshot: expected version 1 or 2, got 3"),
         (r#"{"podstripeSnapshot": 1, "topic": []}"#, "text.topic: unknown field of a snapshot"),
         (r#"{"podstripeSnapshot": 1, "topics": 3}"#, "text.topics: expected a list of topics, got 3"),
         (

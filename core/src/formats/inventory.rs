@@ -1,0 +1,100 @@
+//! A broker inventory in CSV or TSV, as a spreadsheet saves it.
+//!
+//! ```text
+//! Production brokers;;
+//! Broker ID;Rack;Pod
+//! 1;a;stable
+//! ```
+
+use alloc::{string::String, vec::Vec};
+
+use super::text::{
+    BrokerLines, Line, invalid,
+    table::{ID, POD, RACK, Table},
+};
+use crate::{
+    cluster::{Broker, Rack},
+    error::{Error, listed},
+    limits::MAX_NAME_BYTES,
+    value::{Note, NoteCode, quoted},
+};
+
+/// Reads the brokers of a table. An empty cell means no rack or no pod. Without a rack column, racks are unknown.
+pub(super) fn parse_inventory(
+    source: &str,
+    table: Table<'_>,
+    notes: &mut Vec<Note>,
+) -> Result<Vec<Broker>, Error> {
+    let header = table.header.clone();
+    let column = |names| match table.columns(names).as_slice() {
+        [] => Ok(None),
+        [only] => Ok(Some(*only)),
+        [first, ..] => {
+            let name = quoted(header.get(*first).map_or("", String::as_str));
+            Err(invalid(source, format_args!("the column {name} appears twice; expected it once"), &name))
+        }
+    };
+    let columns =
+        [column(ID)?, column(RACK)?, column(POD)?, column(&["fenced", "isfenced"])?, column(&["cordoned"])?];
+    let mut brokers = BrokerLines::default();
+    for (number, cells) in table {
+        let [id, rack, pod, fenced, cordoned] =
+            columns.map(|column| column.map(|at| cells.get(at).map_or("", String::as_str)));
+        let id = id.unwrap_or_default();
+        let line = Line { source, number, text: id };
+        // Spreadsheets may write a whole number with decimal places.
+        let whole = [".0", ",0", ".00", ",00"].iter().find_map(|zeros| id.strip_suffix(zeros)).unwrap_or(id);
+        let id = line.number("the broker's id", whole);
+        let is_comment = id.is_err() && cells.first().is_some_and(|cell| cell.starts_with(['#', '`']));
+        if is_comment || cells == header || cells.iter().all(String::is_empty) {
+            continue;
+        }
+        if let Some(extra) = cells.iter().skip(header.len()).find(|cell| !cell.is_empty()) {
+            return Err(line.error(
+                "the row has more cells than the header; quote cells that contain the separator",
+                extra,
+            ));
+        }
+        let broker = Broker {
+            rack: match rack {
+                Some(rack) => label(&line, rack)?.map_or(Rack::None, Rack::Named),
+                None => Rack::Unknown,
+            },
+            pod: label(&line, pod.unwrap_or_default())?,
+            fenced: flag(&line, fenced.unwrap_or_default())?,
+            cordoned: flag(&line, cordoned.unwrap_or_default())?,
+            ..Broker::new(id?)
+        };
+        brokers.add(&line, broker)?;
+    }
+    let ignored = (0..).zip(&header).filter(|(at, name)| !name.is_empty() && !columns.contains(&Some(*at)));
+    if ignored.clone().next().is_some() {
+        let names = listed(ignored.map(|(_, name)| quoted(name)));
+        notes.push(Note::new(NoteCode::FieldsIgnored, format_args!("ignored columns: {names}")));
+    }
+    if let [_, None, ..] = columns {
+        notes.push(Note::new(NoteCode::RacksUnknown, "the table has no rack column, so racks are unknown"));
+    }
+    Ok(brokers.into_brokers())
+}
+
+fn label(line: &Line<'_>, cell: &str) -> Result<Option<String>, Error> {
+    if cell.contains('\n') {
+        return Err(line.error("a name spans several lines; close its quotation mark", cell));
+    }
+    if cell.len() > MAX_NAME_BYTES {
+        return Err(line.over(MAX_NAME_BYTES, "bytes in a name"));
+    }
+    if ["n/a", "#n/a", "#ref!", "-"].iter().any(|word| cell.eq_ignore_ascii_case(word)) {
+        return Err(line.expected("a name, or an empty cell for none", cell));
+    }
+    Ok((!cell.is_empty() && !cell.eq_ignore_ascii_case("null")).then(|| cell.into()))
+}
+
+fn flag(line: &Line<'_>, cell: &str) -> Result<bool, Error> {
+    match cell.to_ascii_lowercase().as_str() {
+        "true" | "yes" | "1" => Ok(true),
+        "false" | "no" | "0" | "" => Ok(false),
+        _ => Err(line.expected("true or false", cell)),
+    }
+}

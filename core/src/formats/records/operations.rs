@@ -1,0 +1,90 @@
+//! Reads the quorum, disk capacities and throttles of a snapshot.
+
+use alloc::vec::Vec;
+
+use crate::{
+    error::Error,
+    limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_VALUES},
+    state::{BrokerThrottle, DiskCapacity, Quorum},
+    value::{Decimal, Field},
+};
+
+/// How far a voter may be behind the leader: Kafka's default `controller.quorum.fetch.timeout.ms`.
+const MAX_LAG_MS: i64 = 2_000;
+
+/// Reads `{voters, leader, lagging}`.
+pub(crate) fn quorum_from(field: &Field<'_>) -> Result<Quorum, Error> {
+    let object = field.object("a quorum", &["voters", "leader", "lagging"])?;
+    Ok(Quorum {
+        leader: object.optional_id("leader")?,
+        lagging: object.get("lagging")?.map(|ids| ids.ids("node ids", MAX_BROKERS)).transpose()?,
+        ..Quorum::new(object.required("voters", "node ids")?.ids("node ids", MAX_BROKERS)?)
+    })
+}
+
+/// Reads a partition of a `DescribeQuorum` response: `{leaderId, currentVoters: [{replicaId, lastCaughtUpTimestamp}]}`.
+pub(crate) fn described_quorum_from(field: &Field<'_>) -> Result<Quorum, Error> {
+    let object = field.open_object("a quorum")?;
+    let mut voters = Vec::new();
+    for voter in object.required("currentVoters", "a list of voters")?.list("voters", MAX_BROKERS)? {
+        let voter = voter.open_object("a voter")?;
+        // Kafka sends -1 for a voter that has never caught up, and no timestamps before 3.3.
+        let caught_up = voter.optional_wide("lastCaughtUpTimestamp")?.unwrap_or(-1);
+        voters.push((voter.id("replicaId", "the voter's id")?, caught_up));
+    }
+    voters.sort_unstable();
+    let newest = voters.iter().map(|(_, time)| *time).max().filter(|time| *time >= 0);
+    let behind = |newest: i64| {
+        voters.iter().filter(|(_, time)| *time < newest - MAX_LAG_MS).map(|(id, _)| *id).collect()
+    };
+    Ok(Quorum {
+        leader: object.optional_id("leaderId")?,
+        lagging: newest.map(behind),
+        ..Quorum::new(voters.iter().map(|(id, _)| *id).collect())
+    })
+}
+
+/// Reads `[{broker, logDir, totalBytes, usableBytes}]`.
+pub(crate) fn disks_from(field: &Field<'_>) -> Result<Vec<DiskCapacity>, Error> {
+    let mut disks = Vec::new();
+    for disk in field.list("disks", MAX_VALUES as usize)? {
+        let disk = disk.object("a disk", &["broker", "logDir", "totalBytes", "usableBytes"])?;
+        disks.push(DiskCapacity {
+            broker: disk.id("broker", "the broker's id")?,
+            log_dir: disk.text("logDir", "the directory's path", MAX_NAME_BYTES)?.into(),
+            total_bytes: bytes_from(&disk.required("totalBytes", "bytes")?)?,
+            usable_bytes: bytes_from(&disk.required("usableBytes", "bytes")?)?,
+        });
+    }
+    disks.sort_by(|left, right| (left.broker, &left.log_dir).cmp(&(right.broker, &right.log_dir)));
+    Ok(disks)
+}
+
+/// Reads `[{broker, leaderRate, followerRate, logDirRate}]`.
+pub(crate) fn throttles_from(field: &Field<'_>) -> Result<Vec<BrokerThrottle>, Error> {
+    let mut throttles = Vec::new();
+    for entry in field.list("brokers", MAX_BROKERS)? {
+        let entry =
+            entry.object("a broker's throttles", &["broker", "leaderRate", "followerRate", "logDirRate"])?;
+        let rate = |name| -> Result<Option<Decimal>, Error> {
+            let rate = entry.get(name)?.map(|rate| bytes_from(&rate)).transpose()?;
+            // Kafka's default, which means no limit.
+            Ok(rate.filter(|rate| *rate != i64::MAX.into()))
+        };
+        throttles.push(BrokerThrottle {
+            broker: entry.id("broker", "the broker's id")?,
+            leader_rate: rate("leaderRate")?,
+            follower_rate: rate("followerRate")?,
+            log_dir_rate: rate("logDirRate")?,
+        });
+    }
+    throttles.sort_by_key(|throttle| throttle.broker);
+    Ok(throttles)
+}
+
+fn bytes_from(field: &Field<'_>) -> Result<Decimal, Error> {
+    match field.wide_integer()? {
+        bytes @ 0.. => Ok(bytes.into()),
+        _ => Err(field.expected(format_args!("bytes, at least 0"))),
+    }
+}

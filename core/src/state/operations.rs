@@ -1,0 +1,58 @@
+//! The controller quorum, disk capacities and replication throttles of a snapshot.
+
+use alloc::{string::String, vec::Vec};
+use serde::Serialize;
+
+use crate::{cluster::BrokerId, value::Decimal};
+
+/// The controller quorum. A cluster that uses `ZooKeeper` has no voters.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[non_exhaustive]
+pub struct Quorum {
+    /// The node ids of the voters, ascending.
+    pub voters: Vec<BrokerId>,
+    /// The active controller, if known.
+    pub leader: Option<BrokerId>,
+    /// The voters that are down or behind the leader, if known.
+    pub lagging: Option<Vec<BrokerId>>,
+}
+
+impl Quorum {
+    /// Creates a quorum of voters whose state is unknown.
+    #[must_use]
+    pub fn new(mut voters: Vec<BrokerId>) -> Self {
+        voters.sort_unstable();
+        voters.dedup();
+        Self { voters, leader: None, lagging: None }
+    }
+}
+
+/// The capacity of the volume that holds a log directory. Directories on the same volume report the same figures.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct DiskCapacity {
+    /// The broker.
+    pub broker: BrokerId,
+    /// The log directory.
+    pub log_dir: String,
+    /// The size of the volume.
+    pub total_bytes: Decimal,
+    /// The free space on the volume.
+    pub usable_bytes: Decimal,
+}
+
+/// A broker's replication throttles, in bytes per second. `None` means that the throttle is not set.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct BrokerThrottle {
+    /// The broker.
+    pub broker: BrokerId,
+    /// `leader.replication.throttled.rate`.
+    pub leader_rate: Option<Decimal>,
+    /// `follower.replication.throttled.rate`.
+    pub follower_rate: Option<Decimal>,
+    /// `replica.alter.log.dirs.io.max.bytes.per.second`.
+    pub log_dir_rate: Option<Decimal>,
+}
