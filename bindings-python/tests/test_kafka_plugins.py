@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import warnings
 from types import SimpleNamespace
 from typing import Any
+from zlib import crc32
 
 import pytest
 from confluent_kafka import KafkaError, KafkaException, Producer, SerializingProducer
@@ -103,3 +105,29 @@ def test_a_record_keeps_its_key_and_value(kind):
     CanaryPartitioner(RULE).produce(producer, "orders", b"value", b"key", on_delivery=lambda *it: delivered.append(it))
     producer.flush(30)
     assert [(error, record.key(), record.value()) for error, record in delivered] == [(None, b"key", b"value")]
+
+
+KEYS = [b"key %d" % number for number in range(1000)]
+
+
+def test_preserved_keys_keep_the_partition_of_librdkafka():
+    own, client = CanaryPartitioner({"interval": 10}, preserve_keys=True), Client(20)
+    client._key_serializer = lambda key, context: KEYS[key]
+    for number in range(len(KEYS)):
+        own.produce(client, "orders", {"not": "bytes"}, number)
+    assert {crc32(key) % 20 for key, sent in zip(KEYS, client.sent, strict=True) if sent != crc32(key) % 20} == {9, 19}
+    own.produce(client, "orders", b"v", 0, partition=9)
+    assert client.sent[-1] == 9 and not {9, 19} & set(client.sent[:-1])
+
+
+@pytest.mark.parametrize(
+    ("interval", "options", "count"),
+    [(0, {}, 1), (10, {}, 1), (0, {"hash": "crc32"}, 0), (10, {"hash": "crc32"}, 1), (10, {"preserve_keys": False}, 0)],
+)
+def test_the_earlier_mapping_stays_and_warns_once_where_it_differs(interval, options, count):
+    own, client = CanaryPartitioner({"interval": interval}, **options), Client(20)
+    with warnings.catch_warnings(record=True, action="always") as caught:
+        for key in [b"order-1", *KEYS]:
+            own.produce(client, "orders", b"v", key)
+    assert len(caught) == count
+    assert "hash" in options or client.sent[0] == {0: 6, 10: 17}[interval]

@@ -17,6 +17,12 @@ function sizeOf(value) {
   return typeof value === "string" || isBytes(value) ? value.length : ENDS_BATCH;
 }
 
+const KEYS_MOVE =
+  "podstripe: this partitioner maps most keys differently from the client's default. Pass preserveKeys: true to adopt " +
+  "it on an existing topic, or preserveKeys: false if the topic already uses this mapping";
+
+const optionOf = (options, name) => (options instanceof Map ? options.get(name) : options?.[name]);
+
 const isLed = ({ leader }) => leader >= 0;
 
 /**
@@ -32,19 +38,32 @@ export function partitionersOf(enter) {
     isKey(key) ? own.partition(encoded(key) ?? undefined, size, drawn(), available) : checked(own, { key });
 
   /** For each record of a client: its topic's partitioner, made anew when the topic has more partitions. */
-  const plugin = (producer) => {
+  const plugin = (options, clientHash) => {
     const topics = new Map();
+    const preserveKeys = optionOf(options, "preserveKeys");
+    const hash = optionOf(options, "hash") ?? clientHash;
+    const producer = preserveKeys ? withFields(options, { hash }) : options;
+    let shouldWarn = isMissing(preserveKeys);
     // What is wrong is said now, and not with the first record.
     made(withFields(producer, { partitions: 1 }));
     return (topic, partitions, key, value) => {
       let known = topics.get(topic);
       if (known?.partitions !== partitions.length) {
         const own = made(withFields(producer, { topic, partitions: partitions.length }));
-        known = { partitions: partitions.length, own };
+        const preserving = made(withFields(producer, { partitions: partitions.length, hash, preserveKeys: true }));
+        known = { partitions: partitions.length, own, preserving };
         topics.set(topic, known);
       }
-      // As the client sends it.
-      if (!isMissing(key)) return next(known.own, encoded(key), 0);
+      if (!isMissing(key)) {
+        // As the client sends it.
+        const bytes = encoded(key);
+        const partition = next(known.own, bytes, 0);
+        if (shouldWarn && partition !== next(known.preserving, bytes, 0)) {
+          shouldWarn = false;
+          console.warn(KEYS_MOVE);
+        }
+        return partition;
+      }
       // kafkajs names their ids, and @platformatic/kafka has them in order.
       const available = partitions.flatMap((one, at) => (isLed(one) ? [one.partitionId ?? at] : []));
       return next(known.own, key, sizeOf(value), Int32Array.from(available));
@@ -60,13 +79,23 @@ export function partitionersOf(enter) {
       };
     },
     createPartitioner(producer) {
-      const next = plugin(producer);
-      return () => (record) => next(record.topic, record.partitionMetadata, record.message.key, record.message.value);
+      const next = plugin(producer, "murmur2");
+      return () =>
+        ({ topic, partitionMetadata, message }) =>
+          message.partition ?? next(topic, partitionMetadata, message.key, message.value);
     },
     canaryPartitioner(producer) {
-      const next = plugin(producer);
-      return ({ topic, value }, key, { metadata }) =>
-        next(topic, metadata?.topics.get(topic)?.partitions ?? [], key, value);
+      const next = plugin(producer, "murmur2-unsigned");
+      // The client discards all metadata after a leader change, and fetches a topic again only after this has returned.
+      const earlier = new Map();
+      let latest = new Map();
+      return ({ topic, value }, key, { metadata }) => {
+        if (metadata && metadata.topics !== latest) {
+          for (const [name, described] of latest) earlier.set(name, described);
+          latest = metadata.topics;
+        }
+        return next(topic, (latest.get(topic) ?? earlier.get(topic))?.partitions ?? [], key, value);
+      };
     },
   };
 }

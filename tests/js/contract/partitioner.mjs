@@ -51,6 +51,29 @@ export const partitioner = (api) =>
       same(fault(null, { available: [10] }), "available: partition 10 is not there; the topic has 10");
       same(fault(null, { avail: [5] }), "avail: unknown field; a record has key, size, available, random");
     },
+    "plug-ins keep an explicit partition, and survive cleared metadata": () => {
+      const producer = { canary: { interval: 10 }, preserveKeys: true };
+      const partitions = Array.from({ length: 20 }, () => ({ leader: 1 }));
+      const message = { key: "order-1", partition: 0 };
+      same(api.createPartitioner(producer)()({ topic: "a", partitionMetadata: partitions, message }), 0);
+      const pick = api.canaryPartitioner(producer);
+      const knowing = (...names) => ({ metadata: { topics: new Map(names.map((name) => [name, { partitions }])) } });
+      const first = pick({ topic: "a" }, "order-1", knowing("a", "b"));
+      for (const context of [{}, knowing("a")]) same(pick({ topic: "b" }, "order-1", context), first);
+    },
+    "plug-ins warn once if they move keys without being told to": () => {
+      const { warn } = console;
+      const partitionMetadata = Array.from({ length: 20 }, () => ({ leader: 1 }));
+      const warnings = ([interval, preserveKeys]) => {
+        let count = 0;
+        console.warn = () => (count += 1);
+        const pick = api.createPartitioner({ canary: { interval }, preserveKeys })();
+        for (const key of "abcdef") pick({ topic: "a", partitionMetadata, message: { key } });
+        console.warn = warn;
+        return count;
+      };
+      same([[10], [0], [10, false], [10, true]].map(warnings), [1, 0, 0, 0]);
+    },
     "plug-ins of clients pick the same, and are refused before the first record": () => {
       const producer = { canary: { interval: 10 }, traffic: "canary" };
       const partitions = Array.from({ length: 20 }, (_, partitionId) => ({ partitionId, leader: partitionId - 9 }));

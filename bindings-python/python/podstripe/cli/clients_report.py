@@ -27,6 +27,8 @@ def write_keys(page: Page, answer: KeyPartitions, keys: Sequence[str], traffic: 
         ],
         noun="key",
     )
+    if answer.moved is not None and answer.moved.part:
+        page.paragraph(f"adopting this partitioner moves {answer.moved.percent}% of all keys", Tone.WARNING)
 
 
 def write_growth(page: Page, growth: KeyGrowth) -> None:

@@ -7,6 +7,7 @@ from typing import Annotated, Literal
 import typer
 
 from .. import key_growth, partition_for as partitions_of
+from ..typing import KeyHash
 from .command import Result, command
 from .ending import CommandError
 from .given import Given
@@ -29,21 +30,39 @@ GrowTo = Annotated[
         help="Instead of keys: show how many keys move if the topic grows to N partitions.",
     ),
 ]
+Hash = Annotated[
+    KeyHash | None,
+    typer.Option(
+        "--hash",
+        metavar="HASH",
+        help="The client's key hash: murmur2 (Java; default), crc32 (librdkafka) or murmur2-unsigned (Platformatic).",
+    ),
+]
+PreserveKeys = Annotated[
+    bool, typer.Option("--preserve-keys", help="Redirect only the keys whose partition belongs to the other traffic.")
+]
 
 
 @command(takes=("canary_interval",), ending=("as_json", "everything"))
 def partition_for(
-    given: Given, *, key: Keys = None, partitions: Partitions, traffic: Traffic = None, grow_to: GrowTo = None
+    given: Given,
+    *,
+    key: Keys = None,
+    partitions: Partitions,
+    traffic: Traffic = None,
+    grow_to: GrowTo = None,
+    hash: Hash = None,
+    preserve_keys: PreserveKeys = False,
 ) -> Result:
     """Show which partitions keys go to.
 
     Producers that keep to the canary's split send canary traffic to canary partitions only, and all other traffic to
-    the others. Within these they hash keys as Kafka's own producers do.
+    the others. Also shows the share of all keys that change partition when a producer adopts the partitioner.
 
     \b
     Examples:
       podstripe partition-for --partitions 20 --canary-interval 10 \\
-          --traffic canary order-1 order-2
+          --preserve-keys order-1 order-2
       podstripe partition-for --partitions 20 --canary-interval 10 --grow-to 30
     """
     from .clients_report import write_growth, write_keys
@@ -51,9 +70,11 @@ def partition_for(
     if grow_to is not None:
         if key or traffic:
             raise CommandError("--grow-to speaks of all keys and all traffic; leave out keys and --traffic")
+        if preserve_keys:
+            raise CommandError("--grow-to and --preserve-keys cannot be used together")
         growth = key_growth(partitions, grow_to, **given.request)
         return Result(growth, lambda page: write_growth(page, growth))
     if not key:
         raise CommandError("Missing argument 'KEY' or option '--grow-to'; see podstripe partition-for --help")
-    answer = partitions_of(key, partitions, traffic=traffic, **given.request)
+    answer = partitions_of(key, partitions, traffic=traffic, hash=hash, preserve_keys=preserve_keys, **given.request)
     return Result(answer, lambda page: write_keys(page, answer, key, traffic or "other"))
