@@ -38,6 +38,8 @@ SETTINGS = {
     "group.initial.rebalance.delay.ms": "0",
     "group.consumer.min.heartbeat.interval.ms": "1000",
     "group.consumer.heartbeat.interval.ms": "1000",
+    "group.consumer.assignors": "uniform,range,podstripe.kafka.CanaryGroupAssignor",
+    "canary.interval": "10",
 }
 
 
@@ -48,6 +50,12 @@ def until(what: str, reached: Callable[[], object], seconds: float = 90) -> None
         if time.monotonic() > end:
             raise TimeoutError(f"not reached within {seconds} s: {what}")
         time.sleep(0.2)
+
+
+def kafka_classpath() -> str:
+    """Returns the jars of the newest Kafka and of podstripe."""
+    kafka = subprocess.check_output([ROOT / "tests/conformance/kafka/run", "classpath"], text=True).strip()
+    return os.pathsep.join((kafka, str(ROOT / "target/jvm/*")))
 
 
 def free_port() -> int:
@@ -91,10 +99,7 @@ class Cluster:
         self.close()
 
     def create(self) -> None:
-        built = subprocess.run(
-            [ROOT / "tests/conformance/kafka/run", "classpath"], stdout=subprocess.PIPE, text=True, check=True
-        )
-        self.classpath = built.stdout.strip()
+        self.classpath = kafka_classpath()
         (self.home / "bin").mkdir()
         for tool in CLASSES:
             (self.home / "bin" / tool).symlink_to(Path(__file__).with_name("kafka_tool.py"))

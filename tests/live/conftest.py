@@ -5,13 +5,15 @@ Each begins with all brokers up, no topic but Kafka's own, and those led by thei
 
 from __future__ import annotations
 
+import os
 import signal
+import subprocess
 import tempfile
 from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from cluster import RACKS, Cluster, until
+from cluster import JAVA, RACKS, Cluster, kafka_classpath, until
 from shell import Shell
 
 
@@ -21,6 +23,21 @@ def cluster() -> Iterator[Cluster]:
     signal.signal(signal.SIGTERM, signal.default_int_handler)
     with Cluster() as cluster:
         yield cluster
+
+
+@pytest.fixture(scope="session")
+def classes(tmp_path_factory):
+    """The compiled programs of the `java` folder."""
+    folder = tmp_path_factory.mktemp("classes")
+    sources = Path(__file__).with_name("java").glob("*.java")
+    subprocess.run(["javac", "-proc:none", "-cp", kafka_classpath(), "-d", folder, *sources], check=True)
+    return folder
+
+
+@pytest.fixture(scope="session")
+def java(classes):
+    """The command that runs one of them."""
+    return [*JAVA, "-cp", os.pathsep.join((kafka_classpath(), str(classes)))]
 
 
 @pytest.fixture

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import asyncio
-import os
 import subprocess
 import threading
 from collections.abc import Callable
@@ -12,7 +11,7 @@ from pathlib import Path
 
 import pytest
 from aiokafka import AIOKafkaProducer  # type: ignore[import-untyped]
-from cluster import ROOT, until
+from cluster import until
 from confluent_kafka import Producer
 from kafka import KafkaConsumer, KafkaProducer  # type: ignore[import-untyped]
 from shell import Shell
@@ -141,12 +140,8 @@ def check(traffic: Traffic, records: list[tuple[int, bytes | None, bytes]]) -> N
     assert [partition for partition, _ in keyed] == list(expected.partitions)
 
 
-def test_the_examples_for_java_keep_to_it_too(orders: Shell) -> None:
-    classes = orders.folder / "classes"
-    path = os.pathsep.join((orders.cluster.classpath, str(ROOT / "target/jvm/*"), str(classes)))
-    sources = [*(ROOT / "examples/java/clients").glob("*.java"), *(ROOT / "tests/live/java").glob("*.java")]
-    subprocess.run(["javac", "-cp", path, "-d", classes, *sources], check=True)
-    program = ["java", "-cp", path, "CanaryClients", orders.cluster.bootstrap, "orders", str(RECORDS)]
+def test_the_java_plugins_keep_to_it_too(orders: Shell, java) -> None:
+    program = [*java, "CanaryClients", orders.cluster.bootstrap, "orders", str(RECORDS)]
     ran = subprocess.run(program, stdout=subprocess.PIPE, check=True, timeout=120)
     rows = [line.split(b"\t") for line in ran.stdout.splitlines() if line.count(b"\t") == 3]
     assert len(rows) == 2 * RECORDS

@@ -22,7 +22,7 @@ final class CanaryClients {
     CountDownLatch joined = new CountDownLatch(1);
     List<Thread> members = List.of("canary", "other").stream().map(traffic -> new Thread(() -> {
       var settings = settings(bootstrap, traffic);
-      settings.putAll(Map.of("group.id", "java", "auto.offset.reset", "earliest", "partition.assignment.strategy", "CanaryAssignor"));
+      settings.putAll(Map.of("group.id", "java", "auto.offset.reset", "earliest", "partition.assignment.strategy", "podstripe.kafka.CanaryAssignor"));
       try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
         consumer.subscribe(List.of(topic));
         while (read.get() < 2 * count) {
@@ -43,7 +43,7 @@ final class CanaryClients {
     joined.await();
     for (String traffic : List.of("canary", "other")) {
       var settings = settings(bootstrap, traffic);
-      settings.put("partitioner.class", "CanaryPartitioner");
+      settings.put("partitioner.class", "podstripe.kafka.CanaryPartitioner");
       try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
         for (int at = 0; at < count; at += 1) {
           producer.send(new ProducerRecord<>(topic, at % 4 == 0 ? null : "java " + at, traffic));

@@ -1,3 +1,9 @@
+package podstripe.kafka;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -5,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.Configurable;
@@ -22,8 +29,16 @@ import podstripe.Podstripe;
  * or "other".
  */
 public final class CanaryAssignor implements ConsumerPartitionAssignor, Configurable {
+  private static final JsonMapper JSON = JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();
+
   private final Podstripe podstripe = new Podstripe();
   private CanarySettings canary;
+  /** The last assignment. An eager rebalance revokes all partitions first, so {@code ownedPartitions()} would be empty. */
+  private Held held = Held.NOTHING;
+
+  record Held(Map<String, List<Integer>> partitions, Integer generation) {
+    static final Held NOTHING = new Held(Map.of(), null);
+  }
 
   @Override
   public void configure(Map<String, ?> settings) {
@@ -35,9 +50,34 @@ public final class CanaryAssignor implements ConsumerPartitionAssignor, Configur
     return "podstripe-canary-java";
   }
 
+  /** One byte that marks a canary, then the last assignment as JSON. Older members send only the byte. */
   @Override
   public ByteBuffer subscriptionUserData(Set<String> topics) {
-    return ByteBuffer.wrap(new byte[] {(byte) (canary.isCanary() ? 1 : 0)});
+    try {
+      byte[] json = JSON.writeValueAsBytes(held);
+      return ByteBuffer.allocate(1 + json.length).put((byte) (canary.isCanary() ? 1 : 0)).put(json).flip();
+    } catch (IOException error) {
+      throw new UncheckedIOException(error);
+    }
+  }
+
+  @Override
+  public void onAssignment(Assignment assignment, ConsumerGroupMetadata group) {
+    Map<String, List<Integer>> partitions = new HashMap<>();
+    for (TopicPartition partition : assignment.partitions()) {
+      partitions.computeIfAbsent(partition.topic(), topic -> new ArrayList<>()).add(partition.partition());
+    }
+    held = new Held(partitions, group.generationId() < 0 ? null : group.generationId());
+  }
+
+  private static Held heldIn(ByteBuffer data) {
+    byte[] json = new byte[data.remaining()];
+    data.get(json);
+    try {
+      return json.length == 0 ? Held.NOTHING : JSON.readValue(json, Held.class);
+    } catch (IOException error) {
+      throw new UncheckedIOException(error);
+    }
   }
 
   @Override
@@ -45,17 +85,15 @@ public final class CanaryAssignor implements ConsumerPartitionAssignor, Configur
     List<Member> members = new ArrayList<>();
     Set<String> names = new TreeSet<>();
     group.groupSubscription().forEach((id, subscription) -> {
-      Map<String, List<Integer>> held = new HashMap<>();
-      for (TopicPartition partition : subscription.ownedPartitions()) {
-        held.computeIfAbsent(partition.topic(), topic -> new ArrayList<>()).add(partition.partition());
-      }
-      boolean canaryMember = subscription.userData().get(subscription.userData().position()) == 1;
+      ByteBuffer data = subscription.userData().duplicate();
+      boolean canaryMember = data.get() == 1;
+      Held before = heldIn(data);
       members.add(new Member(id)
           .withInstanceId(subscription.groupInstanceId().orElse(null))
           .withTopics(subscription.topics())
-          .withPartitions(held)
+          .withPartitions(before.partitions())
           .withCanary(canaryMember)
-          .withGeneration(subscription.generationId().filter(generation -> generation >= 0).orElse(null)));
+          .withGeneration(before.generation()));
       names.addAll(subscription.topics());
     });
     var topics = names.stream()

@@ -1,7 +1,11 @@
+package podstripe.kafka;
+
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.producer.Partitioner;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.PartitionInfo;
@@ -10,8 +14,10 @@ import org.apache.kafka.common.utils.Utils;
 /**
  * Keeps a producer's records to the canary partitions of each topic, or to all others.
  *
- * <p>Its settings are {@code canary.interval}, and {@code canary.traffic}: "canary" or "other". Kafka has the hash already, so this is
- * plain Java: a call into podstripe's module would take longer than all the rest of a record's way.
+ * <p>Set {@code canary.interval}, {@code canary.traffic} ("canary" or "other") and {@code canary.preserve.keys}. If the last is true,
+ * a key keeps the partition that Kafka's partitioner gives it, unless that partition belongs to the other traffic.
+ *
+ * <p>This is plain Java, because a call into the core would cost more than sending the record. A test compares the two.
  */
 public final class CanaryPartitioner implements Partitioner {
   private static final int BATCH_SIZE = 16_384;
@@ -19,7 +25,9 @@ public final class CanaryPartitioner implements Partitioner {
   private record Batch(int partition, int bytes) {}
 
   private final Map<String, Batch> batches = new ConcurrentHashMap<>();
+  private final AtomicBoolean shouldWarn = new AtomicBoolean();
   private int interval;
+  private boolean preserveKeys;
   private boolean isCanary;
 
   @Override
@@ -27,19 +35,47 @@ public final class CanaryPartitioner implements Partitioner {
     CanarySettings canary = CanarySettings.of(settings);
     interval = canary.interval();
     isCanary = canary.isCanary();
+    preserveKeys = Boolean.TRUE.equals(canary.preserveKeys());
+    shouldWarn.set(canary.preserveKeys() == null);
   }
 
   @Override
   public int partition(String topic, Object key, byte[] keyBytes, Object value, byte[] valueBytes, Cluster cluster) {
     int partitions = cluster.partitionCountForTopic(topic);
     if (keyBytes != null) {
-      return own(partitions, Utils.toPositive(Utils.murmur2(keyBytes)));
+      return forHash(partitions, hash(keyBytes));
     }
     int size = valueBytes == null ? 0 : valueBytes.length;
     return batches.compute(topic, (name, batch) -> next(batch, size, partitions, cluster.availablePartitionsForTopic(name))).partition;
   }
 
-  /** The partition of the traffic at a place, counted around. */
+  private int forHash(int partitions, int hash) {
+    if (preserveKeys) {
+      return preserved(partitions, hash);
+    }
+    int partition = own(partitions, hash);
+    if (shouldWarn.get() && partition != preserved(partitions, hash) && shouldWarn.getAndSet(false)) {
+      System.getLogger(CanaryPartitioner.class.getName()).log(System.Logger.Level.WARNING,
+          "CanaryPartitioner maps most keys differently from the default partitioner. Set canary.preserve.keys to true to adopt it on "
+              + "an existing topic, or to false if the topic already uses this mapping");
+    }
+    return partition;
+  }
+
+  private int preserved(int partitions, int hash) {
+    int stock = hash % partitions;
+    return isOwn(partitions, stock) ? stock : own(partitions, hash(ByteBuffer.allocate(Integer.BYTES).putInt(hash).array()));
+  }
+
+  private static int hash(byte[] bytes) {
+    return Utils.toPositive(Utils.murmur2(bytes));
+  }
+
+  private boolean isOwn(int partitions, int partition) {
+    return partition < partitions && (isShared(partitions) || (partition % interval == interval - 1) == isCanary);
+  }
+
+  /** Returns the traffic's partition with this index, modulo their number. */
   private int own(int partitions, int place) {
     if (isShared(partitions)) {
       return place % partitions;
@@ -54,13 +90,12 @@ public final class CanaryPartitioner implements Partitioner {
 
   /** Records without a key stay with a partition for a batch, then go to another one that has a leader. */
   private Batch next(Batch batch, int size, int partitions, List<PartitionInfo> available) {
-    if (batch != null && batch.bytes < BATCH_SIZE) {
+    if (batch != null && batch.bytes < BATCH_SIZE && isOwn(partitions, batch.partition)) {
       return new Batch(batch.partition, batch.bytes + size);
     }
-    boolean isShared = isShared(partitions);
     int[] led = available.stream()
         .mapToInt(PartitionInfo::partition)
-        .filter(id -> isShared || (id % interval == interval - 1) == isCanary)
+        .filter(id -> isOwn(partitions, id))
         .toArray();
     int random = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
     return new Batch(led.length == 0 ? own(partitions, random) : led[random % led.length], size);

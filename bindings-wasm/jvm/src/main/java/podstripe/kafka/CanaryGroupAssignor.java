@@ -1,0 +1,88 @@
+package podstripe.kafka;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.Configurable;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.coordinator.group.api.assignor.ConsumerGroupPartitionAssignor;
+import org.apache.kafka.coordinator.group.api.assignor.GroupAssignment;
+import org.apache.kafka.coordinator.group.api.assignor.GroupSpec;
+import org.apache.kafka.coordinator.group.api.assignor.MemberAssignment;
+import org.apache.kafka.coordinator.group.api.assignor.PartitionAssignorException;
+import org.apache.kafka.coordinator.group.api.assignor.SubscribedTopicDescriber;
+import podstripe.AssignPartitionsRequest;
+import podstripe.AssignPartitionsRequestTopic;
+import podstripe.Canary;
+import podstripe.Member;
+import podstripe.Podstripe;
+import podstripe.PodstripeException;
+
+/**
+ * A broker-side assignor for KIP-848 groups. It gives canary partitions to canary members, and the rest to the others.
+ *
+ * <p>Add it to the brokers' {@code group.consumer.assignors} and set {@code canary.interval} there. Consumers select it with
+ * {@code group.remote.assignor=podstripe-canary}. A member is a canary if its {@code group.instance.id} starts with the brokers'
+ * {@code canary.instance.id.prefix}, which defaults to "canary".
+ */
+public final class CanaryGroupAssignor implements ConsumerGroupPartitionAssignor, Configurable {
+  private final Podstripe podstripe = new Podstripe();
+  private volatile CanarySettings settings;
+
+  private record Assigned(Map<Uuid, Set<Integer>> partitions) implements MemberAssignment {}
+
+  @Override
+  public void configure(Map<String, ?> configs) {
+    settings = CanarySettings.of(configs);
+  }
+
+  @Override
+  public String name() {
+    return "podstripe-canary";
+  }
+
+  @Override
+  public GroupAssignment assign(GroupSpec group, SubscribedTopicDescriber describer) {
+    if (group.memberIds().isEmpty()) {
+      return new GroupAssignment(Map.of());
+    }
+    // The coordinator knows topics only by id. An id's text is a valid topic name.
+    Set<Uuid> subscribed = new HashSet<>();
+    List<Member> members = new ArrayList<>();
+    for (String id : group.memberIds()) {
+      subscribed.addAll(group.memberSubscription(id).subscribedTopicIds());
+      members.add(member(group, id));
+    }
+    var topics = subscribed.stream()
+        .sorted()
+        .filter(topic -> describer.numPartitions(topic) > 0)
+        .map(topic -> new AssignPartitionsRequestTopic(topic.toString(), describer.numPartitions(topic)))
+        .toList();
+    var request = new AssignPartitionsRequest(members).withTopics(topics).withCanary(new Canary(settings.interval()));
+    Map<String, MemberAssignment> assignments = new HashMap<>();
+    try {
+      for (var member : podstripe.assignPartitions(request).members()) {
+        Map<Uuid, Set<Integer>> partitions = new HashMap<>();
+        member.partitions().forEach((topic, ids) -> partitions.put(Uuid.fromString(topic), new HashSet<>(ids)));
+        assignments.put(member.id(), new Assigned(partitions));
+      }
+    } catch (PodstripeException error) {
+      throw new PartitionAssignorException(error.getMessage());
+    }
+    return new GroupAssignment(assignments);
+  }
+
+  private Member member(GroupSpec group, String id) {
+    var subscription = group.memberSubscription(id);
+    Map<String, List<Integer>> held = new HashMap<>();
+    group.memberAssignment(id).partitions().forEach((topic, ids) -> held.put(topic.toString(), ids.stream().sorted().toList()));
+    return new Member(id)
+        .withInstanceId(subscription.instanceId().orElse(null))
+        .withTopics(subscription.subscribedTopicIds().stream().map(Uuid::toString).toList())
+        .withPartitions(held)
+        .withCanary(subscription.instanceId().orElse("").startsWith(settings.instanceIdPrefix()));
+  }
+}

@@ -1,0 +1,77 @@
+package podstripe;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Assignment;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.GroupSubscription;
+import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
+import org.apache.kafka.common.Cluster;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.PartitionInfo;
+import org.junit.jupiter.api.Test;
+import podstripe.kafka.CanaryAssignor;
+import podstripe.kafka.CanaryPartitioner;
+
+class PluginsTest {
+  private final Map<String, CanaryAssignor> members = new HashMap<>();
+
+  private static Cluster cluster(int partitions) {
+    Node[] nodes = {new Node(1, "localhost", 9092)};
+    var infos = IntStream.range(0, partitions).mapToObj(id -> new PartitionInfo("t", id, nodes[0], nodes, nodes)).toList();
+    return new Cluster("c", List.of(nodes), infos, Set.of(), Set.of());
+  }
+
+  @Test
+  void thePartitionerAgreesWithTheCore() {
+    var core = new Podstripe();
+    List<Object> keys = IntStream.range(0, 200).<Object>mapToObj(at -> "key " + at).toList();
+    for (int[] shape : new int[][] {{20, 10}, {23, 4}, {7, 0}, {7, 1}, {3, 10}, {2, 2}}) {
+      Cluster cluster = cluster(shape[0]);
+      for (Traffic traffic : Traffic.values()) {
+        for (boolean preserve : List.of(true, false)) {
+          var partitioner = new CanaryPartitioner();
+          String name = traffic == Traffic.CANARY ? "canary" : "other";
+          partitioner.configure(Map.of("canary.interval", shape[1], "canary.traffic", name, "canary.preserve.keys", preserve));
+          // The constructor that this record had before it gained `hash` and `preserveKeys`.
+          var request = new PartitionForRequest(shape[0], new Canary(shape[1]), traffic, null, keys, null, null, null);
+          assertEquals(
+              core.partitionFor(request.withPreserveKeys(preserve)).partitions(),
+              keys.stream().map(key -> partitioner.partition("t", key, key.toString().getBytes(UTF_8), null, null, cluster)).toList());
+        }
+      }
+    }
+  }
+
+  @Test
+  void membersKeepTheirPartitionsThroughAnEagerRebalance() {
+    var before = rebalance(1, "b", "c", "canary");
+    var after = rebalance(2, "a", "b", "c", "canary");
+    for (String id : List.of("b", "c")) {
+      assertEquals(6, after.get(id).partitions().size());
+      assertTrue(before.get(id).partitions().containsAll(after.get(id).partitions()), id);
+    }
+    assertEquals("[t-9, t-19]", after.get("canary").partitions().toString());
+  }
+
+  @SuppressWarnings("removal")
+  private Map<String, Assignment> rebalance(int generation, String... ids) {
+    Map<String, Subscription> subscriptions = new HashMap<>();
+    for (String id : ids) {
+      var member = members.computeIfAbsent(id, unused -> new CanaryAssignor());
+      member.configure(Map.of("canary.interval", 10, "canary.traffic", id.equals("canary") ? id : "other"));
+      subscriptions.put(id, new Subscription(List.of("t"), member.subscriptionUserData(Set.of("t"))));
+    }
+    var result = members.get(ids[0]).assign(cluster(20), new GroupSubscription(subscriptions)).groupAssignment();
+    result.forEach((id, own) -> members.get(id).onAssignment(own, new ConsumerGroupMetadata("g", generation, id, Optional.empty())));
+    return result;
+  }
+}
