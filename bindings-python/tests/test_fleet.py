@@ -111,7 +111,7 @@ def test_a_file_that_cannot_be_read_is_tried_again(
 
     output = tmp_path / "fleet.csv"
     with monkeypatch.context() as patched:
-        patched.setattr(_task, "read_bytes", fail)
+        patched.setattr(_task, "read_unchanged", lambda path, _: fail(path))
         found = fleet.compare(snapshots / "us.json", CHOICES, output=output)
     assert found.clusters[0].error == "TimeoutError: the store is away"
     assert {row["error_code"] for row in table(output)} == {"UNREADABLE"}

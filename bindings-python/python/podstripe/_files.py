@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-import codecs
 import gzip
+import zlib
 from io import BytesIO
-from os import PathLike
-from typing import Any, Protocol
+from os import PathLike, fsdecode
+from typing import Any, BinaryIO, Protocol
 
 from ._native import MAX_TEXT_BYTES
 
@@ -21,18 +21,45 @@ class Readable(Protocol):
     def read(self, size: int, /) -> str | bytes: ...
 
 
+def bytes_of(source: PathLike[Any] | BinaryIO, limit: int) -> bytes:
+    """Reads a file, decompressing gzip. Returns at most `limit + 1` bytes, so that the caller can reject it."""
+    if isinstance(source, PathLike):
+        with open(source, "rb") as file:
+            return bytes_of(file, limit)
+    data = source.read(limit + 1)
+    if not data.startswith(GZIP) or len(data) > limit:
+        return data
+    try:
+        with gzip.open(BytesIO(data)) as unpacked:
+            return unpacked.read(limit + 1)
+    except zlib.error as error:
+        raise gzip.BadGzipFile(str(error)) from error
+
+
+def marked_encoding(data: bytes) -> str | None:
+    """Returns the encoding that a byte order mark announces. Decoding with it keeps the mark."""
+    return next((name for name in ("utf-8", "utf-16-le", "utf-16-be") if data.startswith("\ufeff".encode(name))), None)
+
+
+def decoded(data: bytes, source: object) -> str:
+    """Decodes UTF-8 or marked UTF-16. CSV and TSV files may also use Excel's Windows-1252, and any line ending."""
+    is_table = isinstance(source, PathLike) and fsdecode(source).lower().endswith((".csv", ".tsv"))
+    try:
+        text = data.decode(marked_encoding(data) or "utf-8")
+    except UnicodeDecodeError:
+        if not is_table or marked_encoding(data):
+            raise
+        text = data.decode("cp1252")
+    return text.replace("\r", "\n") if is_table and "\n" not in text else text
+
+
 def text_of(source: PathLike[Any] | Readable) -> str:
     """Read a file: UTF-8, or UTF-16 that says so; unpacked if gzip packed it. Raises `OSError` as `open` does."""
     if isinstance(source, PathLike):
-        with open(source, "rb") as file:
-            return text_of(file)
-    data = source.read(MOST)
-    if isinstance(data, str):
-        return data
-    if data.startswith(GZIP):
-        with gzip.open(BytesIO(data)) as file:
-            data = file.read(MOST)
-    if len(data) == MOST:
-        # It may end within a character.
-        return data.decode("latin-1")
-    return data.decode("utf-16" if data.startswith((codecs.BOM_UTF16_LE, codecs.BOM_UTF16_BE)) else "utf-8")
+        data = bytes_of(source, MOST - 1)
+    elif isinstance(read := source.read(MOST), str):
+        return read
+    else:
+        data = bytes_of(BytesIO(read), MOST - 1)
+    # An oversized text may end within a character.
+    return data.decode("latin-1") if len(data) == MOST else decoded(data, source)

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import ExitStack
 from pathlib import Path
 from typing import Annotated, Literal
 
 import typer
 
 from .. import Batches, batches as part
+from .._atomic import replacing
 from .command import Result, command
 from .ending import CommandError
 from .given import Given
@@ -71,12 +73,15 @@ def _write(answer: Batches, folder: Path) -> Sequence[tuple[Path, Path]]:
         if any(folder.glob("batch-*.json")):
             # Batches of two plans in one folder would be executed together.
             raise CommandError(f"--output-dir {folder}: it has batches already; expected a new folder")
-        for number, batch in enumerate(answer.batches, 1):
-            name = f"batch-{number:0{digits}}"
-            plan, rollback = folder / f"{name}.json", folder / f"{name}-rollback.json"
-            for file, text in {plan: batch.plan, rollback: batch.rollback}.items():
-                file.write_text(text.to_json() + "\n", encoding="utf-8", newline="\n")
-            files.append((plan, rollback))
+        # All files are written before any is renamed, and the first batch appears last.
+        with ExitStack() as staged:
+            for number, batch in enumerate(answer.batches, 1):
+                name = f"batch-{number:0{digits}}"
+                plan, rollback = folder / f"{name}.json", folder / f"{name}-rollback.json"
+                for file, text in {plan: batch.plan, rollback: batch.rollback}.items():
+                    temporary = staged.enter_context(replacing(file))
+                    temporary.write_text(text.to_json() + "\n", encoding="utf-8", newline="\n")
+                files.append((plan, rollback))
     except OSError as error:
         raise CommandError(f"--output-dir {folder}: {error.strerror}") from error
     return files

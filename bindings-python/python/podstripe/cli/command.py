@@ -12,6 +12,7 @@ arguments that the library takes.
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from inspect import cleandoc, signature
@@ -20,13 +21,14 @@ from typing import Any
 from .. import Cause, Finding, Note, Placement, PlacementWarning
 from .._answer import Answer
 from .cluster import CLUSTER_OPTIONS
-from .ending import exit_code, naming, only_one_of
+from .ending import FOUND, exit_code, naming, only_one_of
 from .given import Given, read_given
 from .options import SHARED, declare
-from .output import choose_colours, written_to
-from .page import BLANK, Page, open_page, say, write_bytes
+from .output import check_outputs, choose_colours, written_to
+from .page import BLANK, Page, open_page, say, write_bytes, write_piece
 from .progress import working
 from .remarks import UNKNOWN_POD, check_rules, say_remarks, write_remarks
+from .settings import config_file
 
 FORMATS = {
     "as_text": "--text",
@@ -54,6 +56,12 @@ class Result:
     """What is said on standard error, because a text or those formats cannot hold it."""
     found: bool = False
     """Whether there is something that counts as a warning, beside the findings."""
+    streams: Mapping[str, Callable[[Callable[[str], None]], None]] = field(default_factory=dict)
+    """Like `formats`, for output that is written in pieces because it may not fit in memory."""
+    failed: bool = False
+    """Whether the exit code is 1, whatever the findings are."""
+    keeps_output: bool = False
+    """Whether the result must not replace an existing output file."""
 
     @property
     def warnings(self) -> Sequence[PlacementWarning]:
@@ -109,18 +117,27 @@ def _run(
     accepts_rules = options.get("ignore_unknown_pod", False)
     name = function.__name__.replace("_", "-")
     given = Given(wanted)
-    with written_to(options.pop("output", None)):
-        with working(name) as doing, naming(given.names, "--allow-empty" if "allow_empty" in own else ""):
-            read_given(given, name, needs, cluster, [own[name] for name in own if name not in OUTPUTS], options)
-            if filters and given.topics:
-                given.request |= given.topics.filtered(given.texts)
-            doing(" ".join([name, *given.names.values()]))
-            given.doing = doing
-            result = function(given, **own)
-        if not accepts_rules:
-            # Findings may be many; their causes are few.
-            check_rules((*result.warnings, *result.notes, *_causes(result.answer)))
+    output = options.pop("output", None)
+    inputs = [own[name] for name in own if name not in OUTPUTS]
+    check_outputs({"--output": output, "--plot": own.get("plot")}, [*options.values(), *inputs, config_file()])
+    with working(name) as doing, naming(given.names, "--allow-empty" if "allow_empty" in own else ""):
+        read_given(given, name, needs, cluster, inputs, options)
+        if filters and given.topics:
+            given.request |= given.topics.filtered(given.texts)
+        doing(" ".join([name, *given.names.values()]))
+        given.doing = doing
+        result = function(given, **own)
+    if not accepts_rules:
+        # Findings may be many; their causes are few.
+        check_rules((*result.warnings, *result.notes, *_causes(result.answer)))
+    is_kept = result.keeps_output and output is not None and os.path.isfile(output)
+    with written_to(None if is_kept else output):
         _show(given, result, everything)
+    if is_kept:
+        say(f"{output} was not changed, because there is no plan to write")
+    # A script must not take the old file for the new plan.
+    if is_kept or result.failed:
+        return FOUND
     return exit_code(result.answer, fail_on, found=result.found, accepted=[UNKNOWN_POD] if accepts_rules else ())
 
 
@@ -132,6 +149,9 @@ def _causes(answer: object) -> Sequence[Cause | Finding]:
 def _show(given: Given, result: Result, everything: bool) -> None:
     """Write what is asked for; remarks go to standard error where standard output is for a program."""
     notes = (*given.notes, *result.notes)
+    if given.notes and given.wanted is None and any(it.code == "SIMILAR_LABELS" for it in _causes(result.answer)):
+        # The report already shows them as findings.
+        notes = tuple(note for note in notes if note.code != "SIMILAR_LABELS")
     if result.report is not None and given.wanted is None:
         page = open_page(everything)
         with page.paged():
@@ -141,7 +161,9 @@ def _show(given: Given, result: Result, everything: bool) -> None:
             write_remarks(page, result.warnings, notes)
         return
     text = result.text
-    if text is None and result.answer is not None:
+    if stream := result.streams.get(given.wanted or ""):
+        stream(write_piece)
+    elif text is None and result.answer is not None:
         text = result.formats.get(given.wanted or "", result.answer.to_json)()
     write_bytes(text or "")
     if given.wanted != "--json":

@@ -38,6 +38,6 @@ def _write(page: Page, values: Mapping[str, str | None]) -> None:
     columns = [
         Column("option", [Span(f"--{name}") for name in SETTINGS]),
         Column("value", [Span(printable(value or "-")) for value in values.values()]),
-        Column("set by", [Span(source, Tone.QUIET) for source in sources]),
+        Column("set by", [Span(printable(source), Tone.QUIET) for source in sources]),
     ]
     write_table(page, columns)

@@ -19,6 +19,7 @@ import json
 import os
 import re
 import sys
+import warnings
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
@@ -79,6 +80,7 @@ OPTIONS = {
     "topics": "--topic",
     "exclude_topics": "--exclude-topic",
     "kafka_version": "--kafka-version",
+    "voters[]": "--voters",
     "max_moves": "--max-moves",
     "max_moves_per_broker": "--max-moves-per-broker",
     "max_partitions": "--max-partitions",
@@ -110,6 +112,15 @@ class Judged(Protocol):
 class CommandError(Exception):
     """An error of the command itself: an unreadable file, options that exclude each other."""
 
+    def __init__(self, message: str, *, code: str = "BAD_USAGE") -> None:
+        super().__init__(message)
+        self.code = code
+
+
+def too_large(source: str, limit: int, unit: str) -> CommandError:
+    """Returns the error for an input over a limit."""
+    return CommandError(f"{source}: the input is too large, the limit is {limit} {unit}", code="LIMIT_EXCEEDED")
+
 
 def only_one_of(given: Mapping[str, bool]) -> str | None:
     """The one of several options that is given, if any."""
@@ -127,6 +138,7 @@ def run(app: typer.Typer) -> int:
     from .settings import load_settings
 
     try:
+        warnings.showwarning = lambda message, *_, **__: say(f"warning: {message}")
         load_settings()
         code = app(prog_name="podstripe", standalone_mode=False)
         sys.stdout.flush()
@@ -136,7 +148,10 @@ def run(app: typer.Typer) -> int:
         _say_error(f"{error} ({hint})" if hint else str(error), error)
         return BUG if isinstance(error, InternalError) else BAD_INPUT
     except CommandError as error:
-        _say_error(str(error), error.__cause__)
+        _say_error(str(error), error.__cause__, error.code)
+        return BAD_INPUT
+    except MemoryError:
+        _say_error("out of memory; select fewer topics or partitions, or allow more memory", code="LIMIT_EXCEEDED")
         return BAD_INPUT
     except BrokenPipeError:
         _drop_output()
@@ -151,10 +166,10 @@ def run(app: typer.Typer) -> int:
         return _other(error)
 
 
-def _say_error(message: str, error: BaseException | None = None) -> None:
+def _say_error(message: str, error: BaseException | None = None, code: str = "BAD_USAGE") -> None:
     """Say it in a line, or with --json as JSON: the core's fields, and a sentence with the user's own names."""
     if "--json" in sys.argv[1:] and sys.stderr is not None:
-        details = json.loads(error.to_json()) if isinstance(error, PlacementError) else {"code": "BAD_USAGE"}
+        details = json.loads(error.to_json()) if isinstance(error, PlacementError) else {"code": code}
         print(json.dumps(details | {"message": message}, ensure_ascii=False), file=sys.stderr)
     else:
         say(message)

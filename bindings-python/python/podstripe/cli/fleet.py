@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any, Literal
 
 import typer
 
@@ -60,6 +60,10 @@ DaskAddress = Annotated[
 RayAddress = Annotated[
     str | None, typer.Option("--ray", metavar="ADDRESS", help="Run on this Ray cluster; auto is that of this machine.")
 ]
+FailOn = Annotated[
+    Literal["error", "warning", "never"],
+    typer.Option("--fail-on", help="Exit with 1 if a row has an error, or (warning) if any row is not fine."),
+]
 
 
 @command(
@@ -80,6 +84,7 @@ def fleet(
     threads: Workers = None,
     dask: DaskAddress = None,
     ray: RayAddress = None,
+    fail_on: FailOn = "never",
 ) -> Result:
     """Compare canary choices on many clusters.
 
@@ -94,7 +99,7 @@ def fleet(
       podstripe fleet 's3://kafka/*/today.json' --intervals 10 --pod-sizes 6 \\
           -o fleet.csv --dask tcp://scheduler:8786
     \b
-    Exit codes: 0 done, 2 bad input.
+    Exit codes: 0 done, 1 see --fail-on, 2 bad input or no readable snapshot.
     """
     only_one_of({"--threads": threads is not None, "--dask": dask is not None, "--ray": ray is not None})
     from ..fleet import choices, compare
@@ -121,6 +126,7 @@ def fleet(
                 plans=plans,
                 output=table,
                 engine=engine,
+                require_readable=True,
                 progress=lambda done, rows: given.doing(f"{done} of {rows} rows"),
                 pod=None if canary is None else canary.pod,
                 internal_topics=internal_topics,
@@ -135,7 +141,12 @@ def fleet(
         raise
     except (ModuleNotFoundError, ValueError) as error:
         raise CommandError(str(error)) from error
-    return Result(report=lambda page: write_fleet(page, found, table))
+    failed = {
+        "error": any(cluster.error is not None for cluster in found.clusters),
+        "warning": any(cluster.fine < cluster.choices for cluster in found.clusters),
+        "never": False,
+    }
+    return Result(report=lambda page: write_fleet(page, found, table), failed=failed[fail_on])
 
 
 def _engine(threads: int | None, dask: str | None, ray: str | None) -> Engine:

@@ -13,7 +13,8 @@ from typing import Any
 from .. import Broker, BrokersText, Canary, Note
 from .cluster import CLUSTER_OPTIONS, PARTS, cluster_text
 from .ending import CommandError
-from .inputs import check_standard_input, keep_text, name_of, read_cluster, read_json, read_text
+from .inputs import check_standard_input, keep_text, name_of, read_document, read_json, read_text
+from .inventory import read_cluster
 from .options import WHAT_IF, rule_of
 from .settings import is_typed
 from .topic_filter import TopicFilter
@@ -44,6 +45,8 @@ class Given:
     topics: TopicFilter = field(default_factory=TopicFilter)
     doing: Callable[[str], None] = lambda _: None
     """Shows what is being done, if it takes longer than a moment."""
+    snapshot: str | None = None
+    """The live or saved cluster, if one was read."""
 
     @property
     def texts(self) -> dict[str, str]:
@@ -73,7 +76,7 @@ def read_given(
 
     A running cluster, or a snapshot of one, can stand for the inputs in `cluster`."""
     if cluster:
-        _add_cluster(options, cluster)
+        given.snapshot = _add_cluster(options, cluster)
     for name in needs:
         if options[name] is None:
             what = f"argument '{name.upper()}'" if name in TEXTS and name != "current" else f"option '--{_flag(name)}'"
@@ -85,7 +88,9 @@ def read_given(
     for name, argument in {**TEXTS, "log_dirs": "log_dirs"}.items():
         if (path := options.pop(name, None)) is not None:
             given.names[argument] = name_of(path)
-            request[argument] = read_text("" if name in needs and name != "current" else f"--{_flag(name)}", path)
+            # A plan is read as it is, because Kafka executes the same file.
+            read = read_text if name == "plan" else read_document
+            request[argument] = read("" if name in needs and name != "current" else f"--{_flag(name)}", path)
     for name in DATA:
         if (path := options.pop(name, None)) is not None:
             given.names[name] = name_of(path)
@@ -102,7 +107,7 @@ def _flag(name: str) -> str:
     return name.replace("_", "-")
 
 
-def _add_cluster(options: dict[str, Any], inputs: Iterable[str]) -> None:
+def _add_cluster(options: dict[str, Any], inputs: Iterable[str]) -> str | None:
     """Let the cluster that the options name stand for the files that are not given."""
     source = {name: options.pop(name, None) for name in CLUSTER_OPTIONS}
     missing = [name for name in inputs if options[name] is None]
@@ -114,6 +119,7 @@ def _add_cluster(options: dict[str, Any], inputs: Iterable[str]) -> None:
         if "kafka_version" in options and options["kafka_version"] is None:
             # The core takes the release from a snapshot too.
             options["kafka_version"] = text
+    return text
 
 
 def _read_brokers(given: Given, options: dict[str, Any]) -> None:
@@ -139,10 +145,13 @@ def _read_rules(given: Given, options: dict[str, Any]) -> None:
     if name is not None or interval is not None:
         given.request["canary"] = Canary(name, interval)
         given.isolated |= {name} if name else set()
-    rules = [*map(rule_of, options.pop("rule", None) or ()), *given.request.pop("rules", ())]
+    from_file = given.request.pop("rules", [])
+    if not isinstance(from_file, list):
+        raise CommandError(f"{given.names['rules']}: expected a list of rules")
+    rules = [*map(rule_of, options.pop("rule", None) or ()), *from_file]
     if rules:
         given.request["rules"] = rules
-        given.isolated |= {rule["pod"] for rule in rules if isinstance(rule, dict) and "pod" in rule}
+        given.isolated |= {rule["pod"] for rule in rules if isinstance(rule, dict) and isinstance(rule.get("pod"), str)}
     if options.pop("disable_rack_aware", False):
         given.request["rack_aware"] = False
     options.pop("ignore_unknown_pod", None)

@@ -5,32 +5,26 @@ from __future__ import annotations
 import json
 import re
 import sys
-import zlib
+from collections import Counter
 from gzip import BadGzipFile
 from pathlib import Path
-from typing import Any, BinaryIO
+from typing import Any
 
-from .. import BrokersText, read_brokers
-from .._files import text_of
-from .ending import CommandError
+from .._files import bytes_of, decoded
+from .._native import MAX_JSON_BYTES, MAX_TEXT_BYTES
+from .ending import CommandError, too_large
+from .yaml_input import YAML_SUFFIXES, yaml_as_json
 
 STANDARD_INPUT = Path("-")
+
+MAX_JSON_VALUES = 5_000_000
+"""The limit for JSON that is parsed here. It is below the core's, because Python objects take more memory."""
 
 _KEPT: dict[Path, str] = {}
 """Texts that are there already, by the path that stands for them: of a cluster, or of a file read as several."""
 
 SNAPSHOT = re.compile(r'"podstripeSnapshot"\s*:')
 """The key that only a snapshot has, wherever a tool like jq has put it."""
-
-
-def read_cluster(brokers: Path, racks: Path | None, pods: Path | None) -> BrokersText:
-    """The brokers that the files describe."""
-    check_standard_input(brokers, racks, pods)
-    return read_brokers(
-        read_text("--brokers", brokers),
-        racks=None if racks is None else read_text("--racks", racks),
-        pods=None if pods is None else read_text("--pods", pods),
-    )
 
 
 def check_standard_input(*paths: Path | None) -> None:
@@ -51,36 +45,53 @@ def keep_text(path: Path, text: str) -> Path:
     return path
 
 
-def read_text(option: str, path: Path) -> str:
+def read_bytes(option: str, path: Path, limit: int) -> bytes:
+    """Reads a file or standard input, up to `limit` bytes after decompression. `option` is empty for an argument."""
+    if path == STANDARD_INPUT and sys.stdin is None:
+        raise CommandError(f"{option}: standard input is closed" if option else "standard input is closed")
+    try:
+        data = bytes_of(sys.stdin.buffer if path == STANDARD_INPUT else path, limit)
+    except (BadGzipFile, EOFError) as error:
+        raise CommandError(f"{_source(option, path)}: not what gzip writes: {error}") from error
+    except OSError as error:
+        raise CommandError(f"{_source(option, path)}: {error.strerror}") from error
+    if len(data) > limit:
+        raise too_large(_source(option, path), limit, "bytes")
+    return data
+
+
+def _source(option: str, path: Path) -> str:
+    if path == STANDARD_INPUT:
+        return f"{option} (standard input)" if option else "standard input"
+    return f"{option} {path}".strip()
+
+
+def read_text(option: str, path: Path, limit: int = MAX_TEXT_BYTES) -> str:
     """The text of a file. `option` is empty for an argument."""
     if path in _KEPT:
         return _KEPT[path]
-    file: Path | BinaryIO = path
-    source = f"{option} {path}".strip()
-    if path == STANDARD_INPUT:
-        if sys.stdin is None:
-            raise CommandError(f"{option}: standard input is closed" if option else "standard input is closed")
-        file = sys.stdin.buffer
-        source = f"{option} (standard input)" if option else "standard input"
     try:
-        return text_of(file)
-    except (BadGzipFile, EOFError, zlib.error) as error:
-        raise CommandError(f"{source}: not what gzip writes: {error}") from error
-    except OSError as error:
-        raise CommandError(f"{source}: {error.strerror}") from error
+        return decoded(read_bytes(option, path, limit), path)
     except UnicodeDecodeError as error:
-        raise CommandError(f"{source}: not {error.encoding.upper()} text (byte {error.start + 1})") from error
+        encoding = error.encoding.upper() if error.encoding.startswith("utf-16") else "UTF-8"
+        raise CommandError(f"{_source(option, path)}: not {encoding} text (byte {error.start + 1})") from error
+
+
+def read_document(option: str, path: Path) -> str:
+    """Like `read_text`, but returns a YAML file as JSON."""
+    text = read_text(option, path)
+    return yaml_as_json(text, name_of(path)) if path.suffix.lower() in YAML_SUFFIXES else text
 
 
 def read_json(option: str, path: Path) -> Any:
-    """The data of a JSON file, of which the core checks the contents."""
-    return data_of(read_text(option, path), name_of(path))
-
-
-def data_of(text: str, name: str) -> Any:
-    """JSON as data. Duplicate names in an object are refused. A snapshot stays text: the core reads its part of it."""
+    """Reads JSON or YAML as data for the core to check. A snapshot stays text, and duplicate keys are rejected."""
+    text, name = read_document(option, path), name_of(path)
     if SNAPSHOT.search(text):
         return text
+    if len(text) > MAX_JSON_BYTES:
+        raise too_large(name, MAX_JSON_BYTES, "bytes")
+    if sum(map(text.count, ",[{")) > MAX_JSON_VALUES:
+        raise too_large(name, MAX_JSON_VALUES, "values")
     try:
         return json.loads(text.removeprefix("\N{ZERO WIDTH NO-BREAK SPACE}"), object_pairs_hook=_object)
     except json.JSONDecodeError as error:
@@ -94,7 +105,6 @@ def data_of(text: str, name: str) -> Any:
 def _object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     found = dict(pairs)
     if len(found) < len(pairs):
-        names = [name for name, _ in pairs]
-        twice = next(name for name in names if names.count(name) > 1)
+        [(twice, _)] = Counter(name for name, _ in pairs).most_common(1)
         raise ValueError(f"an object has {twice!r} twice")
     return found

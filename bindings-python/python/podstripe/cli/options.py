@@ -114,9 +114,9 @@ _DECLARED = (
     argument("before", "An assignment."),
     argument("after", "Another assignment, or a plan."),
     argument("file", "The text, or - for standard input."),
-    _file("brokers", "Output of kafka-cluster list-endpoints or kcat -L -J, or a JSON list of brokers."),
+    _file("brokers", "Brokers as JSON, YAML or CSV, or the output of kafka-cluster list-endpoints or kcat -L -J."),
     _file("racks", 'Racks as JSON, if the brokers have none: {"1": "a", "2": "a"} or {"a": [1, 2]}.'),
-    _file("pods", "Pods likewise, or Cruise Control's brokerSets.json."),
+    _file("pods", "Pods in the same form, Strimzi node pools, or Cruise Control's brokerSets.json."),
     _file(
         "current",
         "The current topics: output of kafka-topics --describe, kcat -L, a plan, or any text that shows them.",
@@ -213,7 +213,7 @@ _DECLARED = (
         metavar="HOST:PORT",
     ),
     _file("command_config", "Properties of the client, as for Kafka's tools: TLS, SASL."),
-    _number("timeout", "How long reading may take. Default: 30.", metavar="SECONDS"),
+    _number("timeout", "Time limit for reading the cluster, including retries. Default: 30.", metavar="SECONDS"),
     _file("snapshot", "A file of podstripe snapshot, for what no other file is given."),
     _file("output", "Write to a file instead of standard output.", short=("-o",)),
     option(

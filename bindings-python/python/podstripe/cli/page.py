@@ -216,8 +216,22 @@ def say(message: str) -> None:
         print(f"podstripe: {printable(message)}", file=sys.stderr)
 
 
+PIECE = 1 << 20
+C1_ESCAPES = {code: f"\\u{code:04x}" for code in range(0x80, 0xA0)}
+
+
+def write_piece(text: str) -> None:
+    """Writes part of a text for a machine."""
+    # JSON does not escape these control characters, and some terminals act on them.
+    text = text if text.isascii() else text.translate(C1_ESCAPES)
+    sys.stdout.buffer.write(text.encode(errors="backslashreplace"))
+
+
 def write_bytes(text: str) -> None:
     """Text for a machine, the same bytes on every platform: UTF-8, ended by one newline."""
     end = "" if text.endswith("\n") else "\n"
-    sys.stdout.buffer.write((text + end).encode())
+    # In pieces, because two more copies of a large plan may not fit in memory.
+    for start in range(0, len(text), PIECE):
+        write_piece(text[start : start + PIECE])
+    sys.stdout.buffer.write(end.encode())
     sys.stdout.buffer.flush()

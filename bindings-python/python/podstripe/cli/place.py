@@ -96,8 +96,8 @@ def place(
     return Result(
         placement,
         lambda page: write_placement(page, given.brokers, placement),
+        streams={"--reassignment-json": placement.write_reassignment_json},
         formats={
-            "--reassignment-json": placement.to_reassignment_json,
             "--replica-assignment": placement.to_replica_assignment,
         },
         remarks=() if is_known else (f"seed {placement.seed}",),

@@ -18,6 +18,7 @@ from xml.etree.ElementTree import Element, SubElement, indent, tostring
 from rich.cells import cell_len
 
 from .. import UNKNOWN, Broker, ExplainedBroker, Explanation, Rollout, WhatIf
+from .._atomic import replacing
 from .ending import CommandError
 from .grid import counted, cut
 from .page import printable
@@ -259,7 +260,8 @@ def _draw(
     svg.set("height", f"{bottom + (len(legend) + 1) * LINE + MARGIN:.0f}")
     indent(svg)
     try:
-        path.write_text(tostring(svg, encoding="unicode") + "\n", encoding="utf-8", newline="\n")
+        with replacing(path) as file:
+            file.write_text(tostring(svg, encoding="unicode") + "\n", encoding="utf-8", newline="\n")
     except OSError as error:
         raise CommandError(f"--plot {path}: {error.strerror}") from error
 

@@ -122,6 +122,7 @@ def _plan(plan: Callable[..., Reassigned], given: Given, arguments: Arguments) -
             "--rollback-json": planned.rollback.to_json,
         },
         remarks=remarks if planned.plan.partitions else [*remarks, without_plan(planned)],
+        keeps_output=not planned.plan.partitions and bool(planned.unreachable or planned.remaining),
     )
 
 

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, Any
 
 import typer
 
 from .. import rollout as order_of
 from .command import Result, command
 from .given import Given
-from .options import CANARY, Plot, integer
+from .options import CANARY, Plot, integer, integers
 
 Strict = Annotated[
     bool,
@@ -32,6 +32,19 @@ Controller = Annotated[
     int | None,
     typer.Option("--controller", metavar="ID", parser=integer, help="The active controller's broker, restarted last."),
 ]
+Voters = Annotated[
+    Any,
+    typer.Option(
+        "--voters",
+        metavar="IDS",
+        parser=lambda text: [] if text == "none" else integers(text),
+        help="Voters of the KRaft quorum: 1,2,3, or none for ZooKeeper. Default: read from the cluster.",
+    ),
+]
+AllowDowntime = Annotated[
+    bool,
+    typer.Option("--allow-downtime", help="Also schedule restarts that are never safe, as with replication factor 1."),
+]
 
 
 @command(
@@ -48,12 +61,14 @@ def rollout(
     pod: PodOrder = None,
     controller: Controller = None,
     plot: Plot = None,
+    voters: Voters = None,
+    allow_downtime: AllowDowntime = False,
 ) -> Result:
     """Order the brokers for a deployment.
 
     The canary pod first, then the others; in each pod, groups of brokers that can be restarted together. No step takes
-    a partition offline or below its minimum in sync. Brokers that cannot be restarted yet come first, with the
-    partitions that hold them back. A FILE may be - for standard input.
+    a partition offline or below its minimum in sync, or stops a majority of the quorum's voters. Brokers that cannot be
+    restarted yet are listed first, with the reason. A FILE may be - for standard input.
 
     \b
     Examples:
@@ -61,7 +76,7 @@ def rollout(
           --current describe.txt --canary-name canary --canary-interval 10
       podstripe rollout ... --strict --at-once 2
     \b
-    Exit codes: 0 every broker has a step, 1 some must wait (see --fail-on), 2 bad input.
+    Exit codes: 0 fine, 1 errors or warnings (see --fail-on), 2 bad input.
     """
     from .rollout_report import write_rollout
 
@@ -72,9 +87,11 @@ def rollout(
         at_once=at_once,
         pod_order=pod,
         controller=controller,
+        voters=given.snapshot if voters is None else voters,
+        allow_downtime=allow_downtime,
     )
     if plot is not None:
         from .plot import plot_rollout
 
         plot_rollout(order, given.brokers, plot)
-    return Result(order, lambda page: write_rollout(page, order), found=bool(order.waiting))
+    return Result(order, lambda page: write_rollout(page, order))

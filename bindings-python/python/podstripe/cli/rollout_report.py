@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from .. import Rollout, RolloutStep, WaitingBroker
-from .findings import write_not_checked
+from .findings import write_findings, write_not_checked
 from .grid import Column, counted
 from .listing import ids, numbers, write_listing
-from .page import Page, Span, Tone, printable
+from .page import BLANK, Page, Span, Tone, printable
 from .shares import count_cell, name_cell, share_columns
 from .summary import write_title
 
@@ -20,9 +20,16 @@ def write_rollout(page: Page, order: Rollout) -> None:
     if order.down:
         page.paragraph(f"fenced already, so in no step: {ids(order.down)}", Tone.QUIET)
     write_not_checked(page, order.not_checked)
-    if order.waiting:
+    if order.findings:
+        page.lines([BLANK])
+        write_findings(page, order)
+    if any(row.code == "RESTART_NEEDS_DOWNTIME" for row in order.findings) and order.waiting:
+        page.paragraph("--allow-downtime schedules the restarts that waiting cannot make safe", Tone.QUIET)
+    if blocked := [row.broker for row in order.waiting if not row.count]:
+        write_title(page, "must wait for the quorum or the canary pod", ids(blocked))
+    if waiting := [row for row in order.waiting if row.count]:
         write_title(page, "must wait", "their restart alone takes partitions below min ISR")
-        write_listing(page, order.waiting, lambda rows: _waiting(page, rows), noun="broker")
+        write_listing(page, waiting, lambda rows: _waiting(page, rows), noun="broker")
     if order.steps:
         write_title(page, "steps", "the brokers of a step can be down together")
         numbered = list(enumerate(order.steps, 1))

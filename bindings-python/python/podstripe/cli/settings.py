@@ -11,10 +11,15 @@ directory, or the one that `PODSTRIPE_CONFIG` names. Files in it are relative to
 from __future__ import annotations
 
 import os
+import reprlib
 import sys
 from pathlib import Path
 
 from .ending import CommandError
+from .inputs import read_text
+
+MAX_BYTES = 16 << 10
+"""The parser takes quadratic time and memory on long dotted keys."""
 
 FILES = ("command-config", "brokers", "racks", "pods")
 SETTINGS = (
@@ -64,15 +69,16 @@ def _read(path: Path) -> dict[str, str]:
     import tomllib
 
     try:
-        with path.open("rb") as file:
-            found = tomllib.load(file)
-    except OSError as error:
-        raise CommandError(f"{path}: {error.strerror}") from error
-    except (tomllib.TOMLDecodeError, UnicodeDecodeError) as error:
+        found = tomllib.loads(read_text("", path, MAX_BYTES).removeprefix("\ufeff"))
+    except RecursionError as error:
+        raise CommandError(f"{path}: lists and tables are nested too deeply") from error
+    except ValueError as error:
         raise CommandError(f"{path}: not TOML: {error}") from error
     for name, value in found.items():
         if name not in SETTINGS:
             raise CommandError(f"{path}: unknown setting {name!r}; expected one of {', '.join(SETTINGS)}")
         if not isinstance(value, (str, int)) or isinstance(value, bool):
-            raise CommandError(f"{path}: {name}: expected text or an integer, got {value!r}")
+            raise CommandError(f"{path}: {name}: expected text or an integer, got {reprlib.repr(value)}")
+        if "\0" in str(value):
+            raise CommandError(f"{path}: {name}: expected text without NUL characters")
     return {name: str(value) for name, value in found.items()}

@@ -6,10 +6,12 @@ from typing import Annotated
 
 import typer
 
-from ..kafka import PARTS, Snapshot
+from .. import _native, parse
+from .._answer import unbuilt
+from ..kafka import PARTS
 from .cluster import CLUSTER_OPTIONS, cluster_text
 from .command import Result, command
-from .ending import CommandError
+from .ending import CommandError, naming
 from .given import Given
 
 Redact = Annotated[bool, typer.Option("--redact", help="Replace the names of topics, groups and log directories.")]
@@ -31,4 +33,17 @@ def snapshot(given: Given, *, redact: Redact = False) -> Result:
     text = cluster_text(PARTS, **{name: given.request.get(name) for name in CLUSTER_OPTIONS})
     if text is None:
         raise CommandError("Missing option --bootstrap-server or --snapshot; see podstripe snapshot --help")
-    return Result(text=Snapshot(text).redacted() if redact else text)
+    remarks = _gaps(text) if "bootstrap_server" in given.request else []
+    if redact or "snapshot" in given.request:
+        # The core reads the whole document, so a damaged file is rejected instead of copied.
+        with naming({"snapshot": str(given.request.get("snapshot", "snapshot"))}):
+            text = _native.call("snapshot", {"snapshot": str(text), "redact": redact})
+    return Result(text=text, remarks=remarks)
+
+
+def _gaps(snapshot: str) -> list[str]:
+    """Returns what could not be read. Fails if permissions hid every topic, so that no useful file is replaced."""
+    document = parse(snapshot)
+    if not unbuilt(document, "topics") and any(note.code == "PARTIAL_VIEW" for note in document.notes):
+        raise CommandError("; ".join(note.message for note in document.notes if note.code == "PARTIAL_VIEW"))
+    return [f"note {note.code}: {note.message}" for note in document.notes if note.code == "NOT_READ"]

@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Sequence
 
 from .grid import GAP
-from .page import Page, Span, Tone
+from .page import Page, Span, Tone, printable
 from .summary import write_title
 
 
@@ -28,7 +28,7 @@ def write_steps(
     write_title(page, "next steps", "cancel a plan that is still running before you undo it")
     for label, lines in steps.items():
         for at, line in enumerate(lines):
-            page.lines([(GAP, Span(f"{'' if at else label:7}", Tone.TITLE), GAP, Span(line))])
+            page.lines([(GAP, Span(f"{'' if at else label:7}", Tone.TITLE), GAP, Span(printable(line)))])
 
 
 def _command(action: str, file: str, throttle: int | None = None) -> list[str]:
@@ -36,5 +36,5 @@ def _command(action: str, file: str, throttle: int | None = None) -> list[str]:
     return [
         f"kafka-reassign-partitions.sh --bootstrap-server b:9092 {action} \\",
         *([] if throttle is None else [f"    --throttle {throttle} \\"]),
-        f"    --reassignment-json-file {shlex.quote(file)}",
+        f"    --reassignment-json-file {shlex.quote(f'./{file}' if file.startswith('-') else file)}",
     ]

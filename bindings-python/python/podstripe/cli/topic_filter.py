@@ -4,13 +4,19 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable, Mapping, Sequence
+import signal
+import sys
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import Any
 
 from .. import Document, convert, parse
 from .ending import CommandError, only_one_of
 from .options import TOPICS
+
+REGEX_SECONDS = 2
+"""The CPU time that matching all topic names may take."""
 
 
 @dataclass(frozen=True)
@@ -41,7 +47,8 @@ class TopicFilter:
             if unknown := [topic for topic in topics if topic not in every]:
                 raise CommandError(f"{option} {unknown[0]}: there is no such topic")
         accepts = self._accepts()
-        found = {name: [topic for topic in topics if accepts(topic)] for name, topics in names.items()}
+        with _time_limit():
+            found = {name: [topic for topic in topics if accepts(topic)] for name, topics in names.items()}
         if not any(found.values()):
             what = f"--topic-regex: no topic matches {self.topic_regex!r}" if self.topic_regex else "no topic is left"
             raise CommandError(what)
@@ -56,9 +63,28 @@ class TopicFilter:
         try:
             # The whole name, as kafka-topics --topic does it.
             matches = re.compile(self.topic_regex or ".*").fullmatch
-        except re.error as error:
+        except (re.error, OverflowError, RecursionError, ValueError) as error:
             raise CommandError(f"--topic-regex: {error}") from error
         return lambda topic: (not wanted or topic in wanted) and topic not in unwanted and bool(matches(topic))
+
+
+@contextmanager
+def _time_limit() -> Iterator[None]:
+    """Stops a pattern that backtracks exponentially. Windows has no such timer."""
+    if sys.platform == "win32":
+        yield
+        return
+
+    def stop(*_: object) -> None:
+        raise CommandError("--topic-regex: the pattern is too slow; avoid nested repetition such as (a+)+")
+
+    previous = signal.signal(signal.SIGVTALRM, stop)
+    signal.setitimer(signal.ITIMER_VIRTUAL, REGEX_SECONDS)
+    try:
+        yield
+    finally:
+        signal.setitimer(signal.ITIMER_VIRTUAL, 0)
+        signal.signal(signal.SIGVTALRM, previous)
 
 
 def _topics(text: str, internal: bool | None) -> list[str]:

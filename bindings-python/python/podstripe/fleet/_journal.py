@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import json
 import os
+import warnings
 from hashlib import blake2b
 from typing import IO, Any
 
@@ -15,6 +16,8 @@ from .._native import VERSION
 from ._columns import COLUMNS, Row
 
 SHAPE = [VERSION, [column.name for column in COLUMNS]]
+KINDS: dict[str, type | tuple[type, ...]] = {"text": str, "integer": int, "number": (int, float), "flag": bool}
+TYPES = {name: KINDS[kind] for name, kind, _ in COLUMNS}
 
 
 def key_of(digest: str, *asked: Any) -> str:
@@ -48,13 +51,32 @@ class Journal:
 
     def _load(self) -> None:
         self._file.seek(0)
-        place = 0
-        for line in self._file:
+        place, damaged = 0, []
+        for number, line in enumerate(self._file, 1):
             # The last line may have been cut off when its run was ended.
             if not line.endswith(b"\n"):
                 self._file.truncate(place)
                 break
-            key = line[2:34]
-            if line.startswith(b'["') and line[34:36] == b'",':
-                self._places[key.decode("ascii", "replace")] = place
+            if (key := _key_of_line(line)) is not None:
+                self._places[key] = place
+            else:
+                damaged.append(number)
             place += len(line)
+        if damaged:
+            more = f" and {len(damaged) - 1} more" if damaged[1:] else ""
+            message = f"{self._file.name}: ignored damaged line {damaged[0]}{more}; missing rows are computed again"
+            warnings.warn(message, stacklevel=2)
+
+
+def _key_of_line(line: bytes) -> str | None:
+    """Returns the key of an intact line."""
+    try:
+        entry = json.loads(line)
+    except (ValueError, RecursionError):
+        return None
+    match entry:
+        case [str(key), dict(row)] if "plan" in row and all(
+            name in TYPES and (value is None or isinstance(value, TYPES[name])) for name, value in row.items()
+        ):
+            return key
+    return None

@@ -27,6 +27,8 @@ class ClusterView:
     replicas_moved: int | None = None
     bytes_moved: int | None = None
     error: str | None = None
+    fine: int = 0
+    """The number of choices whose verdict is fine."""
 
     @property
     def reached_share(self) -> float:
@@ -37,6 +39,7 @@ class ClusterView:
         """Count a row."""
         known: Any = row
         self.choices += 1
+        self.fine += known.get("verdict") == "fine"
         if self.partitions is None:
             self.brokers, self.partitions = known.get("brokers"), known.get("partitions")
         if self.error is None:

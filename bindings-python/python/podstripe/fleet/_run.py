@@ -36,6 +36,7 @@ def compare(
     output: str | os.PathLike[str] | None = None,
     engine: Engine | None = None,
     progress: Progress | None = None,
+    require_readable: bool = False,
     **options: Unpack[Options],
 ) -> Fleet:
     """Answer each choice for each snapshot, and write the table to `output`, whose name ends in .parquet or .csv.
@@ -43,7 +44,7 @@ def compare(
     Snapshots are a folder, a pattern, a URL of a store that fsspec knows, or several of them. A cluster that has a file
     of its name in `plans` gets further rows, for the plan that is in there. What is done is kept beside the table, in a
     file whose name ends in .journal: the next run computes only what is new. `progress` is called with the rows that
-    are there and all rows.
+    are there and all rows. With `require_readable`, raises `ValueError` and writes no table if no snapshot can be read.
 
     The rows are the same whatever runs them: by default, threads on all cores of this machine.
     """
@@ -63,6 +64,9 @@ def compare(
             held.callback(engine.close)
         work = Work(files, proposed, choices, options, journal)
         work.do(engine, progress)
+        if require_readable and all(row.get("partitions") is None for row in work.rows()):
+            first = next(work.rows())
+            raise ValueError(f"no snapshot could be read; {first['cluster']}: {first['error']}")
         overview = Overview()
         rows = overview.watch(work.rows())
         if target is None:

@@ -14,9 +14,6 @@ from typing import Any
 
 from .._files import MOST
 
-PIECE = 1 << 20
-"""Bytes that are read at once to tell a file's content."""
-
 Source = str | os.PathLike[str]
 
 
@@ -35,14 +32,24 @@ class SnapshotFile:
 
     def digest(self) -> str:
         """What tells its content from any other: a hash, or what its store says of it."""
-        if self.is_remote:
-            files, path = _store(self.path)
-            return str(files.ukey(path))
-        hashed = blake2b(digest_size=16)
-        with open(self.path, "rb") as file:
-            while piece := file.read(PIECE):
-                hashed.update(piece)
-        return hashed.hexdigest()
+        return digest_of(self.path, b"" if self.is_remote else read_bytes(self.path))
+
+
+def digest_of(path: str, content: bytes) -> str:
+    """Returns the hash of a local file's content, or the current version of a file in a store."""
+    if "://" not in path:
+        return blake2b(content, digest_size=16).hexdigest()
+    files, inner = _store(path)
+    files.invalidate_cache(inner)
+    return str(files.ukey(inner))
+
+
+def read_unchanged(path: str, digest: str) -> bytes:
+    """Reads a file, and fails if it no longer has the digest that its rows are recorded under."""
+    content = read_bytes(path)
+    if digest_of(path, content) != digest:
+        raise OSError("the file changed while it was being read; run again")
+    return content
 
 
 def read_bytes(path: str) -> bytes:

@@ -4,15 +4,18 @@ whole."""
 from __future__ import annotations
 
 import csv
-import os
+import re
 from collections.abc import Iterable, Iterator
 from itertools import islice
 from pathlib import Path
 from typing import Any
 
+from .._atomic import replacing
 from ._columns import COLUMNS, Row
 
 ENDINGS = (".parquet", ".csv")
+
+FORMULA = re.compile(r"(^|[;\t\n])(?=\s*[=+@-])")
 
 AT_ONCE = 10_000
 """Rows of one group of a Parquet file."""
@@ -28,22 +31,25 @@ def check_output(path: Path) -> None:
 
 def write_table(path: Path, rows: Iterable[Row]) -> None:
     """Write the table in place of an earlier one."""
-    partial = path.with_name(f".{path.name}.partial")
-    try:
+    with replacing(path) as partial:
         (_write_parquet if path.suffix == ".parquet" else _write_csv)(partial, rows)
-        os.replace(partial, path)
-    finally:
-        partial.unlink(missing_ok=True)
 
 
 def _write_csv(path: Path, rows: Iterable[Row]) -> None:
     names = [column.name for column in COLUMNS]
-    with path.open("w", encoding="utf-8", newline="") as file:
+    with path.open("w", encoding="utf-8", errors="backslashreplace", newline="") as file:
         writer = csv.writer(file, lineterminator="\n")
         writer.writerow(names)
         for row in rows:
-            values = (row.get(name) for name in names)
-            writer.writerow(str(value).lower() if isinstance(value, bool) else value for value in values)
+            writer.writerow(_cell(row.get(name)) for name in names)
+
+
+def _cell(value: object) -> object:
+    """Returns a CSV cell. An apostrophe keeps a spreadsheet from running text as a formula."""
+    if isinstance(value, str):
+        # Some locales split cells at semicolons, and the csv module does not quote a lone carriage return.
+        return FORMULA.sub(r"\1'", value.replace("\r", "\\r"))
+    return str(value).lower() if isinstance(value, bool) else value
 
 
 def _write_parquet(path: Path, rows: Iterable[Row]) -> None:

@@ -12,7 +12,7 @@ from .._compare import ComparedChoice, Comparison, compare
 from .._errors import PlacementError
 from .._files import text_of
 from ._columns import LARGEST, Row
-from ._snapshots import read_bytes
+from ._snapshots import read_unchanged
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,6 +25,7 @@ class Task:
     choices: Sequence[Mapping[str, Any]]
     keys: Sequence[str]
     options: Mapping[str, Any]
+    digest: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,7 +39,7 @@ class Done:
 def run(task: Task) -> Done:
     """Read the snapshot once and answer all choices. What is wrong with a cluster stands in its rows."""
     try:
-        text = text_of(BytesIO(read_bytes(task.path) if task.content is None else task.content))
+        text = text_of(BytesIO(read_unchanged(task.path, task.digest) if task.content is None else task.content))
         found = compare(text, task.choices, **task.options)
     except PlacementError as error:
         return Done([failed(choice, error.code, str(error)) for choice in task.choices])

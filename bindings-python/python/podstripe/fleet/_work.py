@@ -4,14 +4,15 @@ from __future__ import annotations
 
 import gzip
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from io import BytesIO
 from typing import Any
 
-from .._files import GZIP
+from .._files import GZIP, text_of
 from ._columns import Row
 from ._engines import Engine
 from ._journal import Journal, key_of
-from ._snapshots import SnapshotFile, read_bytes
-from ._task import Done, Task, lost, run
+from ._snapshots import SnapshotFile, read_bytes, read_unchanged
+from ._task import Done, Task, failed, lost, run
 
 Progress = Callable[[int, int], None]
 
@@ -91,15 +92,19 @@ class Work:
             content = None
             # A plan that cannot be read must not keep the others from being answered.
             for wanted in (self._of_choices(digest), self._of_plan(file, digest)):
-                missing = [(choice, key) for choice, key in wanted if key not in self._journal]
+                missing = [
+                    (choice, key)
+                    for choice, key in wanted
+                    if key not in self._journal and file.path + key not in self._passing
+                ]
                 keys += [key for _, key in wanted]
                 self._reused += len(wanted) - len(missing)
                 if missing and packs and not file.is_remote and content is None:
-                    content = _packed(file.path)
+                    content = _packed(file.path, digest)
                 size = -(-len(missing) // parts) or 1
                 for at in range(0, len(missing), size):
                     choices, names = zip(*missing[at : at + size], strict=True)
-                    yield Task(file.path, content, choices, names, self._options)
+                    yield Task(file.path, content, choices, names, self._options, digest)
 
     def _of_choices(self, digest: str) -> list[Wanted]:
         return [(choice, key_of(digest, choice, self._options)) for choice in self._choices]
@@ -108,7 +113,13 @@ class Work:
         """The plan that the cluster has of its own, under each rule and pod that are asked for."""
         if (plan := self._plans.get(file.name)) is None:
             return []
-        text = read_bytes(plan.path).decode(errors="replace")
+        try:
+            text = text_of(BytesIO(read_bytes(plan.path)))
+        except (OSError, EOFError, UnicodeDecodeError) as error:
+            wanted: list[Wanted] = [({**rule, "plan": ""}, key_of(digest, rule, None)) for rule in self._judged]
+            for choice, key in wanted:
+                self._passing[file.path + key] = failed(choice, "UNREADABLE", f"the plan cannot be read: {error}")
+            return wanted
         return [({**rule, "plan": text}, key_of(digest, rule, text, self._options)) for rule in self._judged]
 
 
@@ -122,10 +133,10 @@ def _rules(choices: Sequence[Mapping[str, Any]]) -> list[dict[str, Any]]:
     return rules
 
 
-def _packed(path: str) -> bytes | None:
+def _packed(path: str, digest: str) -> bytes | None:
     """A file as it is sent; nothing of one that cannot be read, which the worker will find too."""
     try:
-        content = read_bytes(path)
+        content = read_unchanged(path, digest)
     except OSError:
         return None
     return content if content.startswith(GZIP) else gzip.compress(content, 1, mtime=0)

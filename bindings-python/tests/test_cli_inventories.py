@@ -1,0 +1,51 @@
+"""The command reads YAML and spreadsheet files, and reports problems with its input."""
+
+import json
+
+import pytest
+from test_cli import KAFKA, podstripe
+
+from podstripe.cli.inventory import read_cluster
+
+POOL = "kind: KafkaNodePool\nmetadata:\n  name: %s\nspec:\n  roles: [%s]\nstatus:\n  nodeIds: [%d]\n"
+
+
+@pytest.mark.parametrize("suffix", [".yaml", ""])
+@pytest.mark.parametrize(
+    "pods",
+    [
+        "stable: [1]\n'2': [2]",
+        "# Pods\n1: stable\n2: 2",
+        "---\n".join(POOL % pool for pool in [("stable", "broker", 1), ("2", "broker", 2), ("c", "controller", 9)]),
+    ],
+)
+def test_yaml_names_stay_as_typed(tmp_path, pods, suffix):
+    files = [tmp_path / f"{name}{suffix}" for name in "bp"]
+    files[0].write_text("- &first {id: 1, rack: no, fenced: yes}\n- <<: *first\n  id: 2\n  rack: 01")
+    files[1].write_text(pods)
+    brokers = read_cluster(files[0], None, files[1]).brokers
+    assert [(one.id, one.rack, one.pod, one.fenced) for one in brokers] == [
+        (1, "no", "stable", True),
+        (2, "01", "2", True),
+    ]
+
+
+@pytest.mark.parametrize(("encoding", "newline"), [("cp1252", "\r\n"), ("utf-16", "\r\n"), ("utf-8-sig", "\r")])
+def test_spreadsheet_encodings(tmp_path, encoding, newline):
+    (tmp_path / "b.csv").write_text("ID;Rack\n1;Zürich\n", encoding, newline=newline)
+    assert read_cluster(tmp_path / "b.csv", None, None).brokers[0].rack == "Zürich"
+
+
+def test_similar_labels_are_reported_once():
+    job = ("place", "--brokers", "-", "--topic", "t", "--partitions", 1, "--replication-factor", 1)
+    assert podstripe(*job, stdin="id,rack\n1,a\n2,A").out.count("SIMILAR_LABELS") == 1
+
+
+@pytest.mark.parametrize("topics", [(), ("--exclude-internal",)])
+def test_a_topic_filter_does_not_hide_input_problems(topics):
+    snapshot = json.loads((KAFKA / "snapshot.json").read_text()) | {"unknown": [{"what": "hiddenTopics", "why": "no"}]}
+    audited = podstripe("audit", "--snapshot", "-", *topics, stdin=json.dumps(snapshot))
+    assert audited.code == 1 and "  PARTIAL_VIEW" in audited.out
+    plan = '// Move it\n{"partitions": [{"topic": "orders", "partition": 0, "replicas": [0, 1, 2]}]}'
+    validated = podstripe("validate", "-", *topics, stdin=plan)
+    assert validated.code == 1 and "PLAN_NOT_JSON" in validated.out
