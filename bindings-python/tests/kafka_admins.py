@@ -9,13 +9,14 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Callable, Coroutine
 from concurrent.futures import Future
-from types import SimpleNamespace
+from types import FunctionType, SimpleNamespace
 from typing import Any
 
 import confluent_kafka
 from confluent_kafka._model import Node, TopicPartitionInfo
 from confluent_kafka.admin import _cluster, _config, _group, _topic
 from kafka import TopicPartition
+from kafka.errors import UnsupportedVersionError
 from kafka.protocol.admin import DescribeLogDirsResponse
 
 from podstripe.kafka._requests import ConsumerGroupDescribeResponse
@@ -24,7 +25,7 @@ CONFIGS = {"cleanup.policy": "delete", "min.insync.replicas": "2", "remote.stora
 
 
 class Admin:
-    """Answers calls by their names. An exception as an answer is raised."""
+    """Answers calls by their names. An exception as an answer is raised, and a function is called."""
 
     def __init__(self, answers: dict[str, Any]) -> None:
         self.answers = answers
@@ -35,16 +36,16 @@ class Admin:
             raise AttributeError(name)
 
         def call(*arguments: object, **options: object) -> Any:
-            return self.answer(name)
+            return self.answer(name, *arguments)
 
         return call
 
-    def answer(self, name: str) -> Any:
+    def answer(self, name: str, *arguments: object) -> Any:
         """The answer to a call or a request."""
         self.asked.append(name)
         if isinstance(self.answers[name], Exception):
             raise self.answers[name]
-        return self.answers[name]
+        return self.answers[name](*arguments) if isinstance(self.answers[name], FunctionType) else self.answers[name]
 
 
 def log_dirs(error_code: int = 0) -> Any:
@@ -65,7 +66,7 @@ def consumer_group() -> Any:
     return ConsumerGroupDescribeResponse(groups=[group(group_id="billing", members=[reader])], version=1)
 
 
-def kafka_python(**others: Any) -> Admin:
+def kafka_python(version=(4, 3), **others: Any) -> Admin:
     """As `KafkaAdminClient` of kafka-python 3 answers, but for what is given by name."""
     rack = {1: "a", 2: "b"}
     brokers = [{"broker_id": id, "host": f"k{id}", "port": 9092, "rack": rack[id], "is_fenced": False} for id in (2, 1)]
@@ -94,18 +95,21 @@ def kafka_python(**others: Any) -> Admin:
         "describe_groups": {
             "old": {"error": None, "members": [{"member_metadata": {"topics": ["orders"], "rack_id": "a"}}]}
         },
+        "DescribeConfigsRequest": SimpleNamespace(results=[SimpleNamespace(error_code=0, configs=[])]),
+        "DescribeQuorumRequest": UnsupportedVersionError(),
+        "MetadataRequest": SimpleNamespace(cluster_id="x", brokers=[SimpleNamespace(node_id=1, rack="a")]),
         "DescribeLogDirsRequest": log_dirs(),
         "ConsumerGroupDescribeRequest": consumer_group(),
     }
     admin = Admin(answers | others)
 
-    async def send(request: Any, node_id: int) -> Any:
+    async def send(request: Any, node_id: int | None = None) -> Any:
         return admin.answer(type(request).__name__)
 
     def run(job: Callable[[], Coroutine[Any, Any, Any]]) -> Any:
         return asyncio.run(job())
 
-    admin.__dict__["_manager"] = SimpleNamespace(send=send, run=run)
+    admin.__dict__["_manager"] = SimpleNamespace(send=send, run=run, broker_version=version)
     return admin
 
 

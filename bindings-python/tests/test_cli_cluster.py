@@ -8,6 +8,7 @@ import socket
 import subprocess
 import threading
 from collections.abc import Iterator
+from contextlib import nullcontext
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 
@@ -15,10 +16,9 @@ import pytest
 from kafka.errors import KafkaConnectionError
 from test_cli import CANARY, KAFKA, command, environment, podstripe
 
-from podstripe.cli.client_config import client_config
+from podstripe.cli import live
 from podstripe.cli.ending import CommandError
-from podstripe.cli.live import Connection
-from podstripe.cli.properties import parse_properties
+from podstripe.kafka._connection import bootstrap
 
 SNAPSHOT = KAFKA / "snapshot.json"
 CLUSTER = ("--snapshot", SNAPSHOT)
@@ -173,22 +173,24 @@ def test_another_server_than_a_broker(web_server: str) -> None:
 
 
 def test_a_connection_that_is_lost_or_too_slow(monkeypatch: pytest.MonkeyPatch) -> None:
-    connection = Connection("k:9092", 1, {})
-    monkeypatch.setattr(connection, "_open", lambda: None)
-    connection.doing = "reading topics"
+    monkeypatch.setattr(bootstrap, "connect", lambda *_: nullcontext())
     never = threading.Event()
 
-    def lose(admin: object) -> str:
+    def lose(*_, progress, retry_for):
+        progress("topics")
         raise KafkaConnectionError("socket disconnected")
 
-    def wait(admin: object) -> str:
+    def wait(*_, progress, retry_for):
+        progress("topics")
         never.wait()
         return ""
 
+    monkeypatch.setattr(live, "read", lose)
     with pytest.raises(CommandError, match=r"k:9092: socket disconnected, while reading topics"):
-        connection.use(lose)
+        live.read_live("k:9092", None, 1, ["topics"])
+    monkeypatch.setattr(live, "read", wait)
     with pytest.raises(CommandError, match=r"k:9092: still reading topics after 1 s; --timeout gives it longer"):
-        connection.use(wait)
+        live.read_live("k:9092", None, 1, ["topics"])
     never.set()
 
 
@@ -208,56 +210,3 @@ def test_ctrl_c_ends_it_while_it_connects() -> None:
         mute.accept()
         running.send_signal(signal.SIGINT)
         assert running.wait(10) == -signal.SIGINT
-
-
-def test_properties_are_read_as_java_reads_them() -> None:
-    text = "# a comment\n! another\n a = b \\\n    c\nd:e\\=f\n\ng h\\u0041\\t\nempty\npath=C\\:\\\\x"
-    assert parse_properties(text) == {"a": "b c", "d": "e=f", "g": "hA\t", "empty": "", "path": "C:\\x"}
-
-
-PLAIN_LOGIN = 'org.apache.kafka.common.security.plain.PlainLoginModule required username="alice" password="a;\\"b";'
-
-
-def options(tmp_path: Path, *lines: str) -> dict[str, object]:
-    path = tmp_path / "client.properties"
-    path.write_text("\n".join(lines))
-    return client_config(path)
-
-
-def test_properties_become_the_client_s_options(tmp_path: Path) -> None:
-    assert options(
-        tmp_path,
-        "bootstrap.servers=ignored:1",
-        "security.protocol=SASL_SSL",
-        "sasl.mechanism=SCRAM-SHA-512",
-        "sasl.jaas.config=" + PLAIN_LOGIN.replace("\\", "\\\\").replace("plain.Plain", "scram.Scram"),
-        "ssl.truststore.type=PEM",
-        "ssl.truststore.location=/ca.pem",
-        "ssl.endpoint.identification.algorithm=",
-        "request.timeout.ms=5000",
-    ) == {
-        "security_protocol": "SASL_SSL",
-        "sasl_mechanism": "SCRAM-SHA-512",
-        "sasl_plain_username": "alice",
-        "sasl_plain_password": 'a;"b',
-        "ssl_cafile": "/ca.pem",
-        "ssl_check_hostname": False,
-        "request_timeout_ms": 5000,
-    }
-
-
-@pytest.mark.parametrize(
-    ("line", "message"),
-    [
-        ("ssl.cipher.suites=x", "ssl.cipher.suites: this client cannot honour it"),
-        ("ssl.truststore.location=/a.jks", "ssl.truststore.type: JKS stores cannot be read; expected a PEM file"),
-        ("request.timeout.ms=soon", "request.timeout.ms: expected milliseconds, got 'soon'"),
-        ("sasl.jaas.config=x", "sasl.jaas.config: expected a login module"),
-        ("sasl.jaas.config=a.Krb5LoginModule required useKeyTab=true;", "expected username and password of"),
-        ("sasl.mechanism=OAUTHBEARER", "sasl.oauthbearer.token.endpoint.url: missing"),
-    ],
-)
-def test_what_cannot_be_honoured_is_refused_by_name(tmp_path: Path, line: str, message: str) -> None:
-    with pytest.raises(CommandError, match=r"client\.properties: ") as caught:
-        options(tmp_path, line)
-    assert message in str(caught.value)

@@ -66,7 +66,7 @@ def test_both_clients_give_the_same_for_what_both_can_tell() -> None:
 
 def test_confluent_kafka_names_what_it_cannot_tell() -> None:
     lacking = unknown(confluent_kafka_admin())
-    assert lacking.keys() == {"fencedBrokers", "cordonedBrokers", "hiddenTopics", "reassignments", "logDirs"}
+    assert lacking.keys() == {"fencedBrokers", "cordonedBrokers", "reassignments", "logDirs"}
 
 
 @pytest.mark.parametrize("admin", [kafka_python(), confluent_kafka_admin()], ids=["kafka-python", "confluent-kafka"])
@@ -80,7 +80,7 @@ def test_reading_only_describes_and_lists(admin: Admin) -> None:
 def test_only_the_parts_that_are_needed_are_asked_for() -> None:
     admin = kafka_python()
     found = document(admin, parts=["brokers"])
-    assert found.keys() == {"podstripeSnapshot", "clusterId", "kafkaVersion", "brokers", "unknown"}
+    assert found.keys() == {"podstripeSnapshot", "clusterId", "kafkaVersion", "brokers", "throttles", "unknown"}
     assert not {"describe_topics", "describe_configs", "list_groups"} & set(admin.asked)
 
 
@@ -98,6 +98,8 @@ def test_what_is_refused_is_unknown_and_said() -> None:
         DescribeLogDirsRequest=log_dirs(error_code=31),
         describe_configs={"topic": {"orders": {}}},
     )
+    visible = admin.answers["describe_topics"]
+    admin.answers["describe_topics"] = lambda names=(): [{"name": name, "error_code": 29} for name in names] or visible
     assert unknown(admin).keys() == {"reassignments", "hiddenTopics", "logDirs", "configs"}
     cluster = read(admin)
     notes = [note.message for note in audit(cluster, cluster).notes if note.code == "NOT_READ"]
@@ -154,3 +156,37 @@ def test_redacted() -> None:
     shown = read(kafka_python()).redacted()
     assert "orders" not in shown and "billing" not in shown and "topic-1" in shown
     assert repr(shown) == f"<Snapshot, {len(shown)} characters>"
+
+
+def test_an_old_zookeeper_cluster_with_a_stopped_broker():
+    found = document(kafka_python((2, 8), describe_cluster=KeyError("endpoint_type"), describe_features={}))
+    assert (found["kafkaVersion"], found["quorum"]["voters"]) == ("2.8", [])
+    assert [(broker["id"], broker["fenced"]) for broker in found["brokers"]] == [(1, False), (2, True)]
+
+
+@pytest.mark.parametrize("call", ["describe_topics", "DescribeLogDirsRequest", "list_partition_reassignments"])
+def test_a_transient_error_is_retried(call):
+    admin = kafka_python()
+    good = admin.answers[call]
+
+    def fail_once(*_):
+        admin.answers[call] = good
+        raise KafkaConnectionError("ECONNREFUSED")
+
+    admin.answers[call] = fail_once
+    assert read(admin, retry_for=60) == read(kafka_python())
+
+
+def test_a_listed_broker_that_never_responds_is_not_fine():
+    cluster = read(kafka_python(DescribeConfigsRequest=KafkaConnectionError("ECONNREFUSED")))
+    assert "PARTIAL_VIEW" in {finding.code for finding in audit(cluster, cluster).findings}
+
+
+def test_a_topic_that_is_deleted_during_the_read_is_left_out():
+    gone = done(KafkaException(KafkaError(KafkaError.UNKNOWN_TOPIC_OR_PART)))
+    python = kafka_python(describe_configs={"topic": {"orders": {}}})
+    visible = python.answers["describe_topics"]
+    python.answers["describe_topics"] = lambda names=(): [{"name": name, "error_code": 3} for name in names] or visible
+    for admin in (python, confluent_kafka_admin(describe_topics={"orders": gone})):
+        assert document(admin)["topics"] == []
+        assert not {"topics", "hiddenTopics", "configs"} & unknown(admin).keys()

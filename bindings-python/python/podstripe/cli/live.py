@@ -1,141 +1,89 @@
-"""A running cluster, read for a command: within a time limit, with progress, and with errors in one line."""
+"""Reads a live cluster for a command, with a time limit, progress and one-line errors."""
 
 from __future__ import annotations
 
-import logging
-import socket
+import signal
+import time
 from collections.abc import Callable, Collection
+from concurrent.futures import Future
+from importlib.util import find_spec
 from pathlib import Path
 from threading import Thread
-from typing import Any, NoReturn
+from typing import Any
 
+from ..kafka import read
 from .ending import CommandError
 from .progress import working
 
-SECONDS = 30
-"""How long reading may take if --timeout does not say."""
-
-FIRST_ANSWER = 10
-"""Seconds that a server has for its first answer. One that takes longer is no broker, or expects another protocol."""
+DEFAULT_SECONDS = 30
+CONNECT_SECONDS, RECONNECT_SECONDS = 15, 1
+"""Without --timeout, a wrong address fails early: how long to wait for it, and how long to retry it."""
 
 
 def read_live(server: str, config: Path | None, timeout: int | None, parts: Collection[str]) -> str:
-    """The snapshot of a cluster with these parts."""
-    seconds = SECONDS if timeout is None else timeout
-    if seconds < 1:
-        raise CommandError(f"--timeout: expected seconds, at least 1, got {seconds}")
-    try:
-        import kafka.admin  # noqa: F401  # Loaded here, so that it takes nothing from the time limit.
-    except ModuleNotFoundError as missing:
-        cure = "pip install 'kafka-python>=3.0.12,<4'"
-        raise CommandError(f"--bootstrap-server needs the package kafka-python: {cure}") from missing
+    """Returns a snapshot with these parts."""
+    if timeout is not None and timeout < 1:
+        raise CommandError(f"--timeout: expected seconds, at least 1, got {timeout}")
+    seconds = min(timeout or DEFAULT_SECONDS, 24 * 3600)
+    options = _options(config)
+    # Short enough that an unresponsive broker leaves time for another attempt.
+    options["request_timeout_ms"] = min(options.get("request_timeout_ms", 2**31), 250 * seconds)
+    options.setdefault("reconnect_backoff_max_ms", 500)
 
-    from ..kafka import read
-    from .client_config import client_config
+    from kafka.errors import KafkaError
 
-    connection = Connection(server, seconds, {} if config is None else client_config(config))
+    from ..kafka._connection.bootstrap import ConnectError, connect, security_failure
+    from ..kafka._requests import words_of
+
+    if hasattr(signal, "SIGPIPE"):
+        # Otherwise a broker that closes its connection would end the process without a message.
+        signal.signal(signal.SIGPIPE, signal.SIG_IGN)
+    deadline = time.monotonic() + seconds
+    stage = "brokers"
     with working(f"connecting to {server}") as tell:
 
         def progress(part: str) -> None:
-            connection.doing = f"reading {part}"
+            nonlocal stage
+            stage = part
             tell(f"reading {part} of {server}")
 
-        return connection.use(lambda admin: read(admin, parts, progress=progress))  # type: ignore[arg-type]
+        def snapshot() -> str:
+            with admin:
+                return read(admin, parts, progress=progress, retry_for=0.9 * (deadline - time.monotonic()))  # type: ignore[arg-type]
 
-
-class Connection:
-    """A connection of kafka-python's, whose own errors say little: why it could not connect, it only logs."""
-
-    def __init__(self, server: str, seconds: int, options: dict[str, Any]) -> None:
-        self.server = server
-        self.seconds = seconds
-        self.options = options
-        self.doing = "connecting"
-        self.causes = Causes()
-
-    def use(self, job: Callable[[Any], str]) -> str:
-        """What the job makes of the admin client."""
-        done: list[str] = []
-        failed: list[BaseException] = []
-
-        def work() -> None:
-            try:
-                admin = self._open()
-                done.append(job(admin))
-                admin.close()
-            except BaseException as error:
-                failed.append(error)
-
-        # A thread, as the client has no limit for all of it. It ends with the process.
-        worker = Thread(target=work, daemon=True)
-        worker.start()
-        worker.join(self.seconds)
-        if done:
-            return done[0]
-        if not failed:
-            self._fail(f"still {self.doing} after {self.seconds} s; --timeout gives it longer")
-        from kafka.errors import KafkaError
-
-        from ..kafka._kafka_python import words_of
-
-        if isinstance(failed[0], KafkaError):
-            self._fail(f"{words_of(self.causes.last or failed[0])}, while {self.doing}")
-        raise failed[0]
-
-    def _open(self) -> Any:
-        from kafka.admin import KafkaAdminClient
-        from kafka.errors import KafkaTimeoutError, SaslAuthenticationFailedError, UnsupportedSaslMechanismError
-
-        from ..kafka._kafka_python import words_of
-
-        self._check_port()
-        options = {"request_timeout_ms": self.seconds * 1000, **self.options}
-        # Shorter than all of it, to say what is wrong before the time is up.
-        patience = min(FIRST_ANSWER, 0.7 * self.seconds)
         try:
-            return KafkaAdminClient(
-                bootstrap_servers=self.server.split(","), bootstrap_timeout_ms=int(patience * 1000), **options
-            )
-        except KafkaTimeoutError:
-            if isinstance(self.causes.last, (SaslAuthenticationFailedError, UnsupportedSaslMechanismError)):
-                self._fail(words_of(self.causes.last))
-            cause = "" if self.causes.last is None else f": {words_of(self.causes.last)}"
-            self._fail(
-                "it does not answer as a Kafka broker does "
-                f"(another port? another security.protocol in --command-config?){cause}"
-            )
-
-    def _check_port(self) -> None:
-        """Fail at once if no server takes connections: the client would go on trying."""
-        for address in self.server.split(","):
-            host, _, port = address.strip().rpartition(":")
-            if not host or not (port.isascii() and port.isdigit() and 0 < int(port) < 65536):
-                self._fail(f"expected HOST:PORT, or several with commas, got {address!r}")
-            try:
-                socket.create_connection((host.strip("[]"), int(port)), self.seconds).close()
-                return
-            except OSError as error:
-                reason = f"{address.strip()}: {error.strerror or error}"
-        self._fail(f"cannot connect to {reason}")
-
-    def _fail(self, why: str) -> NoReturn:
-        raise CommandError(f"--bootstrap-server {self.server}: {why}")
+            admin = connect(server, options, *((seconds, seconds) if timeout else (CONNECT_SECONDS, RECONNECT_SECONDS)))
+            return _within(deadline - time.monotonic(), snapshot)
+        except ConnectError as error:
+            problem = str(error)
+        except TimeoutError:
+            problem = f"still reading {stage} after {seconds} s; --timeout gives it longer"
+        except (KafkaError, OSError) as error:
+            problem = f"{security_failure(error) or words_of(error)}, while reading {stage}"
+    raise CommandError(f"--bootstrap-server {server}: {problem}")
 
 
-class Causes(logging.Handler):
-    """Takes what kafka-python logs, and keeps the last error of a connection."""
+def _options(config: Path | None) -> dict[str, Any]:
+    if find_spec("kafka") is None:
+        raise CommandError("--bootstrap-server needs the package kafka-python: pip install 'kafka-python>=3.0.12,<4'")
+    if config is None:
+        return {}
+    if missing := [name for name in ("cryptography", "javaproperties") if find_spec(name) is None]:
+        raise CommandError(f"--command-config needs more packages: pip install {' '.join(missing)}")
+    from .client_config import client_config
 
-    def __init__(self) -> None:
-        super().__init__(logging.WARNING)
-        self.last: Exception | None = None
-        logger = logging.getLogger("kafka")
-        logger.addHandler(self)
-        logger.propagate = False
+    return client_config(config)
 
-    def emit(self, record: logging.LogRecord) -> None:
-        """Keep the error of a record."""
-        from kafka.errors import KafkaTimeoutError
 
-        for argument in record.args if isinstance(record.args, tuple) else ():
-            if isinstance(argument, Exception) and not isinstance(argument, KafkaTimeoutError):
-                self.last = argument
+def _within(seconds: float, job: Callable[[], str]) -> str:
+    """Runs a job in a thread that ends with the process, because the client has no overall timeout."""
+    result: Future[str] = Future()
+
+    def work() -> None:
+        try:
+            result.set_result(job())
+        except BaseException as error:
+            result.set_exception(error)
+
+    Thread(target=work, daemon=True).start()
+    return result.result(seconds)

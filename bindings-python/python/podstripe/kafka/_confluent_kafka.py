@@ -9,7 +9,7 @@ from typing import Any, TypeVar
 from confluent_kafka import KafkaError, KafkaException, TopicCollection
 from confluent_kafka.admin import ConfigResource  # type: ignore[attr-defined]
 
-from ._reader import CONFIGS, Reader
+from ._reader import CONFIGS, PROBES, RESTRICTED, Reader
 
 Answer = TypeVar("Answer")
 
@@ -22,6 +22,11 @@ REFUSED = (
     KafkaError.CLUSTER_AUTHORIZATION_FAILED,
     KafkaError.UNSUPPORTED_VERSION,
     KafkaError._UNSUPPORTED_FEATURE,
+)
+DELETED = (KafkaError.UNKNOWN_TOPIC_OR_PART, KafkaError._UNKNOWN_TOPIC, KafkaError.GROUP_ID_NOT_FOUND)
+TRANSIENT = (
+    *(KafkaError._TRANSPORT, KafkaError._TIMED_OUT, KafkaError._ALL_BROKERS_DOWN, KafkaError.LEADER_NOT_AVAILABLE),
+    *(KafkaError.COORDINATOR_LOAD_IN_PROGRESS, KafkaError.COORDINATOR_NOT_AVAILABLE, KafkaError.NOT_COORDINATOR),
 )
 
 
@@ -38,6 +43,9 @@ class ConfluentKafka(Reader):
         super().__init__()
         self.admin = admin
 
+    def is_transient(self, error: Exception) -> bool:
+        return _code(error) in TRANSIENT
+
     def brokers(self) -> dict[str, Any]:
         cluster = _result(self.admin.describe_cluster(request_timeout=SECONDS))
         self.lacks("fencedBrokers", "confluent-kafka shows live brokers only")
@@ -46,16 +54,21 @@ class ConfluentKafka(Reader):
 
     def topics(self) -> dict[str, Any]:
         names = list(self.admin.list_topics(timeout=SECONDS).topics)
-        self.lacks("hiddenTopics", "Kafka leaves them out, and confluent-kafka cannot ask for their names")
+        probes = self.admin.describe_topics(TopicCollection(PROBES), request_timeout=SECONDS)
+        if any(_code(probe.exception()) in REFUSED for probe in probes.values()):
+            self.lacks("hiddenTopics", RESTRICTED)
+        else:
+            self._answered("hiddenTopics", probes.values())
         self.lacks("reassignments", "confluent-kafka cannot list them")
         if not names:
             return {"topics": []}
         described = self.admin.describe_topics(TopicCollection(names), request_timeout=SECONDS)
         wanted = [ConfigResource(ConfigResource.Type.TOPIC, name) for name in names]
         configs = self.admin.describe_configs(wanted, request_timeout=SECONDS)
-        answers = {resource.name: self.ask("configs", _result, future) for resource, future in configs.items()}
+        existing = {resource.name: future for resource, future in configs.items() if not _is_deleted(future)}
+        answers = {name: self.ask("configs", _result, future) for name, future in existing.items()}
         return {
-            "topics": self._answered("topics", described.values()),
+            "topics": self._answered("topics", (described[name] for name in existing)),
             "configs": {
                 topic: {name: entries[name].value for name in CONFIGS if name in entries}
                 for topic, entries in answers.items()
@@ -91,8 +104,16 @@ class ConfluentKafka(Reader):
 
     def _answered(self, what: str, futures: Iterable[Future[Any]]) -> list[Any]:
         """The answers that there are."""
-        answers = (self.ask(what, _result, future) for future in futures)
+        answers = (self.ask(what, _result, future) for future in futures if not _is_deleted(future))
         return [answer for answer in answers if answer is not None]
+
+
+def _code(error: BaseException | None) -> int | None:
+    return error.args[0].code() if isinstance(error, KafkaException) else None
+
+
+def _is_deleted(future: Future[Any]) -> bool:
+    return _code(future.exception()) in DELETED
 
 
 def _result(future: Future[Answer]) -> Answer:

@@ -2,26 +2,31 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator
+from functools import cached_property
 from typing import Any
 
-from kafka.admin import ConfigResource
-from kafka.errors import AuthorizationError, KafkaError, UnsupportedVersionError, for_code
-from kafka.protocol.admin import DescribeLogDirsRequest
+from kafka.admin import ConfigResource, ConfigResourceType
+from kafka.errors import (
+    AuthorizationError,
+    NotControllerError,
+    RetriableError,
+    TopicAuthorizationFailedError,
+    UnknownBrokerIdError,
+    UnknownTopicOrPartitionError,
+    UnsupportedVersionError,
+    for_code,
+)
+from kafka.protocol.admin import DescribeConfigsRequest, DescribeLogDirsRequest
 
-from ._reader import CONFIGS, Reader
-from ._requests import ConsumerGroupDescribeRequest, ask_brokers
+from ._reader import CONFIGS, PROBES, RESTRICTED, Reader
+from ._requests import ConsumerGroupDescribeRequest, ask_brokers, describe_quorum, metadata_brokers, words_of
 
-CLASSES = re.compile(r"(\[Error \d+\] )?(\w+Error(: |$))*")
-"""What the client puts before the words of an error."""
-
-
-def words_of(error: Exception) -> str:
-    """An error of the client in a few words. Those of authorization repeat the whole request."""
-    if isinstance(error, AuthorizationError):
-        return "not authorized"
-    return CLASSES.sub("", str(error), count=1) or type(error).__name__
+THROTTLES = {
+    "leader.replication.throttled.rate": "leaderRate",
+    "follower.replication.throttled.rate": "followerRate",
+    "replica.alter.log.dirs.io.max.bytes.per.second": "logDirRate",
+}
 
 
 class KafkaPython(Reader):
@@ -32,31 +37,118 @@ class KafkaPython(Reader):
     def __init__(self, admin: Any) -> None:
         super().__init__()
         self.admin = admin
+        self._topics_on_disk: set[str] | None = None
+        self._silent: dict[int, Exception] = {}
+        """Brokers that failed to respond. They are not asked again, since each request would wait for its timeout."""
 
     def reason(self, error: Exception) -> str:
         return words_of(error)
 
+    def is_transient(self, error: Exception) -> bool:
+        return isinstance(error, (RetriableError, UnknownBrokerIdError, OSError))
+
+    @cached_property
+    def _cluster(self) -> dict[str, Any]:
+        # The client's describe_cluster fails before 3.7, and shows no more than Metadata before 4.0.
+        return metadata_brokers(self.admin) if self._version < (4, 0) else dict(self.admin.describe_cluster())
+
+    @property
+    def _version(self) -> tuple[int, ...]:
+        """The release, as the client infers it from the supported API versions."""
+        return tuple(self.admin._manager.broker_version)
+
     def brokers(self) -> dict[str, Any]:
-        cluster = self.admin.describe_cluster()
-        if any("is_fenced" not in broker for broker in cluster["brokers"]):
-            self.lacks("fencedBrokers", "brokers before Kafka 4.0 do not tell")
-        features = self.ask("kafkaVersion", self.admin.describe_features) or {}
-        _, newest = features.get("metadata.version", {}).get("supported", (None, None))
-        return {"clusterId": cluster["cluster_id"], "brokers": cluster["brokers"], "metadataVersion": newest}
+        if any("is_fenced" not in broker for broker in self._cluster["brokers"]):
+            self.lacks("fencedBrokers", "Kafka before 4.0 does not list them")
+        feature = (self.ask(None, self.admin.describe_features) or {}).get("metadata.version", {})
+        _, newest = feature.get("supported", (None, None))
+        return {
+            "clusterId": self._cluster["cluster_id"],
+            "brokers": self._cluster["brokers"],
+            "metadataVersion": newest,
+            "kafkaVersion": ".".join(map(str, self._version)),
+            "quorum": self.ask("brokers", self._quorum, is_kraft="finalized" in feature),
+            "throttles": list(self._throttles()),
+        }
+
+    def _quorum(self, *, is_kraft: bool) -> dict[str, Any] | None:
+        try:
+            return describe_quorum(self.admin)
+        except AuthorizationError:
+            return None
+        except UnsupportedVersionError:
+            # ZooKeeper clusters have no voters, whereas a managed KRaft cluster may only hide them.
+            return None if is_kraft else {"currentVoters": []}
+
+    def _throttles(self) -> Iterator[dict[str, Any]]:
+        """Yields the throttles of each broker that discloses them."""
+        requests = {
+            broker: DescribeConfigsRequest(resources=[(ConfigResourceType.BROKER, str(broker), list(THROTTLES))])
+            for broker in self._live()
+        }
+        for broker, response in self._responses("brokers", requests):
+            (result,) = response.results
+            if not result.error_code and not any(config.is_sensitive for config in result.configs):
+                rates = {THROTTLES[config.name]: config.value for config in result.configs if config.name in THROTTLES}
+                yield {"broker": broker, **rates}
+
+    def _responses(self, what: str, requests: dict[int, Any]) -> Iterator[tuple[int, Any]]:
+        """Yields each broker's response, and notes that `what` is unknown for the brokers that fail."""
+        responses = ask_brokers(self.admin, {id: request for id, request in requests.items() if id not in self._silent})
+        for broker in requests:
+            response = self._silent.get(broker) or responses[broker]
+            if isinstance(response, Exception) and self.is_transient(response):
+                self._silent[broker] = response
+            elif code := getattr(response, "error_code", 0):
+                response = for_code(code)()
+            if isinstance(response, Exception):
+                self.should_retry |= self.is_transient(response)
+                self.lacks(what, f"broker {broker}: {words_of(response)}")
+            else:
+                yield broker, response
 
     def topics(self) -> dict[str, Any]:
         topics = self.admin.describe_topics()
         self._add_eligible(topics)
         wanted = [ConfigResource("TOPIC", topic["name"], dict.fromkeys(CONFIGS)) for topic in topics]
         configs = self.ask("configs", self.admin.describe_configs, wanted, config_filter="all")
-        names = self.ask("hiddenTopics", self.admin.list_config_resources, ["TOPIC"])
-        moving = self.ask("reassignments", self.admin.list_partition_reassignments) or {}
+        configs = None if configs is None else configs.get("topic", {})
+        names = {topic["name"] for topic in topics}
+        unconfigured = [name for name in sorted(names) if configs is not None and not configs.get(name)]
+        deleted = self._failing(unconfigured, UnknownTopicOrPartitionError)
+        moving = self.ask("reassignments", self._reassignments) or {}
         return {
-            "topics": topics,
-            "topicNames": None if names is None else names.get("topic", []),
-            "configs": None if configs is None else configs.get("topic", {}),
+            "topics": [topic for topic in topics if topic["name"] not in deleted],
+            "topicNames": sorted(self._hidden_topics(names)),
+            "configs": configs,
             "reassignments": [{"topic": at.topic, "partition": at.partition, **moves} for at, moves in moving.items()],
         }
+
+    def _reassignments(self) -> Any:
+        # The client would keep asking a controller that has stopped.
+        self.admin._controller_id = None
+        try:
+            return self.admin.list_partition_reassignments()
+        except RuntimeError as error:
+            raise NotControllerError(str(error)) from error
+
+    def _hidden_topics(self, visible: set[str]) -> set[str]:
+        """Returns the topics that exist but may not be described, and notes if there could be others."""
+        listed = self.ask(None, self.admin.list_config_resources, ["TOPIC"]) if self._version >= (4, 1) else None
+        if listed is not None:
+            return self._failing(sorted(set(listed.get("topic", ())) - visible), TopicAuthorizationFailedError)
+        if self._failing(PROBES, TopicAuthorizationFailedError):
+            self.lacks("hiddenTopics", RESTRICTED)
+            return set()
+        # A deny rule can still hide single topics. The brokers' log directories show their names.
+        if self._topics_on_disk is None:
+            self.log_dirs()
+        return self._failing(sorted((self._topics_on_disk or set()) - visible), TopicAuthorizationFailedError)
+
+    def _failing(self, names: list[str], error: Any) -> set[str]:
+        """Returns the topics for which Metadata reports this error."""
+        described = self.admin.describe_topics(names) if names else ()
+        return {topic["name"] for topic in described if topic["error_code"] == error.errno}
 
     def _add_eligible(self, topics: list[dict[str, Any]]) -> None:
         """Add the replicas that may lead though out of sync (KIP-966). Only partitions that lack some have any."""
@@ -85,28 +177,35 @@ class KafkaPython(Reader):
 
     def log_dirs(self) -> dict[str, Any]:
         # No list of topics asks for all, those that the metadata does not have too.
-        return {"logDirs": self._directories("logDirs", DescribeLogDirsRequest(topics=None))}
+        brokers = self._directories("logDirs", DescribeLogDirsRequest(topics=None))
+        found = [(broker["broker"], directory) for broker in brokers for directory in broker["log_dirs"]]
+        self._topics_on_disk = {topic["name"] for _, directory in found for topic in directory["topics"]}
+        disks = [
+            {"broker": broker, **{name: directory[name] for name in ("log_dir", "total_bytes", "usable_bytes")}}
+            for broker, directory in found
+            # Brokers before Kafka 3.3 report no capacity, and a failed directory reports -1.
+            if min(directory.get("total_bytes", -1), directory.get("usable_bytes", -1)) >= 0
+        ]
+        return {"logDirs": brokers, "disks": disks}
 
     def empty_log_dirs(self) -> dict[str, Any]:
         return {"emptyLogDirs": self._directories("cordonedBrokers", DescribeLogDirsRequest(topics=[]))}
 
     def _directories(self, what: str, request: Any) -> list[dict[str, Any]]:
-        read = []
-        for broker, answer in ask_brokers(self.admin, dict.fromkeys(self._live(), request)).items():
-            error = answer if isinstance(answer, KafkaError) else for_code(answer.error_code)()
-            if error.errno:
-                self.lacks(what, f"broker {broker}: {words_of(error)}")
-            else:
-                read.append({"broker": broker, "log_dirs": [directory.to_dict() for directory in answer.results]})
-        return read
+        return [
+            {"broker": broker, "log_dirs": [directory.to_dict() for directory in response.results]}
+            for broker, response in self._responses(what, dict.fromkeys(self._live(), request))
+        ]
 
     def _live(self) -> list[int]:
-        brokers = self.admin.describe_cluster()["brokers"]
-        return [broker["broker_id"] for broker in brokers if not broker.get("is_fenced")]
+        return [broker["broker_id"] for broker in self._cluster["brokers"] if not broker.get("is_fenced")]
 
     def groups(self) -> dict[str, Any]:
         groups: list[dict[str, Any]] = []
         for broker in self._live():
+            if broker in self._silent:
+                self.lacks("groups", f"broker {broker}: {words_of(self._silent[broker])}")
+                continue
             by_type: dict[str, list[str]] = {"classic": [], "consumer": []}
             for group in self.ask("groups", self.admin.list_groups, [broker]) or []:
                 if group["protocol_type"] != "consumer" or group.get("group_state") in ("Empty", "Dead"):
@@ -140,11 +239,9 @@ class KafkaPython(Reader):
         if not ids:
             return
         request = ConsumerGroupDescribeRequest(group_ids=ids, include_authorized_operations=False)
-        answer = ask_brokers(self.admin, {coordinator: request})[coordinator]
-        if isinstance(answer, KafkaError):
-            self.lacks("groups", f"broker {coordinator}: {words_of(answer)}")
-            return
-        for group in answer.groups:
+        for group in (
+            group for _, answer in self._responses("groups", {coordinator: request}) for group in answer.groups
+        ):
             if group.error_code:
                 self.lacks("groups", f"{group.group_id}: {words_of(for_code(group.error_code)(group.error_message))}")
                 continue

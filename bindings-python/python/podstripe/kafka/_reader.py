@@ -8,8 +8,17 @@ from typing import Any, TypeVar
 
 Answer = TypeVar("Answer")
 
-CONFIGS = ("cleanup.policy", "min.insync.replicas", "remote.storage.enable")
+CONFIGS = (
+    *("cleanup.policy", "min.insync.replicas", "remote.storage.enable"),
+    *("leader.replication.throttled.replicas", "follower.replication.throttled.replicas"),
+)
 """The configs of topics that reports look at."""
+
+PROBES = ["0-podstripe-permission-check", "Z-podstripe-permission-check"]
+"""Topics that do not exist. Kafka reports them as unknown only to a user who may describe any name. They are never
+created, and no prefix ACL covers both."""
+
+RESTRICTED = "not authorized to describe all topics"
 
 
 class Reader(ABC):
@@ -20,14 +29,24 @@ class Reader(ABC):
 
     def __init__(self) -> None:
         self.unknown: list[dict[str, str]] = []
+        self.should_retry = False
+        """Whether a transient error left something unknown."""
 
-    def ask(self, what: str, call: Callable[..., Answer], *arguments: Any, **options: Any) -> Answer | None:
+    def ask(self, what: str | None, call: Callable[..., Answer], *arguments: Any, **options: Any) -> Answer | None:
         """The answer, or `None` with a note that `what` is unknown."""
         try:
             return call(*arguments, **options)
-        except self.refusals as error:
-            self.lacks(what, self.reason(error))
+        except Exception as error:
+            if not (isinstance(error, self.refusals) or self.is_transient(error)):
+                raise
+            self.should_retry |= self.is_transient(error)
+            if what is not None:
+                self.lacks(what, self.reason(error))
             return None
+
+    @abstractmethod
+    def is_transient(self, error: Exception) -> bool:
+        """Returns whether a retry may succeed."""
 
     def reason(self, error: Exception) -> str:
         """An error in a few words."""
@@ -60,19 +79,3 @@ class Reader(ABC):
     @abstractmethod
     def groups(self) -> dict[str, Any]:
         """The groups that have members, and the topics that they read."""
-
-
-def reader_of(admin: Any) -> Reader:
-    """The reader for an admin client."""
-    if hasattr(admin, "list_partition_reassignments") and hasattr(admin, "describe_topic_partitions"):
-        from ._kafka_python import KafkaPython
-
-        return KafkaPython(admin)
-    if hasattr(admin, "describe_consumer_groups") and hasattr(admin, "describe_user_scram_credentials"):
-        from ._confluent_kafka import ConfluentKafka
-
-        return ConfluentKafka(admin)
-    raise TypeError(
-        "expected a KafkaAdminClient of kafka-python 3 or an AdminClient of confluent-kafka, "
-        f"got {type(admin).__module__}.{type(admin).__qualname__}"
-    )

@@ -6,12 +6,14 @@ protocol (KIP-848) it cannot describe; `schemas/` has the two messages in the fo
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping
 from typing import Any
 
-from kafka.errors import KafkaError
-from kafka.protocol.admin import DescribeLogDirsRequest
+from kafka.errors import AuthorizationError, KafkaError, for_code
+from kafka.protocol.admin import DescribeConfigsRequest, DescribeLogDirsRequest, DescribeQuorumRequest
 from kafka.protocol.api_message import ApiMessage
+from kafka.protocol.metadata import MetadataRequest
 
 
 class ConsumerGroupDescribeRequest(ApiMessage, load_json=f"{__package__}.schemas"):  # type: ignore[misc, call-arg]
@@ -22,7 +24,46 @@ class ConsumerGroupDescribeResponse(ApiMessage, load_json=f"{__package__}.schema
     """The groups with their members."""
 
 
-READ_ONLY = (ConsumerGroupDescribeRequest, DescribeLogDirsRequest)
+READ_ONLY = (ConsumerGroupDescribeRequest, DescribeConfigsRequest, DescribeLogDirsRequest)
+
+CLASSES = re.compile(r"(\[Error \d+\] )?(\w+Error(: |$))*")
+"""What the client puts before the words of an error."""
+
+
+def words_of(error: Exception) -> str:
+    """An error of the client in a few words. Those of authorization repeat the whole request."""
+    if isinstance(error, AuthorizationError):
+        return "not authorized"
+    return CLASSES.sub("", str(error), count=1) or type(error).__name__
+
+
+def metadata_brokers(admin: Any) -> dict[str, Any]:
+    """Returns the cluster id and the live brokers from a Metadata request, in the form of `describe_cluster`."""
+    response = _ask_any(admin, MetadataRequest(topics=[], allow_auto_topic_creation=False))
+    brokers = [{"broker_id": broker.node_id, "rack": broker.rack} for broker in response.brokers]
+    return {"cluster_id": response.cluster_id, "brokers": brokers}
+
+
+def describe_quorum(admin: Any) -> dict[str, Any]:
+    """Returns the leader and the voters. The client's own call fails on the responses of Kafka before 3.9."""
+    topic = DescribeQuorumRequest.TopicData
+    wanted = topic(topic_name="__cluster_metadata", partitions=[topic.PartitionData(partition_index=0)])
+    response = _ask_any(admin, DescribeQuorumRequest(topics=[wanted]))
+    if code := response.error_code or response.topics[0].partitions[0].error_code:
+        raise for_code(code)()
+    partition = response.topics[0].partitions[0]
+    voters = [
+        {"replicaId": voter.replica_id, "lastCaughtUpTimestamp": voter.last_caught_up_timestamp}
+        for voter in partition.current_voters
+    ]
+    return {"leaderId": partition.leader_id, "currentVoters": voters}
+
+
+def _ask_any(admin: Any, request: Any) -> Any:
+    async def ask() -> Any:
+        return await admin._manager.send(request)
+
+    return admin._manager.run(ask)
 
 
 def ask_brokers(admin: Any, requests: Mapping[int, Any]) -> dict[int, Any]:
@@ -38,7 +79,7 @@ def ask_brokers(admin: Any, requests: Mapping[int, Any]) -> dict[int, Any]:
         for broker, answer in pending.items():
             try:
                 answers[broker] = await answer
-            except KafkaError as error:
+            except (KafkaError, OSError) as error:
                 answers[broker] = error
         return answers
 
