@@ -111,13 +111,13 @@ test-compat: python npm-tools
 
 # Tier 3: release builds with browsers, Kafka, other hosts and package managers.
 .PHONY: test-integration installed test-browser test-calculator test-go test-jvm test-fleet test-readme test-packages \
-  test-install engines vectors kafka-diff kafka-live
+  test-install engines vectors kafka-diff kafka-live kafka-releases
 
 # The live cluster runs alone: its timeouts assume that it has the machine to itself.
 test-integration: installed
 	$(MAKE) $(IN_PARALLEL) engines test-calculator test-install test-browser test-go test-jvm test-fleet test-readme docs \
 	  test-packages vectors kafka-diff
-	$(MAKE) kafka-live
+	$(MAKE) kafka-live kafka-releases
 
 GO := bindings-wasm/go examples/go tests/conformance/go
 installed:
@@ -180,7 +180,12 @@ kafka-diff: engines
 kafka-live: $(VENV)/test.group python js jvm
 	tools/npm-install tests/live/js
 	cargo build -q -p podstripe-draws
-	$(BIN)/pytest --disable-warnings --durations=5 tests/live
+	$(BIN)/pytest --disable-warnings --durations=5 tests/live --ignore tests/live/production
+
+# Secured clusters of older releases: make kafka-releases KAFKA_RELEASES=3.9.1-zookeeper
+kafka-releases: $(VENV)/test.group python
+	@tools/need java
+	$(BIN)/pytest --disable-warnings --durations=5 tests/live/production
 
 # Tier 4: builds and checks the packages for every platform. Nothing is uploaded.
 .PHONY: release-check msrv test-bundlers test-wheels
@@ -189,6 +194,7 @@ release-check:
 	@tools/need rust python node java chromium musl mingw
 	$(MAKE) $(VENV)/release.group msrv test-packages test-bundlers test-go test-jvm test-wheels addons
 	$(BIN)/pytest -q tests/packaging/test_addons.py
+	$(MAKE) kafka-releases KAFKA_RELEASES="2.8.2-zookeeper 3.9.1-zookeeper"
 	$(BIN)/cargo-deny --locked check licenses bans sources
 	$(BIN)/twine check --strict dist/*.tar.gz dist/wheels/*.whl
 	$(BIN)/python tools/release.py
@@ -232,6 +238,7 @@ bench-hosts: go jvm
 bench-calculator: calculator-built
 	@tools/need chromium
 	cd examples/calculator && node --test --test-reporter=spec bench/speed.mjs
+	@echo "The page, gzipped: $$(( $$(find examples/calculator/dist -type f -exec gzip -9nc {} + | wc -c) / 1024 )) KB"
 
 # Breaks the size of the WebAssembly down by module.
 wasm-size: $(BUILT)/wasm-release
