@@ -68,7 +68,9 @@ def _restrict_ciphers(context: ssl.SSLContext, suites: list[str]) -> set[str]:
     available = {cipher["name"] for cipher in context.get_ciphers()}
     # Python cannot restrict the suites of TLS 1.3.
     versions = {"TLSv1.3"} if {name for name in available if name.startswith("TLS_")} <= set(suites) else set()
-    if older := [name for name in map(_openssl_name, suites) if name in available]:
+    # Only TLS 1.2 suites name a key exchange.
+    names = [_openssl_name(suite) for suite in suites if "_WITH_" in suite]
+    if older := [name for name in names if name in available]:
         context.set_ciphers(":".join(older))
         versions.add("TLSv1.2")
     return versions
