@@ -76,7 +76,7 @@ pub(super) fn check_stopped_racks(cluster: &Cluster) -> Result<(), Error> {
         return Ok(());
     }
     let message =
-        format_args!("brokers: the rack of stopped {} is unknown; add it to a rack map", named(&stopped));
+        format!("brokers: the rack of stopped {} is unknown; add it to a rack map", named(&stopped));
     Err(Error::new(ErrorCode::RacksUnknown, message).with_field("brokers"))
 }
 

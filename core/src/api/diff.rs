@@ -105,7 +105,7 @@ pub fn diff(request: &DiffRequest) -> Result<Diff, Error> {
     let mut diff = analysis::diff_with_recreated(&before.rows(), &after.rows(), after_is_plan, &recreated);
     diff.notes.clone_from(notes);
     if !recreated.is_empty() {
-        let message = format_args!("deleted and re-created with a new topic id: {}", listed(&recreated));
+        let message = format!("deleted and re-created with a new topic id: {}", listed(&recreated));
         diff.notes.push(Note::new(NoteCode::TopicRecreated, message));
     }
     if let (StateOrPlan::State(current), false) = (before, brokers.is_empty()) {
