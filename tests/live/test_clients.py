@@ -7,6 +7,7 @@ import importlib
 import json
 from typing import Any
 
+from cluster import CONTROLLER
 from shell import Shell
 
 from podstripe import audit, topic_hashes
@@ -68,7 +69,7 @@ def test_the_command_reads_a_cluster_as_kafka_s_tools_show_it(shell: Shell) -> N
     for command, texts in (
         ("audit --fail-on never", "--brokers brokers.txt --current describe.txt"),
         ("blast-radius --rack c", "--brokers brokers.txt --current describe.txt --log-dirs log-dirs.txt"),
-        ("rollout", "--brokers brokers.txt --current describe.txt"),
+        ("rollout", f"--brokers brokers.txt --current describe.txt --voters {CONTROLLER}"),
         ("strays", "--current describe.txt --log-dirs log-dirs.txt"),
     ):
         status = 1 if command == "rollout" else 0
@@ -88,4 +89,5 @@ def test_both_clients_give_the_same_snapshot_of_what_both_can_tell(shell: Shell)
     finally:
         kafka_python.close()
     assert {row["what"] for row in one.pop("unknown")} >= {"fencedBrokers", "reassignments"}
+    assert (one.pop("podstripeSnapshot"), other["podstripeSnapshot"]) == (1, 2)
     assert one == {name: other[name] for name in one}

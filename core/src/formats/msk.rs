@@ -40,6 +40,9 @@ pub(super) fn msk_brokers_from(
         };
         brokers.push(Broker { rack: Rack::Unknown, ..Broker::new(id) });
     }
-    notes.push(Note::new(NoteCode::RacksUnknown, "MSK's node list has no racks; give a rack map"));
+    notes.push(Note::new(
+        NoteCode::RacksUnknown,
+        "MSK's node list shows no racks or broker states; give a rack map",
+    ));
     Ok(Some(brokers))
 }

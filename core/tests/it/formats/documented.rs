@@ -14,6 +14,7 @@ fn samples() -> Vec<(&'static str, String)> {
     let inline = [
         ("brokers as JSON, own or of a client", r#"[{"id":1,"rack":"a","fenced":true}]"#),
         ("`kafka-broker-api-versions`, `kafka-cluster api-versions`", tool_texts::API_VERSIONS),
+        ("an [inventory](#inventories) as CSV, TSV or YAML", "id,rack,fenced\n1,a,true"),
         ("`rpk cluster info`", tool_texts::RPK),
         (
             "`rpk cluster info --format json`",
@@ -101,6 +102,7 @@ fn the_table_says_what_the_readers_say() {
     let page = files::read("docs/texts.md");
     let rows: Vec<Vec<&str>> = page
         .lines()
+        .take_while(|line| !line.starts_with("## "))
         .filter(|line| line.starts_with("| ") && !line.starts_with("| text |"))
         .map(|line| line.trim_matches('|').split('|').map(str::trim).collect())
         .collect();
