@@ -450,6 +450,14 @@ export interface Snapshot {
   unknown: UnknownFact[];
 }
 
+/** A snapshot that also has the quorum, disk capacities or throttles. */
+export interface SnapshotV2 extends Omit<Snapshot, "podstripeSnapshot"> {
+  podstripeSnapshot: 2;
+  quorum?: { voters: number[]; leader: number | null; lagging: number[] | null };
+  disks?: { broker: number; logDir: string; totalBytes: string; usableBytes: string }[];
+  throttles?: { broker: number; leaderRate: string | null; followerRate: string | null; logDirRate: string | null }[];
+}
+
 /** What a client for Kafka said of a running cluster, or a snapshot to write anew. All of it may be missing. */
 export interface SnapshotRequest {
   snapshot?: string | null;
@@ -471,6 +479,14 @@ export interface SnapshotRequest {
   emptyLogDirs?: object | null;
   groups?: readonly GroupLike[] | null;
   unknown?: readonly UnknownFact[] | null;
+  /** The release, for brokers without a `metadata.version`. */
+  kafkaVersion?: string | null;
+  /** The metadata partition of a DescribeQuorum response. */
+  quorum?: object | null;
+  /** Capacities, in the form that a snapshot stores. */
+  disks?: object | null;
+  /** Broker throttles, in the form that a snapshot stores. */
+  throttles?: object | null;
 }
 
 /** A group, as requests take it. */

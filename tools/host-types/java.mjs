@@ -51,6 +51,7 @@ const ADDED = {
   PartitionForRequest: ["hash", "preserveKeys"],
   Rollout: ["verdict", "counts", "findings"],
   RolloutRequest: ["voters", "allowDowntime"],
+  SnapshotRequest: ["kafkaVersion", "quorum", "disks", "throttles"],
 };
 
 function record({ name, doc, fields }, isAsked) {
