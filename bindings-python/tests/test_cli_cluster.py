@@ -123,6 +123,7 @@ BAD = {
     ),
     "both": (("audit", "--snapshot", "a", "--bootstrap-server", "b:1"), "--bootstrap-server and --snapshot cannot be"),
     "no port": (("audit", "--bootstrap-server", "b"), "expected HOST:PORT, or several with commas, got 'b'"),
+    "a scheme that would not turn TLS on": (("audit", "--bootstrap-server", "SSL://127.0.0.1:1"), "expected HOST:PORT"),
     "no time": (
         ("audit", "--bootstrap-server", "b:1", "--timeout", 0),
         "expected seconds, at least 1, got 0",

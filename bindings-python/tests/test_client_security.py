@@ -60,6 +60,7 @@ def test_a_byte_order_mark_does_not_hide_the_protocol(options, encoding):
         *((f"{HOST_CHECK}={value}", f"{HOST_CHECK}: expected") for value in ("true", "https # on")),
         *((f"{key}=SSL", f"did you mean {PROTOCOL}?") for key in ("securty.protocol", "SECURITY_PROTOCOL")),
         (f"client.id=a\\\n{TLS}", "line 1: a trailing backslash"),
+        (f"sasl.jaas.config=a.B required password=hunter2;\\\n{TLS}", "line 1: a trailing backslash"),
         (f"{TLS}ssl.ca.location=ca.pem", "line 2: ssl.ca.location: unknown"),
         (f"{TLS}ssl.cipher.suites=TLS_AES_256_GCM_SHA384", "ssl.cipher.suites: expected"),
         (f"{TLS}ssl.enabled.protocols=TLSv1.1", "ssl.enabled.protocols: expected"),

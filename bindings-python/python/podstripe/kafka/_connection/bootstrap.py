@@ -102,7 +102,7 @@ def security_failure(error: Exception) -> str | None:
 
 
 def _address(text: str) -> tuple[str, int]:
-    found = re.fullmatch(r"(?:\w+://)?\[?([\w.:%-]+)\]?:([0-9]{1,5})", text.strip())
+    found = re.fullmatch(r"\[?([\w.:%-]+)\]?:([0-9]{1,5})", text.strip())
     if found is None or not 0 < int(found[2]) < 65536:
         raise ConnectError(f"expected HOST:PORT, or several with commas, got {text!r}")
     return found[1], int(found[2])

@@ -23,7 +23,7 @@ BLANKS = "".join(map(chr, range(ord(" ") + 1)))
 
 HOST_CHECK = "ssl.endpoint.identification.algorithm"
 VARIABLE = re.compile(r"\$\{([^:{}]*):(?:([^:{}]*):)?([^{}]*)\}")
-SWALLOWED = re.compile(r"[\r\n][ \t\f]*(?:security|sasl|ssl)\.[a-z.]+[ \t]*[=:]")
+SWALLOWED = re.compile(r"[\r\n][ \t\f]*(security|sasl|ssl)\.[a-z.]+[ \t]*[=:]")
 
 
 class ConfigError(ValueError):
@@ -79,7 +79,9 @@ class Properties:
         if text.startswith("\ufeff") and HOST_CHECK in entries and entries[HOST_CHECK].line == 1:
             raise ConfigError("line 1: Java ignores a setting after a byte order mark; remove the mark")
         for key, entry in entries.items():
-            if not key.endswith("sasl.jaas.config") and SWALLOWED.search(entry.source):
+            # An OAuth login module has ssl.* options of its own.
+            own = {"ssl"} if key.endswith("sasl.jaas.config") else set()
+            if set(SWALLOWED.findall(entry.source)) - own:
                 raise ConfigError(f"line {entry.line}: a trailing backslash joins a security setting to this value")
         return cls(entries)
 
