@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import signal
 import time
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterator
 from concurrent.futures import Future
+from contextlib import contextmanager
 from importlib.util import find_spec
 from pathlib import Path
 from threading import Thread
@@ -35,12 +36,9 @@ def read_live(server: str, config: Path | None, timeout: int | None, parts: Coll
     from ..kafka._connection.bootstrap import ConnectError, connect, security_failure
     from ..kafka._requests import words_of
 
-    if hasattr(signal, "SIGPIPE"):
-        # Otherwise a broker that closes its connection would end the process without a message.
-        signal.signal(signal.SIGPIPE, signal.SIG_IGN)
     deadline = time.monotonic() + seconds
     stage = "brokers"
-    with working(f"connecting to {server}") as tell:
+    with _ignoring_sigpipe(), working(f"connecting to {server}") as tell:
 
         def progress(part: str) -> None:
             nonlocal stage
@@ -61,6 +59,19 @@ def read_live(server: str, config: Path | None, timeout: int | None, parts: Coll
         except (KafkaError, OSError) as error:
             problem = f"{security_failure(error) or words_of(error)}, while reading {stage}"
     raise CommandError(f"--bootstrap-server {server}: {problem}")
+
+
+@contextmanager
+def _ignoring_sigpipe() -> Iterator[None]:
+    """Keeps a broker that closes its connection from ending the process without a message."""
+    if not hasattr(signal, "SIGPIPE"):
+        yield
+        return
+    previous = signal.signal(signal.SIGPIPE, signal.SIG_IGN)
+    try:
+        yield
+    finally:
+        signal.signal(signal.SIGPIPE, previous)
 
 
 def _options(config: Path | None) -> dict[str, Any]:
