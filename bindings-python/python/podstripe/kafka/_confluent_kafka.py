@@ -120,6 +120,6 @@ def _result(future: Future[Answer]) -> Answer:
     try:
         return future.result()
     except KafkaException as error:
-        if error.args[0].code() in REFUSED:
+        if _code(error) in REFUSED:
             raise Refused(error.args[0].str()) from error
         raise

@@ -239,9 +239,10 @@ class KafkaPython(Reader):
         if not ids:
             return
         request = ConsumerGroupDescribeRequest(group_ids=ids, include_authorized_operations=False)
-        for group in (
-            group for _, answer in self._responses("groups", {coordinator: request}) for group in answer.groups
-        ):
+        answer = dict(self._responses("groups", {coordinator: request})).get(coordinator)
+        if answer is None:
+            return
+        for group in answer.groups:
             if group.error_code:
                 self.lacks("groups", f"{group.group_id}: {words_of(for_code(group.error_code)(group.error_message))}")
                 continue
