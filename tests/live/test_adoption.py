@@ -207,6 +207,8 @@ def test_a_classic_group_adopts_the_assignor_in_two_rolling_restarts(shell):
     def consume(name, assignors, stop):
         settings = {"group_id": "migrating", "heartbeat_interval_ms": 200, "partition_assignment_strategy": assignors}
         with closing(KafkaConsumer("orders", bootstrap_servers=shell.cluster.bootstrap, **settings)) as consumer:
+            # Without metadata at its first join, kafka-python rejoins, and stops heartbeating if that outlasts a poll.
+            consumer.topics()
             while not stop.is_set():
                 consumer.poll(timeout_ms=200)
                 held[name] = sorted(one.partition for one in consumer.assignment())

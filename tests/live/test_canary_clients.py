@@ -97,6 +97,8 @@ def test_records_and_readers_keep_to_the_canary_s_split(orders: Shell) -> None:
             auto_offset_reset="earliest",
             partition_assignment_strategy=[CanaryAssignor(RULE, is_canary=is_canary)],
         )
+        # Without metadata at its first join, kafka-python rejoins, and stops heartbeating if that outlasts a poll.
+        consumer.topics()
         while not ended.is_set():
             for records in consumer.poll(timeout_ms=200).values():
                 read[is_canary] += [(record.partition, record.key, record.value) for record in records]
