@@ -58,7 +58,7 @@ lint-rust: $(VENV)/check.group
 	RUSTDOCFLAGS="-D warnings" cargo doc -q --no-deps -p podstripe-placement -p podstripe
 	$(BIN)/cargo-deny --locked check licenses bans sources
 
-PYTHON_FOLDERS := bindings-python tests examples fuzz tools/site tools/compat tools/test_need.py
+PYTHON_FOLDERS := bindings-python tests examples tools/site tools/compat tools/test_need.py
 lint-python: $(VENV)/check.group npm-tools
 	$(BIN)/ruff check $(PYTHON_FOLDERS)
 	$(BIN)/ruff format --check $(PYTHON_FOLDERS)
@@ -254,4 +254,4 @@ calculator-pictures: calculator-built
 	node examples/calculator/screenshots.mjs
 
 fuzz:
-	fuzz/run
+	tests/fuzz/run

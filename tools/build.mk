@@ -25,7 +25,7 @@ JS_GLUE := $(call tree,bindings-wasm/js) tools/npm-manifest.mjs
 WASM_MODULE := $(CORE) $(call crate,bindings-wasm) $(call crate,tools/bindgen) tools/wasm-build
 WASM_PACKAGE := $(JS_GLUE) $(addprefix bindings-wasm/,index.d.ts package.json README.md) tools/wasm-package
 NODE_PACKAGE := $(CORE) $(JS_GLUE) $(call tree,bindings-node) tools/node-build tools/node-platform
-ELEMENTS := $(call tree,elements)
+ELEMENTS := $(call tree,bindings-wasm/elements)
 HOST_TYPES := bindings-wasm/index.d.ts $(call tree,tools/host-types)
 
 # Python

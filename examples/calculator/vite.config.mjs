@@ -48,7 +48,7 @@ export default defineConfig({
   appType: "mpa",
   base: "./",
   worker: { format: "es" },
-  // The picture comes from elements/, which has no node_modules.
+  // The picture comes from bindings-wasm/elements/, which has no node_modules.
   resolve: { dedupe: ["lit", "podstripe"] },
   plugins: [early(), offline()],
   build: {

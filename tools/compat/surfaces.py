@@ -129,7 +129,7 @@ def command_tree(name: str, node: Any) -> Facts:
 
 def typescript(root: Path) -> Facts:
     """Yields the entry points and declarations of the npm packages."""
-    for folder in ("bindings-wasm", "bindings-node", "elements"):
+    for folder in ("bindings-wasm", "bindings-node", "bindings-wasm/elements"):
         manifest = json.loads((root / folder / "package.json").read_bytes())
         yield from ((manifest["name"], f"has the entry point {entry}") for entry in manifest["exports"])
     yield from json.loads(_output(root, "node", Path(__file__).with_name("typescript.mjs")))

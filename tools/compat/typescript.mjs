@@ -8,7 +8,7 @@ const ENTRIES = {
   podstripe: MAIN,
   "podstripe/place": "bindings-wasm/js/place/index.d.ts",
   "podstripe-node": "bindings-node/index.d.ts",
-  "podstripe-elements": "elements/src/index.ts",
+  "podstripe-elements": "bindings-wasm/elements/src/index.ts",
 };
 
 const program = ts.createProgram(

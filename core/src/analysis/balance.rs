@@ -27,7 +27,7 @@ use serde::Serialize;
 
 use super::{
     BrokerIndex, Finding, FindingCode, Judge, Severity, Share,
-    partition_check::{skewed, unavailable},
+    partitions::checks::{skewed, unavailable},
 };
 use crate::{
     cluster::{Broker, BrokerId},

@@ -2,7 +2,7 @@
 
 use core::marker::PhantomData;
 
-use super::{Receive, Reply, answered::text_from, reply::AsReply};
+use super::{Receive, Reply, reply::AsReply, request::object::text_from};
 use crate::{
     api,
     error::{Error, ErrorCode},

@@ -2,7 +2,7 @@
 
 use alloc::{string::String, sync::Arc, vec::Vec};
 
-use crate::state::TopicId;
+use crate::{setter::setter, state::TopicId};
 
 /// A member of a group.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -29,26 +29,9 @@ impl Member {
         Self { id: id.into(), topics: topics.into(), ..Self::default() }
     }
 
-    /// Sets its `group.instance.id`.
-    #[must_use]
-    pub fn with_instance_id(mut self, id: impl Into<String>) -> Self {
-        self.instance_id = Some(id.into());
-        self
-    }
-
-    /// Sets what is assigned to it now.
-    #[must_use]
-    pub fn with_partitions(mut self, partitions: Vec<(String, Vec<u32>)>) -> Self {
-        self.partitions = partitions;
-        self
-    }
-
-    /// Sets whether it is a canary.
-    #[must_use]
-    pub const fn with_canary(mut self, canary: bool) -> Self {
-        self.canary = Some(canary);
-        self
-    }
+    setter!(fn with_instance_id, instance_id: impl Into<String> => Some(instance_id.into()));
+    setter!(fn with_partitions, partitions: Vec<(String, Vec<u32>)>);
+    setter!(const fn with_canary, canary: Some(bool));
 }
 
 /// A topic that a group may read.

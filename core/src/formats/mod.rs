@@ -42,7 +42,6 @@
 mod any;
 mod api_versions;
 mod broker_list;
-mod broker_sets;
 mod client_calls;
 mod cruise_control;
 mod describe;
@@ -50,13 +49,11 @@ mod group_members;
 mod in_flight;
 mod inventory;
 mod kcat;
-mod kcat_text;
 mod list_endpoints;
 mod log_dirs;
 mod move_commands;
 mod msk;
 mod node_pools;
-mod proposals;
 mod reassignment;
 mod records;
 mod replica_assignment;
@@ -73,25 +70,25 @@ pub use any::{BrokersText, Content, Document, parse_brokers, parse_name_map, rea
 pub(crate) use any::{SnapshotText, unknown_from};
 pub use api_versions::parse_api_versions;
 pub use broker_list::{broker_list_text, parse_broker_list};
-pub use broker_sets::{BrokerSetEntry, broker_sets_json, parse_broker_sets};
 pub use client_calls::client_call;
-pub use cruise_control::parse_cruise_control_state;
+pub use cruise_control::broker_sets::{BrokerSetEntry, broker_sets_json, parse_broker_sets};
+pub use cruise_control::proposals::{Proposal, parse_proposals, proposals_json, proposals_plan};
+pub use cruise_control::state::parse_cruise_control_state;
 pub use describe::{describe_text, parse_describe};
 pub(crate) use group_members::group_members;
 pub use in_flight::parse_in_flight;
-pub use kcat::parse_kcat_json;
-pub use kcat_text::parse_kcat_text;
+pub use kcat::json::parse_kcat_json;
+pub use kcat::text::parse_kcat_text;
 pub use list_endpoints::parse_list_endpoints;
 pub use log_dirs::{log_dirs_text, parse_log_dirs};
 pub use move_commands::{kafkactl_text, kcl_text, rpk_text};
-pub use proposals::{Proposal, parse_proposals, proposals_json, proposals_plan};
 pub use reassignment::{GenerateOutput, Half, generate_text, parse_generate, parse_reassignment};
-pub use records::{attribute_names, reassignment_json};
 pub(crate) use records::{
-    brokers_from, check_rows, check_whole, described_quorum_from, disks_from, groups_from, names_from,
-    nothing, one_topic, placed_rows, plan_from, rows_of_topic, state_from, throttles_from, topic_name,
-    write_reassignment,
+    DiskReader, brokers_from, check_rows, check_whole, described_quorum_from, disks_from, groups_from,
+    names_from, nothing, one_topic, placed_rows, plan_from, rows_of_topic, state_from, throttles_from,
+    topic_id_from, topic_name, write_reassignment,
 };
+pub use records::{attribute_names, reassignment_json};
 pub use replica_assignment::{parse_replica_assignment, replica_assignment};
 pub use rpk_cluster_info::parse_rpk_cluster_info;
 pub use text::Format;

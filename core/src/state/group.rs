@@ -3,6 +3,8 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
+use crate::setter::setter;
+
 /// How a group coordinates.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "lowercase")]
@@ -41,17 +43,6 @@ impl Group {
         Self { id: id.into(), topics, ..Self::default() }
     }
 
-    /// Sets how it coordinates.
-    #[must_use]
-    pub const fn with_type(mut self, group_type: GroupType) -> Self {
-        self.group_type = group_type;
-        self
-    }
-
-    /// Sets whether the members of a classic group have a `client.rack`.
-    #[must_use]
-    pub const fn with_client_rack(mut self, client_rack: bool) -> Self {
-        self.client_rack = client_rack;
-        self
-    }
+    setter!(const fn with_type, group_type: GroupType);
+    setter!(const fn with_client_rack, client_rack: bool);
 }

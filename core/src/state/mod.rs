@@ -34,6 +34,7 @@
 //! ```
 
 mod brokers;
+mod disk_log;
 mod group;
 mod ids;
 mod log_dirs;
@@ -48,6 +49,8 @@ mod topic_filter;
 mod topic_id;
 
 pub(crate) use brokers::{BrokerList, add_stopped_brokers, as_brokers, is_stopped_in_unknown_rack};
+pub(crate) use disk_log::SharedName;
+pub use disk_log::{DiskLog, Disks, IdOnDisk, MovedState, UnscannedDir};
 pub use group::{Group, GroupType};
 pub(crate) use ids::ids_where;
 pub use ids::{missing, repeated};

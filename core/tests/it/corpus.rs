@@ -13,12 +13,12 @@ use std::{
     path::{Path, PathBuf},
 };
 
-#[path = "../../../fuzz/src/checks/mod.rs"]
+#[path = "../../../tests/fuzz/src/checks/mod.rs"]
 mod checks;
 use crate::support::files;
 
 fn fuzz() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../fuzz")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests/fuzz")
 }
 
 /// The texts of a target's archive, with their names.
@@ -109,7 +109,7 @@ fn known_fields(message: &str) -> Vec<String> {
 
 #[test]
 fn every_field_of_every_call_is_in_the_dictionary() {
-    let words = files::read("fuzz/words.dict");
+    let words = files::read("tests/fuzz/words.dict");
     let words: BTreeSet<&str> =
         words.lines().filter_map(|line| line.strip_prefix(r#""\""#)?.strip_suffix(r#"\"""#)).collect();
     let mut missing = BTreeSet::new();

@@ -1,8 +1,8 @@
 // The answer on one card: whose cluster, the sentence, the picture with its legend, the rule, and the way back here.
-import type { Colours } from "../../../elements/src/colours.js";
-import { SIGNS, type SignName } from "../../../elements/src/legend.js";
-import type { Matrix } from "../../../elements/src/matrix.js";
-import { paintNamed, sizeOf } from "../../../elements/src/picture.js";
+import type { Colours } from "../../../bindings-wasm/elements/src/colours.js";
+import { SIGNS, type SignName } from "../../../bindings-wasm/elements/src/legend.js";
+import type { Matrix } from "../../../bindings-wasm/elements/src/matrix.js";
+import { paintNamed, sizeOf } from "../../../bindings-wasm/elements/src/picture.js";
 
 export interface Card {
   /** What it is about. */

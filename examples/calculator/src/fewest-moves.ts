@@ -1,7 +1,7 @@
 // The plan with the fewest moves that brings topics under the rule.
 import { PlacementError, isolate } from "podstripe";
 import type { Broker, Reassigned, TopicState } from "podstripe";
-import { memo } from "../../../elements/src/memo.js";
+import { memo } from "../../../bindings-wasm/elements/src/memo.js";
 import type { PlanOptions } from "./state.js";
 import type { Subject } from "./subject.js";
 

@@ -2,7 +2,7 @@
 import { LitElement, css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Broker } from "podstripe";
-import { inRows } from "../../../elements/src/in-rows.js";
+import { inRows } from "../../../bindings-wasm/elements/src/in-rows.js";
 import { put, textOf } from "./fields.js";
 import type { Inventory } from "./inventory.js";
 import { EMPTY, type Cluster } from "./state.js";

@@ -1,8 +1,8 @@
 // The leaders and replicas of each broker, or of each band of brokers where there are many.
 import * as Plot from "@observablehq/plot";
 import type { Broker } from "podstripe";
-import { inRows } from "../../../elements/src/in-rows.js";
-import { linesOf, nameOf, wordOf, type Line } from "../../../elements/src/lines.js";
+import { inRows } from "../../../bindings-wasm/elements/src/in-rows.js";
+import { linesOf, nameOf, wordOf, type Line } from "../../../bindings-wasm/elements/src/lines.js";
 import type { Load } from "./broker-load.js";
 import { short, type Chart } from "./chart.js";
 import { NO_POD, podColours } from "./pod-colours.js";

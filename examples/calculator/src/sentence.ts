@@ -1,6 +1,6 @@
 // The one sentence that answers.
 import type { Share } from "podstripe";
-import { ofPod, withoutBroken } from "../../../elements/src/sentence.js";
+import { ofPod, withoutBroken } from "../../../bindings-wasm/elements/src/sentence.js";
 import type { Placed } from "./placed.js";
 import type { Reach } from "./reached.js";
 import type { Judged } from "./state.js";

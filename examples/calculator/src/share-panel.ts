@@ -9,7 +9,7 @@ import { markdownOf } from "./markdown.js";
 import "./copy-button.js";
 import { exported, imported } from "./exported.js";
 import { change } from "./fields.js";
-import type { Matrix } from "../../../elements/src/matrix.js";
+import type { Matrix } from "../../../bindings-wasm/elements/src/matrix.js";
 import { save } from "./saved.js";
 import { FIRST, fragmentOf, isLinked, message, type State } from "./state.js";
 import { panel } from "./styles.js";

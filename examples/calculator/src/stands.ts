@@ -1,7 +1,7 @@
 // The pasted cluster as it stands, or as its plan leaves it: what brokers can hurt, and the topic that is drawn.
 import { blastRadius, type BlastRadius, type Radius } from "podstripe";
-import { countOf } from "../../../elements/src/condition.js";
-import { columnsOfRows, type Columns } from "../../../elements/src/grid.js";
+import { countOf } from "../../../bindings-wasm/elements/src/condition.js";
+import { columnsOfRows, type Columns } from "../../../bindings-wasm/elements/src/grid.js";
 import type { Reach } from "./reached.js";
 import type { Cluster } from "./state.js";
 import { pasted, type Subject } from "./subject.js";

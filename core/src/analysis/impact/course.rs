@@ -6,7 +6,7 @@ use super::partition_at::PartitionAt;
 use crate::{
     analysis::{
         Block, BlockKind, BrokerStatus, Completed, Feasibility, KafkaVersion, Reassignment,
-        condition::in_sync,
+        partitions::condition::in_sync,
     },
     cluster::BrokerId,
     state::{PartitionState, missing},

@@ -2,7 +2,7 @@
 
 use alloc::string::String;
 
-use crate::analysis::KnownLog;
+use crate::{analysis::KnownLog, setter::setter};
 
 /// A partition's log as its leader holds it.
 ///
@@ -32,24 +32,7 @@ impl PartitionLog {
         Self { topic: topic.into(), partition, log, write_rate: 0, remote: None, compact: None }
     }
 
-    /// Sets how many bytes a second producers write.
-    #[must_use]
-    pub const fn with_write_rate(mut self, write_rate: u64) -> Self {
-        self.write_rate = write_rate;
-        self
-    }
-
-    /// Sets whether it is tiered.
-    #[must_use]
-    pub const fn with_remote(mut self, remote: bool) -> Self {
-        self.remote = Some(remote);
-        self
-    }
-
-    /// Sets whether it is compacted.
-    #[must_use]
-    pub const fn with_compact(mut self, compact: bool) -> Self {
-        self.compact = Some(compact);
-        self
-    }
+    setter!(const fn with_write_rate, write_rate: u64);
+    setter!(const fn with_remote, remote: Some(bool));
+    setter!(const fn with_compact, compact: Some(bool));
 }

@@ -25,10 +25,11 @@ use super::{
 use crate::{
     analysis::{
         Condition, CopyRates, Counts, DirectoryCost, DirectoryMove, DirectoryMoves, Finding, FindingCode,
-        NotChecked, Severity, VACUOUS,
-        condition::in_sync,
-        copy_time, ignored_rules, leader_of, min_isr,
-        partition_check::{About, marked_for_deletion},
+        NotChecked, Severity, VACUOUS, copy_time, ignored_rules, leader_of, min_isr,
+        partitions::{
+            checks::{About, marked_for_deletion},
+            condition::in_sync,
+        },
     },
     cluster::BrokerId,
     error::{Error, count_of, listed},

@@ -42,7 +42,7 @@ use self::{
 use super::{
     Counts, Finding, FindingCode, NotChecked, Severity, VACUOUS, Verdict, WhatIf, WhatIfChoices,
     brokers_by_pod,
-    partition_check::pod_racks_narrow,
+    partitions::checks::pod_racks_narrow,
     unknown_name,
     what_if::{TopicKinds, what_if},
 };

@@ -13,8 +13,8 @@ use super::{
 };
 use crate::{
     analysis::{
-        BrokerIndex, Condition, Finding, FindingCode, Judge, Severity, condition::in_sync,
-        impact::PartitionAt,
+        BrokerIndex, Condition, Finding, FindingCode, Judge, Severity, impact::PartitionAt,
+        partitions::condition::in_sync,
     },
     cluster::BrokerId,
     error::{listed, named},

@@ -39,12 +39,12 @@ pub use self::{
 };
 use super::{
     Condition, Coordinates, Counts, Finding, FindingCode, Judge, NotChecked, Severity, Share, Verdict,
-    brokers_by_pod, by_name,
-    condition::in_sync,
-    disjoint_sets::{DisjointSets, Hosting},
-    leader_of,
-    min_isr::known_min_isr,
-    radius::Tally,
+    blast_radius::{
+        counts::Tally,
+        disjoint_sets::{DisjointSets, Hosting},
+    },
+    brokers_by_pod, by_name, leader_of,
+    partitions::{condition::in_sync, min_isr::known_min_isr},
 };
 use crate::{
     cluster::BrokerId,

@@ -125,7 +125,7 @@ fn parse_json(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<Vec<Bro
         return Ok(brokers);
     }
     match format {
-        Some(Format::KcatJson) => return Ok(kcat::metadata_from(&field, notes)?.0),
+        Some(Format::KcatJson) => return Ok(kcat::json::metadata_from(&field, notes)?.0),
         // A list is read as one of brokers, whatever else it looks like.
         Some(format) if format != Format::Brokers && !matches!(value, Value::List(_)) => {
             return Err(unexpected(source, format.what(), EXPECTED));

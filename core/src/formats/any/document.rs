@@ -14,9 +14,10 @@ use crate::{
     cluster::Broker,
     error::{Error, ErrorCode},
     formats::{
-        Half, broker_sets, cruise_control, log_dirs, parse_broker_list, parse_describe, parse_generate,
-        parse_in_flight, parse_kcat_json, parse_kcat_text, parse_reassignment, parse_replica_assignment,
-        parse_zookeeper, proposals,
+        Half,
+        cruise_control::{self, broker_sets, proposals},
+        log_dirs, parse_broker_list, parse_describe, parse_generate, parse_in_flight, parse_kcat_json,
+        parse_kcat_text, parse_reassignment, parse_replica_assignment, parse_zookeeper,
         records::state_from,
         text::{Format, Joined, Wanted, as_printed, json_alone, kind_of_text, outputs, read_as, refused},
         topicctl, topics_to_move,
@@ -159,8 +160,8 @@ fn json_content(source: &str, text: &str, format: Format, notes: &mut Vec<Note>)
         Format::Proposals => (&proposals::WANTED, |field, notes| {
             proposals::proposals_from(field, notes).map(Content::Proposals)
         }),
-        Format::CruiseControlState => (&cruise_control::WANTED, |field, notes| {
-            cruise_control::state_from(field, notes).map(Content::State)
+        Format::CruiseControlState => (&cruise_control::state::WANTED, |field, notes| {
+            cruise_control::state::state_from(field, notes).map(Content::State)
         }),
         Format::TopicctlPartitions => (&topicctl::PARTITIONS, |field, notes| {
             topicctl::partitions_from(field, notes).map(Content::State)

@@ -14,7 +14,7 @@ use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
     formats::{
-        broker_sets::broker_sets_from,
+        cruise_control::broker_sets::broker_sets_from,
         inventory::parse_inventory,
         node_pools::{node_pools_from, parse_node_pool_table},
         records::{broker_id_key, name_from},

@@ -1,0 +1,5 @@
+//! Audits a cluster: health, isolation, rack spread and balance.
+
+pub(super) mod broker_tally;
+pub(super) mod health;
+pub(super) mod report;

@@ -1,0 +1,408 @@
+//! A cluster as it stands, held against its rules.
+//!
+//! # Goals
+//! 1. What breaks isolation is named, partition by partition, in both directions.
+//! 2. The placer's own result is never a finding where nothing else is wrong: racks are asked for as many as it gives.
+//! 3. One walk over the partitions, without taking memory for those that are as they should be.
+//!
+//! A partition that is moving is judged as what it will be, its replicas without those being removed, and one finding
+//! says so; only its health is that of now. Balance is judged by preferred leaders: who leads now changes with each
+//! restart. The load of each broker has both.
+//!
+//! [`FindingCode`] says what is found, [`Cause`] how findings are grouped.
+
+use alloc::{collections::BTreeSet, format, vec, vec::Vec};
+use serde::Serialize;
+
+use super::{
+    broker_tally::{Host, Hosts},
+    health::HealthCount,
+};
+use crate::{
+    analysis::{
+        BrokerLoad, Cause, Condition, Counts, Feasibility, Finding, FindingCode, Health, Judge, KafkaVersion,
+        NotChecked, SetBalance, Severity, Share, Verdict,
+        balance::SetCount,
+        by_name, causes,
+        causes::remedy::Aims,
+        partitions::{
+            checks::{
+                About, PODLESS, VACUOUS, ignored_rules, mixed_factors, needs_all_replicas, pod_racks_narrow,
+            },
+            condition::{is_electable, lagging},
+            min_isr::known_min_isr,
+        },
+    },
+    cluster::BrokerId,
+    error::{Error, are, count_of, named},
+    state::{ClusterState, Leader, PartitionState, ReplicaCounts, Row, TopicState},
+    value::{Note, brief},
+};
+
+/// What a cluster is held against besides its rules.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct AuditOptions {
+    /// The cluster's `min.insync.replicas`, for topics that do not show their own.
+    pub min_isr: Option<u32>,
+    /// How many replicas every partition is to have.
+    pub replication_factor: Option<usize>,
+    /// The release of Kafka that completes reassignments.
+    pub kafka_version: KafkaVersion,
+}
+
+/// How well the rules hold.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Isolation {
+    /// Partitions that a rule confines to a pod, of all.
+    pub partitions: Share,
+    /// Brokers in pods with a rule, of all.
+    pub brokers: Share,
+    /// Partitions that break the isolation rules.
+    pub violations: u64,
+    /// Brokers without a pod, ascending, if a rule counts.
+    pub podless: Vec<BrokerId>,
+}
+
+/// How widely partitions are spread over racks.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct RackSpread {
+    /// Partitions whose spread was judged: none where no rack is known.
+    pub partitions: u64,
+    /// Those of them in fewer racks than they could be; none where none was judged.
+    pub narrow: Option<u64>,
+}
+
+/// What an audit found.
+///
+/// ```json
+/// {"verdict": "findings", "counts": {"error": 1, "warning": 0, "info": 0},
+///  "findings": [{"code": "CANARY_OUTSIDE_POD", "severity": "error", "topic": "t", "partition": 9, "brokers": [1, 2], "cause": "ISOLATION_BROKEN",
+///                "message": "t-9: isolated partition has replicas on brokers 1, 2, outside pod canary"}],
+///  "causes": [{"code": "ISOLATION_BROKEN", "severity": "error", "message": "t-9: isolated partition has replicas on ...",
+///              "brokers": [], "topics": 1, "partitions": 1, "findings": {"CANARY_OUTSIDE_POD": 1},
+///              "advice": "move the replicas to brokers that the rules allow", "remedy": {"call": "isolate"}}],
+///  "isolation": {"partitions": {"part": 2, "whole": 20, "percent": "10"},
+///                "brokers": {"part": 3, "whole": 6, "percent": "50"}, "violations": 1, "podless": []},
+///  "health": {"partitions": 20, "offline": 0, "underReplicated": 0, "underMinIsr": 0, "underMinIsrSetting": 0,
+///             "atMinIsr": 0, "leaderNotPreferred": 0, "moving": 0},
+///  "racks": {"partitions": 20, "narrow": 0},
+///  "balance": [{"pod": null, "brokers": 3, "partitions": 18,
+///               "leaders": {"min": 6, "minBroker": 1, "max": 6, "maxBroker": 1, "total": 18},
+///               "replicas": {"min": 18, "minBroker": 1, "max": 18, "maxBroker": 1, "total": 54}}],
+///  "load": [{"broker": 1, "rack": null, "pod": "stable", "leaders": 6, "currentLeaders": 6, "replicas": 19}],
+///  "notChecked": [{"what": "isolation", "needs": "a canary pod and interval, or other rules"}], "notes": []}
+/// ```
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Audit {
+    /// Fine if nothing but info was found.
+    pub verdict: Verdict,
+    /// How many findings there are of each severity.
+    pub counts: Counts,
+    /// The findings, the most severe first; else those of the rules, of partitions and topics by name, of brokers by id, of
+    /// sets.
+    pub findings: Vec<Finding>,
+    /// What they come from, the most harmful first.
+    pub causes: Vec<Cause>,
+    /// How well the rules hold.
+    pub isolation: Isolation,
+    /// In what state partitions are.
+    pub health: Health,
+    /// How widely they are spread over racks.
+    pub racks: RackSpread,
+    /// How even each set of brokers is: first that of partitions without a rule, then in the order of the rules.
+    pub balance: Vec<SetBalance>,
+    /// What every broker carries, of the cluster and of the partitions, ascending by id.
+    pub load: Vec<BrokerLoad>,
+    /// What could not be checked.
+    pub not_checked: Vec<NotChecked>,
+    /// What the readers of the inputs had to say.
+    pub notes: Vec<Note>,
+}
+
+/// Audits a cluster.
+///
+/// # Errors
+/// `CONFLICTING_POD_RULES`.
+pub fn audit(state: &ClusterState, judge: &Judge<'_>, options: AuditOptions) -> Result<Audit, Error> {
+    let mut audit = Audit::default();
+    let mut walk = Walk::new(judge, &mut audit);
+    for topic in by_name(&state.topics) {
+        walk.topic(topic, options)?;
+    }
+    let aims = walk.end(options);
+    audit.causes = causes(&mut audit.findings, Some(judge), Some(&aims));
+    audit.counts = Counts::ordered(&mut audit.findings);
+    audit.verdict = audit.counts.verdict();
+    Ok(audit)
+}
+
+struct Walk<'a> {
+    judge: &'a Judge<'a>,
+    hosts: Hosts<'a>,
+    sets: Vec<SetCount<'a>>,
+    /// The most replicas that a partition of each set has.
+    most_replicas: Vec<usize>,
+    health: HealthCount,
+    /// Whether a topic's minimum in sync is not known.
+    lacks_min_isr: bool,
+    /// Partitions that an election would give back to their preferred leader.
+    electable: usize,
+    aims: Aims,
+    out: &'a mut Audit,
+}
+
+impl<'a> Walk<'a> {
+    fn new(judge: &'a Judge<'a>, out: &'a mut Audit) -> Self {
+        let (brokers, eligibility) = (judge.cluster().brokers(), judge.eligibility());
+        ignored_rules(judge, &mut out.findings);
+        let findings = &mut out.findings;
+        if eligibility.is_vacuous() {
+            findings.push(Finding::new(FindingCode::VacuousIsolation, Severity::Warning, VACUOUS));
+        }
+        if judge.looks_at_racks() && judge.cluster().racks_unknown() {
+            findings.push(Finding::new(
+                FindingCode::RacksUnknown,
+                Severity::Info,
+                "racks are unknown: no broker has a rack field, so rack spread is not checked",
+            ));
+        }
+        let rules = eligibility.active_rules();
+        let pods: BTreeSet<&str> = rules.iter().map(|rule| rule.pod.as_str()).collect();
+        for broker in brokers {
+            match broker.pod.as_deref() {
+                Some(pod) => out.isolation.brokers.part += u64::from(pods.contains(pod)),
+                None if rules.is_empty() => {}
+                None => out.isolation.podless.push(broker.id),
+            }
+        }
+        out.isolation.podless.sort_unstable();
+        out.isolation.brokers.whole = brokers.len() as u64;
+        let sets: Vec<SetCount<'_>> = judge.all_members().map(SetCount::new).collect();
+        Self {
+            judge,
+            hosts: Hosts::new(judge),
+            most_replicas: vec![0; sets.len()],
+            sets,
+            health: HealthCount::default(),
+            lacks_min_isr: false,
+            electable: 0,
+            aims: Aims::default(),
+            out,
+        }
+    }
+
+    fn topic(&mut self, topic: &'a TopicState, options: AuditOptions) -> Result<(), Error> {
+        let known = known_min_isr(topic, options.min_isr);
+        self.lacks_min_isr |= known.is_none() && !topic.partitions.is_empty();
+        let min_isr = known.unwrap_or(1);
+        let mut fewest = usize::MAX;
+        let mut factors = Factors::default();
+        for now in &topic.partitions {
+            let target = now.target();
+            factors.add(target.len());
+            let row = Row {
+                topic: &topic.name,
+                partition: now.partition,
+                replicas: &target,
+                log_dirs: None,
+                removing: 0,
+            };
+            self.placement(&row)?;
+            let condition = self.health(&row, now, min_isr, options.kafka_version);
+            fewest = fewest.min(condition.assigned);
+            self.hosts.add((&topic.name, now.partition), &target, now.leader);
+        }
+        if min_isr > 1 && fewest <= min_isr as usize {
+            self.aims.highest_min_isr = self.aims.highest_min_isr.max(min_isr.into());
+            self.out.findings.push(needs_all_replicas(&topic.name, min_isr, fewest));
+        }
+        let is_wanted = options.replication_factor.is_none_or(|wanted| factors == Factors::all(wanted));
+        if factors.mixed || !is_wanted && !topic.partitions.is_empty() {
+            let counts = topic.replica_counts();
+            mixed_factors(&topic.name, &counts, &mut self.out.findings);
+            if let Some(wanted) = options.replication_factor.filter(|_| !is_wanted) {
+                self.out.findings.push(other_factor(&topic.name, wanted, &counts));
+            }
+        }
+        Ok(())
+    }
+
+    fn placement(&mut self, row: &Row<'_>) -> Result<(), Error> {
+        let (judge, out) = (self.judge, &mut *self.out);
+        let set = judge.set_of(row.partition)?;
+        let inside = self.sets.get_mut(set).is_some_and(|set| set.add(row.replicas));
+        if let Some(most) = self.most_replicas.get_mut(set) {
+            *most = row.replicas.len().max(*most);
+        }
+        let mut about = About { row, findings: &mut out.findings };
+        about.duplicates();
+        if !inside {
+            let codes = [FindingCode::CanaryOutsidePod, FindingCode::OrdinaryInsidePod];
+            out.isolation.violations += u64::from(about.misplaced(judge, set, codes));
+        }
+        if judge.knows_racks() {
+            out.racks.partitions += 1;
+            *out.racks.narrow.get_or_insert_default() += u64::from(about.narrow(judge, set));
+        }
+        out.isolation.partitions.part += u64::from(judge.confines(set));
+        out.isolation.partitions.whole += 1;
+        Ok(())
+    }
+
+    fn health(
+        &mut self,
+        row: &Row<'_>,
+        now: &PartitionState,
+        min_isr: u32,
+        version: KafkaVersion,
+    ) -> Condition {
+        let is_live = |id| self.judge.is_up(id);
+        let condition = Condition::of(now, min_isr, is_live);
+        self.health.add(&condition, now.leader != Leader::Unknown);
+        self.electable += usize::from(!condition.reassigning && is_electable(now, &now.replicas, is_live));
+        let mut about = About { row, findings: &mut self.out.findings };
+        if condition.reassigning {
+            about.add(
+                FindingCode::ReassignmentInFlight,
+                Severity::Info,
+                "being reassigned; checked as it will be afterwards",
+                &now.adding,
+            );
+            about.blocks(&Feasibility::in_flight(now, version, |id| self.judge.status(id)), version);
+        }
+        if condition.under_min_isr() || condition.under_replicated() {
+            worst(&mut about, &condition, &lagging(now, is_live));
+        }
+        condition
+    }
+
+    /// What the inputs did not allow to check.
+    fn not_checked(&mut self) {
+        let not_checked = &mut self.out.not_checked;
+        *not_checked = self.judge.not_checked();
+        if !self.health.shows_isr() {
+            not_checked.push(NotChecked::IN_SYNC);
+        }
+        if self.lacks_min_isr {
+            not_checked.push(NotChecked::MIN_ISR);
+        }
+    }
+
+    /// What there is to say of brokers and sets, when all partitions are counted.
+    fn end(mut self, options: AuditOptions) -> Aims {
+        self.not_checked();
+        let Audit { findings, load, balance, health, .. } = &mut *self.out;
+        *health = self.health.health();
+        let has_rules = !self.judge.eligibility().active_rules().is_empty();
+        for host in self.hosts.all(self.health.shows_leaders()) {
+            add_host(&host, has_rules, findings);
+            load.push(host.load);
+        }
+        let sets = self.judge.eligibility().sets();
+        for ((at, set), most) in sets.iter().enumerate().zip(&self.most_replicas) {
+            let narrow = self.judge.set_narrow(at, *most);
+            if let (Some(pod), Some((racks, all))) = (&set.pod, narrow) {
+                let message =
+                    pod_racks_narrow(&format!("pod {}", brief(pod)), racks as u64, all as u64, *most as u64);
+                findings.push(Finding::new(FindingCode::PodRacksNarrow, Severity::Warning, message));
+            }
+        }
+        for (count, set) in self.sets.iter().zip(sets) {
+            if count.skews(self.judge, set, sets.len() > 1, findings) {
+                self.aims.least_loaded.extend(count.least_loaded(self.judge));
+            }
+            balance.push(count.balance(set));
+        }
+        if self.electable > 0 {
+            let message = format!(
+                "{} of {} {} not led by the preferred leader, though it is in sync",
+                self.electable,
+                count_of("partition", health.partitions),
+                are(self.electable)
+            );
+            findings.push(Finding::new(FindingCode::LeadersNotPreferred, Severity::Info, message));
+        }
+        self.aims.replication_factor = options.replication_factor.map(|factor| factor as u64);
+        self.aims
+    }
+}
+
+/// What there is to say of a broker that has replicas.
+fn add_host(host: &Host<'_>, has_rules: bool, findings: &mut Vec<Finding>) {
+    let Some((topic, partition)) = host.first else { return };
+    let BrokerLoad { broker: id, replicas, .. } = host.load;
+    let mut say = |code, severity, what: &str| {
+        let message = format!(
+            "broker {id} {what}; it has {}, the first of {topic}-{partition}",
+            count_of("replica", replicas)
+        );
+        findings.push(Finding::new(code, severity, message).with_brokers([id].into()));
+    };
+    let Some(broker) = host.broker else {
+        say(FindingCode::UnknownBroker, Severity::Error, "is not registered");
+        return;
+    };
+    if broker.fenced {
+        let state = if broker.in_controlled_shutdown { "shutting down" } else { "fenced" };
+        say(FindingCode::OfflineBroker, Severity::Warning, &format!("is {state}"));
+    }
+    if has_rules && broker.pod.is_none() {
+        say(FindingCode::PodlessBroker, Severity::Warning, PODLESS);
+    }
+}
+
+/// The worst that there is to say of a partition's health: once, not for each of its names.
+fn worst(about: &mut About<'_>, condition: &Condition, lagging: &[BrokerId]) {
+    let Condition { in_sync, assigned, .. } = condition;
+    let in_sync = format!("{in_sync} of {} in sync", count_of("replica", *assigned));
+    let (code, severity, mut what) = if condition.leaderless {
+        (FindingCode::OfflinePartition, Severity::Error, "offline: no leader".into())
+    } else if condition.offline() {
+        let what = "offline: no in-sync replica is on a live broker";
+        (FindingCode::OfflinePartition, Severity::Error, what.into())
+    } else if condition.under_min_isr() {
+        let what = format!("{in_sync}, a write needs {}", condition.needed());
+        (FindingCode::UnderMinIsr, Severity::Error, what)
+    } else {
+        (FindingCode::UnderReplicated, Severity::Warning, in_sync)
+    };
+    if !lagging.is_empty() {
+        what = format!("{what}; not in sync: {}", named(lagging));
+    }
+    about.add(code, severity, what, lagging);
+}
+
+fn other_factor(topic: &str, wanted: usize, counts: &ReplicaCounts) -> Finding {
+    Finding::new(
+        FindingCode::ReplicationFactor,
+        Severity::Warning,
+        format!(
+            "{topic}: expected {}; partitions by number of replicas: {counts}",
+            count_of("replica", wanted)
+        ),
+    )
+    .with_topic(topic)
+}
+
+/// What numbers of replicas were met in a topic.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+struct Factors {
+    first: Option<usize>,
+    mixed: bool,
+}
+
+impl Factors {
+    const fn all(wanted: usize) -> Self {
+        Self { first: Some(wanted), mixed: false }
+    }
+
+    fn add(&mut self, count: usize) {
+        self.mixed |= *self.first.get_or_insert(count) != count;
+    }
+}

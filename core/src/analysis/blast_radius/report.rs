@@ -1,0 +1,310 @@
+//! What sets of brokers reach, side by side: if the next build on them is bad, which partitions can it hurt?
+//!
+//! # Goals
+//! 1. One pass over the partitions for any number of sets: all pods and all racks cost what one of them costs.
+//! 2. Exact counts, each with what it is a part of.
+//!
+//! # What counts
+//! A partition of which the set has a replica is *hosted*. What the set does to it is the difference between its
+//! [condition](crate::analysis::Condition) now and without the set's in-sync replicas: what is offline or under its minimum already
+//! is not blamed on the set. Replicas on brokers that are fenced or not registered are in sync nowhere. Without a leader in
+//! the source, the preferred one leads.
+//!
+//! A broker without a pod belongs to every pod, but it is not *of* one: a build that goes out to the pod's brokers does
+//! not run on it. So it is in no pod's set, and reports name it.
+
+use alloc::{collections::BTreeSet, format, string::String, vec, vec::Vec};
+use serde::Serialize;
+
+use super::{
+    counts::{Tally, Totals},
+    disjoint_sets::{DisjointSets, Hosting},
+};
+use crate::{
+    analysis::{
+        BrokerIndex, Bytes, Condition, Coordinates, GroupCoordinator, NamedBrokers, Radius, SetRadius,
+        TopicConditions, TouchedTopic, WhatIf, WhatIfChoices, brokers_by_pod, brokers_by_rack, by_name,
+        leader_of, min_isr,
+        partitions::condition::in_sync,
+        place_of,
+        what_if::{TopicKinds, what_if},
+        with_replicas,
+    },
+    cluster::{Broker, BrokerId},
+    error::{are, named},
+    state::{ClusterState, LogDirs, TopicState},
+    value::{Note, NoteCode},
+};
+
+/// What the brokers that are asked about have in common.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum SetKind {
+    /// They declare one pod.
+    Pod,
+    /// They declare one rack.
+    Rack,
+    /// They were listed.
+    Brokers,
+}
+
+/// The brokers that are asked about.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct FailingSet {
+    /// What they have in common.
+    pub kind: SetKind,
+    /// The name of the pod or rack.
+    pub name: Option<String>,
+    /// The brokers, ascending.
+    pub brokers: Vec<BrokerId>,
+}
+
+impl FailingSet {
+    /// These brokers. `name` is that of their pod or rack.
+    #[must_use]
+    pub const fn new(kind: SetKind, name: Option<String>, brokers: Vec<BrokerId>) -> Self {
+        Self { kind, name, brokers }
+    }
+}
+
+/// What sizes and minimums are known, and which other choices to show.
+#[derive(Clone, Copy, Debug)]
+pub struct BlastOptions<'a> {
+    /// The minimum in sync of topics whose source does not show `min.insync.replicas`; without it, Kafka's default of 1.
+    pub min_isr: Option<u32>,
+    /// What the brokers' log directories hold.
+    pub log_dirs: Option<&'a LogDirs>,
+    /// Other intervals and pod sizes.
+    pub what_if: &'a WhatIfChoices,
+}
+
+/// What a set of brokers reaches, and every pod and every rack beside it.
+///
+/// ```json
+/// {"set": {"kind": "pod", "name": "canary", "brokers": [4, 5, 6]},
+///  "radius": {"partitions": 20, "hosted": {"part": 2, "whole": 20, "percent": "10"}, "led": ..., "preferred": ...,
+///             "inside": ..., "belowMinIsr": ..., "atMinIsr": ..., "offline": ..., "topics": ..., "groupCoordinators": ...,
+///             "transactionCoordinators": ..., "bytesHosted": "60", "bytesLed": "20", "bytesTotal": "600"},
+///  "pods": [{"name": "canary", "brokers": [4, 5, 6], "partitions": 20, ...}], "racks": [], "podless": [],
+///  "whatIf": [{"interval": 10, "podSize": 3, "isolated": ..., "topicsWithout": ..., "isolatedReplicasPerBroker": ...,
+///              "otherReplicasPerBroker": ..., "fits": true}],
+///  "topics": [{"topic": "orders", "hosted": 2, "led": 2, "partitions": 20}],
+///  "partitions": [{"topic": "orders", "partitions": [0], "pods": [null], "now": ["inSync"], "without": ["offline"],
+///                  "led": [true]}],
+///  "groups": [{"group": "billing", "partition": 9, "coordinator": 4, "pod": "canary"}], "notes": []}
+/// ```
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct BlastRadius {
+    /// The brokers that were asked about.
+    pub set: Option<FailingSet>,
+    /// What they reach.
+    pub radius: Option<Radius>,
+    /// What each pod reaches, by name; last, the brokers without one. Empty where no broker has a pod.
+    pub pods: Vec<SetRadius>,
+    /// The same of racks.
+    pub racks: Vec<SetRadius>,
+    /// The brokers without a pod where others have one: they are in no pod's set, and hold replicas of every pod's
+    /// partitions.
+    pub podless: Vec<BrokerId>,
+    /// Other intervals and pod sizes; empty unless brokers are known, whose number is needed.
+    pub what_if: Vec<WhatIf>,
+    /// The topics that the set that was asked about touches, by name.
+    pub topics: Vec<TouchedTopic>,
+    /// The condition of every partition with and without the set; empty unless asked for.
+    pub partitions: Vec<TopicConditions>,
+    /// Who coordinates each group that was asked about.
+    pub groups: Vec<GroupCoordinator>,
+    /// What the readers of the inputs had to say.
+    pub notes: Vec<Note>,
+}
+
+/// Counts what brokers reach.
+#[must_use]
+pub fn blast_radius(
+    current: &ClusterState,
+    brokers: &[Broker],
+    failing: Option<FailingSet>,
+    options: BlastOptions<'_>,
+) -> BlastRadius {
+    let (pods, racks) = (brokers_by_pod(brokers), brokers_by_rack(brokers));
+    let asked = failing.as_ref().map_or(&[][..], |set| &set.brokers);
+    let registered = BrokerIndex::of_brokers(brokers);
+    let index = BrokerIndex::new(registered.ids().iter().chain(asked).copied());
+    let strangers = || with_replicas(current, asked.iter().filter(|id| registered.place(**id).is_none()));
+    let ids_of = |groups: &[NamedBrokers<'_>]| groups.iter().map(NamedBrokers::ids).collect::<Vec<_>>();
+    let mut walk = Walk {
+        asked: DisjointSets::new(&index, &failing.iter().map(|set| set.brokers.clone()).collect::<Vec<_>>()),
+        pods: DisjointSets::new(&index, &ids_of(&pods)),
+        racks: DisjointSets::new(&index, &ids_of(&racks)),
+        index: &index,
+        live: live_brokers(&index, brokers),
+        others_live: brokers.is_empty(),
+        totals: Totals::default(),
+        kinds: TopicKinds::default(),
+        topics: Vec::new(),
+        strangers: (!brokers.is_empty()).then(strangers),
+    };
+    let topics = by_name(&current.topics);
+    walk.partitions(&topics, options.min_isr);
+    if let Some(dirs) = options.log_dirs {
+        walk.bytes(dirs, &topics);
+    }
+    let Walk { asked, pods: of_pods, racks: of_racks, totals, kinds, topics, strangers, .. } = walk;
+    let radii = |groups: &[NamedBrokers<'_>], sets: &DisjointSets| {
+        groups
+            .iter()
+            .zip(sets.tallies())
+            .map(|(group, tally)| Radius::new(tally, &totals).named(group.name.map(Into::into), group.ids()))
+            .collect()
+    };
+    BlastRadius {
+        set: failing,
+        radius: asked.tallies().next().map(|tally| Radius::new(tally, &totals)),
+        pods: radii(&pods, &of_pods),
+        racks: radii(&racks, &of_racks),
+        podless: pods.last().filter(|group| group.name.is_none()).map(NamedBrokers::ids).unwrap_or_default(),
+        what_if: if brokers.is_empty() {
+            Vec::new()
+        } else {
+            what_if(&kinds, brokers.len() as u64, options.what_if)
+        },
+        topics,
+        partitions: Vec::new(),
+        groups: Vec::new(),
+        notes: strangers
+            .as_ref()
+            .filter(|strangers| !strangers.is_empty())
+            .map(unknown_brokers)
+            .into_iter()
+            .collect(),
+    }
+}
+
+/// Brokers with replicas that are not registered are in no pod and no rack.
+fn unknown_brokers(strangers: &BTreeSet<BrokerId>) -> Note {
+    let strangers: Vec<BrokerId> = strangers.iter().copied().collect();
+    let (brokers, are) = (named(&strangers), are(strangers.len()));
+    let message =
+        format!("{brokers} {are} not registered, so in no pod and no rack here, though with replicas");
+    Note::new(NoteCode::UnknownBrokers, message)
+}
+
+/// What is counted in the pass over the partitions.
+struct Walk<'a> {
+    /// The brokers of the cluster and of the set that is asked about.
+    index: &'a BrokerIndex,
+    /// Which of them are live.
+    live: Vec<bool>,
+    /// Whether all others are: where no brokers are given.
+    others_live: bool,
+    /// One set, if one is asked about.
+    asked: DisjointSets,
+    pods: DisjointSets,
+    racks: DisjointSets,
+    totals: Totals,
+    kinds: TopicKinds,
+    topics: Vec<TouchedTopic>,
+    /// The brokers with replicas that the index does not have, if any are registered.
+    strangers: Option<BTreeSet<BrokerId>>,
+}
+
+impl Walk<'_> {
+    fn partitions(&mut self, topics: &[&TopicState], given_min_isr: Option<u32>) {
+        let (mut replicas, mut live) = (Vec::new(), Vec::new());
+        for topic in topics {
+            let coordinates = Coordinates::of(&topic.name);
+            let count = topic.partitions.len() as u64;
+            self.totals.partitions += count;
+            self.totals.topics += u64::from(count > 0);
+            self.totals.coordinators.add(coordinates, count);
+            let min_isr = min_isr(topic, given_min_isr);
+            let before = self.asked();
+            let mut factor = 0;
+            for partition in &topic.partitions {
+                factor = factor.max(partition.target_count());
+                replicas.clear();
+                for id in &partition.replicas {
+                    let place = self.index.place(*id);
+                    replicas.push(place);
+                    if let (None, Some(strangers)) = (place, &mut self.strangers) {
+                        strangers.insert(*id);
+                    }
+                }
+                let is_live = |place: &Option<usize>| {
+                    place.map_or(self.others_live, |at| self.live.get(at).copied().unwrap_or(false))
+                };
+                live.clear();
+                live.extend(in_sync(partition).iter().map(|id| self.index.place(*id)));
+                live.retain(is_live);
+                let leader = leader_of(partition, &partition.replicas);
+                let now = Hosting {
+                    replicas: &replicas,
+                    in_sync: &live,
+                    condition: &Condition::of(partition, min_isr, |id| is_live(&self.index.place(id))),
+                    leader: leader.and_then(|id| self.index.place(id)),
+                    topic: self.totals.topics,
+                    coordinates,
+                };
+                for sets in [&mut self.asked, &mut self.pods, &mut self.racks] {
+                    sets.add(&now);
+                }
+            }
+            self.kinds.add(count, factor as u64);
+            let after = self.asked();
+            if after.hosted > before.hosted {
+                self.topics.push(TouchedTopic {
+                    topic: topic.name.as_str().into(),
+                    hosted: after.hosted - before.hosted,
+                    led: after.led - before.led,
+                    partitions: count,
+                });
+            }
+        }
+    }
+
+    /// What is counted so far of the set that is asked about.
+    fn asked(&self) -> Tally {
+        self.asked.tallies().next().copied().unwrap_or_default()
+    }
+
+    /// Adds the sizes to the sets that have the replicas, and to the sum of all.
+    fn bytes(&mut self, dirs: &LogDirs, topics: &[&TopicState]) {
+        let mut sum = Bytes::ZERO;
+        let mut topic: Option<&TopicState> = None;
+        for size in dirs.sizes.iter().filter(|size| !size.is_future) {
+            sum.add(size.size);
+            // Neighbours are often of one topic.
+            if topic.is_none_or(|topic| topic.name != size.topic) {
+                let found = topics.binary_search_by(|topic| topic.name.cmp(&size.topic));
+                topic = found.ok().and_then(|at| topics.get(at)).copied();
+            }
+            let partition = topic.and_then(|topic| topic.partitions.get(place_of(topic, size.partition)?));
+            let leader = partition.and_then(|partition| leader_of(partition, &partition.replicas));
+            let Some(place) = self.index.place(size.broker) else { continue };
+            for sets in [&mut self.asked, &mut self.pods, &mut self.racks] {
+                if let Some(tally) = sets.tally_of(place) {
+                    tally.bytes_hosted.add(size.size);
+                    if leader == Some(size.broker) {
+                        tally.bytes_led.add(size.size);
+                    }
+                }
+            }
+        }
+        self.totals.bytes = Some(sum);
+    }
+}
+
+/// Which brokers of the index are live: registered and not fenced, or all of them where no brokers are given.
+fn live_brokers(index: &BrokerIndex, brokers: &[Broker]) -> Vec<bool> {
+    let mut live = vec![brokers.is_empty(); index.ids().len()];
+    for broker in brokers {
+        if let Some(entry) = index.place(broker.id).and_then(|at| live.get_mut(at)) {
+            *entry = !broker.fenced;
+        }
+    }
+    live
+}

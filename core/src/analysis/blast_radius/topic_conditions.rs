@@ -1,0 +1,74 @@
+//! The condition of every partition, now and without some brokers, as columns: what a picture is drawn from.
+//!
+//! A list of a million partitions with their names would be ten times as large as what it says. So each topic has one
+//! list for each thing that is known, and the places in these lists are the same:
+//!
+//! ```text
+//! partitions  0       1               2
+//! pods        null    null            "canary"
+//! now         inSync  underMinIsr     inSync
+//! without     inSync  offline         underReplicated
+//! ```
+
+use alloc::{string::String, vec::Vec};
+use serde::Serialize;
+
+use crate::{
+    analysis::{Condition, Judge, PartitionHealth, by_name, leader_of, min_isr},
+    cluster::BrokerId,
+    error::Error,
+    state::ClusterState,
+};
+
+/// The partitions of one topic, column by column.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct TopicConditions {
+    /// The topic.
+    pub topic: String,
+    /// The ids of its partitions, ascending.
+    pub partitions: Vec<i32>,
+    /// The pod that a rule confines each to.
+    pub pods: Vec<Option<String>>,
+    /// The condition of each as it stands; none where the source shows no ISR, and nothing is known to be missing.
+    pub now: Vec<Option<PartitionHealth>>,
+    /// Its condition without the brokers that were asked about.
+    pub without: Vec<PartitionHealth>,
+    /// Whether one of these brokers leads it.
+    pub led: Vec<bool>,
+}
+
+/// The condition of every partition, with and without the brokers of `failing`, which are sorted. Topics stand by name.
+///
+/// # Errors
+/// `CONFLICTING_POD_RULES`.
+pub fn topic_conditions(
+    current: &ClusterState,
+    judge: &Judge<'_>,
+    failing: &[BrokerId],
+    given_min_isr: Option<u32>,
+) -> Result<Vec<TopicConditions>, Error> {
+    let takes_all = judge.cluster().brokers().is_empty();
+    let is_live = |id: BrokerId| takes_all || judge.is_up(id);
+    let fails = |id: BrokerId| failing.binary_search(&id).is_ok();
+    let mut found = Vec::new();
+    for topic in by_name(&current.topics) {
+        let min_isr = min_isr(topic, given_min_isr);
+        let mut columns = TopicConditions { topic: topic.name.clone(), ..TopicConditions::default() };
+        for partition in &topic.partitions {
+            let now = Condition::of(partition, min_isr, is_live);
+            let without = Condition::of(partition, min_isr, |id| is_live(id) && !fails(id));
+            let rule = judge.set(judge.set_of(partition.partition)?).and_then(|set| set.pod.clone());
+            let health = now.health();
+            let is_known = now.shows_isr || health > PartitionHealth::InSync;
+            columns.partitions.push(partition.partition);
+            columns.pods.push(rule);
+            columns.now.push(is_known.then_some(health));
+            columns.without.push(without.health());
+            columns.led.push(leader_of(partition, &partition.replicas).is_some_and(fails));
+        }
+        found.push(columns);
+    }
+    Ok(found)
+}

@@ -1,0 +1,306 @@
+//! What findings come from: the few things that a person can act on, the most harmful first.
+//!
+//! # Goals
+//! 1. The list stays short: one entry for each code, however many findings there are.
+//! 2. Each finding names its one cause, so the counts of all causes add up to the number of findings.
+//!
+//! A replica that is missing from the ISR is put down to its broker. If the brokers of one finding are in different states,
+//! the first of these counts:
+//!
+//! | code | the brokers are |
+//! |---|---|
+//! | `BROKER_NOT_REGISTERED` | not registered |
+//! | `BROKER_FENCED` | fenced |
+//! | `BROKER_SHUTTING_DOWN` | shutting down |
+//! | `BROKER_CORDONED` | to get or keep replicas, with all their log directories cordoned |
+//! | `REPLICAS_LAGGING` | live, and their replicas are not in sync |
+//!
+//! | code | its findings |
+//! |---|---|
+//! | `ISOLATION_BROKEN` | `CANARY_OUTSIDE_POD`, `ORDINARY_INSIDE_POD`, `ISOLATION_BROKEN` |
+//! | `REASSIGNMENT_STUCK` | `CANCEL_FIRST`, `NOTHING_LEFT_IN_SYNC` |
+//! | `REPLICATION_FACTOR` | `REPLICATION_FACTOR`, `MIXED_REPLICATION_FACTORS` |
+//! | any other | those of the same code |
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
+    vec::Vec,
+};
+use core::cmp::Reverse;
+use serde::Serialize;
+
+use super::{
+    messages::{advice, several},
+    remedy::{Aims, Remedy, remedy},
+};
+use crate::{
+    analysis::{Finding, FindingCode, Judge, Severity},
+    cluster::BrokerId,
+    error::{are, count_of, named},
+};
+
+/// One thing that findings come from.
+///
+/// ```json
+/// {"code": "BROKER_FENCED", "severity": "error",
+///  "message": "broker 3 is fenced: 12 partitions are offline and 17 under-replicated",
+///  "brokers": [3], "topics": 4, "partitions": 29,
+///  "findings": {"OFFLINE_BROKER": 1, "OFFLINE_PARTITION": 12, "UNDER_REPLICATED": 17},
+///  "advice": "start the broker, or give its replicas to other brokers",
+///  "remedy": {"call": "drain", "brokerIds": [3]}}
+/// ```
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Cause {
+    /// The code to branch on; no other cause of the answer has it.
+    pub code: FindingCode,
+    /// That of its worst finding.
+    pub severity: Severity,
+    /// The sentence, with numbers.
+    pub message: String,
+    /// The brokers that are at fault, the one with the most findings first; empty if none is.
+    pub brokers: Vec<BrokerId>,
+    /// How many topics its findings name.
+    pub topics: u64,
+    /// How many partitions they name.
+    pub partitions: u64,
+    /// How many findings it has of each code.
+    pub findings: BTreeMap<FindingCode, u64>,
+    /// What to do about it; none if there is nothing to do.
+    pub advice: Option<&'static str>,
+    /// The call that plans it; none if no plan helps.
+    pub remedy: Option<Remedy>,
+}
+
+/// What can be the matter with a broker, the worst first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum State {
+    NotRegistered,
+    Fenced,
+    ShuttingDown,
+}
+
+impl State {
+    fn of(judge: Option<&Judge<'_>>, id: BrokerId) -> Option<Self> {
+        match judge?.broker(id) {
+            None => Some(Self::NotRegistered),
+            Some(broker) if broker.in_controlled_shutdown => Some(Self::ShuttingDown),
+            Some(broker) => broker.fenced.then_some(Self::Fenced),
+        }
+    }
+
+    const fn code(self) -> FindingCode {
+        match self {
+            Self::NotRegistered => FindingCode::BrokerNotRegistered,
+            Self::Fenced => FindingCode::BrokerFenced,
+            Self::ShuttingDown => FindingCode::BrokerShuttingDown,
+        }
+    }
+}
+
+/// Groups findings, which stand as they were found: those of one partition together. Each gets the code of its cause. Only
+/// with `aims` are there remedies.
+pub(crate) fn causes(findings: &mut [Finding], judge: Option<&Judge<'_>>, aims: Option<&Aims>) -> Vec<Cause> {
+    let mut groups: Vec<Group<'_>> = Vec::new();
+    for finding in &mut *findings {
+        finding.cause = Some(cause_of(finding, judge));
+    }
+    for finding in &*findings {
+        let code = finding.cause.unwrap_or(finding.code);
+        let at = groups.iter().position(|group| group.code == code).unwrap_or_else(|| {
+            groups.push(Group::new(code, finding));
+            groups.len() - 1
+        });
+        if let Some(group) = groups.get_mut(at) {
+            group.add(finding, judge);
+        }
+    }
+    groups.sort_by_key(|group| (Reverse((group.severity, group.count)), group.code));
+    groups.into_iter().map(|group| group.into_cause(aims)).collect()
+}
+
+fn cause_of(finding: &Finding, judge: Option<&Judge<'_>>) -> FindingCode {
+    let code = finding.code;
+    let otherwise = match code {
+        FindingCode::CanaryOutsidePod | FindingCode::OrdinaryInsidePod => {
+            return FindingCode::IsolationBroken;
+        }
+        FindingCode::CancelFirst | FindingCode::NothingLeftInSync => return FindingCode::ReassignmentStuck,
+        FindingCode::MixedReplicationFactors => return FindingCode::ReplicationFactor,
+        FindingCode::UnavailableBroker | FindingCode::UnavailableBrokerKept => FindingCode::BrokerCordoned,
+        FindingCode::UnderMinIsr
+        | FindingCode::UnderReplicated
+        | FindingCode::NotAllInSync
+        | FindingCode::PreferredLeaderUnavailable => FindingCode::ReplicasLagging,
+        FindingCode::NothingToCopyFrom => FindingCode::ReassignmentStuck,
+        FindingCode::OfflinePartition
+        | FindingCode::OfflineBroker
+        | FindingCode::UnknownBroker
+        | FindingCode::MissingBrokerKept
+        | FindingCode::KeptReplicaUnavailable => code,
+        _ => return code,
+    };
+    let states = finding.brokers.iter().filter_map(|id| State::of(judge, *id));
+    states.min().map_or(otherwise, State::code)
+}
+
+/// What is the matter with partitions for which a broker is to blame, the worst first: "12 partitions are ...".
+const TROUBLES: [&str; 6] = [
+    "offline",
+    "below min.insync.replicas",
+    "under-replicated",
+    "in a reassignment that cannot finish",
+    "left with replicas out of sync",
+    "to keep a replica there",
+];
+
+/// The place of a finding's trouble in the list.
+fn trouble(code: FindingCode) -> usize {
+    match code {
+        FindingCode::OfflinePartition => 0,
+        FindingCode::UnderMinIsr => 1,
+        FindingCode::UnderReplicated => 2,
+        FindingCode::NotAllInSync | FindingCode::PreferredLeaderUnavailable => 4,
+        FindingCode::MissingBrokerKept | FindingCode::UnavailableBrokerKept => 5,
+        _ => 3,
+    }
+}
+
+/// Partitions, each counted once if its findings follow one another.
+#[derive(Clone, Copy, Default)]
+struct Partitions<'f> {
+    count: u64,
+    last: Option<(&'f str, i32)>,
+}
+
+impl<'f> Partitions<'f> {
+    fn add(&mut self, partition: (&'f str, i32)) {
+        self.count += u64::from(self.last != Some(partition));
+        self.last = Some(partition);
+    }
+}
+
+/// The findings of one cause.
+struct Group<'f> {
+    code: FindingCode,
+    severity: Severity,
+    first: &'f Finding,
+    count: u64,
+    codes: BTreeMap<FindingCode, u64>,
+    brokers: BTreeMap<BrokerId, u64>,
+    topics: BTreeSet<&'f str>,
+    partitions: Partitions<'f>,
+    /// The partitions of each of the troubles.
+    troubled: [Partitions<'f>; TROUBLES.len()],
+}
+
+impl<'f> Group<'f> {
+    fn new(code: FindingCode, first: &'f Finding) -> Self {
+        Self {
+            code,
+            severity: Severity::Info,
+            first,
+            count: 0,
+            codes: BTreeMap::new(),
+            brokers: BTreeMap::new(),
+            topics: BTreeSet::new(),
+            partitions: Partitions::default(),
+            troubled: Default::default(),
+        }
+    }
+
+    /// The state of brokers that the group is about; none if it is about something else.
+    fn state(&self) -> Option<&'static str> {
+        match self.code {
+            FindingCode::BrokerNotRegistered => Some("not registered"),
+            FindingCode::BrokerFenced => Some("fenced"),
+            FindingCode::BrokerShuttingDown => Some("shutting down"),
+            FindingCode::BrokerCordoned => Some("cordoned"),
+            FindingCode::ReplicasLagging => Some("not in sync"),
+            _ => None,
+        }
+    }
+
+    fn add(&mut self, finding: &'f Finding, judge: Option<&Judge<'_>>) {
+        self.severity = self.severity.max(finding.severity);
+        self.count += 1;
+        *self.codes.entry(finding.code).or_default() += 1;
+        let is_of_brokers = self.state().is_some();
+        if is_of_brokers
+            || matches!(
+                self.code,
+                FindingCode::PodlessBroker | FindingCode::LeaderSkew | FindingCode::ReplicaSkew
+            )
+        {
+            let at_fault = |id: &&BrokerId| {
+                let state = State::of(judge, **id).filter(|_| is_of_brokers);
+                state.is_none_or(|state| state.code() == self.code)
+            };
+            for id in finding.brokers.iter().filter(at_fault) {
+                *self.brokers.entry(*id).or_default() += 1;
+            }
+        }
+        let Some(topic) = finding.topic.as_deref() else { return };
+        if self.partitions.last.is_none_or(|(last, _)| last != topic) {
+            self.topics.insert(topic);
+        }
+        let Some(partition) = finding.partition.map(|partition| (topic, partition)) else { return };
+        self.partitions.add(partition);
+        if let Some(troubled) = self.troubled.get_mut(trouble(finding.code)).filter(|_| is_of_brokers) {
+            troubled.add(partition);
+        }
+    }
+
+    fn into_cause(self, aims: Option<&Aims>) -> Cause {
+        let mut brokers: Vec<(BrokerId, u64)> =
+            self.brokers.iter().map(|(id, count)| (*id, *count)).collect();
+        brokers.sort_by_key(|(_, count)| Reverse(*count));
+        let brokers: Vec<BrokerId> = brokers.into_iter().map(|(id, _)| id).collect();
+        Cause {
+            code: self.code,
+            severity: self.severity,
+            message: self.message(&brokers),
+            topics: self.topics.len() as u64,
+            partitions: self.partitions.count,
+            advice: advice(self.code),
+            remedy: aims.and_then(|aims| remedy(self.code, &self.codes, &brokers, &self.topics, aims)),
+            brokers,
+            findings: self.codes,
+        }
+    }
+
+    fn message(&self, brokers: &[BrokerId]) -> String {
+        let Some(state) = self.state() else {
+            let counts = [self.partitions.count, self.topics.len() as u64, self.count];
+            let count = counts.into_iter().find(|count| *count > 0).unwrap_or_default();
+            // Of one thing, its finding says it best.
+            return match several(self.code).filter(|_| count > 1) {
+                None => self.first.message.clone(),
+                Some((noun, what)) => format!("{} {what}", count_of(noun, count)),
+            };
+        };
+        let are = are(brokers.len());
+        let message = match self.code {
+            FindingCode::ReplicasLagging if brokers.is_empty() => format!("replicas are {state}"),
+            FindingCode::ReplicasLagging => format!("replicas on {} are {state}", named(brokers)),
+            _ => format!("{} {are} {state}", named(brokers)),
+        };
+        let troubled = self.troubled.iter().zip(TROUBLES).filter(|(partitions, _)| partitions.count > 0);
+        let parts: Vec<String> = troubled
+            .enumerate()
+            .map(|(at, (Partitions { count, .. }, what))| match (at, count) {
+                (0, 1) => format!("1 partition is {what}"),
+                (0, _) => format!("{count} partitions are {what}"),
+                _ => format!("{count} {what}"),
+            })
+            .collect();
+        match parts.as_slice() {
+            [] => message,
+            [only] => format!("{message}: {only}"),
+            [first @ .., last] => format!("{message}: {} and {last}", first.join(", ")),
+        }
+    }
+}

@@ -1,0 +1,69 @@
+//! What there is to say of a cause, besides its numbers.
+
+use crate::analysis::FindingCode;
+
+/// What several findings of one cause have in common, behind their number: "12 partitions ...". None for causes that have
+/// one finding at most.
+pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)> {
+    Some(match code {
+        FindingCode::RuleIgnored => ("rule", "are ignored, as no broker declares their pods"),
+        FindingCode::DuplicateReplica => ("partition", "have several replicas on one broker"),
+        FindingCode::IsolationBroken => ("partition", "break the isolation rules"),
+        FindingCode::RacksNarrow => ("partition", "are in fewer racks than they could be"),
+        FindingCode::ReassignmentInFlight => ("partition", "are being reassigned"),
+        FindingCode::ReassignmentStuck => ("partition", "are in a reassignment that cannot finish"),
+        FindingCode::OfflinePartition => ("partition", "are offline, though no broker is known to be down"),
+        FindingCode::MinIsrNeedsAllReplicas => {
+            ("topic", "take no writes with acks=all while any broker of a partition is down")
+        }
+        FindingCode::ReplicationFactor => {
+            ("topic", "have partitions with another number of replicas than they should")
+        }
+        FindingCode::PodlessBroker => ("broker", "have no pod, so they belong to every pod"),
+        FindingCode::PodRacksNarrow => {
+            ("pod", "are in fewer racks than their partitions could be spread over")
+        }
+        FindingCode::LeaderSkew => ("broker", "have far more preferred leaders than an even share"),
+        FindingCode::ReplicaSkew => ("broker", "have far more replicas than an even share"),
+        FindingCode::UnknownPartition => ("partition", "of the plan are not in the current assignment"),
+        FindingCode::LeavesPod => ("pod", "are left by partitions, and no rule is given"),
+        FindingCode::ReplicationFactorChange => ("partition", "get another number of replicas"),
+        FindingCode::ObserversLost => ("partition", "have observers, which the plan makes ordinary replicas"),
+        FindingCode::TopicMarkedForDeletion => ("topic", "of the plan are marked for deletion"),
+        FindingCode::DirectoryMove => ("partition", "have replicas that move to another log directory"),
+        FindingCode::SimilarLabels => ("name", "of pods or racks are blank or look like another name"),
+        FindingCode::NoOp => ("partition", "of the plan stay as they are"),
+        _ => return None,
+    })
+}
+
+/// What to do about a cause.
+pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
+    Some(match code {
+        FindingCode::BrokerNotRegistered | FindingCode::BrokerFenced => {
+            "start the broker, or give its replicas to other brokers"
+        }
+        FindingCode::BrokerShuttingDown => "wait until the broker is back",
+        FindingCode::BrokerCordoned => "uncordon a log directory of the broker, or use another broker",
+        FindingCode::ReplicasLagging => "look at the broker's disks, network and replication throttle",
+        FindingCode::OfflinePartition => "look at the controller's log for why no leader is elected",
+        FindingCode::RuleIgnored => "correct the pod's name in the rule, or set the pod of its brokers",
+        FindingCode::VacuousIsolation => "leave at least one pod without a rule",
+        FindingCode::RacksUnknown => "give the brokers with their racks",
+        FindingCode::DuplicateReplica => "replace the second replica",
+        FindingCode::IsolationBroken => "move the replicas to brokers that the rules allow",
+        FindingCode::RacksNarrow => "move replicas to racks that their partitions do not use yet",
+        FindingCode::ReassignmentStuck => "cancel the reassignment with kafka-reassign-partitions --cancel",
+        FindingCode::MinIsrNeedsAllReplicas => "raise the replication factor, or lower min.insync.replicas",
+        FindingCode::ReplicationFactor => "give all partitions the same number of replicas",
+        FindingCode::PodlessBroker => "set the pod of the broker",
+        FindingCode::PodRacksNarrow => "add brokers in other racks to the pod",
+        FindingCode::LeaderSkew => "change the order of replicas, so that others come first",
+        FindingCode::ReplicaSkew => "move replicas to the brokers that have the fewest",
+        FindingCode::LeadersNotPreferred => "elect the preferred leaders",
+        FindingCode::UnknownPartition => "make the plan from the current assignment",
+        FindingCode::LeavesPod => "give the canary pod and its interval, or other rules",
+        FindingCode::TopicMarkedForDeletion | FindingCode::NoOp => "leave them out of the plan",
+        _ => return None,
+    })
+}

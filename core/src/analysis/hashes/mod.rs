@@ -1,0 +1,5 @@
+//! Computes the topic and group hashes of KIP-1101.
+
+pub(super) mod hasher;
+pub(super) mod racks;
+pub(super) mod report;

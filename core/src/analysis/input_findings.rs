@@ -1,0 +1,47 @@
+//! Problems with a report's input that rule out the verdict "fine".
+
+use alloc::vec::Vec;
+use core::cmp::Reverse;
+
+use super::{Cause, Counts, Finding, FindingCode, Severity, Verdict, causes, similar_labels};
+use crate::{
+    cluster::Cluster,
+    value::{Note, NoteCode},
+};
+
+/// Warnings about the input of a report.
+pub(crate) struct InputFindings(Vec<Finding>);
+
+impl InputFindings {
+    /// Checks the cluster's labels, and moves the notes that affect the verdict out of `notes`.
+    pub(crate) fn take(notes: &mut Vec<Note>, cluster: &Cluster) -> Self {
+        let mut findings = Vec::new();
+        notes.retain(|note| {
+            let code = match note.code {
+                NoteCode::PartialView => FindingCode::PartialView,
+                NoteCode::PlanNotJson => FindingCode::PlanNotJson,
+                _ => return true,
+            };
+            findings.push(Finding::new(code, Severity::Warning, &note.message));
+            false
+        });
+        for message in similar_labels(cluster.brokers()) {
+            findings.push(Finding::new(FindingCode::SimilarLabels, Severity::Warning, message));
+        }
+        Self(findings)
+    }
+
+    /// Adds the warnings' causes to those of a report.
+    pub(crate) fn explained_in(mut self, report: &mut Vec<Cause>) -> Self {
+        report.splice(..0, causes(&mut self.0, None, None));
+        report.sort_by_key(|cause| Reverse(cause.severity));
+        self
+    }
+
+    /// Adds the warnings to a report's findings, and returns its new verdict and counts.
+    pub(crate) fn add_to(self, findings: &mut Vec<Finding>) -> (Verdict, Counts) {
+        findings.splice(..0, self.0);
+        let counts = Counts::ordered(findings);
+        (counts.verdict(), counts)
+    }
+}

@@ -1,0 +1,185 @@
+//! The condition of a partition: the one answer that every report takes.
+//!
+//! | word | of a partition | Kafka |
+//! |---|---|---|
+//! | offline | it has no leader, or no in-sync replica on a live broker | `--unavailable-partitions` |
+//! | under min ISR | offline, or fewer in sync than a write with `acks=all` needs | `Partition.effectiveMinIsr` |
+//! | under the min ISR setting | offline, or fewer in sync than `min.insync.replicas` says | `--under-min-isr-partitions` |
+//! | at min ISR | just as many in sync as a write needs | `--at-min-isr-partitions` |
+//! | under-replicated | fewer in sync than replicas | `--under-replicated-partitions` |
+//! | reassigning | a reassignment is in flight | `--list` of `kafka-reassign-partitions` |
+//! | leader not preferred | its leader is not its first replica, and no reassignment is in flight | an election changes it |
+//!
+//! In sync are the members of the ISR on live brokers: registered and not fenced. A source without an ISR (a plan, say)
+//! is taken at its word: every replica on a live broker. Replicas that a reassignment is adding do not count as missing,
+//! and neither do Confluent's observers, which do not join the ISR.
+//!
+//! A minimum above the number of replicas asks for all of them, no more: so do Kafka's brokers from 4.0 on, while
+//! `kafka-topics` compares with the setting. Both readings have a name here.
+
+use alloc::{borrow::Cow, vec::Vec};
+use serde::Serialize;
+
+use crate::{
+    cluster::BrokerId,
+    state::{Leader, PartitionState, missing},
+};
+
+/// How many replicas of a partition are in sync, in one word; the worst that applies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub enum PartitionHealth {
+    /// All of them.
+    InSync,
+    /// One is missing, and writes with `acks=all` go on.
+    UnderReplicated,
+    /// Nobody can write with `acks=all`.
+    UnderMinIsr,
+    /// Nobody can read or write.
+    Offline,
+}
+
+/// What there is to know of a partition's state.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
+#[non_exhaustive]
+pub struct Condition {
+    /// Replicas that should be in sync.
+    pub assigned: usize,
+    /// Replicas in sync on live brokers.
+    pub in_sync: usize,
+    /// `min.insync.replicas`.
+    pub min_isr: usize,
+    /// Whether the source shows the ISR.
+    pub shows_isr: bool,
+    /// Whether the source says that nobody leads it.
+    pub leaderless: bool,
+    /// Whether a reassignment is in flight.
+    pub reassigning: bool,
+    /// Whether none is, and its leader is not its first replica.
+    pub leader_not_preferred: bool,
+}
+
+impl Condition {
+    /// The condition of a partition, whose topic has this [minimum in sync](crate::analysis::min_isr()).
+    #[must_use]
+    pub fn of(now: &PartitionState, min_isr: u32, is_live: impl Fn(BrokerId) -> bool) -> Self {
+        let missing_by_design = now.adding.len() + now.observers.len();
+        let in_sync = in_sync(now).iter().filter(|id| is_live(**id)).count();
+        let reassigning = now.is_moving();
+        let elsewhere = match now.leader {
+            Leader::Broker(leader) => now.replicas.first() != Some(&leader),
+            Leader::Unknown | Leader::None => false,
+        };
+        Self {
+            assigned: now.replicas.len().saturating_sub(missing_by_design),
+            in_sync,
+            min_isr: usize::try_from(min_isr).unwrap_or(usize::MAX),
+            shows_isr: now.isr.is_some(),
+            leaderless: now.leader == Leader::None,
+            reassigning,
+            leader_not_preferred: elsewhere && !reassigning,
+        }
+    }
+
+    /// The condition of a partition all of whose replicas are in sync, but for those on brokers that are not live.
+    #[must_use]
+    pub fn of_replicas(replicas: &[BrokerId], min_isr: u32, is_live: impl Fn(BrokerId) -> bool) -> Self {
+        Self {
+            assigned: replicas.len(),
+            in_sync: replicas.iter().filter(|id| is_live(**id)).count(),
+            min_isr: usize::try_from(min_isr).unwrap_or(usize::MAX),
+            ..Self::default()
+        }
+    }
+
+    /// The same partition when so many more of its in-sync replicas are gone.
+    #[must_use]
+    pub const fn without(self, lost: usize) -> Self {
+        Self { in_sync: self.in_sync.saturating_sub(lost), ..self }
+    }
+
+    /// How many must be in sync for a write with `acks=all`: the setting, or all replicas if there are fewer.
+    #[must_use]
+    pub const fn needed(&self) -> usize {
+        if self.min_isr < self.assigned { self.min_isr } else { self.assigned }
+    }
+
+    /// Nobody can read or write.
+    #[must_use]
+    pub const fn offline(&self) -> bool {
+        self.leaderless || self.in_sync == 0
+    }
+
+    /// Nobody can write with `acks=all`.
+    #[must_use]
+    pub const fn under_min_isr(&self) -> bool {
+        self.offline() || self.in_sync < self.needed()
+    }
+
+    /// Fewer are in sync than the setting says, whether or not a write needs them.
+    #[must_use]
+    pub const fn under_min_isr_setting(&self) -> bool {
+        self.offline() || self.in_sync < self.min_isr
+    }
+
+    /// One more lost replica, and nobody can write with `acks=all`.
+    #[must_use]
+    pub const fn at_min_isr(&self) -> bool {
+        !self.offline() && self.in_sync == self.needed()
+    }
+
+    /// A replica is missing.
+    #[must_use]
+    pub const fn under_replicated(&self) -> bool {
+        self.in_sync < self.assigned
+    }
+
+    /// The worst that is known of its replicas.
+    #[must_use]
+    pub const fn health(&self) -> PartitionHealth {
+        if self.offline() {
+            PartitionHealth::Offline
+        } else if self.under_min_isr() {
+            PartitionHealth::UnderMinIsr
+        } else if self.under_replicated() {
+            PartitionHealth::UnderReplicated
+        } else {
+            PartitionHealth::InSync
+        }
+    }
+}
+
+/// Whether an election of preferred leaders changes who leads a partition, if these are its replicas.
+pub(crate) fn is_electable(
+    now: &PartitionState,
+    replicas: &[BrokerId],
+    is_live: impl Fn(BrokerId) -> bool,
+) -> bool {
+    let (Leader::Broker(leader), Some(preferred)) = (now.leader, replicas.first().copied()) else {
+        return false;
+    };
+    let lags =
+        now.replicas.contains(&preferred) && now.isr.as_ref().is_some_and(|isr| !isr.contains(&preferred));
+    // A leader that loses its replica is followed by the first one in sync, which the preferred leader is, if it can be.
+    preferred != leader && replicas.contains(&leader) && is_live(preferred) && !lags
+}
+
+/// The replicas that are in sync by what the source shows, whether or not their brokers are live.
+pub(crate) fn in_sync(now: &PartitionState) -> Cow<'_, [BrokerId]> {
+    match &now.isr {
+        Some(isr) => Cow::Borrowed(isr),
+        None if now.adding.is_empty() && now.observers.is_empty() => Cow::Borrowed(&now.replicas),
+        None => Cow::Owned(missing(&missing(&now.replicas, &now.adding), &now.observers)),
+    }
+}
+
+/// The replicas that should be in sync and are not, in their order.
+#[must_use]
+pub fn lagging(now: &PartitionState, is_live: impl Fn(BrokerId) -> bool) -> Vec<BrokerId> {
+    let mut live = in_sync(now).into_owned();
+    live.retain(|id| is_live(*id));
+    live.extend(&now.adding);
+    live.extend(&now.observers);
+    missing(&now.replicas, &live)
+}

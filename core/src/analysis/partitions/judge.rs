@@ -1,0 +1,255 @@
+//! Where the replicas of one partition may be, and over how many racks they could spread.
+//!
+//! Asked for each partition of a finished assignment, by every report that judges one.
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    vec,
+    vec::Vec,
+};
+
+use crate::{
+    analysis::{BrokerIndex, BrokerStatus, NotChecked},
+    cluster::{Broker, BrokerId, Cluster},
+    error::Error,
+    placement::{Eligibility, EligibleSet},
+    state::is_stopped_in_unknown_rack,
+};
+
+/// Up to so many replicas are compared with each other, more are sorted.
+const FEW: usize = 16;
+
+/// A cluster and its rules, ready to judge assignments.
+#[derive(Debug)]
+pub struct Judge<'a> {
+    cluster: &'a Cluster,
+    eligibility: &'a Eligibility<'a>,
+    index: BrokerIndex,
+    /// In the order of the index.
+    members: Vec<Member>,
+    /// In the order of the eligibility's sets.
+    sets: Vec<Set>,
+    rack_aware: bool,
+    racks_known: bool,
+    /// How many racks the cluster has.
+    racks: usize,
+}
+
+/// What is asked of a broker for each of its replicas.
+#[derive(Clone, Copy, Debug, Default)]
+struct Member {
+    /// Its place in the cluster's list.
+    place: usize,
+    /// Its rack as a number; no rack is 0.
+    rack: u32,
+    fenced: bool,
+}
+
+/// An eligible set.
+#[derive(Debug)]
+struct Set {
+    brokers: BrokerIndex,
+    /// How many racks they are in.
+    racks: usize,
+}
+
+impl<'a> Judge<'a> {
+    /// Makes the sets ready.
+    #[must_use]
+    pub fn new(cluster: &'a Cluster, eligibility: &'a Eligibility<'a>, rack_aware: bool) -> Self {
+        let brokers = cluster.brokers();
+        let index = BrokerIndex::of_brokers(brokers);
+        let names: BTreeSet<&str> = brokers.iter().filter_map(|broker| broker.rack.name()).collect();
+        let numbers: BTreeMap<&str, u32> = names.into_iter().zip(1..).collect();
+        let mut members = vec![Member::default(); brokers.len()];
+        for (place, broker) in brokers.iter().enumerate() {
+            if let Some(member) = index.place(broker.id).and_then(|at| members.get_mut(at)) {
+                let rack = broker.rack.name().and_then(|name| numbers.get(name)).copied().unwrap_or(0);
+                *member = Member { place, rack, fenced: broker.fenced };
+            }
+        }
+        let racks_known = rack_aware && !numbers.is_empty();
+        let mut judge = Self {
+            cluster,
+            eligibility,
+            rack_aware,
+            racks_known,
+            racks: 0,
+            index,
+            members,
+            sets: Vec::new(),
+        };
+        judge.racks = judge.racks_of(&judge.located(judge.index.ids()));
+        for set in eligibility.sets() {
+            let racks = judge.racks_of(&judge.located(&set.brokers));
+            judge.sets.push(Set { brokers: BrokerIndex::of(set.brokers.clone()), racks });
+        }
+        judge
+    }
+
+    /// The cluster.
+    #[must_use]
+    pub const fn cluster(&self) -> &'a Cluster {
+        self.cluster
+    }
+
+    /// The rules over the cluster.
+    #[must_use]
+    pub const fn eligibility(&self) -> &'a Eligibility<'a> {
+        self.eligibility
+    }
+
+    /// Whether racks are looked at at all.
+    #[must_use]
+    pub const fn looks_at_racks(&self) -> bool {
+        self.rack_aware
+    }
+
+    /// Whether they are, and some broker has one.
+    #[must_use]
+    pub const fn knows_racks(&self) -> bool {
+        self.racks_known
+    }
+
+    /// The cluster's brokers by id.
+    #[must_use]
+    pub const fn index(&self) -> &BrokerIndex {
+        &self.index
+    }
+
+    /// A broker of the cluster.
+    #[must_use]
+    pub fn broker(&self, id: BrokerId) -> Option<&'a Broker> {
+        self.cluster.brokers().get(self.member(id)?.place)
+    }
+
+    /// Whether a broker is registered and not fenced.
+    #[must_use]
+    pub fn is_up(&self, id: BrokerId) -> bool {
+        self.member(id).is_some_and(|member| !member.fenced)
+    }
+
+    /// What a broker can do for a reassignment.
+    #[must_use]
+    pub fn status(&self, id: BrokerId) -> BrokerStatus {
+        BrokerStatus::of(self.broker(id))
+    }
+
+    /// What the cluster and the rules do not allow to check.
+    pub(crate) fn not_checked(&self) -> Vec<NotChecked> {
+        let lacks = [
+            (self.eligibility.active_rules().is_empty(), NotChecked::ISOLATION),
+            (self.rack_aware && self.cluster.racks_unknown(), NotChecked::RACKS),
+            (
+                self.racks_known && self.cluster.brokers().iter().any(is_stopped_in_unknown_rack),
+                NotChecked::STOPPED_RACKS,
+            ),
+        ];
+        lacks.into_iter().filter(|(lacks, _)| *lacks).map(|(_, check)| check).collect()
+    }
+
+    /// Whether a rule that counts confines the partitions of a set to a pod.
+    #[must_use]
+    pub fn confines(&self, set: usize) -> bool {
+        self.set(set).is_some_and(|set| set.pod.is_some())
+    }
+
+    /// Over how many racks a set could spread this many replicas, and over how many the cluster could: if that is more.
+    #[must_use]
+    pub(crate) fn set_narrow(&self, set: usize, replicas: usize) -> Option<(usize, usize)> {
+        let racks = self.sets.get(set).filter(|_| self.racks_known)?.racks;
+        (racks < replicas.min(self.racks)).then_some((racks, self.racks))
+    }
+
+    /// Whether Kafka refuses a plan that names this broker, even for a replica that stays: if it is not registered, or all
+    /// its log directories are cordoned. Source: `ReplicationControlManager.validateManualPartitionAssignment`.
+    pub(crate) fn is_refused(&self, id: BrokerId) -> bool {
+        self.broker(id).is_none_or(|broker| broker.cordoned)
+    }
+
+    /// The rack of a registered broker as a number; the same for all where racks do not count.
+    pub(crate) fn rack_number(&self, id: BrokerId) -> Option<u32> {
+        Some(if self.racks_known { self.member(id)?.rack } else { 0 })
+    }
+
+    fn member(&self, id: BrokerId) -> Option<&Member> {
+        self.members.get(self.index.place(id)?)
+    }
+
+    /// The set of a partition, as a place in the eligibility's sets.
+    ///
+    /// # Errors
+    /// `CONFLICTING_POD_RULES`.
+    pub fn set_of(&self, partition: i32) -> Result<usize, Error> {
+        Ok(self.eligibility.set_of(partition.unsigned_abs())?)
+    }
+
+    /// A set.
+    #[must_use]
+    pub fn set(&self, at: usize) -> Option<&'a EligibleSet> {
+        self.eligibility.sets().get(at)
+    }
+
+    /// The brokers of each set, in the order of the eligibility's sets.
+    pub(crate) fn all_members(&self) -> impl Iterator<Item = &BrokerIndex> {
+        self.sets.iter().map(|set| &set.brokers)
+    }
+
+    /// The brokers of a set.
+    #[must_use]
+    pub fn members(&self, set: usize) -> Option<&BrokerIndex> {
+        Some(&self.sets.get(set)?.brokers)
+    }
+
+    /// The replicas that are on brokers of the cluster which the set does not have.
+    #[must_use]
+    pub fn misplaced(&self, set: usize, replicas: &[BrokerId]) -> Vec<BrokerId> {
+        let mut misplaced = Vec::new();
+        if let Some(members) = self.members(set) {
+            for id in replicas {
+                if members.place(*id).is_none() && self.index.place(*id).is_some() {
+                    misplaced.push(*id);
+                }
+            }
+        }
+        misplaced
+    }
+
+    /// Over how many racks the replicas are spread, and over how many they could be: if that is more.
+    #[must_use]
+    pub fn narrow(&self, set: usize, replicas: &[BrokerId]) -> Option<(usize, usize)> {
+        let racks = self.sets.get(set).filter(|_| self.racks_known)?.racks;
+        let (has, could) = (self.racks_of(replicas), racks.min(replicas.len()));
+        (has < could).then_some((has, could))
+    }
+
+    /// Returns the brokers whose racks count towards the possible spread.
+    pub(crate) fn located(&self, brokers: &[BrokerId]) -> Vec<BrokerId> {
+        brokers
+            .iter()
+            .copied()
+            .filter(|id| !self.broker(*id).is_some_and(is_stopped_in_unknown_rack))
+            .collect()
+    }
+
+    /// How many racks these brokers are in. No rack counts as one more; brokers that are not there, as none.
+    ///
+    /// Asked for every partition: the few replicas of one are compared with each other, without taking memory.
+    fn racks_of(&self, brokers: &[BrokerId]) -> usize {
+        let rack = |id: &BrokerId| self.member(*id).map(|member| member.rack);
+        if brokers.len() <= FEW {
+            let mut seen = [0; FEW];
+            let mut count = 0;
+            for of in brokers.iter().filter_map(rack) {
+                if seen.iter().take(count).all(|other| *other != of)
+                    && let Some(entry) = seen.get_mut(count)
+                {
+                    *entry = of;
+                    count += 1;
+                }
+            }
+            return count;
+        }
+        brokers.iter().filter_map(rack).collect::<BTreeSet<u32>>().len()
+    }
+}

@@ -1,0 +1,316 @@
+//! Two assignments side by side: what moves, what only changes its order, who leads.
+//!
+//! Replicas are compared as sets, because only a broker that had none has to copy data; their order is compared at the
+//! first place, because that broker is the preferred leader:
+//!
+//! ```text
+//! [0,2,1] -> [2,3,0]   moved       adds 3, removes 1, preferred leader 0 -> 2
+//! [1,0,2] -> [0,1,2]   reordered   preferred leader 1 -> 0
+//! [1,0,2] -> [1,2,0]   reordered
+//! [1 /a]  -> [1 /b]    directories
+//! ```
+
+use alloc::{
+    collections::BTreeSet,
+    format,
+    string::{String, ToString},
+    sync::Arc,
+    vec::Vec,
+};
+use core::cmp::Ordering;
+use serde::Serialize;
+
+use crate::{
+    analysis::{BrokerIndex, DirectoryMove, DirectoryMoves, Finding},
+    cluster::BrokerId,
+    state::{Row, missing},
+    value::{Note, brief},
+};
+
+/// What becomes of a partition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "lowercase")]
+pub enum ChangeKind {
+    /// The same brokers in another order: no data moves.
+    Reordered,
+    /// The same brokers in the same order, and another log directory on one of them.
+    Directories,
+    /// Other brokers.
+    Moved,
+    /// It is on the second side alone.
+    Added,
+    /// It is on the first side alone.
+    Removed,
+}
+
+/// What two assignments have in common, and what not.
+///
+/// ```json
+/// {"summary": {"partitions": 3, "unchanged": 0, "partitionsWithDataMove": 2, "partitionsOrderOnly": 1,
+///              "replicasAdded": 2, "replicasRemoved": 2, "preferredLeaderChanges": 3, "replicationFactorChanges": 0,
+///              "directoryMoves": 0, "directoriesUnknown": 0, "onlyBefore": 0, "onlyAfter": 0},
+///  "partitions": [{"topic": "first", "partition": 0, "change": "moved", "before": [0, 2, 1], "after": [2, 3, 0],
+///                  "adds": [3], "removes": [1], "reason": "adds 3; removes 1; preferred leader 0 -> 2"}],
+///  "brokers": [{"broker": 0, "leadersBefore": 1, "leadersAfter": 1, "replicasBefore": 3, "replicasAfter": 3}],
+///  "findings": [], "notes": []}
+/// ```
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Diff {
+    /// The counts.
+    pub summary: DiffSummary,
+    /// The partitions that differ, by topic and partition.
+    pub partitions: Vec<PartitionChange>,
+    /// What each broker carries, ascending by id.
+    pub brokers: Vec<BrokerChange>,
+    /// What keeps the second side from being reached; empty unless brokers were given.
+    pub findings: Vec<Finding>,
+    /// What the readers of the inputs had to say.
+    pub notes: Vec<Note>,
+}
+
+/// Counts over all partitions.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct DiffSummary {
+    /// Partitions on both sides.
+    pub partitions: u64,
+    /// Partitions of those that are the same.
+    pub unchanged: u64,
+    /// Partitions that get a broker which has to copy data, or lose one.
+    pub partitions_with_data_move: u64,
+    /// Partitions whose brokers only change places.
+    pub partitions_order_only: u64,
+    /// Replicas that have to be copied.
+    pub replicas_added: u64,
+    /// Replicas that go away.
+    pub replicas_removed: u64,
+    /// Partitions whose first replica changes.
+    pub preferred_leader_changes: u64,
+    /// Partitions whose number of replicas changes.
+    pub replication_factor_changes: u64,
+    /// Replicas that change their log directory and keep their broker.
+    pub directory_moves: u64,
+    /// Replicas that are to be in a directory, where the first side does not say which they are in.
+    pub directories_unknown: u64,
+    /// Partitions of the first side alone. For a plan, those that it leaves as they are.
+    pub only_before: u64,
+    /// Partitions of the second side alone.
+    pub only_after: u64,
+}
+
+/// A partition that differs.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct PartitionChange {
+    /// The topic.
+    pub topic: Arc<str>,
+    /// The partition's id.
+    pub partition: i32,
+    /// What becomes of it.
+    pub change: ChangeKind,
+    /// Its replicas on the first side, if it is there.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub before: Option<Vec<BrokerId>>,
+    /// Its replicas on the second side, if it is there.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub after: Option<Vec<BrokerId>>,
+    /// The brokers that get a replica, in the order of the second side, if it is on both.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub adds: Option<Vec<BrokerId>>,
+    /// The brokers that lose one, in the order of the first side, if it is on both.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub removes: Option<Vec<BrokerId>>,
+    /// Why the partition is listed, in words.
+    pub reason: String,
+}
+
+/// What a broker carries on both sides.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct BrokerChange {
+    /// The broker.
+    pub broker: BrokerId,
+    /// Partitions whose first replica it is on the first side.
+    #[serde(rename = "leadersBefore")]
+    pub preferred_leaders_before: u64,
+    /// Partitions whose first replica it is on the second side.
+    #[serde(rename = "leadersAfter")]
+    pub preferred_leaders_after: u64,
+    /// Partitions of which it has a replica on the first side.
+    pub replicas_before: u64,
+    /// Partitions of which it has a replica on the second side.
+    pub replicas_after: u64,
+}
+
+/// Compares two assignments, whose rows may come in any order; no partition appears twice in one of them.
+///
+/// If the second is a plan, partitions that it does not name stay as they are and are not listed.
+#[must_use]
+pub fn diff(before: &[Row<'_>], after: &[Row<'_>], after_is_plan: bool) -> Diff {
+    diff_with_recreated(before, after, after_is_plan, &BTreeSet::new())
+}
+
+/// Like [`diff`], but lists every partition of the `recreated` topics as removed and added.
+pub(crate) fn diff_with_recreated(
+    before: &[Row<'_>],
+    after: &[Row<'_>],
+    after_is_plan: bool,
+    recreated: &BTreeSet<&str>,
+) -> Diff {
+    let mut diff = Diff::default();
+    let index = BrokerIndex::new(before.iter().chain(after).flat_map(|row| row.replicas).copied());
+    diff.brokers =
+        index.ids().iter().map(|id| BrokerChange { broker: *id, ..BrokerChange::default() }).collect();
+    let (before, after) = (sorted(before), sorted(after));
+    let (mut before, mut after) = (before.iter().peekable(), after.iter().peekable());
+    loop {
+        let order = match (before.peek(), after.peek()) {
+            (None, None) => break,
+            (Some(_), None) => Ordering::Less,
+            (None, Some(_)) => Ordering::Greater,
+            (Some(before), Some(after))
+                if before.topic == after.topic && recreated.contains(before.topic) =>
+            {
+                Ordering::Less
+            }
+            (Some(before), Some(after)) => before.key().cmp(&after.key()),
+        };
+        let before = if order == Ordering::Greater { None } else { before.next() };
+        let after = if order == Ordering::Less { None } else { after.next() };
+        // A plan does not say what becomes of the partitions that it leaves out.
+        let stays = after_is_plan && after.is_none();
+        diff.count_brokers(&index, before, if stays { before } else { after });
+        match (before, after) {
+            (Some(before), Some(after)) => diff.compare(before, after),
+            (Some(before), None) => {
+                diff.summary.only_before += 1;
+                if !stays {
+                    let mut change = diff.change(before, ChangeKind::Removed, "only before".into());
+                    change.before = Some(before.replicas.into());
+                    diff.partitions.push(change);
+                }
+            }
+            (None, Some(after)) => {
+                diff.summary.only_after += 1;
+                let mut change = diff.change(after, ChangeKind::Added, "only after".into());
+                change.after = Some(after.replicas.into());
+                diff.partitions.push(change);
+            }
+            (None, None) => {}
+        }
+    }
+    diff
+}
+
+fn sorted<'a, 'r>(rows: &'a [Row<'r>]) -> Vec<&'a Row<'r>> {
+    let mut rows: Vec<_> = rows.iter().collect();
+    rows.sort_by_key(|row| row.key());
+    rows
+}
+
+impl Diff {
+    fn count_brokers(&mut self, index: &BrokerIndex, before: Option<&&Row<'_>>, after: Option<&&Row<'_>>) {
+        for (at, broker) in before.map_or(&[][..], |row| row.replicas).iter().enumerate() {
+            if let Some(load) = index.place(*broker).and_then(|at| self.brokers.get_mut(at)) {
+                load.replicas_before += 1;
+                load.preferred_leaders_before += u64::from(at == 0);
+            }
+        }
+        for (at, broker) in after.map_or(&[][..], |row| row.replicas).iter().enumerate() {
+            if let Some(load) = index.place(*broker).and_then(|at| self.brokers.get_mut(at)) {
+                load.replicas_after += 1;
+                load.preferred_leaders_after += u64::from(at == 0);
+            }
+        }
+    }
+
+    /// A partition of both sides.
+    fn compare(&mut self, before: &Row<'_>, after: &Row<'_>) {
+        let summary = &mut self.summary;
+        summary.partitions += 1;
+        let dir_of = |broker| {
+            let at = before.replicas.iter().position(|id| *id == broker)?;
+            before.log_dirs?.get(at).cloned()
+        };
+        let moves = DirectoryMoves::new(after, |broker| before.replicas.contains(&broker), dir_of);
+        summary.directory_moves += moves.known.len() as u64;
+        summary.directories_unknown += moves.unknown.len() as u64;
+        let moves = moves.known;
+        let is_same = before.replicas == after.replicas;
+        if is_same && moves.is_empty() {
+            summary.unchanged += 1;
+            return;
+        }
+        let adds = missing(after.replicas, before.replicas);
+        let removes = missing(before.replicas, after.replicas);
+        let leaders = before.replicas.first().zip(after.replicas.first());
+        let leader_change = leaders.filter(|(before, after)| before != after);
+        summary.replicas_added += adds.len() as u64;
+        summary.replicas_removed += removes.len() as u64;
+        summary.preferred_leader_changes += u64::from(leader_change.is_some());
+        summary.replication_factor_changes += u64::from(before.factor() != after.factor());
+        let kind = if is_same {
+            ChangeKind::Directories
+        } else if adds.is_empty() && removes.is_empty() {
+            summary.partitions_order_only += 1;
+            ChangeKind::Reordered
+        } else {
+            summary.partitions_with_data_move += 1;
+            ChangeKind::Moved
+        };
+        let mut change = self.change(before, kind, reason(&adds, &removes, leader_change, &moves));
+        change.before = Some(before.replicas.into());
+        change.after = Some(after.replicas.into());
+        change.adds = Some(adds);
+        change.removes = Some(removes);
+        self.partitions.push(change);
+    }
+
+    /// A change of the partition of a row; its replicas are for the caller to fill in.
+    fn change(&self, row: &Row<'_>, change: ChangeKind, reason: String) -> PartitionChange {
+        let last = self.partitions.last().map(|last| &last.topic).filter(|topic| &***topic == row.topic);
+        PartitionChange {
+            topic: last.map_or_else(|| row.topic.into(), Arc::clone),
+            partition: row.partition,
+            change,
+            before: None,
+            after: None,
+            adds: None,
+            removes: None,
+            reason,
+        }
+    }
+}
+
+/// Why a partition of both sides is listed: "adds 3; removes 1; preferred leader 0 -> 2".
+fn reason(
+    adds: &[BrokerId],
+    removes: &[BrokerId],
+    leader_change: Option<(&BrokerId, &BrokerId)>,
+    moves: &[DirectoryMove],
+) -> String {
+    let mut parts = Vec::new();
+    if !adds.is_empty() {
+        parts.push(format!("adds {}", joined(adds)));
+    }
+    if !removes.is_empty() {
+        parts.push(format!("removes {}", joined(removes)));
+    }
+    if let Some((before, after)) = leader_change {
+        parts.push(format!("preferred leader {before} -> {after}"));
+    }
+    for DirectoryMove { broker, from_dir, to_dir, .. } in moves {
+        parts.push(format!("broker {broker}: {} -> {}", brief(from_dir), brief(to_dir)));
+    }
+    if parts.is_empty() { "followers in another order".into() } else { parts.join("; ") }
+}
+
+/// All ids, however many: the reader of a change may act on them.
+fn joined(ids: &[BrokerId]) -> String {
+    ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
+}

@@ -1,0 +1,422 @@
+//! A plan held against a cluster, before anybody executes it.
+//!
+//! [`FindingCode`] says what is found. What Kafka would refuse or never finish is an error; what it would do, and nobody wants, is a warning.
+//!
+//! An audit of what stands when the plan has been executed finds nothing that neither an audit of today nor this check
+//! finds. So skew is that of all partitions, those of the plan in their new places; what is skewed already, on the same
+//! broker, is not the plan's doing. Without the current assignment or the brokers, the plan's own partitions are weighed:
+//! nobody may lead more than twice an even share of them.
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
+    vec,
+    vec::Vec,
+};
+
+use crate::{
+    analysis::{
+        Block, BlockKind, BrokerIndex, BrokerStatus, DirectoryMove, DirectoryMoves, Feasibility, Finding,
+        FindingCode, Judge, KafkaVersion, Severity, Topics,
+        balance::{Extent, SetCount},
+        located, min_isr,
+        partitions::checks::{
+            self, About, PODLESS, marked_for_deletion, needs_all_replicas, skewed, unavailable,
+        },
+        topics_of,
+    },
+    cluster::{Broker, BrokerId},
+    error::{Error, count_of, listed, named},
+    state::{ClusterState, PartitionState, ReplicaCounts, Row, missing},
+    value::brief,
+};
+
+/// What a plan is held against besides its cluster.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct PlanOptions {
+    /// The cluster's `min.insync.replicas`, for topics that do not show their own.
+    pub min_isr: Option<u32>,
+    /// The release of Kafka that runs the plan.
+    pub kafka_version: KafkaVersion,
+}
+
+/// Checks a plan. What is not given is not looked at.
+///
+/// # Errors
+/// `CONFLICTING_POD_RULES`.
+pub fn check_plan(
+    plan: &[Row<'_>],
+    judge: Option<&Judge<'_>>,
+    current: Option<&ClusterState>,
+    options: PlanOptions,
+) -> Result<Vec<Finding>, Error> {
+    let mut all = Vec::new();
+    let findings = &mut all;
+    let topics = current.map(topics_of);
+    let (mut unchanged, mut podless, mut directories) = (0, BTreeMap::new(), Vec::new());
+    let mut in_flight = false;
+    for row in plan {
+        let now = topics.as_ref().map(|topics| partition_of(topics, row));
+        let before = now.flatten().map(|now| missing(&now.replicas, &now.adding)).unwrap_or_default();
+        let mut about = About { row, findings };
+        about.duplicates();
+        if let Some(None) = now {
+            about.add(
+                FindingCode::UnknownPartition,
+                Severity::Error,
+                "the current assignment has no such partition",
+                &[],
+            );
+        }
+        if let Some(judge) = judge {
+            brokers(&mut about, judge, &before, &mut podless);
+            let set = judge.set_of(row.partition)?;
+            about.misplaced(judge, set, [FindingCode::IsolationBroken; 2]);
+            about.narrow(judge, set);
+        }
+        if let Some(Some((topic, now))) = topics.as_ref().map(|topics| located(topics, row)) {
+            let min_isr = min_isr(topic, options.min_isr);
+            let status = |id| judge.map_or(BrokerStatus::LIVE, |judge| judge.status(id));
+            let feasibility = Feasibility::new(now, row.replicas, options.kafka_version, status);
+            unchanged += usize::from(!changes(&mut about, now, &feasibility, &mut directories));
+            in_flight |= now.is_moving();
+            ends(&mut about, now, &feasibility, min_isr, options.kafka_version);
+        }
+    }
+    let topics = topics.unwrap_or_default();
+    mixed_factors(plan, &topics, findings);
+    of_topics(plan, &topics, options.min_isr, findings);
+    if let Some(judge) = judge.filter(|judge| judge.eligibility().active_rules().is_empty()) {
+        leaves_pods(plan, judge, &topics, findings);
+    }
+    for (id, count) in podless {
+        let message = format!("broker {id} {PODLESS}; the plan gives it {}", count_of("replica", count));
+        findings.push(
+            Finding::new(FindingCode::PodlessBroker, Severity::Warning, message).with_brokers([id].into()),
+        );
+    }
+    match (judge, current) {
+        (Some(judge), Some(current)) => new_skew(plan, judge, current, findings)?,
+        _ => leader_skew(plan, judge, findings)?,
+    }
+    let is_idle = unchanged == plan.len() && unchanged > 0;
+    if !directories.is_empty() {
+        let message = format!(
+            "the plan names log directories, and it is not known whether {} would change its own: {}",
+            count_of("replica", directories.len()),
+            listed(&directories)
+        );
+        let severity = if is_idle { Severity::Warning } else { Severity::Info };
+        findings.push(Finding::new(FindingCode::DirectoriesUnknown, severity, message));
+    }
+    if is_idle {
+        let but = if directories.is_empty() { "" } else { ", but perhaps for their log directories" };
+        let message = if in_flight {
+            format!("every partition of the plan has these replicas already, or is on its way to them{but}")
+        } else {
+            format!(
+                "every partition of the plan has these replicas already{but}; is it the saved current assignment?"
+            )
+        };
+        findings.push(Finding::new(FindingCode::PlanChangesNothing, Severity::Warning, message));
+    }
+    Ok(all)
+}
+
+fn partition_of<'a>(topics: &Topics<'a>, row: &Row<'_>) -> Option<&'a PartitionState> {
+    located(topics, row).map(|(_, partition)| partition)
+}
+
+/// What is wrong with the brokers of a partition. Counts the replicas that brokers without a pod are to get.
+fn brokers(
+    about: &mut About<'_>,
+    judge: &Judge<'_>,
+    before: &[BrokerId],
+    podless: &mut BTreeMap<BrokerId, u64>,
+) {
+    let has_rules = !judge.eligibility().active_rules().is_empty();
+    let new: BTreeSet<BrokerId> = missing(about.row.replicas, before).into_iter().collect();
+    for id in about.row.replicas {
+        let kept = !new.contains(id);
+        let broker = judge.broker(*id);
+        if !kept && has_rules && broker.is_some_and(|broker| broker.pod.is_none()) {
+            *podless.entry(*id).or_default() += 1;
+        }
+        let Some(state) = broker.map_or(Some("not registered"), unavailable) else { continue };
+        let (code, severity, what) = match (broker, kept) {
+            (None, true) => (
+                FindingCode::MissingBrokerKept,
+                Severity::Warning,
+                "it has the replica already and keeps it, and Kafka refuses the plan unless the broker is only down",
+            ),
+            (None, false) => (
+                FindingCode::UnknownBroker,
+                Severity::Error,
+                "Kafka refuses a plan that puts a new replica there",
+            ),
+            (Some(Broker { cordoned: true, .. }), _) => {
+                (FindingCode::UnavailableBroker, Severity::Error, "Kafka refuses a plan with a replica there")
+            }
+            (_, true) => (
+                FindingCode::UnavailableBrokerKept,
+                Severity::Info,
+                "it has the replica already and keeps it",
+            ),
+            (_, false) => {
+                (FindingCode::UnavailableBroker, Severity::Error, "a new replica there would never catch up")
+            }
+        };
+        about.add(code, severity, format!("broker {id} is {state}; {what}"), &[*id]);
+    }
+}
+
+/// How a partition differs from what it is now. Says whether the plan changes anything; adds the replicas to `directories`
+/// that may change theirs.
+fn changes(
+    about: &mut About<'_>,
+    now: &PartitionState,
+    feasibility: &Feasibility,
+    directories: &mut Vec<String>,
+) -> bool {
+    let row = about.row;
+    let same_lists = !feasibility.changes && now.replicas.starts_with(row.replicas);
+    let contradicts = |block: &Block| matches!(block.kind, BlockKind::CancelFirst | BlockKind::StillRemoved);
+    let contradicts = feasibility.blocks.iter().any(contradicts);
+    if now.is_moving() && !same_lists && !contradicts {
+        let dropped = missing(&now.adding, row.replicas);
+        let dropped = if dropped.is_empty() {
+            String::new()
+        } else {
+            format!("; what was copied to {} is deleted", named(&dropped))
+        };
+        about.add(
+            FindingCode::ReassignmentInFlight,
+            Severity::Warning,
+            format!("it is being reassigned now; this plan replaces that reassignment{dropped}"),
+            &now.adding,
+        );
+    }
+    about.observers(&now.observers);
+    // The merged list of a reassignment in flight names it, and not so many replicas.
+    let is_same = now.replicas == row.replicas || now.is_moving() && same_lists;
+    let (has, gets) = (now.target_count(), row.replicas.len());
+    if has != gets && !is_same {
+        about.add(
+            FindingCode::ReplicationFactorChange,
+            Severity::Warning,
+            format!("from {} to {gets}", count_of("replica", has)),
+            &[],
+        );
+    }
+    let dirs = now.log_dirs.as_deref().unwrap_or_default();
+    let dir_of = |broker| {
+        let place = now.replicas.iter().position(|id| *id == broker)?;
+        dirs.get(place).cloned()
+    };
+    let moves = DirectoryMoves::new(row, |broker| now.replicas.contains(&broker), dir_of);
+    for DirectoryMove { broker, from_dir, to_dir, .. } in &moves.known {
+        let what =
+            format!("on broker {broker}, its replica moves from {} to {}", brief(from_dir), brief(to_dir));
+        about.add(FindingCode::DirectoryMove, Severity::Info, what, &[*broker]);
+    }
+    directories.extend(
+        moves.unknown.iter().map(|broker| format!("{}-{} on broker {broker}", row.topic, row.partition)),
+    );
+    if !is_same || !moves.known.is_empty() {
+        return true;
+    }
+    let what = if now.is_moving() {
+        "the same reassignment is in flight already, so Kafka changes nothing"
+    } else {
+        "has these replicas already"
+    };
+    about.add(FindingCode::NoOp, Severity::Info, what, &[]);
+    false
+}
+
+/// How the reassignment of a partition ends, if it does.
+fn ends(
+    about: &mut About<'_>,
+    now: &PartitionState,
+    feasibility: &Feasibility,
+    min_isr: u32,
+    version: KafkaVersion,
+) {
+    for block in &feasibility.blocks {
+        // What is wrong with the brokers themselves is said already, broker by broker.
+        if !matches!(
+            block.kind,
+            BlockKind::NotRegistered | BlockKind::Cordoned | BlockKind::NewReplicaUnavailable
+        ) {
+            about.add(block.code(), Severity::Error, block.message(version), &block.brokers);
+        }
+    }
+    if let Some(completed) = feasibility.completed.as_ref().filter(|_| feasibility.changes) {
+        about.completed(now, completed, min_isr);
+    }
+}
+
+/// What there is to say of a topic of the plan, once.
+fn of_topics(plan: &[Row<'_>], topics: &Topics<'_>, given: Option<u32>, findings: &mut Vec<Finding>) {
+    let mut fewest: BTreeMap<&str, usize> = BTreeMap::new();
+    for row in plan {
+        let entry = fewest.entry(row.topic).or_insert(usize::MAX);
+        *entry = row.replicas.len().min(*entry);
+    }
+    for (name, replicas) in fewest {
+        let Some(topic) = topics.get(name) else { continue };
+        if topic.marked_for_deletion {
+            findings.push(marked_for_deletion(name));
+        }
+        let min_isr = min_isr(topic, given);
+        if min_isr > 1 && replicas <= min_isr as usize {
+            findings.push(needs_all_replicas(name, min_isr, replicas));
+        }
+    }
+}
+
+/// Partitions that are in one pod now, and have a replica in another when the plan has been executed.
+fn leaves_pods(plan: &[Row<'_>], judge: &Judge<'_>, topics: &Topics<'_>, findings: &mut Vec<Finding>) {
+    let pod_of = |id: &BrokerId| judge.broker(*id).and_then(|broker| broker.pod.as_deref());
+    let mut leaving: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+    for row in plan {
+        let Some(now) = partition_of(topics, row).filter(|now| now.replicas != row.replicas) else {
+            continue;
+        };
+        let target = now.target();
+        let Some(pod) = target.first().and_then(pod_of) else { continue };
+        let stays = |id: &BrokerId| pod_of(id).is_none_or(|other| other == pod);
+        if target.iter().all(stays) && !row.replicas.iter().all(stays) {
+            leaving.entry(pod).or_default().push(format!("{}-{}", row.topic, row.partition));
+        }
+    }
+    for (pod, partitions) in leaving {
+        let message = format!(
+            "pods are known, and no rule is given: {} {} pod {}: {}",
+            count_of("partition", partitions.len()),
+            if partitions.len() == 1 { "leaves" } else { "leave" },
+            brief(pod),
+            listed(&partitions)
+        );
+        findings.push(Finding::new(FindingCode::LeavesPod, Severity::Warning, message));
+    }
+}
+
+/// Topics whose partitions differ in their number of replicas when the plan has been executed.
+fn mixed_factors(plan: &[Row<'_>], topics: &Topics<'_>, findings: &mut Vec<Finding>) {
+    let mut rows: Vec<&Row<'_>> = plan.iter().collect();
+    rows.sort_by_key(|row| row.key());
+    for rows in rows.chunk_by(|left, right| left.topic == right.topic) {
+        let Some(topic) = rows.first().map(|row| row.topic) else { continue };
+        let mut counts: Vec<(usize, i32)> =
+            rows.iter().map(|row| (row.replicas.len(), row.partition)).collect();
+        for now in topics.get(topic).map(|topic| topic.partitions.as_slice()).unwrap_or_default() {
+            if rows.binary_search_by_key(&now.partition, |row| row.partition).is_err() {
+                counts.push((now.target_count(), now.partition));
+            }
+        }
+        checks::mixed_factors(topic, &ReplicaCounts::new(counts), findings);
+    }
+}
+
+/// What brokers of one set carry, now and when the plan has been executed.
+struct Carried<'j> {
+    before: SetCount<'j>,
+    after: SetCount<'j>,
+}
+
+/// What each set of brokers carries.
+fn carried<'j>(
+    plan: &[Row<'_>],
+    judge: &'j Judge<'_>,
+    current: &ClusterState,
+) -> Result<Vec<Carried<'j>>, Error> {
+    let plan: BTreeMap<(&str, i32), &[BrokerId]> = plan.iter().map(|row| (row.key(), row.replicas)).collect();
+    let mut sets: Vec<Carried<'_>> = judge
+        .all_members()
+        .map(|members| Carried { before: SetCount::new(members), after: SetCount::new(members) })
+        .collect();
+    for topic in &current.topics {
+        for now in &topic.partitions {
+            let Some(set) = sets.get_mut(judge.set_of(now.partition)?) else { continue };
+            let target = now.target();
+            set.before.add(&target);
+            let planned = plan.get(&(topic.name.as_str(), now.partition));
+            set.after.add(planned.copied().unwrap_or(&target));
+        }
+    }
+    Ok(sets)
+}
+
+/// Preferred leaders that are skewed when the plan has been executed, whether or not they are now.
+pub(crate) fn leaders_left_skewed(
+    plan: &[Row<'_>],
+    judge: &Judge<'_>,
+    current: &ClusterState,
+) -> Result<Vec<Finding>, Error> {
+    let sets = carried(plan, judge, current)?;
+    let mut findings = Vec::new();
+    for (carried, set) in sets.iter().zip(judge.eligibility().sets()) {
+        carried.after.skews(judge, set, sets.len() > 1, &mut findings);
+    }
+    findings.retain(|finding| finding.code == FindingCode::LeaderSkew);
+    Ok(findings)
+}
+
+/// What is skewed when the plan has been executed, and is not now.
+fn new_skew(
+    plan: &[Row<'_>],
+    judge: &Judge<'_>,
+    current: &ClusterState,
+    findings: &mut Vec<Finding>,
+) -> Result<(), Error> {
+    let sets = carried(plan, judge, current)?;
+    let several = sets.len() > 1;
+    for (carried, set) in sets.iter().zip(judge.eligibility().sets()) {
+        let (mut known, mut found) = (Vec::new(), Vec::new());
+        carried.before.skews(judge, set, several, &mut known);
+        carried.after.skews(judge, set, several, &mut found);
+        for mut finding in found {
+            let is_same = |known: &Finding| known.code == finding.code && known.brokers == finding.brokers;
+            if !known.iter().any(is_same) {
+                finding.message.insert_str(0, "when the plan has been executed: ");
+                findings.push(finding);
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Whether the plan's preferred leaders are skewed: of the partitions of one set, over the brokers that have replicas of
+/// them.
+fn leader_skew(
+    plan: &[Row<'_>],
+    judge: Option<&Judge<'_>>,
+    findings: &mut Vec<Finding>,
+) -> Result<(), Error> {
+    let mut sets: BTreeMap<usize, Vec<&[BrokerId]>> = BTreeMap::new();
+    for row in plan {
+        let set = judge.map_or(Ok(0), |judge| judge.set_of(row.partition))?;
+        sets.entry(set).or_default().push(row.replicas);
+    }
+    for rows in sets.into_values() {
+        let index = BrokerIndex::new(rows.iter().copied().flatten().copied());
+        let mut leaders = vec![0_u64; index.ids().len()];
+        for leader in rows.iter().filter_map(|replicas| replicas.first()) {
+            if let Some(count) = index.place(*leader).and_then(|at| leaders.get_mut(at)) {
+                *count += 1;
+            }
+        }
+        let extent = Extent::of(index.ids().iter().copied().zip(leaders));
+        if extent.is_skewed() {
+            let broker = extent.max_broker;
+            let message = skewed(extent.max, extent.total, "preferred leaders", broker, extent.even());
+            findings.push(
+                Finding::new(FindingCode::LeaderSkew, Severity::Warning, message)
+                    .with_brokers([broker].into()),
+            );
+        }
+    }
+    Ok(())
+}

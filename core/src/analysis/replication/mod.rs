@@ -1,0 +1,4 @@
+//! Estimates how much a new replica copies, and for how long.
+
+pub(super) mod copy_time;
+pub(super) mod follower;

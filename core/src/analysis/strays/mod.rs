@@ -1,0 +1,4 @@
+//! Finds logs on disk that the cluster metadata does not list (KIP-550).
+
+pub(super) mod missing;
+pub(super) mod report;

@@ -1,0 +1,185 @@
+//! `blastRadius`: what a set of brokers reaches, and every pod and every rack beside it.
+
+use alloc::{string::String, vec::Vec};
+
+use crate::{
+    analysis::{self, BlastOptions, BlastRadius, WhatIfChoices},
+    api::request::{
+        broker_set::Failing,
+        inputs::{log_dirs_from_input, state_from_input},
+        object::requested,
+        place::RULES,
+        what_if::what_if_from,
+    },
+    cluster::Cluster,
+    error::{Error, ErrorCode},
+    formats::nothing,
+    limits::{MAX_NAME_BYTES, MAX_TOPICS},
+    planning::ruled_cluster::RuledCluster,
+    setter::setter,
+    state::{ClusterState, LogDirs},
+    value::{Field, Note, Value},
+};
+
+/// What [`blast_radius`] is asked.
+///
+/// ```
+/// use podstripe::{
+///     api::{BlastRadiusRequest, Failing, RuledCluster, blast_radius},
+///     cluster::{Broker, Cluster},
+///     state::{ClusterState, PartitionState, TopicState},
+/// };
+///
+/// let cluster = Cluster::new((1..=3).map(|id| Broker::new(id).with_rack(format!("r{id}"))).collect())?;
+/// let mut topic = TopicState { name: "orders".into(), ..TopicState::default() };
+/// topic.partitions.push(PartitionState { replicas: vec![1, 2], ..PartitionState::default() });
+/// let current = ClusterState { topics: vec![topic] };
+/// let request = BlastRadiusRequest::new(current)
+///     .with_cluster(RuledCluster::new(cluster))
+///     .with_failing(Failing::Rack("r1".into()));
+/// let found = blast_radius(&request)?;
+/// assert_eq!(found.radius.map(|radius| radius.led.part), Some(1));
+/// assert_eq!(found.racks[1].hosted.part, 1);
+/// # Ok::<(), podstripe::Error>(())
+/// ```
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct BlastRadiusRequest {
+    /// The topics as they stand.
+    pub current: ClusterState,
+    /// The brokers with their pods and racks, without which neither is known, and the rules, which only
+    /// the listed partitions speak of.
+    pub cluster: RuledCluster,
+    /// The brokers to ask about, besides every pod and every rack.
+    pub failing: Option<Failing>,
+    /// The cluster's `min.insync.replicas`, for topics that do not show their own; 1 if not given.
+    pub min_insync_replicas: Option<u32>,
+    /// What the brokers' log directories hold.
+    pub log_dirs: Option<LogDirs>,
+    /// Other intervals and pod sizes to show.
+    pub what_if: WhatIfChoices,
+    /// Whether to list the condition of every partition.
+    pub list_partitions: bool,
+    /// Groups whose coordinators to name.
+    pub group_ids: Vec<String>,
+    /// What the readers of the inputs had to say; the answer repeats it.
+    pub notes: Vec<Note>,
+}
+
+impl BlastRadiusRequest {
+    /// A request about these topics, on brokers of which nothing is known.
+    #[must_use]
+    pub fn new(current: ClusterState) -> Self {
+        Self {
+            current,
+            cluster: RuledCluster::new(Cluster::default()),
+            failing: None,
+            min_insync_replicas: None,
+            log_dirs: None,
+            what_if: WhatIfChoices::default(),
+            list_partitions: false,
+            group_ids: Vec::new(),
+            notes: Vec::new(),
+        }
+    }
+
+    setter!(fn with_cluster, cluster: RuledCluster);
+    setter!(fn with_failing, failing: Some(Failing));
+    setter!(const fn with_min_insync_replicas, min_insync_replicas: Some(u32));
+    setter!(fn with_log_dirs, log_dirs: Some(LogDirs));
+    setter!(fn with_what_if, what_if: WhatIfChoices);
+    setter!(const fn with_list_partitions, list_partitions: bool);
+    setter!(fn with_group_ids, group_ids: Vec<String>);
+
+    /// Reads a request from plain data.
+    ///
+    /// It has `current`, and may have `brokers`, one of `pod`, `rack` and `brokerIds`, `minInsyncReplicas`, `logDirs`
+    /// (the output of `kafka-log-dirs`), `groupIds`, `listPartitions` and `whatIf`:
+    /// `{"intervals": [10], "podSizes": [3]}`. What brokers reach depends on where replicas are and on no rule: `canary` and
+    /// `rules` only say which pod each listed partition is confined to.
+    ///
+    /// # Errors
+    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    pub fn from_value(request: &Value) -> Result<Self, Error> {
+        requested(request, "a blast radius request", &[&KNOWN, &RULES], |object| {
+            let mut notes = Vec::new();
+            let current = object.required("current", "the topics as they stand")?;
+            let current = state_from_input(&current, &mut notes)?;
+            let cluster = RuledCluster::from_object(&object, &mut notes)?;
+            let failing = Failing::from_object(&object, &cluster.cluster)?;
+            let invalid = ErrorCode::InvalidRequest;
+            let min_insync_replicas = object.optional_number("minInsyncReplicas", i32::MAX, invalid)?;
+            let log_dirs = match object.get("logDirs")? {
+                Some(dirs) => Some(log_dirs_from_input(&dirs, &mut notes)?),
+                None => None,
+            };
+            let what_if = what_if_from(&object, &cluster.cluster)?.unwrap_or_default();
+            let group_ids = match object.get("groupIds")? {
+                Some(field) => {
+                    field.list("group ids", MAX_TOPICS)?.map(group_id).collect::<Result<_, Error>>()?
+                }
+                None => Vec::new(),
+            };
+            let list_partitions = object.flag_or("listPartitions", false)?;
+            Ok(Self {
+                current,
+                cluster,
+                failing,
+                min_insync_replicas,
+                log_dirs,
+                what_if,
+                list_partitions,
+                group_ids,
+                notes,
+            })
+        })
+    }
+}
+
+const KNOWN: [&str; 10] = [
+    "current",
+    "brokers",
+    "pod",
+    "rack",
+    "brokerIds",
+    "minInsyncReplicas",
+    "logDirs",
+    "whatIf",
+    "listPartitions",
+    "groupIds",
+];
+
+fn group_id(field: Field<'_>) -> Result<String, Error> {
+    field.text("the group's id", MAX_NAME_BYTES).map(Into::into)
+}
+
+/// Counts what brokers reach.
+///
+/// # Errors
+/// `INVALID_REQUEST` for a pod or rack that no broker declares, saying which are there; `BROKER_ID_NOT_REGISTERED` for an
+/// id that is neither of the cluster nor has a replica; `CONFLICTING_POD_RULES` for listed partitions; for groups, those of
+/// [`group_coordinators`](analysis::group_coordinators).
+pub fn blast_radius(request: &BlastRadiusRequest) -> Result<BlastRadius, Error> {
+    let BlastRadiusRequest { current, cluster: ruled, failing, .. } = request;
+    let cluster = &ruled.cluster;
+    if current.topics.iter().all(|topic| topic.partitions.is_empty()) {
+        return Err(nothing("current", "partition"));
+    }
+    let brokers = cluster.brokers();
+    let failing = failing.as_ref().map(|failing| failing.resolve(cluster, current)).transpose()?;
+    let options = BlastOptions {
+        min_isr: request.min_insync_replicas,
+        log_dirs: request.log_dirs.as_ref(),
+        what_if: &request.what_if,
+    };
+    let asked = failing.as_ref().map_or_else(Vec::new, |set| set.brokers.clone());
+    let mut found = analysis::blast_radius(current, brokers, failing, options);
+    if request.list_partitions {
+        found.partitions = ruled.judged(|judge| {
+            analysis::topic_conditions(current, judge, &asked, request.min_insync_replicas)
+        })?;
+    }
+    found.groups = analysis::group_coordinators(current, brokers, &request.group_ids)?;
+    found.notes.splice(0..0, request.notes.iter().cloned().chain(ruled.ignored_rules()?));
+    Ok(found)
+}

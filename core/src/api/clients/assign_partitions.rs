@@ -1,0 +1,212 @@
+//! `assignPartitions`: which member of a group reads which partition.
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    string::String,
+    sync::Arc,
+    vec::Vec,
+};
+
+use super::{
+    held_partitions::HeldPartitions,
+    partitioner::{canary_in, partitions_from},
+};
+use crate::{
+    api::request::{inputs::state_from_input, object::requested},
+    client::{self, Assigned, Assignor, CanaryMembers, GroupTopic, Member},
+    error::{Error, ErrorCode},
+    formats::{group_members, names_from},
+    limits::{MAX_MEMBERS, MAX_NAME_BYTES, MAX_PARTITIONS, MAX_SUBSCRIPTIONS, MAX_TOPICS},
+    placement::CanarySpec,
+    planning::place::checks::{check_unique, over},
+    setter::setter,
+    state::{ClusterState, TopicId},
+    value::{Field, Note, Object, Top, Value, brief, opens_json},
+};
+
+/// What [`assign_partitions()`] is asked.
+///
+/// ```
+/// use podstripe::{
+///     api::{AssignPartitionsRequest, assign_partitions},
+///     client::{GroupTopic, Member},
+///     placement::CanarySpec,
+/// };
+///
+/// let members = ["a", "b", "c"].map(|id| Member::new(id, vec!["orders".into()]).with_canary(id == "c"));
+/// let request = AssignPartitionsRequest::new(members.into(), vec![GroupTopic::new("orders", 8, None)])
+///     .with_canary(CanarySpec { interval: 4, ..CanarySpec::default() });
+/// let assigned = assign_partitions(&request);
+/// assert_eq!(assigned.members[2].partitions["orders"], [3, 7]);
+/// assert_eq!(assigned.members[0].partitions["orders"], [0, 1, 2]);
+/// ```
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct AssignPartitionsRequest {
+    /// The members of the group.
+    pub members: Vec<Member>,
+    /// The topics.
+    pub topics: Vec<GroupTopic>,
+    /// Which of the coordinator's assignors assigns.
+    pub assignor: Assignor,
+    /// Which partitions are canary partitions. The pod does not matter.
+    pub canary: CanarySpec,
+    /// Which members are canaries.
+    pub canary_members: CanaryMembers,
+    /// What the readers of the inputs had to say; the answer repeats it.
+    pub notes: Vec<Note>,
+}
+
+impl AssignPartitionsRequest {
+    /// A request without a canary.
+    #[must_use]
+    pub fn new(members: Vec<Member>, topics: Vec<GroupTopic>) -> Self {
+        Self { members, topics, ..Self::default() }
+    }
+
+    setter!(fn with_canary, canary: CanarySpec);
+    setter!(fn with_canary_members, canary_members: CanaryMembers);
+    setter!(const fn with_assignor, assignor: Assignor);
+
+    /// Reads a request from plain data.
+    ///
+    /// It has `members`, a list or what `kafka-consumer-groups --describe --members --verbose` prints, and either `topics`,
+    /// `[{name, partitions, topicId}]`, or `current`, the topics as they stand. It may have `assignor`, `canary`,
+    /// `canaryClientIds`, which are prefixes, and `canaryInstanceIds`.
+    ///
+    /// # Errors
+    /// `INVALID_REQUEST`, `UNKNOWN_TOPIC_OR_PARTITION` for what a member holds, and those of the formats, naming the field.
+    pub fn from_value(request: &Value) -> Result<Self, Error> {
+        let known =
+            ["members", "topics", "current", "assignor", "canary", "canaryClientIds", "canaryInstanceIds"];
+        requested(request, "an assign-partitions request", &[&known], |object| {
+            let mut notes = Vec::new();
+            let topics = topics_in(&object, &mut notes)?;
+            let members = object.required("members", "the members of the group")?;
+            let members = members_in(&members, &topics, &mut notes)?;
+            Ok(Self {
+                members,
+                topics,
+                assignor: object.optional_choice("assignor", &Assignor::NAMES)?.unwrap_or_default(),
+                canary: canary_in(&object)?.unwrap_or_default(),
+                canary_members: CanaryMembers::new(
+                    texts_in(&object, "canaryClientIds")?,
+                    texts_in(&object, "canaryInstanceIds")?,
+                ),
+                notes,
+            })
+        })
+    }
+}
+
+fn texts_in(object: &Object<'_>, name: &'static str) -> Result<Vec<String>, Error> {
+    let Some(field) = object.get(name)? else { return Ok(Vec::new()) };
+    field.list("ids", MAX_MEMBERS)?.map(|id| id.text("an id", MAX_NAME_BYTES).map(Into::into)).collect()
+}
+
+fn topics_in(object: &Object<'_>, notes: &mut Vec<Note>) -> Result<Vec<GroupTopic>, Error> {
+    let topics: Vec<GroupTopic> = match (object.get("topics")?, object.get("current")?) {
+        (Some(topics), None) => {
+            topics.list("topics", MAX_TOPICS)?.map(|topic| topic_from(&topic)).collect::<Result<_, _>>()?
+        }
+        (None, Some(current)) => topics_of(&state_from_input(&current, notes)?),
+        (None, None) => return Err(object.missing("topics", "the topics with their numbers of partitions")),
+        (Some(_), Some(current)) => {
+            return Err(current.error(
+                ErrorCode::InvalidRequest,
+                format_args!("topics and current are both given; expected one of them"),
+            ));
+        }
+    };
+    check_unique(topics.iter().map(|topic| topic.name.as_str()))?;
+    let partitions = topics.iter().map(|topic| u64::from(topic.partitions)).sum();
+    over("topics", partitions, MAX_PARTITIONS, "partitions in all")?;
+    Ok(topics)
+}
+
+fn topic_from(field: &Field<'_>) -> Result<GroupTopic, Error> {
+    let object = field.object("a topic", &["name", "partitions", "topicId"])?;
+    let id = object.get("topicId")?.map(|id| {
+        let text = id.text("the topic's id", MAX_NAME_BYTES)?;
+        TopicId::parse(text).ok_or_else(|| id.expected(format_args!("22 letters or a UUID")))
+    });
+    let partitions = partitions_from(&object.required("partitions", "how many partitions the topic has")?)?;
+    Ok(GroupTopic::new(object.text("name", "the topic's name", MAX_NAME_BYTES)?, partitions, id.transpose()?))
+}
+
+/// A source that shows only some partitions may still say how many there are.
+fn topics_of(state: &ClusterState) -> Vec<GroupTopic> {
+    let topics = state.topics.iter().map(|topic| {
+        let last = topic.partitions.iter().map(|row| row.partition.unsigned_abs() + 1).max();
+        let said = topic.partition_count.and_then(|count| u32::try_from(count).ok());
+        let id = topic.id.as_deref().and_then(TopicId::parse);
+        GroupTopic::new(topic.name.as_str(), said.max(last).unwrap_or(0), id)
+    });
+    topics.collect()
+}
+
+/// The members as data, as JSON, or as `kafka-consumer-groups` prints them.
+fn members_in(field: &Field<'_>, topics: &[GroupTopic], notes: &mut Vec<Note>) -> Result<Vec<Member>, Error> {
+    let names = || topics.iter().map(|topic| topic.name.clone()).collect();
+    let Value::Text(text) = field.value() else { return members_from(field, topics, &names()) };
+    let path = field.path();
+    let (members, subscribed) = if opens_json(text) {
+        (Value::from_json(&path, text)?, names())
+    } else {
+        let (members, read) = group_members(&path, text, notes)?;
+        (members, read.into_iter().collect())
+    };
+    members_from(&Top::of_text(&path, &members).field(), topics, &subscribed)
+}
+
+/// `subscribed` has the topics of members that do not name theirs.
+fn members_from(
+    field: &Field<'_>,
+    topics: &[GroupTopic],
+    subscribed: &Arc<[String]>,
+) -> Result<Vec<Member>, Error> {
+    // Each with its place: keys of an object have no order that an answer may depend on.
+    let sizes: BTreeMap<&str, (usize, u32)> = (topics.iter().enumerate())
+        .map(|(place, topic)| (topic.name.as_str(), (place, topic.partitions)))
+        .collect();
+    let fields: Vec<Field<'_>> = field.list("members", MAX_MEMBERS)?.collect();
+    let mut held = HeldPartitions::new(&sizes, &fields)?;
+    let (mut ids, mut members) = (BTreeSet::new(), Vec::new());
+    let mut subscriptions = 0;
+    for field in fields {
+        let known = ["id", "instanceId", "clientId", "topics", "partitions", "generation", "canary"];
+        let object = field.object("a member", &known)?;
+        let text = |name, what| object.optional_text(name, what, MAX_NAME_BYTES);
+        let id = object.text("id", "the member id", MAX_NAME_BYTES)?;
+        if !ids.insert(id) {
+            let field = object.required("id", "the member id")?;
+            return Err(
+                field.error(ErrorCode::InvalidRequest, format_args!("the member {} stands twice", brief(id)))
+            );
+        }
+        let own = match object.get("topics")? {
+            Some(topics) => names_from(&topics)?.into(),
+            None => Arc::clone(subscribed),
+        };
+        subscriptions += own.len() as u64;
+        over("members", subscriptions, MAX_SUBSCRIPTIONS, "subscriptions of members to topics")?;
+        members.push(Member {
+            id: id.into(),
+            instance_id: text("instanceId", "the instance id")?.map(Into::into),
+            client_id: text("clientId", "the client id")?.map(Into::into),
+            topics: own,
+            partitions: held.of(&object)?,
+            canary: object.get("canary")?.map(|flag| flag.flag()).transpose()?,
+        });
+    }
+    Ok(members)
+}
+
+/// Assigns partitions as the group coordinator would, canary members kept to canary partitions.
+#[must_use]
+pub fn assign_partitions(request: &AssignPartitionsRequest) -> Assigned {
+    let AssignPartitionsRequest { members, topics, assignor, canary, canary_members, notes } = request;
+    let mut assigned = client::assign(members, topics, *assignor, canary, canary_members);
+    assigned.notes.splice(0..0, notes.iter().cloned());
+    assigned
+}

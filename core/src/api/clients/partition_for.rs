@@ -1,0 +1,116 @@
+//! `partitionFor`: the partitions that records with these keys go to.
+
+use alloc::vec::Vec;
+use core::iter;
+use serde::Serialize;
+
+use super::partitioner::{PRODUCER, available_in, key_from, partitioner_from};
+use crate::{
+    analysis::Share,
+    api::request::object::requested,
+    client::{Draw, Partitioner},
+    error::Error,
+    limits::MAX_VALUES,
+    value::{Note, Value},
+};
+
+/// What [`partition_for()`] is asked.
+///
+/// ```
+/// use podstripe::{api::{PartitionForRequest, partition_for}, client::{PartitionSet, Partitioner, Traffic}, placement::CanarySpec};
+///
+/// let canary = CanarySpec { interval: 10, ..CanarySpec::default() };
+/// let producer = Partitioner::new(PartitionSet::new(20, &canary, Traffic::Canary), 16_384);
+/// let answer = partition_for(PartitionForRequest::new(producer, vec![Some(b"order-1".to_vec()), None]));
+/// // Nothing was drawn for the record without a key.
+/// assert_eq!(answer.partitions, [Some(9), None]);
+/// ```
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PartitionForRequest {
+    /// The producer's partitioner for the topic.
+    pub partitioner: Partitioner,
+    /// The keys of the records, in order. `None`: a record without a key.
+    pub keys: Vec<Option<Vec<u8>>>,
+    /// The bytes of each record, as far as they are known. They count for records without a key.
+    pub sizes: Vec<u32>,
+    /// Random numbers: each time that records without a key go on to another partition, the next one picks it.
+    pub random: Vec<i32>,
+    /// The partitions that have a leader. `None` if that is not known: then all may be picked.
+    pub available: Option<Vec<i32>>,
+    /// What there is to say of the topic; the answer repeats it.
+    pub notes: Vec<Note>,
+}
+
+impl PartitionForRequest {
+    /// A request about these keys.
+    #[must_use]
+    pub const fn new(partitioner: Partitioner, keys: Vec<Option<Vec<u8>>>) -> Self {
+        Self { partitioner, keys, sizes: Vec::new(), random: Vec::new(), available: None, notes: Vec::new() }
+    }
+
+    /// Reads a request from plain data.
+    ///
+    /// It has `partitions` and `keys`: texts, lists of bytes, and null for a record without a key. It may have `canary`,
+    /// `traffic`, `batchSize`, `hash`, `preserveKeys`, `sizes`, `random` and `available`.
+    ///
+    /// # Errors
+    /// `INVALID_REQUEST`, `INVALID_PARTITIONS`, `INVALID_CONFIG`, `LIMIT_EXCEEDED`, naming the field.
+    pub fn from_value(request: &Value) -> Result<Self, Error> {
+        let own = ["keys", "sizes", "random", "available"];
+        requested(request, "a partition-for request", &[&PRODUCER, &own], |object| {
+            let most = MAX_VALUES as usize;
+            let (partitioner, note) = partitioner_from(&object)?;
+            let keys = object.required("keys", "a list of keys")?.list("keys", most)?;
+            let mut read = Self::new(partitioner, keys.map(|key| key_from(&key)).collect::<Result<_, _>>()?);
+            if let Some(sizes) = object.get("sizes")? {
+                read.sizes = sizes.ids("sizes in bytes", most)?.into_iter().map(i32::unsigned_abs).collect();
+            }
+            if let Some(random) = object.get("random")? {
+                read.random = random.ids("random numbers", most)?;
+            }
+            read.available = available_in(&object, read.partitioner.set().partitions())?;
+            read.notes.extend(note);
+            Ok(read)
+        })
+    }
+}
+
+/// Where records go, and where they would go without the canary rule.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct KeyPartitions {
+    /// The partitions that the traffic uses, of all that the topic has.
+    pub used: Share,
+    /// The partition of each record. `None` for one without a key if the random number that picks it is not given.
+    pub partitions: Vec<Option<u32>>,
+    /// The partition of each key if the producer knew of no canary. `None` for a record without a key.
+    pub without_rule: Vec<Option<u32>>,
+    /// Whether all clients share the topic.
+    pub notes: Vec<Note>,
+    /// The share of all keys that change partition when a producer with this hash adopts the partitioner.
+    pub moved: Share,
+}
+
+/// Says which partitions records go to.
+#[must_use]
+pub fn partition_for(request: PartitionForRequest) -> KeyPartitions {
+    let PartitionForRequest { mut partitioner, keys, sizes, random, available, notes } = request;
+    let set = partitioner.set().clone();
+    let mut random = random.into_iter();
+    let mut draw = || Ok::<_, ()>(Draw { random: random.next().ok_or(())?, available: available.clone() });
+    let sizes = sizes.into_iter().chain(iter::repeat(0));
+    let partitions = keys
+        .iter()
+        .zip(sizes)
+        .map(|(key, size)| partitioner.next(key.as_deref(), size, &mut draw).ok())
+        .collect();
+    KeyPartitions {
+        used: Share { part: set.len().into(), whole: set.partitions().into() },
+        partitions,
+        without_rule: keys.iter().map(|key| Some(partitioner.stock_partition(key.as_deref()?))).collect(),
+        notes,
+        moved: partitioner.moved_keys(),
+    }
+}

@@ -1,0 +1,137 @@
+//! A producer's partitioner from plain data: made once, and then asked for each record.
+
+use alloc::{borrow::ToOwned as _, vec::Vec};
+
+use crate::{
+    api::request::{object::requested, place::canary_from},
+    client::{DEFAULT_BATCH_SIZE, Draw, KeyHash, PartitionSet, Partitioner, Traffic},
+    error::{Error, ErrorCode},
+    limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_VALUES},
+    placement::CanarySpec,
+    value::{Field, Note, Object, Value},
+};
+
+/// The fields that say what a producer sends to a topic.
+pub(crate) const PRODUCER: [&str; 6] =
+    ["partitions", "canary", "traffic", "batchSize", "hash", "preserveKeys"];
+
+/// Makes a partitioner for one topic from `{topic, partitions, canary, traffic, batchSize, hash, preserveKeys}`.
+/// Errors name the topic, if it is given.
+///
+/// Plug-ins of Kafka's clients keep it for as long as the topic has so many partitions: plain data for every record would
+/// take longer than all the rest.
+///
+/// ```
+/// use podstripe::{api::partitioner, value::Value};
+/// let request = Value::from_json("request", r#"{"partitions": 20, "canary": {"interval": 10}, "traffic": "canary"}"#)?;
+/// assert_eq!(partitioner(&request)?.for_key(b"order-1"), 9);
+/// # Ok::<(), podstripe::Error>(())
+/// ```
+///
+/// # Errors
+/// `INVALID_REQUEST`, `INVALID_PARTITIONS`, `INVALID_CONFIG`, naming the field.
+pub fn partitioner(request: &Value) -> Result<Partitioner, Error> {
+    requested(request, "a partitioner", &[&["topic"], &PRODUCER], |object| {
+        let topic = object.optional_text("topic", "the topic's name", MAX_NAME_BYTES)?;
+        match (partitioner_from(&object), topic) {
+            (Err(error), Some(topic)) => Err(error.with_topic(topic)),
+            (read, _) => Ok(read?.0),
+        }
+    })
+}
+
+/// The partition of a producer's next record, from `{key, size, available, random}`.
+///
+/// That is [`Partitioner::next`] for those whose data has yet to be checked. `random` is a number from 0 to 2147483647.
+///
+/// ```
+/// use podstripe::{api::{next_partition, partitioner}, value::Value};
+/// let mut producer = partitioner(&Value::from_json("request", r#"{"partitions": 20}"#)?)?;
+/// let record = Value::from_json("record", r#"{"size": 120, "random": 1, "available": [3, 9]}"#)?;
+/// assert_eq!(next_partition(&mut producer, &record)?, 9);
+/// # Ok::<(), podstripe::Error>(())
+/// ```
+///
+/// # Errors
+/// `INVALID_REQUEST`, `UNKNOWN_TOPIC_OR_PARTITION`, `LIMIT_EXCEEDED`, naming the field.
+pub fn next_partition(partitioner: &mut Partitioner, record: &Value) -> Result<u32, Error> {
+    requested(record, "a record", &[&["key", "size", "available", "random"]], |object| {
+        let key = object.get("key")?.map(|key| key_from(&key)).transpose()?.flatten();
+        let size = object.optional_id("size")?.unwrap_or_default().unsigned_abs();
+        let random = object.id("random", "a random number")?;
+        let available = available_in(&object, partitioner.set().partitions())?;
+        partitioner.next(key.as_deref(), size, || Ok(Draw { random, available }))
+    })
+}
+
+/// The partitions that have a leader, of so many.
+pub(crate) fn available_in(object: &Object<'_>, partitions: u32) -> Result<Option<Vec<i32>>, Error> {
+    let Some(field) = object.get("available")? else { return Ok(None) };
+    let ids = field.ids_in_any_order("partition ids", MAX_VALUES as usize)?;
+    ids.iter().try_for_each(|id| check_there(&field, *id, partitions))?;
+    Ok(Some(ids))
+}
+
+/// Refuses the id of a partition that a topic with so many does not have.
+pub(crate) fn check_there(field: &Field<'_>, id: i32, partitions: u32) -> Result<(), Error> {
+    if id.unsigned_abs() < partitions {
+        return Ok(());
+    }
+    let fault = format_args!("partition {id} is not there; the topic has {partitions}");
+    Err(field.error(ErrorCode::UnknownTopicOrPartition, fault))
+}
+
+/// A key as text, of which the bytes in UTF-8 count, or as a list of bytes.
+pub(crate) fn key_from(field: &Field<'_>) -> Result<Option<Vec<u8>>, Error> {
+    Ok(Some(match field.value() {
+        Value::Null => return Ok(None),
+        Value::List(_) => {
+            let bytes = field.list("bytes", MAX_TEXT_BYTES)?;
+            let byte = |byte: Field<'_>| {
+                let Value::Int(number) = byte.value() else { return None };
+                u8::try_from(*number).ok()
+            };
+            bytes
+                .map(|item| byte(item).ok_or_else(|| item.expected(format_args!("a byte, from 0 to 255"))))
+                .collect::<Result<_, _>>()?
+        }
+        Value::Text(_) => field.text("the key", MAX_TEXT_BYTES)?.as_bytes().to_owned(),
+        _ => return Err(field.expected(format_args!("the key as text or bytes"))),
+    }))
+}
+
+/// The partitioner, and what there is to say if the rule does not cut the topic.
+pub(crate) fn partitioner_from(object: &Object<'_>) -> Result<(Partitioner, Option<Note>), Error> {
+    let partitions = partitions_in(object, "partitions")?;
+    let canary = canary_in(object)?;
+    let traffic = object.optional_choice("traffic", &Traffic::NAMES)?;
+    let set = PartitionSet::new(
+        partitions,
+        canary.as_ref().unwrap_or(&CanarySpec::default()),
+        traffic.unwrap_or_default(),
+    );
+    let batch_size = object.optional_number("batchSize", i32::MAX, ErrorCode::InvalidConfig)?;
+    // Who speaks of no canary at all does not have to be told that there is none.
+    let note =
+        if canary.is_none() && traffic.is_none() { None } else { set.note(&canary.unwrap_or_default()) };
+    let partitioner = Partitioner::new(set, batch_size.unwrap_or(DEFAULT_BATCH_SIZE))
+        .with_hash(object.optional_choice("hash", KeyHash::NAMES)?.unwrap_or_default())
+        .with_preserve_keys(object.flag_or("preserveKeys", false)?);
+    Ok((partitioner, note))
+}
+
+/// How many partitions a topic has.
+pub(crate) fn partitions_in(object: &Object<'_>, name: &'static str) -> Result<u32, Error> {
+    partitions_from(&object.required(name, "how many partitions the topic has")?)
+}
+
+pub(crate) fn partitions_from(field: &Field<'_>) -> Result<u32, Error> {
+    let most = i64::try_from(MAX_PARTITIONS).unwrap_or(i64::MAX);
+    let partitions = field.integer(1, most, ErrorCode::InvalidPartitions)?;
+    u32::try_from(partitions).map_err(|_| field.expected(format_args!("a 32-bit integer")))
+}
+
+/// The canary rule, of which only the interval is of use to clients.
+pub(crate) fn canary_in(object: &Object<'_>) -> Result<Option<CanarySpec>, Error> {
+    object.get("canary")?.map(|canary| canary_from(&canary)).transpose()
+}

@@ -1,0 +1,224 @@
+//! `parse` and `convert`: a text of any kind, as plain data and as another kind.
+
+use alloc::{
+    string::{String, ToString as _},
+    vec::Vec,
+};
+use serde::{Serialize, Serializer};
+
+use crate::{
+    analysis::{PartitionCondition, listed_conditions},
+    api::request::{inputs::half_from, object::requested},
+    cluster::BrokerId,
+    error::Error,
+    formats::{
+        BrokerSetEntry, Content, Document, Format, GenerateOutput, Half, Proposal, names_from, read_document,
+    },
+    limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES},
+    setter::setter,
+    spelling::Name,
+    state::{BrokerList, Group, LogDirs, Plan, TopicFilter, TopicState},
+    value::{Note, Object, Value},
+};
+
+/// What [`parse()`] is asked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ParseRequest<'a> {
+    /// The text.
+    pub text: &'a str,
+    /// What kind of text it is; it is looked at to find out if this is not given.
+    pub format: Option<Format>,
+    /// Which of two plans is meant; both if none is named.
+    pub half: Option<Half>,
+    /// The topics that are asked for.
+    pub topics: TopicFilter,
+}
+
+const KNOWN: [&str; 5] = ["text", "format", "half", "topics", "internalTopics"];
+
+impl<'a> ParseRequest<'a> {
+    /// A request for whatever the text holds.
+    #[must_use]
+    pub const fn new(text: &'a str) -> Self {
+        Self { text, format: None, half: None, topics: TopicFilter::ALL }
+    }
+
+    setter!(const fn with_format, format: Some(Format));
+    setter!(const fn with_half, half: Some(Half));
+    setter!(fn with_topics, topics: TopicFilter);
+
+    /// Reads a request from plain data: `text`, and any of `format`, `half`, `topics` and `internalTopics`.
+    ///
+    /// # Errors
+    /// `INVALID_REQUEST` and `LIMIT_EXCEEDED`, naming the field.
+    pub fn from_value(request: &'a Value) -> Result<Self, Error> {
+        requested(request, "a parse request", &[&KNOWN], |object| Self::read(&object, request))
+    }
+
+    fn read(object: &Object<'_>, request: &'a Value) -> Result<Self, Error> {
+        object.required("text", "the text of one of Kafka's tools")?.text("the text", MAX_TEXT_BYTES)?;
+        let readable: Vec<(&str, Format)> = Format::readable().collect();
+        let format = object.optional_choice("format", &readable)?;
+        // Borrowed from the request itself: it may be long.
+        let text = request.text_at("text").unwrap_or_default();
+        let mut topics = TopicFilter::ALL;
+        if let Some(names) = object.get("topics")? {
+            topics.topics = Some(names_from(&names)?.into_iter().collect());
+        }
+        topics.internal = object.flag_or("internalTopics", true)?;
+        Ok(Self { text, format, half: half_from(object)?, topics })
+    }
+}
+
+/// Reads a text.
+///
+/// ```
+/// use podstripe::{
+///     api::{ParseRequest, parse},
+///     formats::{Content, Format},
+/// };
+///
+/// let read = parse(&ParseRequest::new("1,2,3").with_format(Format::BrokerList))?;
+/// assert_eq!(read.content, Content::BrokerList(vec![1, 2, 3]));
+/// # Ok::<(), podstripe::Error>(())
+/// ```
+///
+/// # Errors
+/// Those of [`read_document`].
+pub fn parse(request: &ParseRequest<'_>) -> Result<Document, Error> {
+    let mut document = read_document("text", request.text, request.format, request.half)?;
+    if request.topics != TopicFilter::ALL {
+        let field = if request.topics.topics.is_some() { "topics" } else { "internalTopics" };
+        document.content = document.content.of_topics(&Name(field).to_string(), &request.topics)?;
+    }
+    Ok(document)
+}
+
+/// What [`convert()`] is asked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ConvertRequest<'a> {
+    /// The text, and what is known of it.
+    pub from: ParseRequest<'a>,
+    /// The format to write.
+    pub to: Format,
+    /// The topic to write, if it is not to be all of them; or the name of the one topic that the text does not name.
+    pub topic: Option<&'a str>,
+}
+
+impl<'a> ConvertRequest<'a> {
+    /// A request to write what a text holds in another format.
+    #[must_use]
+    pub const fn new(from: ParseRequest<'a>, to: Format) -> Self {
+        Self { from, to, topic: None }
+    }
+
+    setter!(const fn with_topic, topic: Some(&'a str));
+
+    /// Reads a request from plain data: `text` and `to`, and any of `format`, `half`, `topics`, `internalTopics` and `topic`.
+    ///
+    /// # Errors
+    /// `INVALID_REQUEST` and `LIMIT_EXCEEDED`, naming the field.
+    pub fn from_value(request: &'a Value) -> Result<Self, Error> {
+        requested(request, "a convert request", &[&KNOWN, &["to", "topic"]], |object| {
+            let writable: Vec<(&str, Format)> = Format::writable().collect();
+            let to = object.required("to", "the name of a format")?.choice(&writable)?;
+            object.optional_text("topic", "the topic's name", MAX_NAME_BYTES)?;
+            Ok(Self { from: ParseRequest::read(&object, request)?, to, topic: request.text_at("topic") })
+        })
+    }
+}
+
+/// Reads a text and writes it in another format.
+///
+/// # Errors
+/// Those of [`read_document`], [`Content::of_topics`] and [`Content::write`].
+pub fn convert(request: &ConvertRequest<'_>) -> Result<String, Error> {
+    let mut content = parse(&request.from)?.content;
+    if let Some(topic) = request.topic {
+        let only = TopicFilter { topics: Some([topic.into()].into()), internal: true };
+        content = content.of_topics("topic", &only)?;
+    }
+    content.write(request.to, request.topic)
+}
+
+/// What it holds stands under one or two of the optional keys.
+///
+/// ```json
+/// {"format": "describe", "what": "the output of kafka-topics --describe",
+///  "topics": [{"name": "orders", "partitions": [{"partition": 0, "leader": 1, "replicas": [1, 2], "isr": [1, 2]}]}],
+///  "conditions": [{"topic": "orders", "partition": 0, "conditions": ["underReplicated"]}], "notes": []}
+/// ```
+impl Serialize for Document {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        DocumentData::from(self).serialize(serializer)
+    }
+}
+
+/// A document, one key for each kind of content.
+#[derive(Default, Serialize)]
+#[serde(rename = "Document", rename_all = "camelCase")]
+struct DocumentData<'a> {
+    format: &'a str,
+    what: &'a str,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    brokers: Option<BrokerList<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    topics: Option<&'a [TopicState]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    conditions: Option<Vec<PartitionCondition>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    plan: Option<&'a Plan>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    current: Option<&'a Plan>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    proposed: Option<&'a Plan>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    replicas: Option<&'a [Vec<BrokerId>]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    topics_to_move: Option<&'a [String]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    broker_list: Option<&'a [BrokerId]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    log_dirs: Option<&'a LogDirs>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    groups: Option<&'a [Group]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    broker_sets: Option<&'a [BrokerSetEntry]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    proposals: Option<&'a [Proposal]>,
+    notes: &'a [Note],
+}
+
+impl<'a> From<&'a Document> for DocumentData<'a> {
+    fn from(document: &'a Document) -> Self {
+        let Document { format, content, notes } = document;
+        let state = content.topics_as_they_stand();
+        let mut data = Self {
+            format: format.name(),
+            what: format.what(),
+            brokers: content.brokers().map(BrokerList),
+            topics: state.map(|state| state.topics.as_slice()),
+            conditions: state.map(listed_conditions),
+            log_dirs: content.log_dirs(),
+            notes,
+            ..Self::default()
+        };
+        match content {
+            Content::Snapshot(snapshot) => data.groups = snapshot.groups.as_deref(),
+            Content::Brokers(_) | Content::Cluster(..) | Content::State(_) | Content::LogDirs(_) => {}
+            Content::Plan(plan) => data.plan = Some(plan),
+            Content::Plans(GenerateOutput { current, proposed }) => {
+                data.current = current.as_ref();
+                data.proposed = proposed.as_ref();
+            }
+            Content::Replicas(rows) => data.replicas = Some(rows),
+            Content::Topics(topics) => data.topics_to_move = Some(topics),
+            Content::BrokerList(ids) => data.broker_list = Some(ids),
+            Content::BrokerSets(sets) => data.broker_sets = Some(sets),
+            Content::Proposals(proposals) => data.proposals = Some(proposals),
+        }
+        data
+    }
+}

@@ -1,0 +1,6 @@
+//! The calls that parse and write files and tool output.
+
+pub(super) mod brokers;
+pub(super) mod convert;
+pub(super) mod metadata;
+pub(super) mod snapshot;

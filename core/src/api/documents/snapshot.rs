@@ -1,0 +1,246 @@
+//! `snapshot`: what Kafka's clients say of a cluster, as one document that every report takes.
+
+use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
+
+use crate::{
+    analysis::KafkaVersion,
+    api::request::object::requested,
+    cluster::BrokerId,
+    error::{Error, count_of, listed},
+    formats::{
+        DiskReader, SnapshotText, brokers_from, described_quorum_from, disks_from, groups_from, names_from,
+        snapshot_json, state_from, throttles_from, topic_name, unknown_from,
+    },
+    limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_TOPICS},
+    setter::setter,
+    state::{ClusterState, Fact, LogDirs, ReplicaSize, Snapshot, TopicState, Unknown, add_stopped_brokers},
+    value::{Object, Value},
+};
+
+/// What [`snapshot()`] is asked.
+#[derive(Clone, Debug, Default)]
+#[non_exhaustive]
+pub struct SnapshotRequest {
+    /// What was read.
+    pub read: Snapshot,
+    /// Whether names are replaced.
+    pub redact: bool,
+}
+
+impl SnapshotRequest {
+    /// A request for what was read.
+    #[must_use]
+    pub const fn new(read: Snapshot) -> Self {
+        Self { read, redact: false }
+    }
+
+    setter!(const fn with_redact, redact: bool);
+
+    /// Reads a request from plain data: `redact`, and either a `snapshot` as text or any of these, as clients give them.
+    ///
+    /// | field | what |
+    /// |---|---|
+    /// | `clusterId`, `brokers` | the cluster's id and its brokers |
+    /// | `metadataVersion` | the newest `metadata.version` that a broker supports, which tells its release |
+    /// | `kafkaVersion` | the release, for brokers without a `metadata.version` |
+    /// | `quorum` | the metadata partition of a `DescribeQuorum` response |
+    /// | `disks`, `throttles` | capacities and broker throttles, in the form that a snapshot stores |
+    /// | `topics` | topics with their partitions |
+    /// | `topicNames` | the names of all topics, those that may not be described too |
+    /// | `configs` | configs by topic and name |
+    /// | `reassignments` | the partitions in reassignment: `{topic, partition, adding, removing}` |
+    /// | `logDirs` | the brokers' log directories |
+    /// | `emptyLogDirs` | the same without replicas: only whether they are cordoned |
+    /// | `groups` | groups with the topics that they read |
+    /// | `unknown` | what could not be read: `{what, why}` |
+    ///
+    /// # Errors
+    /// `INVALID_REQUEST`, naming the field, and those of a snapshot's reader.
+    pub fn from_value(request: &Value) -> Result<Self, Error> {
+        let known = [
+            "snapshot",
+            "redact",
+            "clusterId",
+            "brokers",
+            "metadataVersion",
+            "topics",
+            "topicNames",
+            "configs",
+            "reassignments",
+            "logDirs",
+            "emptyLogDirs",
+            "groups",
+            "unknown",
+            "kafkaVersion",
+            "quorum",
+            "disks",
+            "throttles",
+        ];
+        requested(request, "a snapshot request", &[&known], |object| {
+            let redact = object.flag_or("redact", false)?;
+            let read = match object.get("snapshot")? {
+                Some(field) => {
+                    let text = field.text("a snapshot", MAX_TEXT_BYTES)?;
+                    SnapshotText::open(&field.path(), text)?.whole(&mut Vec::new())?
+                }
+                None => read_from(&object)?,
+            };
+            Ok(Self { read, redact })
+        })
+    }
+}
+
+/// What clients say, in one order whoever says it.
+fn read_from(object: &Object<'_>) -> Result<Snapshot, Error> {
+    let mut read = Snapshot {
+        cluster_id: object.optional_text("clusterId", "the cluster's id", MAX_NAME_BYTES)?.map(Into::into),
+        unknown: object.get("unknown")?.map_or(Ok(Vec::new()), |field| unknown_from(&field))?,
+        quorum: object.get("quorum")?.map(|field| described_quorum_from(&field)).transpose()?,
+        disks: object.get("disks")?.map_or(Ok(Vec::new()), |field| disks_from(&field))?,
+        throttles: object.get("throttles")?.map_or(Ok(Vec::new()), |field| throttles_from(&field))?,
+        ..Snapshot::default()
+    };
+    let reported = object.optional_wide("metadataVersion")?.and_then(KafkaVersion::of_metadata_version);
+    let inferred =
+        object.optional_text("kafkaVersion", "a release", MAX_NAME_BYTES)?.and_then(KafkaVersion::parse);
+    read.kafka_version = reported.or(inferred).map(|version| format!("{version}"));
+    let mut cordoned = Vec::new();
+    if let Some(dirs) = object.get("emptyLogDirs")? {
+        cordoned = DiskReader::read_log_dirs(&dirs, &mut Vec::new())?.1;
+    }
+    if let Some(dirs) = object.get("logDirs")? {
+        let (mut log_dirs, all_cordoned) = DiskReader::read_log_dirs(&dirs, &mut Vec::new())?;
+        sort_log_dirs(&mut log_dirs);
+        // No broker may have answered.
+        read.log_dirs = Some(log_dirs).filter(|log_dirs| !log_dirs.brokers.is_empty());
+        cordoned = all_cordoned;
+    }
+    if let Some(brokers) = object.get("brokers")? {
+        let mut brokers = brokers_from(&brokers)?;
+        brokers.sort_by_key(|broker| broker.id);
+        for broker in &mut brokers {
+            broker.cordoned |= cordoned.contains(&broker.id);
+        }
+        read.brokers = Some(brokers);
+    }
+    if let Some(topics) = object.get("topics")? {
+        // What a client says of errors is told below, by what is missing for them.
+        let mut state = state_from(&topics, &mut Vec::new())?;
+        state.topics.sort_by(|left, right| left.name.cmp(&right.name));
+        add_configs(&mut state, object)?;
+        add_reassignments(&mut state, object)?;
+        read.unknown.extend(left_out(&mut state, object)?);
+        if let Some(brokers) = &mut read.brokers
+            && read.unknown.iter().any(|unknown| unknown.what == Fact::FencedBrokers)
+        {
+            add_stopped_brokers(brokers, &state);
+        }
+        read.topics = Some(state);
+    }
+    if let Some(groups) = object.get("groups")? {
+        let mut groups = groups_from(&groups)?;
+        groups.sort_by(|left, right| left.id.cmp(&right.id));
+        // Two brokers may list a group while its coordinator changes.
+        groups.dedup_by(|left, right| left.id == right.id);
+        for group in &mut groups {
+            group.topics.sort_unstable();
+            group.topics.dedup();
+        }
+        read.groups = Some(groups);
+    }
+    read.unknown.sort_by(|left, right| (left.what, &left.why).cmp(&(right.what, &right.why)));
+    Ok(read)
+}
+
+/// Brokers list their replicas in no order.
+fn sort_log_dirs(log_dirs: &mut LogDirs) {
+    log_dirs.brokers.sort_unstable();
+    log_dirs.failed.sort_unstable();
+    log_dirs.sizes.sort_by(|left, right| place(left).cmp(&place(right)));
+}
+
+fn place(size: &ReplicaSize) -> (BrokerId, &str, &str, i32, bool) {
+    (size.broker, &size.log_dir, &size.topic, size.partition, size.is_future)
+}
+
+/// The field `configs`: `{"orders": {"min.insync.replicas": "2"}}`, or an object with the value as `value`.
+fn add_configs(state: &mut ClusterState, object: &Object<'_>) -> Result<(), Error> {
+    let Some(configs) = object.get("configs")? else { return Ok(()) };
+    let mut by_topic = BTreeMap::new();
+    for (topic, configs) in configs.entries("configs by topic {name: {config: value}}", MAX_TOPICS)? {
+        let mut of_topic = Vec::new();
+        for (name, config) in configs.entries("configs {name: value}", MAX_NAME_BYTES)? {
+            let value = match config.value() {
+                Value::Map(_) => config.open_object("a config")?.get("value")?,
+                Value::Null => None,
+                _ => Some(config),
+            };
+            if let Some(value) = value {
+                of_topic.push((String::from(name), value.text("the config's value", MAX_TEXT_BYTES)?.into()));
+            }
+        }
+        of_topic.retain(|(_, value): &(String, String)| !value.is_empty());
+        of_topic.sort_unstable();
+        by_topic.insert(topic, of_topic);
+    }
+    for topic in &mut state.topics {
+        // Who may not see a topic's configs gets none of them, and every topic has some.
+        topic.configs = by_topic.remove(topic.name.as_str()).filter(|configs| !configs.is_empty());
+    }
+    Ok(())
+}
+
+/// The field `reassignments`: `[{topic, partition, adding, removing}]`.
+fn add_reassignments(state: &mut ClusterState, object: &Object<'_>) -> Result<(), Error> {
+    let Some(field) = object.get("reassignments")? else { return Ok(()) };
+    let most = usize::try_from(MAX_PARTITIONS).unwrap_or(usize::MAX);
+    let mut moving = BTreeMap::new();
+    for entry in field.list("partitions in reassignment", most)? {
+        let entry = entry.open_object("a partition {topic, partition, adding, removing}")?;
+        let topic = topic_name(&entry.required("topic", "the topic's name")?)?;
+        let ids = |names: [&'static str; 2]| match entry.first_of(&names)? {
+            Some(ids) => ids.ids("broker ids", i16::MAX.unsigned_abs().into()),
+            None => Ok(Vec::<BrokerId>::new()),
+        };
+        let moves = (ids(["adding", "addingReplicas"])?, ids(["removing", "removingReplicas"])?);
+        moving.insert((topic, entry.id("partition", "the partition's id")?), moves);
+    }
+    for topic in &mut state.topics {
+        for partition in &mut topic.partitions {
+            if let Some((adding, removing)) = moving.remove(&(topic.name.as_str(), partition.partition)) {
+                partition.adding = adding;
+                partition.removing = removing;
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Takes out topics of which nothing is shown, and says what is missing of which topics.
+fn left_out(state: &mut ClusterState, object: &Object<'_>) -> Result<Vec<Unknown>, Error> {
+    let is_shown = |topic: &TopicState| !topic.partitions.is_empty();
+    let empty =
+        state.topics.iter().filter(|topic| !is_shown(topic)).map(|topic| topic.name.clone()).collect();
+    state.topics.retain(is_shown);
+    let topics = &state.topics;
+    let mut missing: Vec<(Fact, Vec<String>)> = vec![(Fact::Topics, empty)];
+    if let Some(names) = object.get("topicNames")? {
+        let is_there = |name: &String| topics.binary_search_by(|topic| topic.name.cmp(name)).is_ok();
+        let mut hidden = names_from(&names)?;
+        hidden.retain(|name| !is_there(name));
+        missing.push((Fact::HiddenTopics, hidden));
+    }
+    if object.has("configs")? {
+        let without = topics.iter().filter(|topic| topic.configs.is_none()).map(|topic| topic.name.clone());
+        missing.push((Fact::Configs, without.collect()));
+    }
+    missing.retain(|(_, names)| !names.is_empty());
+    let why = |names: &[String]| format!("{}: {}", count_of("topic", names.len()), listed(names));
+    Ok(missing.iter().map(|(what, names)| Unknown { what: *what, why: why(names) }).collect())
+}
+
+/// Writes what was read as one document: see [`snapshot_json`].
+#[must_use]
+pub fn snapshot(request: &SnapshotRequest) -> String {
+    if request.redact { snapshot_json(&request.read.redacted()) } else { snapshot_json(&request.read) }
+}

@@ -1,0 +1,87 @@
+//! `topicHashes`: what group coordinators of Kafka 4.1 and later compare (KIP-1101).
+
+use alloc::vec::Vec;
+
+use crate::{
+    analysis::{self, Group, TopicHashes},
+    api::request::{
+        inputs::{brokers_from_input, groups_from_input, state_from_input},
+        object::requested,
+    },
+    cluster::{Cluster, Rack},
+    error::Error,
+    setter::setter,
+    state::ClusterState,
+    value::{Note, NoteCode, Value},
+};
+
+/// What [`topic_hashes()`] is asked.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct TopicHashesRequest {
+    /// The brokers with their racks.
+    pub cluster: Cluster,
+    /// The topics as they stand, with their ids.
+    pub current: ClusterState,
+    /// The groups that are subscribed to them.
+    pub groups: Vec<Group>,
+    /// What the readers of the inputs had to say; the answer repeats it.
+    pub notes: Vec<Note>,
+}
+
+impl TopicHashesRequest {
+    /// A request without groups.
+    #[must_use]
+    pub const fn new(cluster: Cluster, current: ClusterState) -> Self {
+        Self { cluster, current, groups: Vec::new(), notes: Vec::new() }
+    }
+
+    setter!(fn with_groups, groups: Vec<Group>);
+
+    /// Reads a request from plain data.
+    ///
+    /// `brokers` give the racks, `current` the topics with their ids, `groups` are `{id, topics}`; what `impact` reads
+    /// besides of a group plays no part.
+    ///
+    /// # Errors
+    /// Those of the formats, naming the field.
+    pub fn from_value(request: &Value) -> Result<Self, Error> {
+        requested(request, "a topic hashes request", &[&["brokers", "current", "groups"]], |object| {
+            let mut notes = Vec::new();
+            let brokers = object.required("brokers", "the brokers with their racks")?;
+            let cluster = Cluster::new(brokers_from_input(&brokers, &mut notes)?)?;
+            let current = object.required("current", "the topics as they stand, with their ids")?;
+            let current = state_from_input(&current, &mut notes)?;
+            let groups = groups_from_input(&object, &mut notes)?;
+            Ok(Self { cluster, current, groups, notes })
+        })
+    }
+}
+
+/// Hashes topics, and the groups that are subscribed to them.
+///
+/// One whose id is not known has no hash, nor has a group with such a topic; a note says so.
+///
+/// # Errors
+/// `PARTITION_IDS_NOT_CONTIGUOUS` for a topic of which partitions are not shown; `LIMIT_EXCEEDED` if racks are too long
+/// to be hashed for each replica.
+pub fn topic_hashes(request: &TopicHashesRequest) -> Result<TopicHashes, Error> {
+    let TopicHashesRequest { cluster, current, groups, notes } = request;
+    let mut answer =
+        analysis::topic_hashes(cluster, current, groups).map_err(|error| error.with_field("current"))?;
+    answer.notes.clone_from(notes);
+    let mut without = answer.topics.iter().filter(|topic| topic.hash.is_none());
+    if let Some(first) = without.next() {
+        let count = without.count() + 1;
+        let message = format_args!(
+            "topics without an id of 22 letters, and so without a hash: {count}, first {}",
+            first.topic
+        );
+        answer.notes.push(Note::new(NoteCode::TopicIdUnknown, message));
+    }
+    if cluster.brokers().iter().all(|broker| broker.rack == Rack::Unknown) {
+        let message = "no broker's rack is given: the hashes are those of brokers without racks";
+        answer.notes.push(Note::new(NoteCode::RacksUnknown, message));
+    }
+    Ok(answer)
+}

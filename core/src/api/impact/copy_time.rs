@@ -1,0 +1,99 @@
+//! `copyTime`: how long copies take at the least, under a throttle.
+
+use alloc::vec::Vec;
+
+use crate::{
+    analysis::{self, CopyMove, CopyRates, CopyTime},
+    api::request::object::requested,
+    error::{Error, ErrorCode},
+    limits::MAX_PARTITIONS,
+    value::{Field, Object, Value},
+};
+
+/// What [`copy_time()`] is asked.
+///
+/// ```
+/// use podstripe::{analysis::CopyMove, api::{CopyTimeRequest, copy_time}, value::ToJson};
+///
+/// let copy = CopyMove { leader: 1, dest: 4, bytes: 100, write_rate: 0 };
+/// let time = copy_time(&CopyTimeRequest::new(vec![copy]).with_leader_rate(10));
+/// assert_eq!(time.to_json(), r#"{"perBroker":[{"broker":1,"direction":"out","seconds":"10"}],"seconds":"10"}"#);
+/// ```
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CopyTimeRequest {
+    /// The copies.
+    pub moves: Vec<CopyMove>,
+    /// The bounds of each broker, in bytes a second.
+    pub rates: CopyRates,
+}
+
+impl CopyTimeRequest {
+    /// A request without bounds.
+    #[must_use]
+    pub const fn new(moves: Vec<CopyMove>) -> Self {
+        Self { moves, rates: CopyRates { leader: None, follower: None } }
+    }
+
+    /// Bounds the bytes a second that each broker sends.
+    #[must_use]
+    pub const fn with_leader_rate(mut self, rate: u64) -> Self {
+        self.rates.leader = Some(rate);
+        self
+    }
+
+    /// Bounds the bytes a second that each broker receives.
+    #[must_use]
+    pub const fn with_follower_rate(mut self, rate: u64) -> Self {
+        self.rates.follower = Some(rate);
+        self
+    }
+
+    /// Reads a request from plain data.
+    ///
+    /// It has `moves`, `[{leader, dest, bytes, writeRate}]`, and may have `leaderRate` and `followerRate`, in bytes and
+    /// bytes a second.
+    ///
+    /// # Errors
+    /// `INVALID_REQUEST`, `NEGATIVE_SIZE`, `LIMIT_EXCEEDED`, naming the field.
+    pub fn from_value(request: &Value) -> Result<Self, Error> {
+        requested(request, "a copy time request", &[&["moves", "leaderRate", "followerRate"]], |object| {
+            let rates = CopyRates {
+                leader: amount_in(&object, "leaderRate")?,
+                follower: amount_in(&object, "followerRate")?,
+            };
+            let most = usize::try_from(MAX_PARTITIONS).unwrap_or(usize::MAX);
+            let moves = object.required("moves", "a list of moves")?.list("moves", most)?;
+            let moves = moves.map(|copy| move_from(&copy)).collect::<Result<_, _>>()?;
+            Ok(Self { moves, rates })
+        })
+    }
+}
+
+fn move_from(field: &Field<'_>) -> Result<CopyMove, Error> {
+    let copy = field.object("a move", &["leader", "dest", "bytes", "writeRate"])?;
+    Ok(CopyMove {
+        leader: copy.id("leader", "the id of the broker that sends")?,
+        dest: copy.id("dest", "the id of the broker that takes")?,
+        bytes: amount(&copy.required("bytes", "the bytes to copy")?)?,
+        write_rate: amount_in(&copy, "writeRate")?.unwrap_or_default(),
+    })
+}
+
+/// Bytes, or bytes a second.
+pub(crate) fn amount(field: &Field<'_>) -> Result<u64, Error> {
+    let number = field.wide_integer()?;
+    u64::try_from(number).map_err(|_| {
+        field.error(ErrorCode::NegativeSize, format_args!("expected bytes, at least 0, got {number}"))
+    })
+}
+
+fn amount_in(object: &Object<'_>, name: &'static str) -> Result<Option<u64>, Error> {
+    object.get(name)?.map(|field| amount(&field)).transpose()
+}
+
+/// Says how long copies take at the least.
+#[must_use]
+pub fn copy_time(request: &CopyTimeRequest) -> CopyTime {
+    analysis::copy_time(&request.moves, request.rates)
+}

@@ -1,0 +1,80 @@
+//! A placement whose long lists travel beside its data: for millions of partitions.
+
+use alloc::vec::Vec;
+use serde::{Serialize, Serializer};
+
+use crate::{
+    api::{PlaceRequest, Placement, place},
+    error::Error,
+    placement::PlacementSpec,
+    planning::place::json::{Lists, PlacementData},
+    value::Value,
+};
+
+/// A placement in two parts: what does not grow with the partitions, which serialises, and two flat lists a topic.
+///
+/// It serialises as [`Placement`] does, but without `load`, which is a count over the replicas, and with null for
+/// `replicas` and `specs` of each topic. A binding makes its runtime's objects of that, and then puts the lists of
+/// [`into_topics`](Self::into_topics) into their places.
+///
+/// ```
+/// use podstripe::{api::place_flat, value::{ToJson, Value}};
+///
+/// let request = r#"{"brokers": [{"id": 1, "rack": null}], "topics": [{"name": "t", "partitions": 2,
+///                   "replicationFactor": 1}], "seed": "1"}"#;
+/// let placed = place_flat(&Value::from_json("request", request)?)?;
+/// assert!(placed.to_json().contains(r#""replicas":null,"specs":null"#));
+/// let topics = placed.into_topics();
+/// assert_eq!((topics[0].place, &topics[0].replicas[..], &topics[0].specs[..]), (0, &[1, 1][..], &[0, 2, 0][..]));
+/// # Ok::<(), podstripe::Error>(())
+/// ```
+#[derive(Clone, Debug)]
+pub struct FlatPlacement(pub(crate) Placement);
+
+/// The long lists of a topic that was placed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct FlatTopic {
+    /// The topic's place in `topics` of the placement: those that failed have no lists.
+    pub place: usize,
+    /// The replicas, row by row: `replicationFactor` of them for each partition, the preferred leader first.
+    pub replicas: Vec<i32>,
+    /// The specs, row by row: of each the first partition, how many there are, and the place of their brokers in
+    /// `eligible` of the placement. JavaScript takes them as one list of 32-bit integers.
+    pub specs: Vec<i32>,
+}
+
+/// Reads a request from plain data and places.
+///
+/// # Errors
+/// As [`PlaceRequest::from_value`] and [`place`](place()).
+pub fn place_flat(request: &Value) -> Result<FlatPlacement, Error> {
+    place(&PlaceRequest::from_value(request)?).map(FlatPlacement)
+}
+
+impl FlatPlacement {
+    /// The lists of the topics that were placed, in the order of the request. Nothing is copied but the specs.
+    #[must_use]
+    pub fn into_topics(self) -> Vec<FlatTopic> {
+        let topics = self.0.topics.into_iter().enumerate();
+        topics
+            .filter_map(|(place, topic)| {
+                let placed = topic.outcome.ok()?;
+                let specs = placed.specs.iter().flat_map(row).collect();
+                Some(FlatTopic { place, replicas: placed.assignment.into_flat(), specs })
+            })
+            .collect()
+    }
+}
+
+fn row(spec: &PlacementSpec) -> [i32; 3] {
+    // Ids of partitions have 31 bits, and there are at most as many sets as rules, and one.
+    let number = |number: u32| i32::try_from(number).unwrap_or(i32::MAX);
+    [number(spec.start), number(spec.count), i32::try_from(spec.set).unwrap_or(i32::MAX)]
+}
+
+impl Serialize for FlatPlacement {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        PlacementData::new(&self.0, Lists::Beside).serialize(serializer)
+    }
+}

@@ -1,0 +1,129 @@
+//! `diff`: two assignments, or an assignment and a plan, side by side.
+
+use alloc::{collections::BTreeMap, format, vec::Vec};
+
+use crate::{
+    analysis::{self, Diff, KafkaVersion, unfinishable},
+    api::request::{
+        inputs::{StateOrPlan, brokers_from_input, half_from, state_or_plan_from, version_from},
+        object::requested,
+    },
+    cluster::Broker,
+    error::{Error, count_of, listed},
+    formats::Half,
+    setter::setter,
+    state::TopicId,
+    value::{Note, NoteCode, Value},
+};
+
+/// What [`diff()`] is asked.
+///
+/// ```
+/// use podstripe::{
+///     api::{DiffRequest, StateOrPlan, diff},
+///     state::{Plan, PlanEntry},
+/// };
+///
+/// let plan = |replicas: [i32; 3]| {
+///     let entry = PlanEntry { topic: "orders".into(), replicas: replicas.into(), ..PlanEntry::default() };
+///     StateOrPlan::Plan(Plan { entries: vec![entry] })
+/// };
+/// let found = diff(&DiffRequest::new(plan([0, 2, 1]), plan([2, 3, 0])))?;
+/// assert_eq!(found.summary.replicas_added, 1);
+/// assert_eq!(found.partitions[0].reason, "adds 3; removes 1; preferred leader 0 -> 2");
+/// # Ok::<(), podstripe::Error>(())
+/// ```
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct DiffRequest {
+    /// The first side.
+    pub before: StateOrPlan,
+    /// The second side. A plan beside topics as they stand leaves the partitions that it does not name as they are.
+    pub after: StateOrPlan,
+    /// The brokers, to say whether the second side can be reached; not judged without them.
+    pub brokers: Vec<Broker>,
+    /// The release of Kafka that runs a plan; the newest that is known if not given.
+    pub kafka_version: KafkaVersion,
+    /// What the readers of the inputs had to say; the answer repeats it.
+    pub notes: Vec<Note>,
+}
+
+impl DiffRequest {
+    /// A request to compare these two.
+    #[must_use]
+    pub const fn new(before: StateOrPlan, after: StateOrPlan) -> Self {
+        Self { before, after, brokers: Vec::new(), kafka_version: KafkaVersion::NEWEST, notes: Vec::new() }
+    }
+
+    setter!(fn with_brokers, brokers: Vec<Broker>);
+
+    /// Reads a request from plain data.
+    ///
+    /// It has `before` and `after`, each text or plain data that holds an assignment, and may have `half`: which half of
+    /// an output of `kafka-reassign-partitions --generate` the second side is; `brokers` and `kafkaVersion` to judge whether the
+    /// second side can be reached.
+    ///
+    /// # Errors
+    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    pub fn from_value(request: &Value) -> Result<Self, Error> {
+        requested(
+            request,
+            "a diff request",
+            &[&["before", "after", "half", "brokers", "kafkaVersion"]],
+            |object| {
+                let mut notes = Vec::new();
+                let before = object.required("before", "an assignment")?;
+                let before = state_or_plan_from(&before, Some(Half::Current), &mut notes)?;
+                let half = half_from(&object)?;
+                let after = object.required("after", "an assignment or a plan")?;
+                let after = state_or_plan_from(&after, half, &mut notes)?;
+                let brokers = match object.get("brokers")? {
+                    Some(brokers) => brokers_from_input(&brokers, &mut notes)?,
+                    None => Vec::new(),
+                };
+                Ok(Self { before, after, brokers, kafka_version: version_from(&object)?, notes })
+            },
+        )
+    }
+}
+
+/// Compares two assignments.
+///
+/// # Errors
+/// None yet; it gives a result as every call does.
+pub fn diff(request: &DiffRequest) -> Result<Diff, Error> {
+    let DiffRequest { before, after, brokers, kafka_version, notes } = request;
+    let after_is_plan = matches!((before, after), (StateOrPlan::State(_), StateOrPlan::Plan(_)));
+    let new_ids = topic_ids(after);
+    let changed =
+        topic_ids(before).into_iter().filter(|(name, id)| new_ids.get(name).is_some_and(|new| new != id));
+    let recreated = changed.map(|(name, _)| name).collect();
+    let mut diff = analysis::diff_with_recreated(&before.rows(), &after.rows(), after_is_plan, &recreated);
+    diff.notes.clone_from(notes);
+    if !recreated.is_empty() {
+        let message = format!("deleted and re-created with a new topic id: {}", listed(&recreated));
+        diff.notes.push(Note::new(NoteCode::TopicRecreated, message));
+    }
+    if let (StateOrPlan::State(current), false) = (before, brokers.is_empty()) {
+        diff.findings = unfinishable(current, &after.rows(), brokers, *kafka_version);
+    }
+    let unknown = diff.summary.directories_unknown;
+    if unknown > 0 {
+        let message = format!(
+            "log directories are not compared for {}: only the second side names them",
+            count_of("replica", unknown)
+        );
+        diff.notes.push(Note::new(NoteCode::DirectoriesUnknown, message));
+    }
+    Ok(diff)
+}
+
+/// Returns the known topic ids. Kafka reports the zero id for a topic that has none.
+fn topic_ids(side: &StateOrPlan) -> BTreeMap<&str, TopicId> {
+    let StateOrPlan::State(state) = side else { return BTreeMap::new() };
+    let ids = state
+        .topics
+        .iter()
+        .filter_map(|topic| Some((topic.name.as_str(), TopicId::parse(topic.id.as_ref()?)?)));
+    ids.filter(|(_, id)| (id.most, id.least) != (0, 0)).collect()
+}

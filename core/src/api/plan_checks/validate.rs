@@ -1,0 +1,212 @@
+//! `validate`: a plan against a cluster, its rules and the topics as they stand.
+
+use alloc::vec::Vec;
+use serde::Serialize;
+
+use crate::{
+    analysis::{
+        BrokerLoad, Cause, Counts, Finding, InputFindings, KafkaVersion, NotChecked, PlanOptions, Verdict,
+        causes, check_plan, ignored_rules,
+    },
+    api::request::{
+        inputs::{half_from, parsed_note, plan_from_input, state_from_input, version_from},
+        object::requested,
+        place::RULES,
+    },
+    cluster::Cluster,
+    error::{Error, ErrorCode},
+    formats::{Format, nothing, read_document},
+    planning::ruled_cluster::RuledCluster,
+    setter::setter,
+    state::{ClusterState, Plan},
+    value::{Note, NoteCode, Object, Value},
+};
+
+/// What [`validate`] is asked. What is not given is not looked at.
+///
+/// ```
+/// use podstripe::{
+///     api::{RuledCluster, ValidateRequest, validate},
+///     cluster::{Broker, Cluster},
+///     state::{Plan, PlanEntry},
+/// };
+///
+/// let entry = PlanEntry { topic: "orders".into(), replicas: vec![1, 99], ..PlanEntry::default() };
+/// let cluster = Cluster::new(vec![Broker::new(1), Broker::new(2)])?;
+/// let request = ValidateRequest::new(Plan { entries: vec![entry] }).with_cluster(RuledCluster::new(cluster));
+/// let found = validate(&request)?;
+/// assert_eq!(found.counts.error, 1);
+/// assert_eq!(found.findings[0].code.name(), "UNKNOWN_BROKER");
+/// # Ok::<(), podstripe::Error>(())
+/// ```
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct ValidateRequest {
+    /// The plan.
+    pub plan: Plan,
+    /// The brokers and the rules over them. A cluster without brokers counts as none.
+    pub cluster: Option<RuledCluster>,
+    /// The topics as they stand.
+    pub current: Option<ClusterState>,
+    /// The cluster's `min.insync.replicas`, for topics that do not show their own; 1 if not given.
+    pub min_insync_replicas: Option<u32>,
+    /// The release of Kafka that runs the plan; the newest that is known if not given.
+    pub kafka_version: KafkaVersion,
+    /// What the readers of the inputs had to say; the answer repeats it.
+    pub notes: Vec<Note>,
+}
+
+impl ValidateRequest {
+    /// A request to check what a plan says by itself.
+    #[must_use]
+    pub const fn new(plan: Plan) -> Self {
+        Self {
+            plan,
+            cluster: None,
+            current: None,
+            min_insync_replicas: None,
+            kafka_version: KafkaVersion::NEWEST,
+            notes: Vec::new(),
+        }
+    }
+
+    setter!(fn with_cluster, cluster: Some(RuledCluster));
+    setter!(fn with_current, current: Some(ClusterState));
+    setter!(const fn with_min_insync_replicas, min_insync_replicas: Some(u32));
+    setter!(const fn with_kafka_version, kafka_version: KafkaVersion);
+
+    /// Reads a request from plain data.
+    ///
+    /// It has `plan`, and any of `half`, `brokers`, `current`, `canary`, `rules`, `rackAware`, `minInsyncReplicas`
+    /// and `kafkaVersion`. `plan`, `current` and `brokers` may be text or plain data.
+    ///
+    /// # Errors
+    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    pub fn from_value(request: &Value) -> Result<Self, Error> {
+        requested(request, "a validate request", &[&Self::FIELDS, &RULES], |object| {
+            let mut read = Self::from_object(&object)?;
+            if has_text_before_json(object.required("plan", "a plan")?.value()) {
+                let message = "the plan file has a comment, a byte order mark or other text before its JSON, so \
+                               kafka-reassign-partitions rejects it; save only the JSON, as UTF-8";
+                read.notes.push(Note::new(NoteCode::PlanNotJson, message));
+            }
+            Ok(read)
+        })
+    }
+
+    /// The fields of a request, but for those of the rules.
+    pub(crate) const FIELDS: [&'static str; 6] =
+        ["plan", "half", "brokers", "current", "minInsyncReplicas", "kafkaVersion"];
+
+    /// Reads the fields of an object that may have others.
+    pub(crate) fn from_object(object: &Object<'_>) -> Result<Self, Error> {
+        let mut notes = Vec::new();
+        let half = half_from(object)?;
+        let plan = plan_from_input(&object.required("plan", "a plan")?, half, &mut notes)?;
+        let current = match object.get("current")? {
+            Some(current) => Some(state_from_input(&current, &mut notes)?),
+            None => None,
+        };
+        let cluster = Some(RuledCluster::from_object(object, &mut notes)?);
+        let invalid = ErrorCode::InvalidRequest;
+        let min_insync_replicas = object.optional_number("minInsyncReplicas", i32::MAX, invalid)?;
+        let kafka_version = version_from(object)?;
+        Ok(Self { plan, cluster, current, min_insync_replicas, kafka_version, notes })
+    }
+}
+
+/// A plan checked.
+///
+/// ```json
+/// {"verdict": "findings", "counts": {"error": 1, "warning": 0, "info": 0},
+///  "findings": [{"code": "UNKNOWN_BROKER", "severity": "error", "message": "t-1: broker 99 is not registered; ...",
+///                "topic": "t", "partition": 1, "brokers": [99], "cause": "BROKER_NOT_REGISTERED"}],
+///  "causes": [{"code": "BROKER_NOT_REGISTERED", "severity": "error", "message": "broker 99 is not registered: ...", ...}],
+///  "load": [{"broker": 1, "rack": null, "pod": null, "leaders": 2, "replicas": 2}],
+///  "notChecked": [{"what": "racks", "needs": "brokers with their racks"}], "notes": []}
+/// ```
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Validation {
+    /// Fine if nothing but info was found.
+    pub verdict: Verdict,
+    /// How many findings there are of each severity.
+    pub counts: Counts,
+    /// The findings; [`check_plan`] has the codes.
+    pub findings: Vec<Finding>,
+    /// What they come from, the most harmful first.
+    pub causes: Vec<Cause>,
+    /// What the plan's partitions put on each broker of the plan or the cluster, ascending by id.
+    pub load: Vec<BrokerLoad>,
+    /// What could not be checked.
+    pub not_checked: Vec<NotChecked>,
+    /// What the readers of the inputs had to say.
+    pub notes: Vec<Note>,
+}
+
+/// Checks a plan.
+///
+/// # Errors
+/// `INVALID_REQUEST` for a plan without partitions; `CONFLICTING_POD_RULES`.
+pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
+    let ValidateRequest { plan, cluster, current, notes, .. } = request;
+    let options = PlanOptions { min_isr: request.min_insync_replicas, kafka_version: request.kafka_version };
+    let rows = plan.rows();
+    if rows.is_empty() {
+        return Err(nothing("plan", "partition"));
+    }
+    let current = current.as_ref();
+    let mut not_checked = Vec::new();
+    match current {
+        None => not_checked.push(NotChecked::CURRENT),
+        Some(current) if !current.shows_isr() => not_checked.push(NotChecked::IN_SYNC),
+        Some(_) => {}
+    }
+    let (mut findings, mut causes) =
+        match cluster.as_ref().filter(|cluster| !cluster.cluster.brokers().is_empty()) {
+            None => {
+                not_checked.extend([NotChecked::BROKERS, NotChecked::RACKS, NotChecked::ISOLATION]);
+                let mut findings = check_plan(&rows, None, current, options)?;
+                let causes = causes(&mut findings, None, None);
+                (findings, causes)
+            }
+            Some(cluster) => cluster.judged(|judge| {
+                let mut findings = Vec::new();
+                ignored_rules(judge, &mut findings);
+                not_checked.extend(judge.not_checked());
+                findings.append(&mut check_plan(&rows, Some(judge), current, options)?);
+                let causes = causes(&mut findings, Some(judge), None);
+                Ok((findings, causes))
+            })?,
+        };
+    let no_brokers = Cluster::default();
+    let brokers = cluster.as_ref().map_or(&no_brokers, |cluster| &cluster.cluster);
+    let mut notes = notes.clone();
+    let (verdict, counts) =
+        InputFindings::take(&mut notes, brokers).explained_in(&mut causes).add_to(&mut findings);
+    Ok(Validation {
+        verdict,
+        counts,
+        findings,
+        causes,
+        load: BrokerLoad::of_plan(plan, brokers),
+        not_checked,
+        notes,
+    })
+}
+
+/// Returns whether the input is a plan file that Kafka's JSON parser rejects. That parser ignores trailing text.
+fn has_text_before_json(plan: &Value) -> bool {
+    match plan {
+        Value::Text(text) => {
+            !text.trim_ascii_start().starts_with('{')
+                && read_document("plan", text, None, None)
+                    .is_ok_and(|read| read.format == Format::Reassignment)
+        }
+        parsed => {
+            parsed.text_at("format") == Some(Format::Reassignment.name())
+                && parsed_note(parsed, NoteCode::LinesSkipped).is_some()
+        }
+    }
+}

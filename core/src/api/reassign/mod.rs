@@ -1,0 +1,6 @@
+//! The calls that create, split and undo reassignment plans.
+
+pub(super) mod batches;
+pub(super) mod elect;
+pub(super) mod planners;
+pub(super) mod rollback;

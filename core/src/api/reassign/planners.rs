@@ -1,0 +1,241 @@
+//! `isolate`, `drain`, `fill`, `fix`, `changeReplicationFactor`, `balanceLeaders`: plans with the fewest moves.
+
+use alloc::{format, string::String, vec::Vec};
+
+use crate::{
+    analysis::{InputFindings, KafkaVersion},
+    api::{
+        impact::request::positive,
+        request::{
+            broker_set::Failing,
+            inputs::{log_dirs_from_input, state_from_input, version_from},
+            object::requested,
+            place::RULES,
+        },
+    },
+    error::{Error, ErrorCode, listed},
+    formats::{names_from, nothing},
+    planning::{place::checks::check_racks, ruled_cluster::RuledCluster},
+    reassign::{self, Goal, Limits, PlanFor, Reassigned},
+    setter::setter,
+    spelling::Name,
+    state::{ClusterState, LogDirs},
+    value::{Note, Object, Value, quoted},
+};
+
+/// Which of the calls is made: they share everything but their goal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Purpose {
+    /// `isolate`: bring partitions under the rules.
+    Isolate,
+    /// `drain`: take all replicas from some brokers.
+    Drain,
+    /// `fill`: give some brokers their share.
+    Fill,
+    /// `fix`: replace duplicates and replicas on unregistered brokers, and use all racks.
+    Fix,
+    /// `changeReplicationFactor`: add or remove replicas.
+    ChangeReplicationFactor,
+    /// `balanceLeaders`: change the order of replicas, so that brokers are preferred leaders equally often.
+    BalanceLeaders,
+}
+
+/// What [`reassign()`] is asked.
+///
+/// ```
+/// use podstripe::{
+///     api::{ReassignRequest, RuledCluster, reassign},
+///     cluster::{Broker, Cluster},
+///     reassign::Goal,
+///     state::{ClusterState, PartitionState, TopicState},
+/// };
+///
+/// let row = |partition, replicas| PartitionState { partition, replicas, ..PartitionState::default() };
+/// let partitions = vec![row(0, vec![1, 2]), row(1, vec![2, 3])];
+/// let current = ClusterState { topics: vec![TopicState { name: "t".into(), partitions, ..TopicState::default() }] };
+/// let cluster = RuledCluster::new(Cluster::new((1..=4).map(Broker::new).collect())?);
+/// let planned = reassign(&ReassignRequest::new(cluster, current, Goal::Drain(vec![3])))?;
+/// assert_eq!(planned.plan.entries[0].replicas, [2, 4]);
+/// assert_eq!(planned.summary.replicas_added, 1);
+/// # Ok::<(), podstripe::Error>(())
+/// ```
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct ReassignRequest {
+    /// The brokers and the rules over them.
+    pub cluster: RuledCluster,
+    /// The topics as they stand.
+    pub current: ClusterState,
+    /// What the plan is for.
+    pub goal: Goal,
+    /// How much it may move.
+    pub limits: Limits,
+    /// How large replicas are, for `max_bytes`, and to move small ones first when brokers are filled.
+    pub log_dirs: Option<LogDirs>,
+    /// The release of Kafka that runs the plan; the newest that is known if not given.
+    pub kafka_version: KafkaVersion,
+    /// What the readers of the inputs had to say; the answer repeats it.
+    pub notes: Vec<Note>,
+}
+
+impl ReassignRequest {
+    /// A request without limits.
+    #[must_use]
+    pub fn new(cluster: RuledCluster, current: ClusterState, goal: Goal) -> Self {
+        let (limits, kafka_version) = (Limits::default(), KafkaVersion::NEWEST);
+        Self { cluster, current, goal, limits, log_dirs: None, kafka_version, notes: Vec::new() }
+    }
+
+    setter!(fn with_limits, limits: Limits);
+    setter!(fn with_log_dirs, log_dirs: Some(LogDirs));
+    setter!(const fn with_kafka_version, kafka_version: KafkaVersion);
+
+    /// Reads a request from plain data.
+    ///
+    /// It has `brokers` and `current`, which may be text or plain data, and any of `canary`, `rules`, `rackAware`,
+    /// `kafkaVersion`, `topics`, `excludeTopics` and `internalTopics`. Where replicas may move, it takes `maxMoves`,
+    /// `maxMovesPerBroker`, `maxBytes`, `logDirs`, `partial` and `requireRacks` too. To drain or to fill has one of `pod`,
+    /// `rack` and `brokerIds`, to change the replication factor `replicationFactor`.
+    ///
+    /// # Errors
+    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    pub fn from_value(purpose: Purpose, request: &Value) -> Result<Self, Error> {
+        let (what, own): (_, &[&str]) = match purpose {
+            Purpose::Isolate => ("an isolate request", &[]),
+            Purpose::Fix => ("a fix request", &[]),
+            Purpose::Drain => ("a drain request", &BROKERS),
+            Purpose::Fill => ("a fill request", &BROKERS),
+            Purpose::ChangeReplicationFactor => ("a changeReplicationFactor request", &["replicationFactor"]),
+            Purpose::BalanceLeaders => ("a balanceLeaders request", &[]),
+        };
+        let moves: &[&str] = if purpose == Purpose::BalanceLeaders { &[] } else { &MOVES };
+        requested(request, what, &[&KNOWN, moves, own, &RULES], |object| {
+            let mut notes = Vec::new();
+            let current = state_from_input(&object.required("current", "topics as they stand")?, &mut notes)?;
+            let cluster = RuledCluster::required(&object, &mut notes)?;
+            let goal = match purpose {
+                Purpose::Isolate => Goal::Isolate,
+                Purpose::Fix => Goal::Fix,
+                Purpose::BalanceLeaders => Goal::BalanceLeaders,
+                Purpose::Drain => Goal::Drain(brokers_from(&object, &cluster, &current)?),
+                Purpose::Fill => Goal::Fill(brokers_from(&object, &cluster, &current)?),
+                Purpose::ChangeReplicationFactor => {
+                    let outside = ErrorCode::InvalidReplicationFactor;
+                    let factor = object.optional_number("replicationFactor", i16::MAX.into(), outside)?;
+                    let factor = factor.and_then(|factor| usize::try_from(factor).ok());
+                    let missing = || object.missing("replicationFactor", "the replication factor");
+                    Goal::ReplicationFactor(factor.ok_or_else(missing)?)
+                }
+            };
+            if object.flag_or("requireRacks", false)? && cluster.rack_aware {
+                check_racks(&cluster.cluster)?;
+            }
+            let limits = limits_from(&object, &current)?;
+            let log_dirs = match object.get("logDirs")? {
+                Some(dirs) => Some(log_dirs_from_input(&dirs, &mut notes)?),
+                None if limits.max_bytes.is_some() => {
+                    return Err(object.missing(
+                        "logDirs",
+                        format_args!("the output of kafka-log-dirs, whose sizes {} needs", Name("maxBytes")),
+                    ));
+                }
+                None => None,
+            };
+            Ok(Self {
+                cluster,
+                current,
+                goal,
+                limits,
+                log_dirs,
+                kafka_version: version_from(&object)?,
+                notes,
+            })
+        })
+    }
+}
+
+const BROKERS: [&str; 3] = ["pod", "rack", "brokerIds"];
+const KNOWN: [&str; 6] = ["brokers", "current", "kafkaVersion", "topics", "excludeTopics", "internalTopics"];
+/// What is of use where replicas may move.
+const MOVES: [&str; 6] = ["maxMoves", "maxMovesPerBroker", "maxBytes", "logDirs", "partial", "requireRacks"];
+
+/// The brokers that are to be drained or filled, ascending.
+fn brokers_from(
+    object: &Object<'_>,
+    cluster: &RuledCluster,
+    current: &ClusterState,
+) -> Result<Vec<i32>, Error> {
+    match Failing::from_object(object, &cluster.cluster)? {
+        Some(named) => Ok(named.resolve(&cluster.cluster, current)?.brokers),
+        None => Err(object.missing("brokerIds", format_args!("one of pod, rack and {}", Name("brokerIds")))),
+    }
+}
+
+fn limits_from(object: &Object<'_>, current: &ClusterState) -> Result<Limits, Error> {
+    let invalid = ErrorCode::InvalidRequest;
+    let topics = |name: &'static str| -> Result<Option<Vec<String>>, Error> {
+        let Some(field) = object.get(name)? else { return Ok(None) };
+        let mut names = names_from(&field)?;
+        if let Some(unknown) = names.iter().find(|name| current.topic(name).is_none()) {
+            let name = Name(name);
+            let message = format!("{name}: the listing has no topic {}", quoted(unknown));
+            return Err(Error::new(ErrorCode::UnknownTopicOrPartition, message)
+                .with_field(name)
+                .with_value(&quoted(unknown)));
+        }
+        names.sort_unstable();
+        Ok(Some(names))
+    };
+    Ok(Limits {
+        max_moves: object.optional_number("maxMoves", i32::MAX, invalid)?.map(u64::from),
+        max_moves_per_broker: object.optional_number("maxMovesPerBroker", i32::MAX, invalid)?,
+        max_bytes: object.get("maxBytes")?.map(|field| positive(&field, "bytes")).transpose()?.map(u64::from),
+        topics: topics("topics")?,
+        exclude_topics: topics("excludeTopics")?.unwrap_or_default(),
+        internal_topics: object.flag_or("internalTopics", false)?,
+        partial: object.flag_or("partial", false)?,
+    })
+}
+
+/// Makes the plan with the fewest moves that reaches a goal.
+///
+/// # Errors
+/// `INVALID_REQUEST` without brokers or partitions, and without rules where the goal is to follow them; `BROKER_ID_NOT_REGISTERED` for a broker to fill that is not; `CONFLICTING_POD_RULES`.
+pub fn reassign(request: &ReassignRequest) -> Result<Reassigned, Error> {
+    let ReassignRequest { cluster, current, goal, limits, log_dirs, kafka_version, notes } = request;
+    if cluster.cluster.brokers().is_empty() {
+        return Err(nothing("brokers", "broker"));
+    }
+    if current.topics.iter().all(|topic| topic.partitions.is_empty()) {
+        return Err(nothing("current", "partition"));
+    }
+    if *goal == Goal::Isolate && cluster.rules.as_slice().is_empty() {
+        let message = "canary: missing; expected the canary pod and interval, or other rules to follow";
+        return Err(Error::new(ErrorCode::InvalidRequest, message).with_field("canary").with_value(&"null"));
+    }
+    cluster.judged(|judge| {
+        if let Goal::Fill(brokers) = goal {
+            let strangers = || brokers.iter().filter(|id| judge.broker(**id).is_none());
+            if let Some(id) = strangers().next() {
+                let field = Name("brokerIds");
+                let message =
+                    format!("{field}: not registered, so they cannot be filled: {}", listed(strangers()));
+                return Err(Error::new(ErrorCode::BrokerIdNotRegistered, message)
+                    .with_field(field)
+                    .with_value(id));
+            }
+        }
+        let mut planned = reassign::reassign(&PlanFor {
+            current,
+            judge,
+            goal,
+            limits,
+            log_dirs: log_dirs.as_ref(),
+            kafka_version: *kafka_version,
+        })?;
+        planned.notes.clone_from(notes);
+        (planned.verdict, planned.counts) =
+            InputFindings::take(&mut planned.notes, &cluster.cluster).add_to(&mut planned.findings);
+        Ok(planned)
+    })
+}

@@ -1,0 +1,220 @@
+//! Reads a place request, and the rules that other requests share with it.
+
+use alloc::{borrow::ToOwned as _, vec::Vec};
+use core::ops::Range;
+use serde::de::{Deserialize, Deserializer, Error as _};
+
+use super::inputs::brokers_from_input;
+use crate::{
+    cluster::{Broker, BrokerOrder},
+    error::{Error, ErrorCode},
+    formats::brokers_from,
+    limits::{MAX_NAME_BYTES, MAX_RULE_ITEMS, MAX_RULES, MAX_TOPICS},
+    placement::{CanarySpec, DEFAULT_CANARY_POD, IsolationRule, Matcher, Spread},
+    planning::place::request::{Algorithm, OnError, Partitions, PlaceRequest, TopicRequest},
+    spelling::Name,
+    value::{Field, Object, Top, Value},
+};
+
+/// The fields that say which rules hold.
+pub(crate) const RULES: [&str; 3] = ["canary", "rules", "rackAware"];
+
+/// The fields that say how to place.
+pub(crate) const OPTIONS: [&str; 9] = [
+    "canary",
+    "rules",
+    "seed",
+    "algorithm",
+    "spread",
+    "brokerOrder",
+    "rackAware",
+    "requireRacks",
+    "fixedStartIndex",
+];
+
+impl PlaceRequest {
+    /// Reads a request from plain data.
+    ///
+    /// # Errors
+    /// `INVALID_REQUEST` and others, naming the field; see [`crate::value`].
+    pub fn from_value(value: &Value) -> Result<Self, Error> {
+        Self::read(value, brokers_from)
+    }
+
+    /// The same, where the brokers may also be text of any format that shows them, or an answer that has them. It needs
+    /// the readers of all formats, which a program that only places can do without.
+    ///
+    /// # Errors
+    /// As [`from_value`](Self::from_value), and those of the formats.
+    pub fn from_input(value: &Value) -> Result<Self, Error> {
+        Self::read(value, brokers_of_any_kind)
+    }
+
+    fn read(value: &Value, brokers: BrokersReader) -> Result<Self, Error> {
+        let top = Top::new("", value);
+        let object = top.field().object("a place request", &Self::known(&["bestOf"]))?;
+        let mut request = Self::from_object(&object, brokers)?;
+        let best_of = object.optional_number("bestOf", i32::MAX, ErrorCode::InvalidRequest)?;
+        request.best_of = best_of.unwrap_or(request.best_of);
+        Ok(request)
+    }
+
+    /// The fields of a request, and these.
+    pub(crate) fn known(further: &[&'static str]) -> Vec<&'static str> {
+        [&["brokers", "topics", "errors"][..], &OPTIONS, further].concat()
+    }
+
+    /// Reads a request from an object that may have more.
+    pub(crate) fn from_object(object: &Object<'_>, brokers: BrokersReader) -> Result<Self, Error> {
+        let brokers = brokers(&object.required("brokers", "a list of brokers")?)?;
+        let mut topics = Vec::new();
+        for topic in object.required("topics", "a list of topics")?.list("topics", MAX_TOPICS)? {
+            topics.push(topic_from(&topic)?);
+        }
+        let mut request = Self::new(brokers, topics, 0);
+        request.read_options(object)?;
+        let on_error = [("fail", OnError::Fail), ("report", OnError::Report)];
+        request.errors = object.optional_choice("errors", &on_error)?.unwrap_or(request.errors);
+        Ok(request)
+    }
+
+    /// Reads the fields named in [`OPTIONS`].
+    pub(crate) fn read_options(&mut self, object: &Object<'_>) -> Result<(), Error> {
+        let request = self;
+        request.seed = object.wide("seed", "an integer of 64 bits")?;
+        request.read_rules(object)?;
+        request.algorithm =
+            object.optional_choice("algorithm", &Algorithm::NAMES)?.unwrap_or(request.algorithm);
+        request.spread = object.optional_choice("spread", &Spread::NAMES)?.unwrap_or(request.spread);
+        let orders = [("controller", BrokerOrder::Controller), ("given", BrokerOrder::Given)];
+        request.broker_order =
+            object.optional_choice("brokerOrder", &orders)?.unwrap_or(request.broker_order);
+        request.require_racks = object.flag_or("requireRacks", request.require_racks)?;
+        let index = object.optional_id("fixedStartIndex")?.map(i32::unsigned_abs);
+        request.fixed_start_index = index.or(request.fixed_start_index);
+        Ok(())
+    }
+
+    /// Reads the fields named in [`RULES`].
+    pub(crate) fn read_rules(&mut self, object: &Object<'_>) -> Result<(), Error> {
+        if let Some(canary) = object.get("canary")? {
+            self.canary = Some(canary_from(&canary)?);
+        }
+        if let Some(rules) = object.get("rules")? {
+            for rule in rules.list("rules", MAX_RULES)? {
+                if let Some(rule) = rule_from(&rule)? {
+                    self.rules.push(rule);
+                }
+            }
+        }
+        self.rack_aware = object.flag_or("rackAware", self.rack_aware)?;
+        Ok(())
+    }
+
+    /// Reads a request from JSON text.
+    ///
+    /// # Errors
+    /// As [`from_value`](Self::from_value), and `PARSE_ERROR` for what is no JSON.
+    pub fn from_json(text: &str) -> Result<Self, Error> {
+        Self::from_value(&Value::from_json("request", text)?)
+    }
+}
+
+impl<'de> Deserialize<'de> for PlaceRequest {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Self::from_value(&Value::deserialize(deserializer)?).map_err(D::Error::custom)
+    }
+}
+
+/// What reads the field `brokers`.
+type BrokersReader = fn(&Field<'_>) -> Result<Vec<Broker>, Error>;
+
+/// Reads brokers in any form. What there is to remark on them, a placement says itself.
+pub(crate) fn brokers_of_any_kind(field: &Field<'_>) -> Result<Vec<Broker>, Error> {
+    brokers_from_input(field, &mut Vec::new())
+}
+
+fn topic_from(field: &Field<'_>) -> Result<TopicRequest, Error> {
+    let known = ["name", "partitions", "totalPartitions", "replicationFactor", "startPartition"];
+    let object = field.object("a topic", &known)?;
+    let name = object.text("name", "the topic's name", MAX_NAME_BYTES)?;
+    let number = |field: Field<'_>| field.count::<i32>(i32::MAX.into(), ErrorCode::InvalidPartitions);
+    let partitions = match (object.get("partitions")?, object.get("totalPartitions")?) {
+        (Some(new), None) => Partitions::New(number(new)?),
+        (None, Some(total)) => Partitions::Total(number(total)?),
+        (None, None) => return Err(object.missing("partitions", "a number of partitions")),
+        (Some(_), Some(total)) => {
+            return Err(total.error(
+                ErrorCode::InvalidRequest,
+                format_args!(
+                    "partitions and {} are both given; expected one of them",
+                    Name("totalPartitions")
+                ),
+            ));
+        }
+    };
+    let factor = object.required("replicationFactor", "an integer from 1 to 32767")?;
+    Ok(TopicRequest {
+        name: name.to_owned(),
+        partitions,
+        replication_factor: factor.count(i16::MAX.into(), ErrorCode::InvalidReplicationFactor)?,
+        start_partition: object.optional_id("startPartition")?.unwrap_or(0),
+    })
+}
+
+/// Reads the canary rule: `{interval, pod}`.
+pub(crate) fn canary_from(field: &Field<'_>) -> Result<CanarySpec, Error> {
+    let object = field.object("a canary rule", &["pod", "interval"])?;
+    Ok(CanarySpec {
+        pod: object.optional_text("pod", "the pod", MAX_NAME_BYTES)?.unwrap_or(DEFAULT_CANARY_POD).to_owned(),
+        interval: interval_from(
+            &object.required("interval", "an integer N: every Nth partition is a canary")?,
+        )?,
+    })
+}
+
+fn interval_from(field: &Field<'_>) -> Result<i32, Error> {
+    let interval = field.integer(0, i32::MAX.into(), ErrorCode::InvalidConfig)?;
+    i32::try_from(interval).map_err(|_| field.expected(format_args!("a 32-bit integer")))
+}
+
+/// One rule; none for an interval of 0, which switches the rule off.
+fn rule_from(field: &Field<'_>) -> Result<Option<IsolationRule>, Error> {
+    let object = field.object("a rule", &["pod", "interval", "ranges", "partitions"])?;
+    let pod = object.required("pod", "the pod's name")?.text("the pod", MAX_NAME_BYTES)?.to_owned();
+    let mut given = Vec::new();
+    match (object.get("interval")?, object.get("ranges")?, object.get("partitions")?) {
+        (Some(interval), None, None) => {
+            return Ok(CanarySpec { pod, interval: interval_from(&interval)? }.rule());
+        }
+        (None, Some(ranges), None) => {
+            for range in ranges.list("ranges", MAX_RULE_ITEMS)? {
+                given.push(range_from(&range)?);
+            }
+        }
+        (None, None, Some(partitions)) => {
+            for id in partitions.list("partitions", MAX_RULE_ITEMS)? {
+                let id = id.id()?.unsigned_abs();
+                given.push(id..id.saturating_add(1));
+            }
+        }
+        _ => {
+            return Err(
+                field.expected(format_args!("exactly one of interval, ranges and partitions beside pod"))
+            );
+        }
+    }
+    Ok(Some(IsolationRule { pod, matcher: Matcher::ranges(given) }))
+}
+
+fn range_from(field: &Field<'_>) -> Result<Range<u32>, Error> {
+    let wanted = "a range [first, end) of two partition ids, the first not above the end";
+    let mut ids = field.list("two partition ids", MAX_RULE_ITEMS)?;
+    match (ids.next(), ids.next(), ids.next()) {
+        (Some(first), Some(end), None) => {
+            let range = first.id()?.unsigned_abs()..end.id()?.unsigned_abs();
+            if range.start > range.end { Err(field.expected(format_args!("{wanted}"))) } else { Ok(range) }
+        }
+        _ => Err(field.expected(format_args!("{wanted}"))),
+    }
+}

@@ -1,0 +1,5 @@
+//! Compares canary intervals, pod sizes and plans on one cluster.
+
+pub(crate) mod request;
+pub(crate) mod result;
+pub(crate) mod run;

@@ -1,0 +1,6 @@
+//! Explains why each replica of a placement is on its broker.
+
+pub(crate) mod reasons;
+pub(crate) mod resonance;
+pub(crate) mod result;
+pub(crate) mod run;

@@ -1,0 +1,428 @@
+//! `generate`: what `kafka-reassign-partitions --generate` proposes, with pods and canary partitions.
+//!
+//! Source: `ReassignPartitionsCommand.generateAssignment`; KIP-1095 for `--canary-name` and `--canary-interval`.
+//!
+//! # What the tool does, and where this differs
+//! The tool places every topic anew over the listed brokers, as if none were fenced and nothing were there yet: from
+//! Kafka 4.1 on with the controller's striped placer (KAFKA-18798), before that with `AdminUtils`. So does this, bit for
+//! bit for a given seed, except where the tool guesses:
+//!
+//! | | the tool | here |
+//! |---|---|---|
+//! | order of topics | that of a hash map | by name |
+//! | replication factor | of any one partition | of all of them, or an error that shows the counts |
+//! | a listed broker that is not there | dropped | an error |
+//! | partitions missing from the listing | `0..n` all the same | an error |
+//! | a partition in mid-reassignment | six replicas where three replace three, so a plan for six | the three that stay |
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::{String, ToString as _},
+    vec::Vec,
+};
+use core::mem;
+use serde::{Serialize, Serializer};
+
+use super::request::GenerateRequest;
+use crate::{
+    analysis::{BlockKind, BrokerStatus, Feasibility, KafkaVersion},
+    cluster::{Broker, BrokerId},
+    error::{Error, ErrorCode, listed, named},
+    formats::{self, nothing},
+    placement::Spread,
+    planning::place::{
+        request::{Algorithm, PlaceRequest, TopicRequest, spread_name},
+        result::Placement,
+        run::{Program, Source, place_as},
+        warning::{PlacementWarning, WarningCode},
+    },
+    spelling::Name,
+    state::{ClusterState, Leader, PartitionState, PrintedPlan, Row, TopicState, ids_where},
+    value::{Decimal, Note, brief, quoted},
+};
+
+/// The assignment as it stands and the one that is proposed.
+///
+/// It serialises with both as plans, as Kafka's tool prints them:
+///
+/// ```json
+/// {"seed": "42", "algorithm": "striped", "spread": "controller",
+///  "current": {"version": 1, "partitions": [{"topic": "orders", "partition": 0, "replicas": [1, 2], "log_dirs": ["any", "any"]}]},
+///  "proposed": {"version": 1, "partitions": [{"topic": "orders", "partition": 0, "replicas": [2, 3], "log_dirs": ["any", "any"]}]},
+///  "warnings": [], "notes": []}
+/// ```
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+pub struct Generated {
+    /// The topics as they stand, sorted by name.
+    pub current: ClusterState,
+    /// The placement that is proposed, with its seed.
+    pub proposed: Placement,
+    /// The partitions of it that are no part of the plan, as their reassignment could not finish: topic and id, ascending.
+    pub left_out: Vec<(String, i32)>,
+    /// What to know before it is used.
+    pub warnings: Vec<PlacementWarning>,
+    /// What the readers of the inputs had to say.
+    pub notes: Vec<Note>,
+}
+
+/// Proposes an assignment.
+///
+/// # Errors
+/// `UNKNOWN_TOPIC_OR_PARTITION` for a topic that is not there; `BROKER_ID_NOT_REGISTERED` for a listed broker that is
+/// not; `RACKS_INCOMPLETE` if some of the listed brokers have a rack and some do not; `INVALID_REPLICATION_FACTOR` if
+/// a topic's partitions differ in theirs and none is given; `INVALID_REQUEST` if no partition's reassignment could
+/// finish; and those of [`place`](crate::api::place()).
+pub fn generate(mut request: GenerateRequest) -> Result<Generated, Error> {
+    let current = mem::take(&mut request.current);
+    let current = ClusterState { topics: topics_to_move(current, request.topics.as_deref())? };
+    if current.topics.is_empty() {
+        let field = if request.topics.is_some() { TOPICS } else { Name("current") };
+        return Err(nothing(&field.to_string(), "topic"));
+    }
+    if current.topics.iter().all(|topic| topic.partitions.is_empty()) {
+        return Err(nothing("current", "partition"));
+    }
+    let all: BTreeMap<BrokerId, Broker> =
+        request.place.brokers.iter().map(|broker| (broker.id, broker.clone())).collect();
+    request.place.brokers = listed_brokers(&request)?;
+    check_racks(&request.place)?;
+    let mut warnings = warnings_of(&request, &current);
+    let place = &mut request.place;
+    for broker in &mut place.brokers {
+        // The tool knows no state of a broker.
+        (broker.fenced, broker.in_controlled_shutdown, broker.cordoned) = (false, false, false);
+    }
+    for topic in &current.topics {
+        let partitions = partitions_of(topic)?;
+        let factor = request.replication_factor.map_or_else(|| factor_of(topic), Ok)?;
+        check_list(request.broker_ids.as_deref(), topic, factor)?;
+        place.topics.push(TopicRequest::new(topic.name.as_str(), partitions, factor));
+    }
+    let proposed = place_as(Program::Tool, place, Source::seeded(place));
+    let mut proposed = proposed.map_err(|error| match error.field() {
+        // The topics are none of the caller's.
+        Some(field) if field.starts_with("topics[") => {
+            error.with_field(Name(if request.replication_factor.is_some() {
+                "replicationFactor"
+            } else {
+                "current"
+            }))
+        }
+        _ => error,
+    })?;
+    proposed.seed = Some(place.seed);
+    for warning in &mut proposed.warnings {
+        let pod = warning.pod.as_deref().filter(|_| warning.code == WarningCode::RuleIgnored);
+        if let Some(pod) = pod.filter(|pod| all.values().any(|broker| broker.pod.as_deref() == Some(pod))) {
+            warning.message = format!(
+                "pod {}: the plan places over none of its brokers, so its rule is ignored{}",
+                brief(pod),
+                leaving(&current, pod, &all)
+            );
+        }
+    }
+    warnings.append(&mut proposed.warnings);
+    let left_out = unfinishable(&current, &proposed, &all, request.kafka_version);
+    if !left_out.is_empty() {
+        let named =
+            listed(left_out.iter().map(|(topic, partition)| format!("{topic}-{partition}"))).to_string();
+        if left_out.len() == proposed.rows().len() {
+            let message = format!(
+                "no partition's reassignment could finish, so there is no plan: {named}; validate says why"
+            );
+            return Err(Error::new(ErrorCode::InvalidRequest, message)
+                .with_field("current")
+                .with_value(&named));
+        }
+        let message = format!(
+            "left out of the plan, as their reassignment could not finish: {named}; validate says why"
+        );
+        let mut topics: Vec<String> = left_out.iter().map(|(topic, _)| topic.clone()).collect();
+        topics.dedup();
+        warnings.push(PlacementWarning::new(WarningCode::CannotFinish, message).with_topics(topics));
+    }
+    Ok(Generated { current, proposed, left_out, warnings, notes: request.notes })
+}
+
+impl Generated {
+    /// Both, byte for byte as the tool prints them.
+    #[must_use]
+    pub fn to_text(&self) -> String {
+        formats::generate_text(self.current.rows(), self.planned())
+    }
+
+    /// The rows of the plan.
+    pub(crate) fn planned(&self) -> Vec<Row<'_>> {
+        let mut rows = self.proposed.rows();
+        if !self.left_out.is_empty() {
+            rows.retain(|row| {
+                let key = |(topic, partition): &(String, i32)| (topic.as_str(), *partition).cmp(&row.key());
+                self.left_out.binary_search_by(key).is_err()
+            });
+        }
+        rows
+    }
+}
+
+impl Serialize for Generated {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let Self { current, proposed, warnings, notes, .. } = self;
+        GeneratedData {
+            seed: proposed.seed.map(Decimal::from),
+            algorithm: proposed.algorithm,
+            spread: proposed.spread,
+            current: PrintedPlan::new(current.rows()),
+            proposed: PrintedPlan::new(self.planned()),
+            warnings,
+            notes,
+        }
+        .serialize(serializer)
+    }
+}
+
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+#[serde(rename = "Generated")]
+struct GeneratedData<'a> {
+    seed: Option<Decimal>,
+    algorithm: Algorithm,
+    #[serde(serialize_with = "spread_name")]
+    spread: Spread,
+    current: PrintedPlan<'a>,
+    proposed: PrintedPlan<'a>,
+    warnings: &'a [PlacementWarning],
+    notes: &'a [Note],
+}
+
+/// "; partitions would leave it: orders-9, orders-19", if there are any.
+fn leaving(current: &ClusterState, pod: &str, brokers: &BTreeMap<BrokerId, Broker>) -> String {
+    let is_inside = |id: &BrokerId| brokers.get(id).is_some_and(|broker| broker.pod.as_deref() == Some(pod));
+    let mut names = Vec::new();
+    for topic in &current.topics {
+        let inside = topic.partitions.iter().filter(|partition| partition.target().iter().any(is_inside));
+        names.extend(inside.map(|partition| format!("{}-{}", topic.name, partition.partition)));
+    }
+    if names.is_empty() { String::new() } else { format!("; partitions would leave it: {}", listed(&names)) }
+}
+
+/// The partitions whose reassignment could not finish, ascending.
+fn unfinishable(
+    current: &ClusterState,
+    proposed: &Placement,
+    brokers: &BTreeMap<BrokerId, Broker>,
+    version: KafkaVersion,
+) -> Vec<(String, i32)> {
+    let status = |id| BrokerStatus::of(brokers.get(&id));
+    let planned = proposed.rows();
+    let planned: BTreeMap<(&str, i32), &Row<'_>> = planned.iter().map(|row| (row.key(), row)).collect();
+    let mut found = Vec::new();
+    for topic in &current.topics {
+        // A listing that shows neither leaders nor who is in sync proves nothing about who can be copied from.
+        let shown = |now: &&PartitionState| now.leader != Leader::Unknown || now.isr.is_some();
+        for now in topic.partitions.iter().filter(shown) {
+            // A broker that is listed though it is fenced or cordoned has a warning of its own.
+            let row = planned.get(&(topic.name.as_str(), now.partition));
+            let feasibility = row.map(|row| Feasibility::new(now, row.replicas, version, status));
+            let blocks = feasibility.map(|feasibility| feasibility.blocks).unwrap_or_default();
+            if blocks
+                .iter()
+                .any(|block| !matches!(block.kind, BlockKind::NewReplicaUnavailable | BlockKind::Cordoned))
+            {
+                found.push((topic.name.clone(), now.partition));
+            }
+        }
+    }
+    found
+}
+
+fn topics_to_move(current: ClusterState, names: Option<&[String]>) -> Result<Vec<TopicState>, Error> {
+    let mut topics = current.topics;
+    topics.sort_by(|left, right| left.name.cmp(&right.name));
+    let Some(names) = names else { return Ok(topics) };
+    let refused = |code, message: String, name: &String| {
+        Error::new(code, message).with_field(TOPICS).with_value(&quoted(name))
+    };
+    let mut wanted = BTreeSet::new();
+    if let Some(name) = names.iter().find(|name| !wanted.insert(name.as_str())) {
+        let message = format!("{TOPICS}: List of topics to reassign contains duplicate entries: [{name}]");
+        return Err(refused(ErrorCode::InvalidRequest, message, name));
+    }
+    topics.retain(|topic| wanted.contains(topic.name.as_str()));
+    let is_missing = |name: &&String| topics.binary_search_by(|topic| topic.name.cmp(name)).is_err();
+    match names.iter().find(is_missing) {
+        None => Ok(topics),
+        Some(name) => {
+            Err(refused(ErrorCode::UnknownTopicOrPartition, format!("Topic {name} not found."), name))
+        }
+    }
+}
+
+/// The fields with brokers and topics, as errors name them.
+const LIST: Name<'_> = Name("brokerIds");
+const TOPICS: Name<'_> = Name("topicsToMove");
+
+fn listed_brokers(request: &GenerateRequest) -> Result<Vec<Broker>, Error> {
+    let all = &request.place.brokers;
+    let Some(ids) = &request.broker_ids else {
+        return Ok(all.iter().filter(|broker| broker.is_usable() && !broker.fenced).cloned().collect());
+    };
+    let refused = |code, message: String, id: BrokerId| {
+        Error::new(code, format_args!("{LIST}: {message}"))
+            .with_field(LIST)
+            .with_value(&id)
+            .with_number("broker", id)
+    };
+    let mut listed_ids = BTreeSet::new();
+    if let Some(id) = ids.iter().find(|id| !listed_ids.insert(**id)) {
+        let message = format!("Broker list contains duplicate entries: [{id}]");
+        return Err(refused(ErrorCode::InvalidRequest, message, *id));
+    }
+    let mut known: BTreeMap<BrokerId, &Broker> = BTreeMap::new();
+    for broker in all {
+        known.entry(broker.id).or_insert(broker);
+    }
+    let unknown: Vec<BrokerId> = ids.iter().filter(|id| !known.contains_key(id)).copied().collect();
+    if let Some(first) = unknown.first() {
+        let message =
+            format!("the cluster has no {}; it has {}", named(&unknown), listed(&ids_where(all, |_| true)));
+        return Err(refused(ErrorCode::BrokerIdNotRegistered, message, *first));
+    }
+    if ids.is_empty() {
+        let message = format_args!("{LIST}: the list is empty; expected at least one broker id");
+        return Err(Error::new(ErrorCode::InvalidRequest, message)
+            .with_field(LIST)
+            .with_value(&"an empty list"));
+    }
+    Ok(ids.iter().filter_map(|id| known.get(id)).map(|broker| (*broker).clone()).collect())
+}
+
+/// A list that is too short is said to be so: the placer knows the brokers that it gets alone.
+fn check_list(listed: Option<&[BrokerId]>, topic: &TopicState, factor: i16) -> Result<(), Error> {
+    let Some(ids) = listed.filter(|ids| ids.len() < usize::from(factor.max(0).unsigned_abs())) else {
+        return Ok(());
+    };
+    let message = format!(
+        "a replication factor of {factor} needs {factor} brokers, and the broker list has {}",
+        ids.len()
+    );
+    Err(Error::new(ErrorCode::InvalidReplicationFactor, message)
+        .with_field(LIST)
+        .with_value(&crate::error::listed(ids))
+        .with_topic(&topic.name))
+}
+
+/// The tool wants all of the listed brokers to have a rack, or none.
+fn check_racks(place: &PlaceRequest) -> Result<(), Error> {
+    let lacking = ids_where(&place.brokers, |broker| broker.rack.name().is_none());
+    if !place.rack_aware || lacking.is_empty() || lacking.len() == place.brokers.len() {
+        return Ok(());
+    }
+    let lacking = named(&lacking).to_string();
+    let message = format!(
+        "brokers: Not all brokers have rack information: {lacking} without. Add --disable-rack-aware in command line to \
+         make replica assignment without rack information ({}: false), or give the racks.",
+        Name("rackAware")
+    );
+    Err(Error::new(ErrorCode::RacksIncomplete, message).with_field("brokers").with_value(&lacking))
+}
+
+/// How many partitions a topic has, if all of them are in the listing.
+fn partitions_of(topic: &TopicState) -> Result<i32, Error> {
+    let there = i32::try_from(topic.partitions.len()).unwrap_or(i32::MAX);
+    let expected = topic.partition_count.unwrap_or(there);
+    let whole = (0..expected).eq(topic.partitions.iter().map(|partition| partition.partition));
+    if whole && there > 0 {
+        return Ok(there);
+    }
+    let ids: Vec<i32> = topic.partitions.iter().map(|partition| partition.partition).collect();
+    let ids = if ids.is_empty() { "no partition".into() } else { format!("partitions {}", listed(&ids)) };
+    let expected = match topic.partition_count {
+        Some(count) => format!(" of {count}; expected all of them"),
+        None => "; expected all from 0 on".into(),
+    };
+    let message = format!("the current assignment shows {ids}{expected}");
+    Err(Error::new(ErrorCode::InvalidRequest, message)
+        .with_field("current")
+        .with_value(&format_args!("{there} partitions"))
+        .with_topic(&topic.name))
+}
+
+/// The replication factor that all partitions have, or will have when what is in flight has ended.
+fn factor_of(topic: &TopicState) -> Result<i16, Error> {
+    let counts = topic.replica_counts();
+    if let (1, Some(factor)) = (counts.groups(), counts.lowest()) {
+        return Ok(i16::try_from(factor).unwrap_or(i16::MAX));
+    }
+    let message = format!(
+        "partitions have different numbers of replicas, {counts}; expected one for all: say which with \
+         --replication-factor ({})",
+        Name("replicationFactor")
+    );
+    Err(Error::new(ErrorCode::InvalidReplicationFactor, message)
+        .with_field("current")
+        .with_value(&counts)
+        .with_topic(&topic.name))
+}
+
+fn warnings_of(request: &GenerateRequest, current: &ClusterState) -> Vec<PlacementWarning> {
+    let brokers = &request.place.brokers;
+    let mut warnings: Vec<PlacementWarning> = PlacementWarning::about_brokers(
+        WarningCode::UnavailableBrokersListed,
+        ids_where(brokers, |broker| broker.fenced || !broker.is_usable()),
+        "fenced, shutting down or cordoned; the plan takes all listed brokers for live ones",
+    )
+    .into_iter()
+    .collect();
+    let mut about = |code, what: &str, matching: &dyn Fn(&PartitionState) -> bool| {
+        let topics = current.topics.iter().filter(|topic| topic.partitions.iter().any(matching));
+        let names: Vec<String> = topics.map(|topic| topic.name.clone()).collect();
+        if !names.is_empty() {
+            let message = format!("{}: {what}", listed(&names));
+            warnings.push(PlacementWarning::new(code, message).with_topics(names));
+        }
+    };
+    about(
+        WarningCode::ReassignmentInFlight,
+        "partitions are being reassigned now; replicas that are going away do not count, and the plan would replace \
+         that reassignment",
+        &PartitionState::is_moving,
+    );
+    about(
+        WarningCode::ObserversLost,
+        "partitions have observers, which a plan makes ordinary replicas",
+        &|partition| !partition.observers.is_empty(),
+    );
+    if let Some(factor) = request.replication_factor {
+        let factor = usize::try_from(factor).unwrap_or(0);
+        about(
+            WarningCode::ReplicationFactorChange,
+            &format!("the replication factor becomes {factor}"),
+            &|partition| partition.target_count() != factor,
+        );
+    }
+    let doomed: Vec<String> = current
+        .topics
+        .iter()
+        .filter(|topic| topic.marked_for_deletion)
+        .map(|topic| topic.name.clone())
+        .collect();
+    if !doomed.is_empty() {
+        let message =
+            format!("{}: marked for deletion, and the plan copies what is about to go", listed(&doomed));
+        warnings
+            .push(PlacementWarning::new(WarningCode::TopicMarkedForDeletion, message).with_topics(doomed));
+    }
+    let ruled = request.place.canary.as_ref().is_some_and(|canary| canary.interval > 0)
+        || !request.place.rules.is_empty();
+    let pods: BTreeSet<&str> = brokers.iter().filter_map(|broker| broker.pod.as_deref()).collect();
+    if pods.len() > 1 && !ruled && request.place.algorithm == Algorithm::Striped {
+        warnings.push(PlacementWarning::new(
+            WarningCode::PodsWithoutRule,
+            "the listed brokers are in several pods and no canary or other rule is given, so the plan mixes the pods; \
+             rules hold at creation only",
+        ));
+    }
+    warnings
+}

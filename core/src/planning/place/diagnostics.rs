@@ -1,0 +1,112 @@
+//! What a placement calls for to be known before it is used. Nothing here changes it.
+
+use alloc::{format, vec::Vec};
+
+use super::{
+    request::{Algorithm, PlaceRequest},
+    topic::TopicAnswer,
+    uneven_racks::uneven_racks,
+    warning::{PlacementWarning, WarningCode},
+};
+use crate::{
+    analysis::{VACUOUS, brokers_by_pod, unknown_name},
+    cluster::{Broker, Cluster},
+    error::{listed, plural},
+    placement::{Eligibility, IsolationRules},
+    state::ids_where,
+    value::brief,
+};
+
+/// What the brokers and rules alone call for.
+pub(crate) fn of_cluster(
+    request: &PlaceRequest,
+    cluster: &Cluster,
+    rules: &IsolationRules,
+) -> Vec<PlacementWarning> {
+    let mut warnings = Vec::new();
+    if request.rack_aware && cluster.racks_unknown() {
+        warnings.push(PlacementWarning::new(
+            WarningCode::RacksUnknown,
+            "racks are unknown: this input cannot carry them, so replicas of one partition may share a rack",
+        ));
+    }
+    let is_striped = request.algorithm == Algorithm::Striped;
+    let has_rack = |broker: &Broker| broker.rack.name().is_some();
+    let mut about = |code, matching: &dyn Fn(&Broker) -> bool, what| {
+        warnings.extend(PlacementWarning::about_brokers(code, ids_where(cluster.brokers(), matching), what));
+    };
+    if is_striped && request.rack_aware && cluster.brokers().iter().any(has_rack) {
+        about(
+            WarningCode::RacksIncomplete,
+            &|broker| !has_rack(broker),
+            "no rack; all brokers without one count as one more rack",
+        );
+    }
+    if is_striped {
+        about(
+            WarningCode::UnusableBrokers,
+            &|broker| !broker.is_usable(),
+            "shutting down or cordoned, no replica is placed there",
+        );
+    }
+    if !rules.as_slice().is_empty() {
+        about(
+            WarningCode::PodlessBrokers,
+            &|broker| broker.pod.is_none() && (broker.is_usable() || !is_striped),
+            "no pod, so in every pod; isolation is partial",
+        );
+    }
+    warnings
+}
+
+/// What the placer and its result call for.
+pub(crate) fn of_placement(
+    request: &PlaceRequest,
+    eligibility: &Eligibility<'_>,
+    topics: &[TopicAnswer],
+) -> Vec<PlacementWarning> {
+    let mut warnings = Vec::new();
+    let pods = brokers_by_pod(&request.brokers);
+    for rule in eligibility.ignored_rules() {
+        let message = if pods.iter().any(|pod| pod.name == Some(&rule.pod)) {
+            format!("pod {}: no usable broker declares it, so its rule is ignored", brief(&rule.pod))
+        } else {
+            format!("a rule is ignored: {}", unknown_name("pod", &rule.pod, &pods))
+        };
+        warnings.push(PlacementWarning::new(WarningCode::RuleIgnored, message).with_pod(&rule.pod));
+    }
+    if eligibility.is_vacuous() {
+        warnings.push(PlacementWarning::new(WarningCode::VacuousIsolation, VACUOUS));
+    }
+    let (mut empty, mut unmatched) = (Vec::new(), Vec::new());
+    for topic in topics {
+        let Ok(outcome) = &topic.outcome else { continue };
+        if outcome.specs.iter().all(|spec| spec.count == 0) {
+            empty.push(topic.name.clone());
+        } else if outcome.confined.iter().all(|count| *count == 0) {
+            unmatched.push(topic.name.clone());
+        }
+    }
+    if eligibility.active_rules().is_empty() {
+        unmatched.clear();
+    }
+    for (code, names, what) in [
+        (WarningCode::EmptyTopic, empty, "no partitions; Kafka refuses to create such a topic"),
+        (
+            WarningCode::NoIsolatedPartition,
+            unmatched,
+            "no partition matches a rule, so an isolated pod holds nothing of it",
+        ),
+    ] {
+        if !names.is_empty() {
+            let message = format!("topic{} {}: {what}", plural(names.len()), listed(&names));
+            warnings.push(PlacementWarning::new(code, message).with_topics(names));
+        }
+    }
+    if request.rack_aware {
+        let sets = eligibility.sets().iter().enumerate();
+        let has_more = eligibility.sets().len() > 1;
+        warnings.extend(sets.filter_map(|(at, set)| uneven_racks(request, (at, set), has_more, topics)));
+    }
+    warnings
+}

@@ -1,0 +1,212 @@
+//! What `place` is asked.
+
+use alloc::{string::String, vec::Vec};
+use core::{fmt, ops::Range};
+use serde::{Serialize, Serializer};
+
+use crate::{
+    cluster::{Broker, BrokerOrder},
+    error::{Error, ErrorCode},
+    placement::{CanarySpec, IsolationRule, Spread},
+};
+
+/// Which of Kafka's algorithms places.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Algorithm {
+    /// `"striped"`: the controller's, and that of `--generate` from Kafka 4.1 on.
+    #[default]
+    Striped,
+    /// `"classic"`: `AdminUtils`, that of `--generate` up to Kafka 4.0. It takes every broker, fenced or not.
+    Classic,
+}
+
+impl Algorithm {
+    pub(crate) const NAMES: [(&'static str, Self); 2] =
+        [("striped", Self::Striped), ("classic", Self::Classic)];
+
+    /// The name in requests and answers.
+    #[must_use]
+    pub const fn name(self) -> &'static str {
+        match self {
+            Self::Striped => "striped",
+            Self::Classic => "classic",
+        }
+    }
+}
+
+/// A spread as its name: for `serialize_with`.
+#[expect(clippy::trivially_copy_pass_by_ref, reason = "serde's derive hands over a reference")]
+pub(crate) fn spread_name<S: Serializer>(spread: &Spread, serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.serialize_str(spread.name())
+}
+
+impl Serialize for Algorithm {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_str(self.name())
+    }
+}
+
+/// What becomes of the call if one topic cannot be placed.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum OnError {
+    /// `"fail"`: the call fails with the first topic's error.
+    #[default]
+    Fail,
+    /// `"report"`: the error stands in the topic's place and the next topic is placed, as the controller does for
+    /// several topics in one request. What the failing topic drew from the random stream stays drawn.
+    Report,
+}
+
+/// How many partitions a topic is to have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Partitions {
+    /// This many new ones, from the start partition on.
+    New(i32),
+    /// This many in the end, the existing ones (those before the start partition) included.
+    Total(i32),
+}
+
+impl Partitions {
+    /// The field of the request that says it.
+    pub(crate) const fn field(self) -> &'static str {
+        match self {
+            Self::New(_) => "partitions",
+            Self::Total(_) => "totalPartitions",
+        }
+    }
+}
+
+/// A topic to place, or to add partitions to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TopicRequest {
+    /// The name, as Kafka allows it.
+    pub name: String,
+    /// How many partitions.
+    pub partitions: Partitions,
+    /// Replicas of each partition.
+    pub replication_factor: i16,
+    /// The id of the first new partition: the number of partitions that the topic has already.
+    pub start_partition: i32,
+}
+
+impl TopicRequest {
+    /// A new topic.
+    #[must_use]
+    pub fn new(name: impl Into<String>, partitions: i32, replication_factor: i16) -> Self {
+        Self {
+            name: name.into(),
+            partitions: Partitions::New(partitions),
+            replication_factor,
+            start_partition: 0,
+        }
+    }
+}
+
+/// What [`place`](crate::api::place()) is asked. As JSON:
+///
+/// ```json
+/// {"brokers": [{"id": 1, "rack": "a", "pod": "stable", "fenced": false}],
+///  "topics": [{"name": "orders", "partitions": 20, "replicationFactor": 3, "startPartition": 0}],
+///  "canary": {"pod": "canary", "interval": 10},
+///  "rules": [{"pod": "blue", "ranges": [[0, 4]]}, {"pod": "green", "partitions": [5, 7]}],
+///  "seed": "42", "bestOf": 1, "algorithm": "striped", "spread": "controller", "brokerOrder": "controller", "errors": "fail",
+///  "rackAware": true, "requireRacks": false}
+/// ```
+///
+/// Only `brokers`, `topics` and `seed` are needed. Names may be in `snake_case`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PlaceRequest {
+    /// The brokers of the cluster, in any order.
+    pub brokers: Vec<Broker>,
+    /// The topics, placed in this order from one random stream.
+    pub topics: Vec<TopicRequest>,
+    /// The canary rule.
+    pub canary: Option<CanarySpec>,
+    /// Further isolation rules.
+    pub rules: Vec<IsolationRule>,
+    /// The seed of `java.util.Random`; 48 bits of it count.
+    pub seed: i64,
+    /// How many seeds to try, from this one on: the answer is the most even placement, with its seed.
+    pub best_of: u32,
+    /// Which of Kafka's algorithms places.
+    pub algorithm: Algorithm,
+    /// What is placed together: each run of partitions, as Kafka's controller does, or all of one set of brokers.
+    pub spread: Spread,
+    /// In which order the brokers reach the placer.
+    pub broker_order: BrokerOrder,
+    /// What becomes of the call if one topic cannot be placed.
+    pub errors: OnError,
+    /// Whether racks are looked at. Pods always are.
+    pub rack_aware: bool,
+    /// Whether it is an error that the racks are unknown. A caller who has a person before it says yes.
+    pub require_racks: bool,
+    /// The classic algorithm's fixed start, in place of its two draws.
+    pub fixed_start_index: Option<u32>,
+}
+
+impl PlaceRequest {
+    /// A request with nothing out of the ordinary.
+    #[must_use]
+    pub fn new(brokers: Vec<Broker>, topics: Vec<TopicRequest>, seed: i64) -> Self {
+        Self {
+            brokers,
+            topics,
+            canary: None,
+            rules: Vec::new(),
+            seed,
+            best_of: 1,
+            algorithm: Algorithm::default(),
+            spread: Spread::default(),
+            broker_order: BrokerOrder::default(),
+            errors: OnError::default(),
+            rack_aware: true,
+            require_racks: false,
+            fixed_start_index: None,
+        }
+    }
+}
+
+impl TopicRequest {
+    /// The ids of the new partitions.
+    ///
+    /// # Errors
+    /// `INVALID_PARTITIONS`, in Kafka's words.
+    pub(crate) fn range(&self, algorithm: Algorithm) -> Result<Range<u32>, Error> {
+        let start = self.start_partition;
+        let invalid = |message: fmt::Arguments<'_>| {
+            let given = match self.partitions {
+                Partitions::New(given) | Partitions::Total(given) => given,
+            };
+            Err(Error::new(ErrorCode::InvalidPartitions, message)
+                .with_value(&given)
+                .with_number("partitions", given)
+                .with_number("startPartition", start))
+        };
+        let new = match self.partitions {
+            Partitions::New(new) => new,
+            Partitions::Total(total) if total == start => {
+                return invalid(format_args!("Topic already has {start} partition(s)."));
+            }
+            Partitions::Total(total) if total < start => {
+                let name = &self.name;
+                return invalid(format_args!(
+                    "The topic {name} currently has {start} partition(s); {total} would not be an increase."
+                ));
+            }
+            Partitions::Total(total) => total - start.max(0),
+        };
+        let number = |number: i32| u32::try_from(number).ok();
+        match (number(start), number(new), start.checked_add(new).and_then(number)) {
+            (Some(start), Some(_), Some(end)) => Ok(start..end),
+            (Some(_), Some(_), None) => invalid(format_args!(
+                "{new} partitions from {start} on would pass the highest id, 2147483647"
+            )),
+            _ if algorithm == Algorithm::Classic => {
+                invalid(format_args!("Number of partitions must be larger than 0."))
+            }
+            _ => {
+                invalid(format_args!("Number of partitions was set to an invalid non-positive value: {new}."))
+            }
+        }
+    }
+}

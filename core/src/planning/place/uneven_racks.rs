@@ -1,0 +1,113 @@
+//! The warning that racks are uneven. Kafka's placer keeps racks apart first and brokers even second, so the brokers of
+//! a small rack carry more: with racks of two, two and one, the one has a replica of every partition.
+
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+
+use super::{
+    request::{Algorithm, PlaceRequest},
+    topic::TopicAnswer,
+    warning::{PlacementWarning, WarningCode},
+};
+use crate::{
+    analysis::{BrokerIndex, set_words, times},
+    cluster::BrokerId,
+    error::{count_of, plural},
+    placement::EligibleSet,
+    state::ids_where,
+    value::brief,
+};
+
+/// The warning that a set's racks differ in size, with what that did to the most and the least loaded broker.
+///
+/// `set` is the set and its place among all sets, of which there are several or this one alone.
+pub(crate) fn uneven_racks(
+    request: &PlaceRequest,
+    (at, set): (usize, &EligibleSet),
+    several: bool,
+    topics: &[TopicAnswer],
+) -> Option<PlacementWarning> {
+    let index = BrokerIndex::new(set.brokers.iter().copied());
+    // By rack, none first: its brokers, ascending.
+    let mut racks: BTreeMap<Option<&str>, Vec<BrokerId>> = BTreeMap::new();
+    for broker in request.brokers.iter().filter(|broker| index.place(broker.id).is_some()) {
+        racks.entry(broker.rack.name()).or_default().push(broker.id);
+    }
+    for ids in racks.values_mut() {
+        ids.sort_unstable();
+    }
+    // Of equals the first small one, and the last large one.
+    let (smallest, few) = racks.iter().min_by_key(|(_, ids)| ids.len())?;
+    let (largest, many) = racks.iter().max_by_key(|(_, ids)| ids.len())?;
+    // A difference of less than a quarter drowns in what chance does to brokers anyway.
+    if (many.len() - few.len()) * 4 < many.len() {
+        return None;
+    }
+
+    let Counted { partitions, replicas } = count(at, &index, topics)?;
+    // A fenced broker leads nothing and comes last in its rack: it is no measure of the racks.
+    let fenced =
+        ids_where(&request.brokers, |broker| broker.fenced && request.algorithm == Algorithm::Striped);
+    let counted = replicas.iter().zip(index.ids()).filter(|(_, id)| fenced.binary_search(id).is_err());
+    // Of equals, the lowest id.
+    let (most, most_at) = counted.clone().rev().max_by_key(|(count, _)| **count)?;
+    let (least, least_at) = counted.min_by_key(|(count, _)| **count)?;
+    // The racks may be uneven and the brokers not: where each has a replica of every partition, say.
+    if (most - least) * 4 < *most {
+        return None;
+    }
+
+    let rack_of = |id: BrokerId| {
+        rack_name(request.brokers.iter().find(|broker| broker.id == id).and_then(|broker| broker.rack.name()))
+    };
+    let less = match least {
+        0 => format!("broker {least_at} ({}) none", rack_of(*least_at)),
+        _ => format!(
+            "{} times as many as broker {least_at} ({}) with {least}",
+            times(*most, *least),
+            rack_of(*least_at)
+        ),
+    };
+    let message = format!(
+        "{}racks are uneven, {} has {} and {} has {}; broker {most_at} ({}) carries {most} of {partitions} \
+         partition{}, {less}: racks are kept apart first, brokers even second",
+        set_words(set, several),
+        rack_name(*smallest),
+        count_of("broker", few.len()),
+        rack_name(*largest),
+        count_of("broker", many.len()),
+        rack_of(*most_at),
+        plural(usize::try_from(partitions).unwrap_or(usize::MAX)),
+    );
+    let warning = PlacementWarning::new(WarningCode::UnevenRacks, message).with_brokers(few.clone());
+    Some(match &set.pod {
+        Some(pod) => warning.with_pod(pod),
+        None => warning,
+    })
+}
+
+/// What a set's brokers have of the partitions that were placed on it.
+struct Counted {
+    partitions: u64,
+    /// By place of the broker in the index.
+    replicas: Vec<u64>,
+}
+
+/// Counts the replicas of the partitions on the set at this place; none if there are no such partitions.
+fn count(at: usize, index: &BrokerIndex, topics: &[TopicAnswer]) -> Option<Counted> {
+    let mut counted = Counted { partitions: 0, replicas: alloc::vec![0; index.ids().len()] };
+    for placed in topics.iter().filter_map(|topic| topic.outcome.as_ref().ok()) {
+        for spec in placed.specs.iter().filter(|spec| spec.set == at) {
+            counted.partitions += u64::from(spec.count);
+            for broker in placed.assignment.rows(spec.start, spec.count).flatten() {
+                if let Some(count) = index.place(*broker).and_then(|place| counted.replicas.get_mut(place)) {
+                    *count += 1;
+                }
+            }
+        }
+    }
+    (counted.partitions > 0).then_some(counted)
+}
+
+fn rack_name(rack: Option<&str>) -> String {
+    rack.map_or_else(|| "no rack".into(), |name| format!("rack {}", brief(name)))
+}
