@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Shows circles of files in the Rust sources of core, and imports that go upwards.
+"""Reports import cycles and layer violations in the Rust sources of core and the bindings.
 
 A file imports another if a path in it leads to something that the other defines: in a `use`, in a signature, in a
 body. Re-exports are followed, so `use super::X` leads to the file that defines X, and a `mod.rs` that only passes
@@ -22,12 +22,19 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 # The crates, by the names that paths begin with.
-CRATES = {"podstripe_placement": "core/placement/src", "podstripe": "core/src"}
+CRATES = {
+    "podstripe_placement": "core/placement/src",
+    "podstripe": "core/src",
+    "podstripe_node": "bindings-node/src",
+    "podstripe_portable": "bindings-wasm/portable/src",
+    "podstripe_python": "bindings-python/src",
+    "podstripe_wasm": "bindings-wasm/src",
+}
 
 # What each folder holds, bottom up: a file may import what stands above it in the list, never what stands below. Those
 # in one line do not know each other. "*" are all others.
 LAYERS: dict[str, list[tuple[str, ...]]] = {
-    "": [("podstripe_placement",), ("podstripe",)],
+    "": [("podstripe_placement",), ("podstripe",), ("*",)],
     "podstripe_placement": [
         ("limits", "java", "message"),
         ("cluster",),

@@ -11,8 +11,7 @@
 
 use podstripe::{
     Error,
-    api::{Receive, call_with},
-    value::{Budget, ToJson, Value},
+    value::{Budget, Value},
 };
 use pyo3::{
     exceptions::{PyTypeError, PyValueError},
@@ -24,44 +23,11 @@ use serde::Serialize;
 use std::sync::Arc;
 
 use crate::{
-    convert::{snake_case, value_of},
     errors::guarded,
+    names::snake_case,
     replay::Replay,
     tape::{Tape, Token},
 };
-
-/// Calls a function of the core by its name: its answer as a dataclass, or the text that it gives.
-#[pyfunction]
-#[expect(clippy::needless_pass_by_value, reason = "Python hands them over")]
-#[pyo3(signature = (name, *arguments))]
-pub(crate) fn call<'py>(
-    py: Python<'py>,
-    name: &str,
-    arguments: Vec<Bound<'py, PyAny>>,
-) -> PyResult<Bound<'py, PyAny>> {
-    let arguments = arguments.iter().map(value_of).collect::<PyResult<Vec<_>>>()?;
-    // The arguments go in, so that they too are dropped without the lock.
-    let received = guarded(py, move || {
-        let received = call_with(name, &arguments, Taken)?;
-        drop(arguments);
-        received
-    })?;
-    let (answer, tape) = match received {
-        Received::Data(answer, tape) => (answer, tape),
-        Received::Text(text) => return Ok(PyString::new(py, &text).into_any()),
-    };
-    let object = Recorded::new(tape).object(py)?;
-    // The classes are frozen for their users.
-    object.getattr("__dict__")?.set_item("_json", AnswerJson(answer))?;
-    Ok(object)
-}
-
-/// A plan as it stands in answers.
-#[pyfunction]
-pub(crate) fn plan_json(py: Python<'_>, plan: &Bound<'_, PyAny>) -> PyResult<String> {
-    let plan = value_of(plan)?;
-    guarded(py, move || podstripe::api::plan_json(&plan))
-}
 
 /// What core gives otherwise, as Python objects.
 pub(crate) fn object_of<T: Serialize + Send + Sync>(
@@ -72,62 +38,23 @@ pub(crate) fn object_of<T: Serialize + Send + Sync>(
     Recorded::new(tape).object(py)
 }
 
-fn taped(answer: &impl Serialize) -> Result<Tape, Error> {
+pub(crate) fn taped(answer: &impl Serialize) -> Result<Tape, Error> {
     Tape::of(answer).map_err(Error::internal)
 }
 
-/// Takes the answers of core's calls.
-struct Taken;
-
-/// What was taken.
-enum Received {
-    Text(String),
-    /// The answer, and its tape.
-    Data(Box<dyn ToJson + Send + Sync>, Tape),
-}
-
-impl Receive for Taken {
-    type Received = Result<Received, Error>;
-
-    fn text(self, text: String) -> Self::Received {
-        Ok(Received::Text(text))
-    }
-
-    fn data<T: Serialize + Send + Sync + 'static>(self, answer: T) -> Self::Received {
-        taped(&answer).map(|tape| Received::Data(Box::new(answer), tape))
-    }
-}
-
-/// An answer as the core has it: it writes its JSON when it is asked for it.
-#[pyclass(frozen, module = "podstripe._native")]
-pub(crate) struct AnswerJson(Box<dyn ToJson + Send + Sync>);
-
-#[pymethods]
-impl AnswerJson {
-    /// The text: the same bytes from every engine.
-    fn text(&self, py: Python<'_>) -> PyResult<String> {
-        guarded(py, || Ok(self.0.to_json()))
-    }
-
-    /// Copies, and other processes, get the text.
-    fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<(Bound<'py, PyType>, (String,))> {
-        Ok((py.get_type::<PyString>(), (self.text(py)?,)))
-    }
-}
-
 /// A tape, and how its shapes become dataclasses.
-struct Recorded {
+pub(crate) struct Recorded {
     tape: Tape,
     layouts: Vec<PyOnceLock<Layout>>,
 }
 
 impl Recorded {
-    fn new(tape: Tape) -> Arc<Self> {
+    pub(crate) fn new(tape: Tape) -> Arc<Self> {
         let layouts = (0..tape.shapes()).map(|_| PyOnceLock::new()).collect();
         Arc::new(Self { tape, layouts })
     }
 
-    fn object<'py>(self: &Arc<Self>, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
+    pub(crate) fn object<'py>(self: &Arc<Self>, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         Builder::new(py, self, 0).value(false)
     }
 

@@ -17,6 +17,7 @@ use std::{collections::HashMap, rc::Rc};
 use crate::{
     answer::{Breath, Rows},
     errors::raised,
+    names::snake_case,
     placement::Placement,
 };
 
@@ -237,14 +238,6 @@ fn kind_of(object: &Bound<'_, PyAny>) -> PyResult<&'static [&'static str]> {
         }
     }
     Ok(unmarked)
-}
-
-/// A name of the core's, as Python spells it.
-pub(crate) fn snake_case(name: &str) -> String {
-    let letters = name.chars().flat_map(|letter| {
-        letter.is_ascii_uppercase().then_some('_').into_iter().chain([letter.to_ascii_lowercase()])
-    });
-    letters.collect()
 }
 
 fn integer(object: &Bound<'_, PyAny>) -> Value {

@@ -4,7 +4,7 @@ use podstripe::{Error, ErrorCode};
 use pyo3::prelude::*;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use crate::convert::snake_case;
+use crate::names::snake_case;
 
 /// Runs the core without the interpreter's lock. A panic, which is a bug, becomes an error like any other: Python code
 /// that guards against `Exception` must be able to go on.
@@ -31,7 +31,10 @@ pub(crate) fn raised(py: Python<'_>, error: &Error) -> PyErr {
 pub(crate) fn exception<'py>(py: Python<'py>, error: &Error) -> PyResult<Bound<'py, PyAny>> {
     let own = error.clone().with_spelling(snake_case);
     let class = py.import("podstripe._errors")?.getattr(class_of(error.code()))?;
-    class.call1((error.to_json(), own.message(), own.field()))
+    let exception = class.call1((error.to_json(), own.message(), own.field()))?;
+    exception.setattr("_without_field", own.message_without_field())?;
+    exception.setattr("_needs", own.needs())?;
+    Ok(exception)
 }
 
 /// No catch-all: a new code must get a class before this builds.

@@ -3,9 +3,12 @@
 //! No default, no message and no decision about placements lives here.
 
 mod answer;
+mod call;
 mod convert;
 mod errors;
+mod names;
 mod partitioner;
+mod placed;
 mod placement;
 mod replay;
 mod replicas;
@@ -16,11 +19,13 @@ use pyo3::prelude::*;
 #[pymodule]
 mod _native {
     #[pymodule_export]
-    use crate::answer::{AnswerJson, Rows, call, plan_json};
+    use crate::answer::Rows;
+    #[pymodule_export]
+    use crate::call::{AnswerJson, call, place, place_json, plan_json};
     #[pymodule_export]
     use crate::partitioner::Partitioner;
     #[pymodule_export]
-    use crate::placement::{Placement, TopicPlacement, place, place_json, topic_at};
+    use crate::placement::{Placement, TopicPlacement, topic_at};
     #[pymodule_export]
     use crate::replicas::Replicas;
     /// The package's version.

@@ -1,9 +1,6 @@
-//! `place`, and its answer.
+//! The result of `place`.
 
-use podstripe::{
-    api::{self, PlaceRequest},
-    value::{ToJson as _, Value},
-};
+use podstripe::{api, value::ToJson as _};
 use pyo3::{
     exceptions::PyKeyError,
     prelude::*,
@@ -14,38 +11,15 @@ use std::sync::Arc;
 
 use crate::{
     answer::{Breath, object_of},
-    convert::value_of,
     errors::{exception, guarded},
+    placed::Placed,
     replicas::Replicas,
 };
-
-/// Places topics. The request is the JSON form as Python objects: see `podstripe.place`.
-#[pyfunction]
-pub(crate) fn place(py: Python<'_>, request: &Bound<'_, PyAny>) -> PyResult<Placement> {
-    placed(py, value_of(request)?)
-}
-
-/// Places topics from a request in JSON text.
-#[pyfunction]
-pub(crate) fn place_json(py: Python<'_>, request: &str) -> PyResult<Placement> {
-    placed(py, guarded(py, || Value::from_json("request", request))?)
-}
-
-fn placed(py: Python<'_>, request: Value) -> PyResult<Placement> {
-    let answer = guarded(py, || api::place(&PlaceRequest::from_input(&request)?))?;
-    Ok(Placement::new(Arc::new(Placed { request, answer })))
-}
 
 /// A topic of a placement by its place in the request: what a copy of one begins with.
 #[pyfunction]
 pub(crate) fn topic_at(placement: &Placement, at: usize) -> TopicPlacement {
     TopicPlacement::new(&placement.placed, at)
-}
-
-/// An answer with its request, of which the same answer can be had again.
-pub(crate) struct Placed {
-    request: Value,
-    pub(crate) answer: api::Placement,
 }
 
 /// The answer of `place`. What it has is made when it is first asked for, then kept.
@@ -59,7 +33,7 @@ pub(crate) struct Placement {
 }
 
 impl Placement {
-    fn new(placed: Arc<Placed>) -> Self {
+    pub(crate) fn new(placed: Arc<Placed>) -> Self {
         let (topics, errors, warnings, load) = (Kept::new(), Kept::new(), Kept::new(), Kept::new());
         Self { placed, topics, errors, warnings, load }
     }
@@ -291,8 +265,9 @@ impl TopicPlacement {
 
     /// The same in one row-major buffer of 32-bit ids, which `memoryview` and `numpy.asarray` share without copying.
     #[getter]
-    fn flat(&self) -> Replicas {
-        Replicas::new(Arc::clone(&self.placed), self.at)
+    fn flat(&self, py: Python<'_>) -> PyResult<Replicas> {
+        let topic = Py::new(py, Self::new(&self.placed, self.at))?.into_any();
+        Ok(Replicas::new(Arc::clone(&self.placed), self.at, topic))
     }
 
     /// The runs of partitions that were placed together, with their pods and eligible brokers.

@@ -12,7 +12,7 @@ use std::{
     sync::Arc,
 };
 
-use crate::placement::{Placed, TopicPlacement};
+use crate::placed::Placed;
 
 /// All replicas of a topic's new partitions, row by row, leader first. Read only.
 ///
@@ -22,6 +22,8 @@ use crate::placement::{Placed, TopicPlacement};
 pub(crate) struct Replicas {
     placed: Arc<Placed>,
     at: usize,
+    /// The `TopicPlacement` from which copies and pickles are rebuilt.
+    topic: Py<PyAny>,
     /// What a buffer's `shape` and `strides` point to; they must live as long as the object.
     shape: [isize; 1],
     strides: [isize; 1],
@@ -30,8 +32,8 @@ pub(crate) struct Replicas {
 const ITEM: isize = size_of::<i32>().cast_signed();
 
 impl Replicas {
-    pub(crate) fn new(placed: Arc<Placed>, at: usize) -> Self {
-        let mut made = Self { placed, at, shape: [0], strides: [ITEM] };
+    pub(crate) fn new(placed: Arc<Placed>, at: usize, topic: Py<PyAny>) -> Self {
+        let mut made = Self { placed, at, topic, shape: [0], strides: [ITEM] };
         made.shape = [made.ids().len().cast_signed()];
         made
     }
@@ -79,11 +81,8 @@ impl Replicas {
         self.ids().len()
     }
 
-    fn __reduce__<'py>(
-        &self,
-        py: Python<'py>,
-    ) -> PyResult<(Bound<'py, PyAny>, (TopicPlacement, &'static str))> {
-        let topic = TopicPlacement::new(&self.placed, self.at);
+    fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<(Bound<'py, PyAny>, (Py<PyAny>, &'static str))> {
+        let topic = self.topic.clone_ref(py);
         Ok((py.import("builtins")?.getattr("getattr")?, (topic, "flat")))
     }
 

@@ -128,6 +128,7 @@ struct Body {
     field: Option<Sentence>,
     value: Option<String>,
     topic: Option<String>,
+    needs: Option<&'static str>,
     pods: Vec<String>,
     numbers: Vec<(&'static str, i64)>,
 }
@@ -142,6 +143,7 @@ impl Error {
             field: None,
             value: None,
             topic: None,
+            needs: None,
             pods: Vec::new(),
             numbers: Vec::new(),
         }))
@@ -226,6 +228,29 @@ impl Error {
     pub(crate) fn followed_by(mut self, words: impl fmt::Display) -> Self {
         self.0.message = Sentence::new(format_args!("{}{words}", self.0.message));
         self
+    }
+
+    /// Names an optional request field that would resolve the error.
+    #[must_use]
+    pub(crate) fn needing(mut self, field: &'static str) -> Self {
+        self.0.needs = Some(field);
+        self
+    }
+
+    /// Returns the optional request field that would resolve the error, if one is known.
+    #[must_use]
+    pub const fn needs(&self) -> Option<&'static str> {
+        self.0.needs
+    }
+
+    /// Returns the message without its leading field path, so that a caller can name a file or an option instead.
+    /// Returns `None` if the message has no such prefix, as with messages copied from Kafka.
+    #[must_use]
+    pub fn message_without_field(&self) -> Option<String> {
+        let topic = self.topic().map(|topic| format!("topic {topic}: ")).unwrap_or_default();
+        let rest =
+            self.message().trim_start_matches(&topic).strip_prefix(self.field()?)?.strip_prefix(':')?;
+        Some(format!("{topic}{}", rest.trim_start().trim_start_matches(&topic)))
     }
 
     /// The code to branch on.

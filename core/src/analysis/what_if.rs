@@ -11,6 +11,7 @@
 //! ```
 
 use alloc::{collections::BTreeMap, vec::Vec};
+use core::cmp::Ordering;
 use serde::Serialize;
 
 use super::Share;
@@ -35,6 +36,23 @@ pub struct WhatIf {
     pub other_replicas_per_broker: Share,
     /// Whether both sides have enough brokers for the largest replication factor that they get.
     pub fits: bool,
+    /// Whether this row fits and, among those that do, loads brokers inside and outside the pod most evenly.
+    pub most_even: bool,
+}
+
+impl WhatIf {
+    /// Returns the difference in replicas per broker between the two sides, as a numerator and a denominator.
+    fn imbalance(&self) -> (u128, u128) {
+        let [(inside, pod), (outside, others)] =
+            [self.isolated_replicas_per_broker, self.other_replicas_per_broker]
+                .map(|share| (u128::from(share.part), u128::from(share.whole.max(1))));
+        ((inside * others).abs_diff(outside * pod), pod * others)
+    }
+
+    fn cmp_imbalance(&self, other: &Self) -> Ordering {
+        let (left, right) = (self.imbalance(), other.imbalance());
+        left.0.saturating_mul(right.1).cmp(&right.0.saturating_mul(left.1))
+    }
 }
 
 /// The choices to show.
@@ -111,7 +129,13 @@ pub(crate) fn what_if(TopicKinds(kinds): &TopicKinds, brokers: u64, choices: &Wh
                 isolated_replicas_per_broker: Share { part: isolated_replicas, whole: *pod_size },
                 other_replicas_per_broker: Share { part: all_replicas - isolated_replicas, whole: others },
                 fits: factor <= *pod_size && others_factor <= others,
+                most_even: false,
             });
+        }
+    }
+    if let Some(best) = rows.iter().filter(|row| row.fits).copied().min_by(WhatIf::cmp_imbalance) {
+        for row in &mut rows {
+            row.most_even = row.fits && row.cmp_imbalance(&best).is_eq();
         }
     }
     rows

@@ -105,7 +105,7 @@ pub fn parse_reassignment(
         }
     };
     let half = match half {
-        None => "null",
+        None => return Err(refused(source, ErrorCode::UnexpectedFormat, what, &"null").needing("half")),
         Some(Half::Current) => "\"current\"",
         Some(Half::Proposed) => "\"proposed\"",
     };

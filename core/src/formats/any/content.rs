@@ -144,7 +144,9 @@ impl Content {
                 }
                 Ok(Cow::Owned(plan))
             }
-            Self::Plans(_) => Err(refused(field, ErrorCode::UnexpectedFormat, TWO_PLANS, &"null")),
+            Self::Plans(_) => {
+                Err(refused(field, ErrorCode::UnexpectedFormat, TWO_PLANS, &"null").needing("half"))
+            }
             _ => match self.topics_as_they_stand() {
                 Some(state) => Ok(Cow::Owned(state.to_plan())),
                 None => Err(self.cannot(field, "the replicas of partitions")),

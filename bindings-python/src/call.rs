@@ -1,0 +1,111 @@
+//! The module's functions. Each converts its arguments, calls the core and converts the result.
+
+use podstripe::{
+    Error,
+    api::{self, PlaceRequest, Receive, call_with},
+    value::{ToJson, Value},
+};
+use pyo3::{
+    prelude::*,
+    types::{PyString, PyType},
+};
+use serde::Serialize;
+use std::sync::Arc;
+
+use crate::{
+    answer::{Recorded, taped},
+    convert::value_of,
+    errors::guarded,
+    placed::Placed,
+    placement::Placement,
+    tape::Tape,
+};
+
+/// Calls a function of the core by its name: its answer as a dataclass, or the text that it gives.
+#[pyfunction]
+#[expect(clippy::needless_pass_by_value, reason = "Python hands them over")]
+#[pyo3(signature = (name, *arguments))]
+pub(crate) fn call<'py>(
+    py: Python<'py>,
+    name: &str,
+    arguments: Vec<Bound<'py, PyAny>>,
+) -> PyResult<Bound<'py, PyAny>> {
+    let arguments = arguments.iter().map(value_of).collect::<PyResult<Vec<_>>>()?;
+    // The arguments go in, so that they too are dropped without the lock.
+    let received = guarded(py, move || {
+        let received = call_with(name, &arguments, Taken)?;
+        drop(arguments);
+        received
+    })?;
+    let (answer, tape) = match received {
+        Received::Data(answer, tape) => (answer, tape),
+        Received::Text(text) => return Ok(PyString::new(py, &text).into_any()),
+    };
+    let object = Recorded::new(tape).object(py)?;
+    // The classes are frozen for their users.
+    object.getattr("__dict__")?.set_item("_json", AnswerJson(answer))?;
+    Ok(object)
+}
+
+/// A plan as it stands in answers.
+#[pyfunction]
+pub(crate) fn plan_json(py: Python<'_>, plan: &Bound<'_, PyAny>) -> PyResult<String> {
+    let plan = value_of(plan)?;
+    guarded(py, move || podstripe::api::plan_json(&plan))
+}
+
+/// Places topics. The request is the JSON form as Python objects: see `podstripe.place`.
+#[pyfunction]
+pub(crate) fn place(py: Python<'_>, request: &Bound<'_, PyAny>) -> PyResult<Placement> {
+    placed(py, value_of(request)?)
+}
+
+/// Places topics from a request in JSON text.
+#[pyfunction]
+pub(crate) fn place_json(py: Python<'_>, request: &str) -> PyResult<Placement> {
+    placed(py, guarded(py, || Value::from_json("request", request))?)
+}
+
+fn placed(py: Python<'_>, request: Value) -> PyResult<Placement> {
+    let answer = guarded(py, || api::place(&PlaceRequest::from_input(&request)?))?;
+    Ok(Placement::new(Arc::new(Placed { request, answer })))
+}
+
+/// Takes the answers of core's calls.
+struct Taken;
+
+/// What was taken.
+enum Received {
+    Text(String),
+    /// The answer, and its tape.
+    Data(Box<dyn ToJson + Send + Sync>, Tape),
+}
+
+impl Receive for Taken {
+    type Received = Result<Received, Error>;
+
+    fn text(self, text: String) -> Self::Received {
+        Ok(Received::Text(text))
+    }
+
+    fn data<T: Serialize + Send + Sync + 'static>(self, answer: T) -> Self::Received {
+        taped(&answer).map(|tape| Received::Data(Box::new(answer), tape))
+    }
+}
+
+/// An answer as the core has it: it writes its JSON when it is asked for it.
+#[pyclass(frozen, module = "podstripe._native")]
+pub(crate) struct AnswerJson(Box<dyn ToJson + Send + Sync>);
+
+#[pymethods]
+impl AnswerJson {
+    /// The text: the same bytes from every engine.
+    fn text(&self, py: Python<'_>) -> PyResult<String> {
+        guarded(py, || Ok(self.0.to_json()))
+    }
+
+    /// Copies, and other processes, get the text.
+    fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<(Bound<'py, PyType>, (String,))> {
+        Ok((py.get_type::<PyString>(), (self.text(py)?,)))
+    }
+}
