@@ -186,14 +186,16 @@ def read_module(crate: str, path: tuple[str, ...], file: Path, parent: Module | 
                 at += [token.text for token in tokens[at:]].index(")")
             at += 1
             continue
-        if depth == 0 and text == "mod":
+        # A `#[pymodule] mod` only lists exports, and counts as part of its file.
+        if depth == 0 and text == "mod" and tokens[at - 2].text != "pymodule":
             if tokens[at + 2].text != ";":
                 sys.exit(f"{file}:{tokens[at].line}: a module within a file cannot be read; give it a file")
             module.children[after] = child_of(module, after)
             at += 3
             is_public = False
             continue
-        if depth == 0 and text in ITEMS and after.isidentifier() and after not in ITEMS:
+        # `codes!` defines its enum inside the braces of the macro call.
+        if (depth == 0 or text == "enum") and text in ITEMS and after.isidentifier() and after not in ITEMS:
             module.items.add(after)
         if depth == 0 and text == "macro_rules":
             module.items.add(tokens[at + 2].text)

@@ -1,6 +1,6 @@
 //! Codes to branch on: enums that know the name of each code in answers, and what it means.
 //!
-//! The types of the bindings and `docs/codes.md` list the same codes; `core/tests/it/codes.rs` holds them against these.
+//! `make generate` copies the codes to the bindings and to `docs/codes.md`.
 
 /// Makes such an enum. The comment of a code is one line: what it means, for people who run clusters.
 macro_rules! codes {
@@ -36,6 +36,13 @@ macro_rules! codes {
                 }
             }
         }
+
+        crate::schema::named_schema!($Codes, stringify!($Codes), {
+            "description": "A stable code to match on. See docs/codes.md.",
+            "oneOf": $Codes::ALL.iter()
+                .map(|code| serde_json::json!({"const": code.name(), "description": code.what()}))
+                .collect::<serde_json::Value>(),
+        });
 
         impl serde::Serialize for $Codes {
             fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {

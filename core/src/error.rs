@@ -328,6 +328,31 @@ impl Serialize for Error {
     }
 }
 
+crate::schema::named_schema!(Error, "ErrorDetails", {
+    "description": "An error as plain data.",
+    "type": "object",
+    "required": ["code", "message"],
+    "properties": {
+        "code": {"$ref": "#/$defs/ErrorCode", "description": "The code to match on."},
+        "kafkaCode": {"type": "integer", "description": "The error's number in Kafka's protocol, if it has one."},
+        "message": {"type": "string", "description": "A human-readable message."},
+        "field": {"type": "string", "description": "The path of the invalid field, such as `topics[0].partitions`."},
+        "value": {"type": "string", "description": "The invalid value, formatted as JSON."},
+        "topic": {"type": "string", "description": "The topic concerned."},
+        "pods": {"type": "array", "items": {"type": "string"}, "description": "The pods concerned."},
+        "broker": {"type": "integer", "description": "The broker concerned."},
+        "brokers": {"type": "integer", "description": "The number of available brokers."},
+        "column": {"type": "integer", "description": "The column in the input."},
+        "limit": {"type": "integer", "description": "The limit that was exceeded."},
+        "line": {"type": "integer", "description": "The line in the input."},
+        "partition": {"type": "integer", "description": "The partition concerned."},
+        "partitions": {"type": "integer", "description": "The number of partitions."},
+        "replicationFactor": {"type": "integer", "description": "The requested replication factor."},
+        "startPartition": {"type": "integer", "description": "The first new partition."},
+        "unfenced": {"type": "integer", "description": "The number of unfenced brokers."},
+    },
+});
+
 /// `broker 1`, `brokers 1, 2`.
 pub(crate) fn named(brokers: &[i32]) -> impl fmt::Display {
     words(move |to| write!(to, "broker{} {}", plural(brokers.len()), listed(brokers)))

@@ -21,7 +21,7 @@
 //! it are public too: [`placement`] for the placers themselves, [`java`] for what they inherit from Java. Those are the
 //! crate `podstripe-placement`, which has no dependencies and can be used alone.
 //!
-//! `no_std` with `alloc`, without features: what is tested is what runs in a browser or on bare metal.
+//! The crate is `no_std` with `alloc`. Its only feature, `schema`, derives JSON Schemas and does not change behaviour.
 
 #![no_std]
 #![forbid(unsafe_code)]
@@ -51,6 +51,7 @@ pub mod limits;
 mod placement_error;
 mod planning;
 pub mod reassign;
+mod schema;
 mod setter;
 mod spelling;
 pub mod state;

@@ -37,6 +37,7 @@ use crate::{
 
 /// The least and the most that brokers carry. Of brokers that carry the same, the lowest id stands.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Extent {
@@ -76,6 +77,7 @@ impl Extent {
 
 /// What the brokers of one set carry of the partitions that may use it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct SetBalance {

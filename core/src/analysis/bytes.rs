@@ -34,3 +34,5 @@ impl Serialize for Bytes {
         self.0.map(Decimal::from).serialize(serializer)
     }
 }
+
+crate::schema::schema_as!(Bytes => Option<Decimal>);

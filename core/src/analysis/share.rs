@@ -2,7 +2,7 @@
 
 use alloc::{format, string::String};
 
-use serde::ser::{Serialize, SerializeStruct as _, Serializer};
+use serde::{Serialize, Serializer};
 
 /// `part` of `whole`. Exact: the percentage is made from the counts, in integers.
 ///
@@ -42,10 +42,21 @@ impl Share {
 
 impl Serialize for Share {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut share = serializer.serialize_struct("Share", 3)?;
-        share.serialize_field("part", &self.part)?;
-        share.serialize_field("whole", &self.whole)?;
-        share.serialize_field("percent", &self.percent())?;
-        share.end()
+        ShareData { part: self.part, whole: self.whole, percent: self.percent() }.serialize(serializer)
     }
+}
+
+crate::schema::schema_as!(Share => ShareData);
+
+/// A part of a whole.
+#[derive(Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename = "Share")]
+struct ShareData {
+    /// The numerator.
+    part: u64,
+    /// The denominator.
+    whole: u64,
+    /// The percentage, rounded to one decimal: `"10"`, `"5.3"`, `"<0.1"`.
+    percent: String,
 }

@@ -19,6 +19,7 @@ use crate::state::{PartitionState, TopicState};
 
 /// One choice of interval and pod size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct WhatIf {

@@ -79,6 +79,8 @@ pub use audit::current::{AuditRequest, audit};
 pub use audit::preflight::{PreflightRequest, preflight};
 pub use blast_radius::request::{BlastRadiusRequest, blast_radius};
 pub use blast_radius::rollout::{RolloutRequest, rollout};
+#[cfg(feature = "schema")]
+pub use call::result_schemas;
 pub use call::{call, call_with, calls};
 pub use clients::assign_partitions::{AssignPartitionsRequest, assign_partitions};
 pub use clients::key_growth::{KeyGrowthRequest, key_growth};

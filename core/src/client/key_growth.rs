@@ -17,6 +17,7 @@ use crate::{analysis::Share, placement::CanarySpec, value::Note};
 
 /// What growth of a topic does to keys.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct KeyGrowth {
@@ -32,6 +33,7 @@ pub struct KeyGrowth {
 
 /// What growth does to the keys of one kind of traffic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct SetGrowth {
     /// How many partitions the traffic uses before.

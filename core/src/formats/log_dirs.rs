@@ -15,15 +15,14 @@
 
 use alloc::{
     borrow::ToOwned as _,
-    collections::{BTreeMap, BTreeSet},
+    collections::BTreeSet,
     format,
     string::String,
     vec::Vec,
 };
-use core::fmt::Write as _;
 
 use super::{
-    records::{Ignored, topic_partition, versioned},
+    records::{Ignored, ToolLogDirs, topic_partition, versioned},
     text::{Format, Joined, Piece, Wanted, error_at, listed_twice, read_as, unexpected},
 };
 use crate::{
@@ -31,7 +30,7 @@ use crate::{
     error::{Error, ErrorCode},
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_PARTITIONS},
     state::{FailedLogDir, LogDir, LogDirs, ReplicaSize},
-    value::{Field, Note, json_text as json, quoted},
+    value::{Field, Note, ToJson as _, quoted},
 };
 
 const HEADINGS: [&str; 2] =
@@ -160,49 +159,6 @@ fn twice(read: &LogDirs) -> Option<String> {
 #[must_use]
 pub fn log_dirs_text(log_dirs: &LogDirs) -> String {
     let [querying, received] = HEADINGS;
-    let (brokers, json) = (Joined(&log_dirs.brokers, ","), log_dirs_json(log_dirs));
+    let (brokers, json) = (Joined(&log_dirs.brokers, ","), ToolLogDirs::new(log_dirs).to_json());
     format!("{querying}\n{received} {brokers}\n{json}\n")
-}
-
-/// The JSON alone.
-pub(crate) fn log_dirs_json(log_dirs: &LogDirs) -> String {
-    let LogDirs { brokers, dirs, failed, sizes } = log_dirs;
-    let mut dirs_of: BTreeMap<BrokerId, Vec<&str>> = BTreeMap::new();
-    for dir in dirs {
-        dirs_of.entry(dir.broker).or_default().push(&dir.log_dir);
-    }
-    let mut errors: BTreeMap<(BrokerId, &str), &str> = BTreeMap::new();
-    for failed in failed {
-        errors.entry((failed.broker, &failed.log_dir)).or_insert(&failed.error);
-    }
-    let mut sizes_in: BTreeMap<(BrokerId, &str), Vec<&ReplicaSize>> = BTreeMap::new();
-    for replica in sizes {
-        sizes_in.entry((replica.broker, &replica.log_dir)).or_default().push(replica);
-    }
-
-    // Writing into a string cannot fail.
-    let mut text = String::from(r#"{"version":1,"brokers":["#);
-    for (at, broker) in brokers.iter().enumerate() {
-        let _ = write!(text, r#"{}{{"broker":{broker},"logDirs":["#, comma(at));
-        for (at, dir) in dirs_of.get(broker).into_iter().flatten().enumerate() {
-            let error = errors.get(&(*broker, *dir)).map_or("null".into(), |class| json(class));
-            let _ = write!(text, r#"{}{{"logDir":{},"error":{error},"partitions":["#, comma(at), json(dir));
-            for (at, replica) in sizes_in.get(&(*broker, *dir)).into_iter().flatten().enumerate() {
-                let ReplicaSize { topic, partition, size, offset_lag, is_future, .. } = replica;
-                let _ = write!(
-                    text,
-                    r#"{}{{"partition":"{topic}-{partition}","size":{size},"offsetLag":{offset_lag},"isFuture":{is_future}}}"#,
-                    comma(at)
-                );
-            }
-            text.push_str("]}");
-        }
-        text.push_str("]}");
-    }
-    text.push_str("]}");
-    text
-}
-
-const fn comma(at: usize) -> &'static str {
-    if at == 0 { "" } else { "," }
 }

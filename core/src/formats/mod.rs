@@ -66,6 +66,8 @@ mod zookeeper;
 
 pub use crate::deprecated::formats::*;
 pub use crate::value::{Note, NoteCode};
+#[cfg(feature = "schema")]
+pub(crate) use any::SnapshotData;
 pub use any::{BrokersText, Content, Document, parse_brokers, parse_name_map, read_document, snapshot_json};
 pub(crate) use any::{SnapshotText, unknown_from};
 pub use api_versions::parse_api_versions;

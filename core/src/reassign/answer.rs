@@ -11,6 +11,7 @@ use crate::{
 
 /// Partitions that cannot reach the goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Unreachable {
@@ -35,6 +36,7 @@ pub struct Unreachable {
 ///  "remaining": 0, "unreachable": [], "notes": []}
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Reassigned {

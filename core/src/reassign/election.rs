@@ -17,6 +17,7 @@ use crate::{
 
 /// A partition to elect a leader for.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Elected {
@@ -32,6 +33,7 @@ pub struct Elected {
 /// {"partitions": [{"topic": "orders", "partition": 0}], "notes": []}
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Election {

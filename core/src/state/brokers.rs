@@ -23,16 +23,24 @@ pub(crate) fn is_stopped_in_unknown_rack(broker: &Broker) -> bool {
     broker.fenced && broker.rack == Rack::Unknown
 }
 
-/// One broker. `rack` is absent where nobody said, and null where there is none.
+/// A broker.
 #[derive(Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename = "Broker", rename_all = "camelCase")]
 struct BrokerData<'a> {
+    /// The broker id.
     id: BrokerId,
+    /// The rack: `None` if the broker has none, and absent if it is unknown. As in Kafka, `""` is a rack name.
     #[serde(skip_serializing_if = "is_unknown", serialize_with = "name")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<&str>", extend("x-absent" = "unknown")))]
     rack: &'a Rack,
+    /// The pod that the broker declares.
     pod: Option<&'a str>,
+    /// Whether the broker is fenced.
     fenced: bool,
+    /// Whether the broker is shutting down.
     in_controlled_shutdown: bool,
+    /// Whether all its log directories are cordoned, so that it accepts no new replicas.
     cordoned: bool,
 }
 
@@ -66,6 +74,8 @@ impl Serialize for BrokerList<'_> {
         as_brokers(self.0, serializer)
     }
 }
+
+crate::schema::schema_as!(BrokerList<'_> => Vec<BrokerData<'static>>);
 
 /// The same for `serialize_with`.
 pub(crate) fn as_brokers<S: Serializer>(brokers: &[Broker], serializer: S) -> Result<S::Ok, S::Error> {

@@ -20,6 +20,7 @@ pub enum IdOnDisk {
 
 /// What became of a log that its broker renamed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum MovedState {
     /// It is on its way out.
@@ -51,6 +52,7 @@ pub struct DiskLog {
 
 /// A log directory that could not be read.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct UnscannedDir {

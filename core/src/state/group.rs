@@ -7,6 +7,7 @@ use crate::setter::setter;
 
 /// How a group coordinates.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum GroupType {
     /// By the protocol of KIP-848.
@@ -22,6 +23,7 @@ pub enum GroupType {
 
 /// A group and what it is subscribed to. It serialises as what requests take.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Group {

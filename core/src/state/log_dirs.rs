@@ -10,6 +10,7 @@ use crate::{cluster::BrokerId, value::as_decimal};
 ///
 /// `dirs` names every directory that occurs in `failed` and `sizes`, and `brokers` every broker that occurs in `dirs`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct LogDirs {
     /// The brokers that answered, in the order of the source; one may have no replica.
@@ -24,6 +25,7 @@ pub struct LogDirs {
 
 /// A log directory of a broker.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct LogDir {
     /// The broker.
@@ -34,6 +36,7 @@ pub struct LogDir {
 
 /// A log directory that its broker could not read.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct FailedLogDir {
     /// The broker.
@@ -46,6 +49,7 @@ pub struct FailedLogDir {
 
 /// A replica in a log directory.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct ReplicaSize {
     /// The topic.
@@ -58,9 +62,11 @@ pub struct ReplicaSize {
     pub log_dir: String,
     /// Bytes.
     #[serde(serialize_with = "as_decimal")]
+    #[cfg_attr(feature = "schema", schemars(with = "crate::value::Decimal"))]
     pub size: i64,
     /// How many messages it lies behind; -1 where the broker does not know.
     #[serde(serialize_with = "as_decimal")]
+    #[cfg_attr(feature = "schema", schemars(with = "crate::value::Decimal"))]
     pub offset_lag: i64,
     /// Whether it is a copy being made for a move between directories.
     pub is_future: bool,

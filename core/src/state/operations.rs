@@ -7,6 +7,7 @@ use crate::{cluster::BrokerId, value::Decimal};
 
 /// The controller quorum. A cluster that uses `ZooKeeper` has no voters.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct Quorum {
     /// The node ids of the voters, ascending.
@@ -29,6 +30,7 @@ impl Quorum {
 
 /// The capacity of the volume that holds a log directory. Directories on the same volume report the same figures.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct DiskCapacity {
@@ -44,6 +46,7 @@ pub struct DiskCapacity {
 
 /// A broker's replication throttles, in bytes per second. `None` means that the throttle is not set.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct BrokerThrottle {

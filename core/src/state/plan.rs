@@ -19,15 +19,23 @@ impl Serialize for Plan {
     }
 }
 
+crate::schema::schema_as!(Plan => PlanData<Vec<PlanEntry>>);
+
+/// A reassignment plan in the format of `kafka-reassign-partitions`.
 #[derive(Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename = "Plan")]
 struct PlanData<P> {
+    /// The format version.
+    #[cfg_attr(feature = "schema", schemars(extend("const" = 1)))]
     version: u8,
+    /// The partitions and their target replicas.
     partitions: P,
 }
 
 /// One partition of a plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename = "PlanPartition")]
 pub struct PlanEntry {
     /// The topic.
@@ -151,6 +159,8 @@ impl Serialize for PrintedPlan<'_> {
         PlanData { version: 1, partitions: PrintedRows(&self.0) }.serialize(serializer)
     }
 }
+
+crate::schema::schema_as!(PrintedPlan<'_> => Plan);
 
 struct PrintedRows<'a>(&'a [Row<'a>]);
 

@@ -1,6 +1,7 @@
 //! A cluster as it was read at one moment, from its brokers and not from what tools print.
 
 use alloc::{string::String, vec::Vec};
+use serde::Serialize;
 
 use super::{BrokerThrottle, ClusterState, DiskCapacity, Group, LogDirs, Quorum};
 use crate::cluster::Broker;
@@ -32,7 +33,9 @@ pub struct Snapshot {
 }
 
 /// Something that a snapshot lacks.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename = "UnknownFact")]
 pub struct Unknown {
     /// What it lacks.
     pub what: Fact,
@@ -54,7 +57,9 @@ pub enum Part {
 }
 
 /// What a snapshot may lack.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum Fact {
     /// The brokers.

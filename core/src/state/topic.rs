@@ -8,6 +8,7 @@ use crate::cluster::BrokerId;
 
 /// The topics of a cluster, in the order of their source.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct ClusterState {
     /// The topics; each name stands once.
@@ -16,6 +17,7 @@ pub struct ClusterState {
 
 /// A topic as it stands.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct TopicState {
     /// The name.
@@ -31,12 +33,15 @@ pub struct TopicState {
     pub replication_factor: Option<i32>,
     /// The configs that are set, in the order of the source.
     #[serde(serialize_with = "as_map", skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "alloc::collections::BTreeMap<String, String>"))]
     pub configs: Option<Vec<(String, String)>>,
     /// Whether the source may leave out partitions of it: `kafka-topics --under-replicated-partitions` shows no others.
     #[serde(skip_serializing_if = "is_false")]
+    #[cfg_attr(feature = "schema", schemars(extend("const" = true)))]
     pub partial: bool,
     /// Whether the topic is marked for deletion.
     #[serde(skip_serializing_if = "is_false")]
+    #[cfg_attr(feature = "schema", schemars(extend("const" = true)))]
     pub marked_for_deletion: bool,
     /// The partitions that the source shows, ascending by id; each stands once.
     pub partitions: Vec<PartitionState>,
@@ -74,6 +79,8 @@ impl Serialize for Leader {
     }
 }
 
+crate::schema::schema_as!(Leader => Option<BrokerId>);
+
 /// Configs as an object, in their order.
 #[expect(clippy::ref_option, reason = "serde's derive hands over a reference")]
 fn as_map<S: Serializer>(configs: &Option<Vec<(String, String)>>, serializer: S) -> Result<S::Ok, S::Error> {
@@ -90,12 +97,14 @@ const fn is_false(flag: &bool) -> bool {
 
 /// A partition as it stands.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct PartitionState {
     /// The id.
     pub partition: i32,
     /// Who leads it.
     #[serde(skip_serializing_if = "Leader::is_unknown")]
+    #[cfg_attr(feature = "schema", schemars(extend("x-absent" = "unknown")))]
     pub leader: Leader,
     /// The replicas, the preferred leader first. While the partition moves, old and new ones together.
     pub replicas: Vec<BrokerId>,

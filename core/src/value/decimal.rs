@@ -59,6 +59,12 @@ impl Serialize for Decimal {
     }
 }
 
+crate::schema::named_schema!(Decimal, "Decimal", {
+    "description": "An integer that may exceed 53 bits, as a decimal string.",
+    "type": "string",
+    "pattern": "^-?[0-9]+$",
+});
+
 struct Text(Decimal);
 
 impl Serialize for Text {

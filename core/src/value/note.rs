@@ -93,6 +93,7 @@ codes! {
 
 /// A remark on a text that was read: what was passed over, what it could not carry.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Note {

@@ -6,6 +6,7 @@ use crate::analysis::Condition;
 
 /// Counts of partitions. What the source does not show is not counted: none, not 0.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Health {

@@ -52,6 +52,7 @@ pub struct AuditOptions {
 
 /// How well the rules hold.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Isolation {
@@ -67,6 +68,7 @@ pub struct Isolation {
 
 /// How widely partitions are spread over racks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct RackSpread {
@@ -97,6 +99,7 @@ pub struct RackSpread {
 ///  "notChecked": [{"what": "isolation", "needs": "a canary pod and interval, or other rules"}], "notes": []}
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Audit {

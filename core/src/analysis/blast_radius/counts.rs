@@ -10,6 +10,7 @@ use crate::{
 
 /// What a set of brokers reaches. Each share is of all partitions unless it says otherwise.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Radius {
@@ -50,6 +51,7 @@ pub struct Radius {
 
 /// The [`Radius`] of a pod or a rack, with its name and its brokers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct SetRadius {
@@ -93,6 +95,7 @@ pub struct SetRadius {
 
 /// A topic of which a set has a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct TouchedTopic {

@@ -38,6 +38,7 @@ use crate::{
 
 /// What the brokers that are asked about have in common.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum SetKind {
     /// They declare one pod.
@@ -50,6 +51,7 @@ pub enum SetKind {
 
 /// The brokers that are asked about.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct FailingSet {
@@ -96,6 +98,7 @@ pub struct BlastOptions<'a> {
 ///  "groups": [{"group": "billing", "partition": 9, "coordinator": 4, "pod": "canary"}], "notes": []}
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct BlastRadius {

@@ -22,6 +22,7 @@ use crate::{
 
 /// The partitions of one topic, column by column.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct TopicConditions {

@@ -52,6 +52,7 @@ use crate::{
 ///  "remedy": {"call": "drain", "brokerIds": [3]}}
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Cause {

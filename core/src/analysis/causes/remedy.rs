@@ -18,10 +18,12 @@ const MOST_TOPICS: usize = 20;
 /// {"call": "drain", "brokerIds": [3], "internalTopics": true}
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Remedy {
     /// The call: `drain`, `fill`, `fix`, `isolate`, `changeReplicationFactor`, `balanceLeaders` or `elect`.
+    #[cfg_attr(feature = "schema", schemars(with = "RemedyCall"))]
     pub call: &'static str,
     /// The brokers to drain or to fill, ascending.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -36,6 +38,11 @@ pub struct Remedy {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub internal_topics: Option<bool>,
 }
+
+crate::schema::named_schema!(struct RemedyCall, "RemedyCall", {
+    "description": "A call that plans a fix.",
+    "enum": ["drain", "fill", "fix", "isolate", "changeReplicationFactor", "balanceLeaders", "elect"],
+});
 
 /// What an audit knows besides its findings.
 #[derive(Clone, Debug, Default)]

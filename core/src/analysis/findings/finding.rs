@@ -7,22 +7,11 @@ use alloc::{
 use core::{cmp::Reverse, fmt};
 use serde::Serialize;
 
-use crate::{analysis::FindingCode, cluster::BrokerId, setter::setter};
-
-/// How bad a finding is.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-#[serde(rename_all = "lowercase")]
-pub enum Severity {
-    /// Worth knowing; nothing is wrong.
-    Info,
-    /// Allowed by Kafka, and most likely not meant.
-    Warning,
-    /// Kafka refuses it, or it breaks a rule.
-    Error,
-}
+use crate::{analysis::FindingCode, analysis::Severity, cluster::BrokerId, setter::setter};
 
 /// One finding.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Finding {
@@ -61,6 +50,7 @@ impl Finding {
 
 /// Whether a check found something, in one word.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum Verdict {
     /// Nothing, or nothing but what is worth knowing.
@@ -72,6 +62,7 @@ pub enum Verdict {
 
 /// How many findings there are of each severity.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Counts {

@@ -3,3 +3,4 @@
 pub(super) mod code;
 pub(super) mod finding;
 pub(super) mod not_checked;
+pub(super) mod severity;

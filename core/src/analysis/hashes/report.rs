@@ -20,6 +20,7 @@ use crate::{
 
 /// What Kafka 4.1 and later compute of a topic.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct TopicHash {
@@ -37,6 +38,7 @@ pub struct TopicHash {
 
 /// What Kafka stores as the metadata hash of a group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct GroupHash {
@@ -55,6 +57,7 @@ pub struct GroupHash {
 ///  "groups": [{"group": "g", "hash": "456", "missingTopics": []}], "notes": []}
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct TopicHashes {

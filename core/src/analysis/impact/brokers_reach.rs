@@ -7,6 +7,7 @@ use crate::{cluster::BrokerId, value::Decimal};
 
 /// Bytes on leaders' disks, of the partitions whose size is known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct BytesReach {
@@ -27,6 +28,7 @@ pub struct BytesReach {
 /// How many of all partitions a set of brokers can hurt. All replicas count as in sync: nobody knows who will be when
 /// the plan ends.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct BrokersReach {
@@ -46,6 +48,7 @@ pub struct BrokersReach {
 
 /// What a set of brokers can hurt, before the plan and after it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ExposureChange {

@@ -9,6 +9,7 @@ use crate::cluster::BrokerId;
 
 /// How the rules are kept.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct CanaryCheck {
@@ -22,6 +23,7 @@ pub struct CanaryCheck {
 
 /// How the rules are kept before the plan and after it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct CanaryChange {

@@ -8,6 +8,7 @@ use crate::{analysis::CopyMove, cluster::BrokerId, value::Decimal};
 
 /// A replica.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ReplicaAt {
@@ -21,6 +22,7 @@ pub struct ReplicaAt {
 
 /// A new replica whose local log starts later than its leader's: reads of older data there go to remote storage.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ThinReplica {
@@ -38,6 +40,7 @@ pub struct ThinReplica {
 
 /// What new replicas copy: sums of what is known, and lists of what is not.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct CopiedBytes {

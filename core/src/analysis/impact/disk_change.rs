@@ -12,6 +12,7 @@ use crate::{cluster::BrokerId, value::Decimal};
 
 /// A broker to which more bytes come than it has free.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct DiskOver {
@@ -25,6 +26,7 @@ pub struct DiskOver {
 
 /// Bytes by broker, as far as they are known: brokers of which nothing is known are left out.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct DiskChange {
@@ -40,6 +42,7 @@ pub struct DiskChange {
 
 /// A replica that stays on a disk though the plan removes it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct StrayLeft {

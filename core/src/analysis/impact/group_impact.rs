@@ -18,6 +18,7 @@ use crate::analysis::{Group, GroupType};
 
 /// Whether a plan wakes a group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct GroupImpact {

@@ -8,6 +8,7 @@ use crate::{analysis::Coordinates, cluster::BrokerId, value::Decimal};
 
 /// A replica that the plan adds, and how much it copies.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ReplicaCopy {
@@ -27,6 +28,7 @@ pub struct ReplicaCopy {
 
 /// What moves.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Moves {
@@ -50,6 +52,7 @@ pub struct Moves {
 
 /// Leaders that change.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct LeaderChanges {

@@ -10,6 +10,7 @@ use crate::{
 
 /// How long a plan's copying takes at the least.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct PlanTime {

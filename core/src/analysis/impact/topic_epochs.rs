@@ -25,6 +25,7 @@ use crate::{
 
 /// A topic whose hash (KIP-1101) differs before, during or after the plan. No hashes if its id is not known.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct HashChange {

@@ -27,6 +27,7 @@ use crate::{
 
 /// How many replicas of a partition are in sync, in one word; the worst that applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub enum PartitionHealth {
     /// All of them.

@@ -70,6 +70,7 @@ impl BrokerStatus {
 
 /// What keeps a reassignment from finishing.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum BlockKind {
     /// The plan puts a new replica on a broker that is not registered: Kafka refuses it.
@@ -94,6 +95,7 @@ pub enum BlockKind {
 
 /// One thing that keeps a reassignment from finishing.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Block {

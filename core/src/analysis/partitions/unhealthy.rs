@@ -10,6 +10,7 @@ use crate::{
 
 /// What can be the matter with a partition, the worst first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub enum Trouble {
     /// Nobody can read or write.
@@ -26,6 +27,7 @@ pub enum Trouble {
 
 /// A partition that is not as it should be.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct PartitionCondition {

@@ -12,6 +12,7 @@ const ANY: &str = "any";
 /// A replica that changes its log directory. Neither leaders nor consumer groups notice; the copy has a throttle of its
 /// own, `--replica-alter-log-dirs-throttle`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct DirectoryMove {
@@ -31,6 +32,7 @@ pub struct DirectoryMove {
 
 /// What comes to one log directory before anything goes away from the others.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct DirectoryPeak {
@@ -44,6 +46,7 @@ pub struct DirectoryPeak {
 
 /// What moves between the directories of a broker cost together.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct DirectoryCost {

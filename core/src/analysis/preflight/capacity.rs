@@ -212,6 +212,7 @@ pub(super) fn fails_from(partitions: u64, lowest: Option<u64>) -> String {
 
 /// Whether partitions with a replication factor fit where a rule sends them.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct FactorFit {

@@ -11,6 +11,7 @@ use super::{super::Share, exposure::PlannedTopic};
 
 /// Loads on both sides at one interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct IntervalLoad {
@@ -24,6 +25,7 @@ pub struct IntervalLoad {
 
 /// What would make the loads even.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Even {

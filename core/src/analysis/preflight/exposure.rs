@@ -38,6 +38,7 @@ impl PlannedTopic {
 
 /// How much of a topic is isolated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct TopicExposure {

@@ -11,6 +11,7 @@ use crate::{cluster::Cluster, placement::IsolationRules};
 
 /// A pod, or the brokers without one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct PodReadiness {

@@ -11,6 +11,7 @@ use crate::{error::count_of, value::brief};
 
 /// The state of a pod's brokers that is looked at.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub enum PodState {
     /// As they are.
@@ -23,6 +24,7 @@ pub enum PodState {
 
 /// What becomes of new partitions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum Outcome {
     /// They go to their pod.
@@ -35,6 +37,7 @@ pub enum Outcome {
 
 /// What becomes of new partitions if a pod's brokers are in some state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Scenario {

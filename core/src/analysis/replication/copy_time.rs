@@ -40,6 +40,7 @@ pub struct CopyRates {
 
 /// Which way bytes go, seen from a broker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum Direction {
     /// It sends them, as a leader.
@@ -50,6 +51,7 @@ pub enum Direction {
 
 /// How long one broker sends or receives at the least.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct BrokerTime {
@@ -69,6 +71,7 @@ pub struct BrokerTime {
 ///  "seconds": null}
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct CopyTime {

@@ -103,6 +103,7 @@ pub struct FollowerCase<'l> {
 
 /// By which rule a follower came to its first offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum StartRule {
     /// Its own log ends within the leader's local one.
@@ -121,6 +122,7 @@ pub enum StartRule {
 
 /// Where a follower starts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Start {
@@ -144,6 +146,7 @@ pub struct Start {
 ///  "lastTiered": {...}, "savedBytes": "736"}
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct FollowerStart {

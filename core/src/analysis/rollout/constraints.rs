@@ -26,6 +26,7 @@ const NAMED: usize = 10;
 
 /// A broker that cannot be restarted as the cluster is.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct WaitingBroker {

@@ -13,6 +13,7 @@ use crate::{
 
 /// Partitions that cannot be created while the brokers of a step shut down.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct BlockedCreation {

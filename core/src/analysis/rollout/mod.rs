@@ -55,6 +55,7 @@ use crate::{
 
 /// Brokers that can be restarted together.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct RolloutStep {
@@ -92,6 +93,7 @@ pub struct RolloutStep {
 ///  "down": [], "rule": "exact", "margin": 0, "notChecked": [], "notes": []}
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Rollout {

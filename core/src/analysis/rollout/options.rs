@@ -7,6 +7,7 @@ use crate::{cluster::BrokerId, state::Quorum};
 
 /// Which brokers may be down together.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum GroupRule {
     /// Those that leave every partition its minimum in sync.

@@ -14,6 +14,7 @@ use crate::{
 
 /// A replica of the metadata of which no log was found.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct MissingReplica {

@@ -43,6 +43,7 @@ const CLUSTER_METADATA: &str = "__cluster_metadata";
 
 /// Why a log should not be there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum StrayReason {
     /// The metadata has no such topic.
@@ -59,6 +60,7 @@ pub enum StrayReason {
 
 /// A log on a broker's disk.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct FoundLog {
@@ -93,6 +95,7 @@ pub struct FoundLog {
 ///  "strayBytes": "700", "strayBytesByBroker": {"3": "700"}, "notes": []}
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Strays {

@@ -78,6 +78,7 @@ impl PartitionForRequest {
 
 /// Where records go, and where they would go without the canary rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct KeyPartitions {

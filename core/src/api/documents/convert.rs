@@ -156,38 +156,58 @@ impl Serialize for Document {
     }
 }
 
-/// A document, one key for each kind of content.
+crate::schema::schema_as!(Document => DocumentData<'static>);
+
+/// The parsed content of an input. Only the fields that its format provides are set.
 #[derive(Default, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename = "Document", rename_all = "camelCase")]
 struct DocumentData<'a> {
+    /// The format.
+    #[cfg_attr(feature = "schema", schemars(with = "ReadableFormat"))]
     format: &'a str,
+    /// A description of the format.
     what: &'a str,
+    /// The brokers.
     #[serde(skip_serializing_if = "Option::is_none")]
     brokers: Option<BrokerList<'a>>,
+    /// The topics.
     #[serde(skip_serializing_if = "Option::is_none")]
     topics: Option<&'a [TopicState]>,
+    /// The partitions of `topics` that need attention.
     #[serde(skip_serializing_if = "Option::is_none")]
     conditions: Option<Vec<PartitionCondition>>,
+    /// The plan, if the input has a single one.
     #[serde(skip_serializing_if = "Option::is_none")]
     plan: Option<&'a Plan>,
+    /// The current assignment in the output of `--generate` or `--execute`.
     #[serde(skip_serializing_if = "Option::is_none")]
     current: Option<&'a Plan>,
+    /// The proposed assignment in the output of `--generate`.
     #[serde(skip_serializing_if = "Option::is_none")]
     proposed: Option<&'a Plan>,
+    /// The replicas of each partition in a `--replica-assignment` argument.
     #[serde(skip_serializing_if = "Option::is_none")]
     replicas: Option<&'a [Vec<BrokerId>]>,
+    /// The topic names in a topics-to-move file.
     #[serde(skip_serializing_if = "Option::is_none")]
     topics_to_move: Option<&'a [String]>,
+    /// The ids in a `--broker-list` argument.
     #[serde(skip_serializing_if = "Option::is_none")]
     broker_list: Option<&'a [BrokerId]>,
+    /// The log directories and replica sizes.
     #[serde(skip_serializing_if = "Option::is_none")]
     log_dirs: Option<&'a LogDirs>,
+    /// The groups in a snapshot.
     #[serde(skip_serializing_if = "Option::is_none")]
     groups: Option<&'a [Group]>,
+    /// Cruise Control's broker sets.
     #[serde(skip_serializing_if = "Option::is_none")]
     broker_sets: Option<&'a [BrokerSetEntry]>,
+    /// Cruise Control's proposals.
     #[serde(skip_serializing_if = "Option::is_none")]
     proposals: Option<&'a [Proposal]>,
+    /// Notes about the input.
     notes: &'a [Note],
 }
 
@@ -222,3 +242,12 @@ impl<'a> From<&'a Document> for DocumentData<'a> {
         data
     }
 }
+
+crate::schema::named_schema!(struct ReadableFormat, "ReadableFormat", {
+    "description": "A format that `parse` reads.",
+    "enum": Format::readable().map(|(name, _)| name).collect::<Vec<_>>(),
+});
+crate::schema::named_schema!(struct WritableFormat, "WritableFormat", {
+    "description": "A format that `convert` writes.",
+    "enum": Format::writable().map(|(name, _)| name).collect::<Vec<_>>(),
+});

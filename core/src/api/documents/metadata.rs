@@ -13,11 +13,13 @@ use crate::{
 
 /// What `kcat -L -J` shows of a cluster.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Metadata {
     /// The brokers, of unknown rack.
     #[serde(serialize_with = "as_brokers")]
+    #[cfg_attr(feature = "schema", schemars(with = "crate::state::BrokerList<'static>"))]
     pub brokers: Vec<Broker>,
     /// The topics, in the text's order, each with its partitions' leaders, replicas and ISR.
     pub topics: Vec<TopicState>,

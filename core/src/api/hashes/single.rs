@@ -23,6 +23,7 @@ use crate::{
 /// {"hash": "-1311533173946490848", "hex": "edcc7f86efc76020"}
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct HashAnswer {

@@ -126,6 +126,7 @@ impl ValidateRequest {
 ///  "notChecked": [{"what": "racks", "needs": "brokers with their racks"}], "notes": []}
 /// ```
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Validation {

@@ -11,6 +11,7 @@ use crate::{
 
 /// How far a bad build of canary clients reaches, by what the clients do.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct ClientRadius {
     /// Producers of canary traffic that write bad records.
@@ -21,6 +22,7 @@ pub struct ClientRadius {
 
 /// The partitions, the keys and the members that are touched.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ClientReach {

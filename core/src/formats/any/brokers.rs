@@ -26,11 +26,13 @@ use crate::{
 
 /// The brokers that a text describes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct BrokersText {
     /// The brokers, in the text's order.
     #[serde(serialize_with = "as_brokers")]
+    #[cfg_attr(feature = "schema", schemars(with = "crate::state::BrokerList<'static>"))]
     pub brokers: Vec<Broker>,
     /// What to know about the reading.
     pub notes: Vec<Note>,

@@ -7,10 +7,13 @@ mod document;
 mod name_map;
 mod several;
 mod snapshot;
+mod snapshot_writer;
 
 pub use brokers::{BrokersText, parse_brokers};
 pub use content::Content;
 pub use document::{Document, read_document};
 pub use name_map::parse_name_map;
-pub use snapshot::snapshot_json;
 pub(crate) use snapshot::{SnapshotText, unknown_from};
+#[cfg(feature = "schema")]
+pub(crate) use snapshot_writer::SnapshotData;
+pub use snapshot_writer::snapshot_json;

@@ -23,15 +23,13 @@ use crate::{
     cluster::Broker,
     error::{Error, ErrorCode, listed},
     formats::{
-        log_dirs::{log_dirs_from, log_dirs_json},
+        log_dirs::log_dirs_from,
         records::{brokers_from, disks_from, groups_from, quorum_from, state_from, throttles_from},
         text::{refused, state_notes},
     },
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
-    state::{
-        BrokerList, ClusterState, Fact, Group, LogDirs, Part, Quorum, Snapshot, Unknown, add_stopped_brokers,
-    },
-    value::{Field, Note, NoteCode, ToJson, Top, Value, add_text, json_parts, quoted},
+    state::{ClusterState, Fact, Group, LogDirs, Part, Quorum, Snapshot, Unknown, add_stopped_brokers},
+    value::{Field, Note, NoteCode, Top, Value, json_parts, quoted},
 };
 
 const VERSION: &str = "podstripeSnapshot";
@@ -233,54 +231,4 @@ pub(crate) fn unknown_from(field: &Field<'_>) -> Result<Vec<Unknown>, Error> {
         Ok(Unknown { what, why: object.text("why", "the reason", MAX_TEXT_BYTES)?.into() })
     };
     field.list("what is unknown", MAX_TOPICS)?.map(unknown).collect()
-}
-
-/// Writes a snapshot, in one line.
-#[must_use]
-pub fn snapshot_json(snapshot: &Snapshot) -> String {
-    let Snapshot {
-        cluster_id,
-        kafka_version,
-        brokers,
-        topics,
-        log_dirs,
-        groups,
-        unknown,
-        quorum,
-        disks,
-        throttles,
-    } = snapshot;
-    let parts = [
-        ("clusterId", cluster_id.as_ref().map(ToJson::to_json)),
-        ("kafkaVersion", kafka_version.as_ref().map(ToJson::to_json)),
-        (Part::Brokers.name(), brokers.as_ref().map(|brokers| BrokerList(brokers).to_json())),
-        (Part::Topics.name(), topics.as_ref().map(|state| state.topics.to_json())),
-        (Part::LogDirs.name(), log_dirs.as_ref().map(log_dirs_json)),
-        (Part::Groups.name(), groups.as_ref().map(ToJson::to_json)),
-    ];
-    let newer = [
-        ("quorum", quorum.as_ref().map(ToJson::to_json)),
-        ("disks", (!disks.is_empty()).then(|| disks.to_json())),
-        ("throttles", (!throttles.is_empty()).then(|| throttles.to_json())),
-    ];
-    let version = if newer.iter().any(|(_, json)| json.is_some()) { 2 } else { 1 };
-    let mut text = format!(r#"{{"{VERSION}":{version}"#);
-    for (name, json) in parts.into_iter().chain(newer) {
-        if let Some(json) = json {
-            text.push(',');
-            add_text(&mut text, name);
-            text.push(':');
-            text.push_str(&json);
-        }
-    }
-    text.push_str(r#","unknown":["#);
-    for (at, Unknown { what, why }) in unknown.iter().enumerate() {
-        text.push_str(if at == 0 { r#"{"what":"# } else { r#",{"what":"# });
-        add_text(&mut text, what.name());
-        text.push_str(r#","why":"#);
-        add_text(&mut text, why);
-        text.push('}');
-    }
-    text.push_str("]}");
-    text
 }

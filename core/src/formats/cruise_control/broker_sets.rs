@@ -18,6 +18,7 @@ use crate::{
 
 /// Brokers that belong together.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[serde(rename = "BrokerSet")]
 pub struct BrokerSetEntry {

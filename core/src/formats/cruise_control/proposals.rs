@@ -43,23 +43,32 @@ pub struct Proposal {
     pub new_replicas: Vec<BrokerId>,
 }
 
+/// A Cruise Control proposal for one partition.
+#[derive(Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename = "Proposal", rename_all = "camelCase")]
+struct ProposalData<'a> {
+    /// The partition, such as `"orders-0"`.
+    topic_partition: String,
+    /// The current leader, or `None` if the partition is offline.
+    old_leader: Option<BrokerId>,
+    /// The current replicas.
+    old_replicas: &'a [BrokerId],
+    /// The proposed replicas, preferred leader first.
+    new_replicas: &'a [BrokerId],
+}
+
 /// The partition is text, `"orders-0"`, as Cruise Control names it.
 impl Serialize for Proposal {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        #[derive(Serialize)]
-        #[serde(rename_all = "camelCase")]
-        struct Proposal<'a> {
-            topic_partition: String,
-            old_leader: Option<BrokerId>,
-            old_replicas: &'a [BrokerId],
-            new_replicas: &'a [BrokerId],
-        }
         let Self { topic, partition, old_leader, old_replicas, new_replicas } = self;
         let topic_partition = format!("{topic}-{partition}");
-        Proposal { topic_partition, old_leader: *old_leader, old_replicas, new_replicas }
+        ProposalData { topic_partition, old_leader: *old_leader, old_replicas, new_replicas }
             .serialize(serializer)
     }
 }
+
+crate::schema::schema_as!(Proposal => ProposalData<'static>);
 
 /// Reads the proposals, in the text's order. There may be none: the cluster is balanced then.
 ///

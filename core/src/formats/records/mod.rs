@@ -23,6 +23,7 @@ mod placed_rows;
 mod plan;
 mod rows;
 mod shape;
+mod tool_log_dirs;
 mod topics;
 
 pub(crate) use brokers::brokers_from;
@@ -42,5 +43,6 @@ pub(crate) use plan::plan_from;
 pub use plan::reassignment_json;
 pub(crate) use plan::write_reassignment;
 pub(crate) use rows::{check_rows, check_whole, nothing, one_topic, rows_of_topic};
+pub(super) use tool_log_dirs::ToolLogDirs;
 pub(crate) use topics::state_from;
 pub(super) use topics::{FieldNames, topics_from};

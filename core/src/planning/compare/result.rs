@@ -18,6 +18,7 @@ use crate::{
 ///  "notes": []}
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Comparison {
@@ -41,6 +42,7 @@ pub struct Comparison {
 
 /// A choice, and what it leads to.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ComparedChoice {
@@ -66,6 +68,7 @@ pub struct ComparedChoice {
 
 /// What a canary deployment reaches once the plan of a choice has run, and what that plan costs.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ChoiceOutcome {

@@ -30,6 +30,7 @@ use crate::{
 
 /// A placement with its reasons.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Explanation {
@@ -39,6 +40,7 @@ pub struct Explanation {
     pub algorithm: Algorithm,
     /// What was placed together.
     #[serde(serialize_with = "spread_name")]
+    #[cfg_attr(feature = "schema", schemars(with = "crate::planning::place::request::SpreadName"))]
     pub spread: Spread,
     /// The brokers, ascending by id.
     pub brokers: Vec<ExplainedBroker>,
@@ -50,6 +52,7 @@ pub struct Explanation {
 
 /// A broker, as the placement saw it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ExplainedBroker {
@@ -65,6 +68,7 @@ pub struct ExplainedBroker {
 
 /// A topic that was placed, or why it was not.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(untagged)]
 pub enum TopicExplanation {
     /// It was placed.
@@ -75,8 +79,10 @@ pub enum TopicExplanation {
 
 /// A topic that could not be placed, and why. Other languages have it as an `ExplainedTopic` of which no more is known.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[serde(rename = "ExplainedTopic")]
+#[cfg_attr(feature = "schema", schemars(rename = "UnplacedTopic"))]
 #[non_exhaustive]
 pub struct UnplacedTopic {
     /// The topic.
@@ -87,6 +93,7 @@ pub struct UnplacedTopic {
 
 /// A topic and the reasons of its placement.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ExplainedTopic {
@@ -104,6 +111,7 @@ pub struct ExplainedTopic {
 
 /// Consecutive partitions that were placed together.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ExplainedSpec {
@@ -121,6 +129,7 @@ pub struct ExplainedSpec {
 
 /// A partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ExplainedPartition {
@@ -136,6 +145,7 @@ pub struct ExplainedPartition {
 
 /// A replica, and why it is there.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ExplainedReplica {
@@ -149,6 +159,7 @@ pub struct ExplainedReplica {
 
 /// How evenly other seeds would place the partitions of one set of brokers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Resonance {
@@ -172,6 +183,7 @@ pub struct Resonance {
 
 /// What brokers carry over many seeds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Distribution {
@@ -187,6 +199,7 @@ pub struct Distribution {
 
 /// Consecutive seeds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Seeds {

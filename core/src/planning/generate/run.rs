@@ -182,17 +182,30 @@ impl Serialize for Generated {
     }
 }
 
+crate::schema::schema_as!(Generated => GeneratedData<'static>);
+
+/// The current and the proposed assignment.
 #[derive(Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[serde(rename = "Generated")]
 struct GeneratedData<'a> {
+    /// The random seed. The same request and seed give the same placement.
+    #[cfg_attr(feature = "schema", schemars(with = "Decimal"))]
     seed: Option<Decimal>,
+    /// The placement algorithm.
     algorithm: Algorithm,
+    /// How partitions were passed to the placer.
     #[serde(serialize_with = "spread_name")]
+    #[cfg_attr(feature = "schema", schemars(with = "crate::planning::place::request::SpreadName"))]
     spread: Spread,
+    /// The current assignment.
     current: PrintedPlan<'a>,
+    /// The proposed assignment.
     proposed: PrintedPlan<'a>,
+    /// Warnings to review before using the result.
     warnings: &'a [PlacementWarning],
+    /// Notes about the input.
     notes: &'a [Note],
 }
 

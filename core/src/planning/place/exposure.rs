@@ -12,6 +12,7 @@ use crate::{
 
 /// How much of a topic a pod can hurt.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Exposure<'a> {

@@ -44,6 +44,8 @@ impl Serialize for Placement {
     }
 }
 
+crate::schema::schema_as!(Placement => PlacementData<'static>);
+
 /// Where the two lists of a topic are that grow with its partitions: its replicas and its specs.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Lists {
@@ -54,18 +56,30 @@ pub(crate) enum Lists {
     Beside,
 }
 
+/// The result of `place`.
 #[derive(Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[serde(rename = "Placement")]
 pub(crate) struct PlacementData<'a> {
+    /// The random seed. The same request and seed give the same placement.
+    #[cfg_attr(feature = "schema", schemars(with = "Decimal"))]
     seed: Option<Decimal>,
+    /// The placement algorithm.
     algorithm: Algorithm,
+    /// How partitions were passed to the placer.
     #[serde(serialize_with = "spread_name")]
+    #[cfg_attr(feature = "schema", schemars(with = "crate::planning::place::request::SpreadName"))]
     spread: Spread,
+    /// The broker sets that the specs refer to.
     eligible: Vec<EligibleSetData<'a>>,
+    /// The topics, in request order.
     topics: Vec<TopicData<'a>>,
+    /// The load that this placement puts on each broker, sorted by broker.
     #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "Vec<BrokerLoad>", !skip_serializing_if))]
     load: Option<Vec<BrokerLoad>>,
+    /// Warnings to review before using the result.
     warnings: &'a [PlacementWarning],
 }
 
@@ -85,11 +99,15 @@ impl<'a> PlacementData<'a> {
     }
 }
 
+/// The brokers that may host a group of partitions.
 #[derive(Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[serde(rename = "EligibleSet")]
 struct EligibleSetData<'a> {
+    /// The pod, or `None` for partitions that no rule matches.
     pod: Option<&'a str>,
+    /// The broker ids.
     brokers: &'a [BrokerId],
 }
 
@@ -100,27 +118,42 @@ impl<'a> From<&'a EligibleSet> for EligibleSetData<'a> {
 }
 
 #[derive(Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(untagged)]
 enum TopicData<'a> {
     Placed(PlacedTopic<'a>),
     Failed(FailedTopic<'a>),
 }
 
+/// A topic that could not be placed, with `errors: "report"`.
 #[derive(Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 struct FailedTopic<'a> {
+    /// The topic name.
     name: &'a str,
+    /// The reason.
     error: &'a Error,
 }
 
+/// A topic that was placed.
 #[derive(Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 struct PlacedTopic<'a> {
+    /// The topic name.
     name: &'a str,
+    /// The id of the first new partition.
     start_partition: u32,
+    /// The number of replicas per partition.
     replication_factor: i16,
+    /// The replicas of each new partition, preferred leader first.
+    #[cfg_attr(feature = "schema", schemars(with = "Rows<'static>"))]
     replicas: Option<Rows<'a>>,
+    /// The runs of partitions that were placed together.
+    #[cfg_attr(feature = "schema", schemars(with = "Specs<'static>"))]
     specs: Option<Specs<'a>>,
+    /// The share of the topic that each isolated pod can affect.
     exposure: Vec<Exposure<'a>>,
 }
 
@@ -152,6 +185,8 @@ impl Serialize for Rows<'_> {
     }
 }
 
+crate::schema::schema_as!(Rows<'_> => Vec<Vec<BrokerId>>);
+
 /// The specs of a topic.
 struct Specs<'a> {
     placement: &'a Placement,
@@ -163,3 +198,5 @@ impl Serialize for Specs<'_> {
         serializer.collect_seq(self.placement.specs(self.topic))
     }
 }
+
+crate::schema::schema_as!(Specs<'_> => Vec<super::result::Spec<'static>>);

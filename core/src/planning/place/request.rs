@@ -11,7 +11,9 @@ use crate::{
 };
 
 /// Which of Kafka's algorithms places.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "lowercase")]
 pub enum Algorithm {
     /// `"striped"`: the controller's, and that of `--generate` from Kafka 4.1 on.
     #[default]
@@ -40,11 +42,11 @@ pub(crate) fn spread_name<S: Serializer>(spread: &Spread, serializer: S) -> Resu
     serializer.serialize_str(spread.name())
 }
 
-impl Serialize for Algorithm {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.serialize_str(self.name())
-    }
-}
+crate::schema::named_schema!(struct SpreadName, "Spread", {
+    "description": "How partitions are passed to the placer: `\"controller\"` restarts it for each consecutive run, as Kafka \
+                    does, and `\"grouped\"` places all partitions of a broker set together.",
+    "enum": Spread::NAMES.map(|(name, _)| name),
+});
 
 /// What becomes of the call if one topic cannot be placed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

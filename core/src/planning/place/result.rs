@@ -58,6 +58,7 @@ pub struct Placement {
 
 /// Consecutive partitions that were placed together over one set of brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Spec<'a> {

@@ -45,6 +45,7 @@ codes! {
 
 /// A warning: a code to branch on, a sentence to read, and what it is about.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct PlacementWarning {
