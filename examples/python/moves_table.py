@@ -27,28 +27,27 @@ from podstripe import (
 )
 
 HEAD = """\
-# The fewest moves, beside other tools
+# Replica moves compared with other tools
 
 <!-- Written by examples/python/moves_table.py. -->
 
-`podstripe generate` does what `kafka-reassign-partitions --generate` does: it places every topic anew, wherever its
-replicas are. `kafka-assigner`, of the package [kafka-tools](https://pypi.org/project/kafka-tools/) 0.1.9, changes the
-current assignment instead, but knows no pods, and racks only as a further step (`balance --types count rackaware`).
-The other plans are podstripe's: they keep each replica that may stay.
+Like `kafka-reassign-partitions --generate`, `podstripe generate` places every topic from scratch. `kafka-assigner`,
+from [kafka-tools](https://pypi.org/project/kafka-tools/) 0.1.9, modifies the current assignment. It does not
+support pods, and handles racks in a separate step (`balance --types count rackaware`). The other plans come from
+podstripe's planners, which keep every replica that does not have to move.
 
-All of them get the same job on the same cluster, with topics that Kafka's controller placed.
+Each tool gets the same task on the same cluster, with topics placed by the controller's algorithm.
 
-- *New replicas* have to be copied; partitions have 1 to 10 GB.
-- *Apart* is how many replicas the fullest broker has more than the emptiest one of its pod.
-- *Broken* counts partitions that break the canary rule or are in fewer racks than they could be, once the plan is done.
+- *New replicas* have to be copied. Partitions hold 1 to 10 GB.
+- *Gap* is the difference in replica count between the most and least loaded brokers of a pod.
+- *Violations* counts partitions that, after the plan, violate the canary rule or could span more racks.
 
-| cluster | job | plan | partitions changed | new replicas | GB to copy | apart | broken |
+| cluster | job | plan | partitions changed | new replicas | GB to copy | gap | violations |
 |---|---|---|---:|---:|---:|---:|---:|"""
 
 FOOT = """
-`fill` moves nothing but what the new brokers need, so brokers that were uneven before stay so among themselves. After
-`drain`, the other brokers of the same rack and pod hold what the empty one held: anywhere else, partitions would lose
-a rack."""
+`fill` moves only the replicas that the new brokers need, so any imbalance among the existing brokers remains.
+`drain` moves replicas within the same rack and pod, because any other target would reduce rack spread."""
 
 
 @dataclass(frozen=True)

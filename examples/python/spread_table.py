@@ -17,37 +17,35 @@ LAYOUTS = {0: "no racks", 3: "3 racks", 10: "10 racks"}
 SPREADS: tuple[Literal["controller", "grouped"], ...] = ("controller", "grouped")
 
 HEAD = """\
-# Even inside each pod: `spread`
+# Balance within a pod: `spread`
 
 <!-- Written by examples/python/spread_table.py. -->
 
-Kafka's controller places consecutive partitions over one set of brokers together, and begins each such run at a
-random broker. With every tenth partition a canary, each canary partition is a run of its own: who leads it is a
-throw of dice. The nine partitions between two canaries are too few to go round thirty brokers. The spread called
-`controller`, the default, does what a patched controller would do, to the bit.
+Kafka's controller places consecutive partitions with the same eligible brokers as one run, starting at a random
+broker. With an interval of 10, each canary partition is its own run, so its leader is random. The nine partitions
+between two canaries are too few to cover thirty brokers. The default spread, `controller`, exactly reproduces what
+a patched controller would do.
 
-The spread called `grouped` places all partitions of one set of brokers as one run, in the order of the groups' first
-partitions, from the same random stream. Each partition may use the same brokers as before, over as many racks, and
-the same things are errors; without rules nothing changes. A stock cluster takes the result as it takes any other:
-as a manual assignment or a reassignment plan.
+The `grouped` spread places all partitions with the same eligible brokers as one run. Groups are placed in order of
+their first partition, from the same random stream. Eligible brokers, rack spread and errors are unchanged, and
+without rules the two spreads are identical. Stock Kafka accepts either as a manual assignment or reassignment plan.
 
-A topic of 1,000 partitions with three replicas, 36 brokers of which 6 are in the canary pod, every 10th partition a
-canary (900 partitions over 30 brokers, 100 over 6), seeds 0 to 299. *Fewest* and *most* are over all brokers and
-seeds; *apart* is how far the fullest and the emptiest broker of one placement are from each other, in the middle
-and at the worst.
+The table uses 1,000 partitions with three replicas, an interval of 10, and seeds 0 to 299. That puts 900 partitions
+on 30 stable brokers and 100 on 6 canary brokers. *Min* and *max* are over all brokers and seeds. *Gap* is the
+difference between the most and least loaded brokers of one placement: first the median, then the worst case.
 
-| racks | pod | spread | leaders: fewest | most | apart | at worst | replicas: fewest | most | apart | at worst |
+| racks | pod | spread | leaders: min | max | gap | worst gap | replicas: min | max | gap | worst gap |
 |---|---|---|---:|---:|---:|---:|---:|---:|---:|---:|"""
 
 FOOT = """
-In the first two layouts no broker leads more than one partition more than another of its pod. Plain striping is
-enough for that: in a cycle of as many partitions as there are brokers each one leads once.
+In the first two layouts, `grouped` keeps leader counts within one of each other in each pod. With N brokers,
+striping makes each broker the leader once every N partitions.
 
-The third layout is one to keep `controller` for. With ten racks of three brokers and three replicas, each rack's
-list has moved on by three brokers, a whole turn, when the rack's turn to lead comes again, so one broker of each
-rack leads until the next shuffle. That is Kafka's placer, grouped or not, but its many fresh starts throw the dice
-more often than the shuffles of one long run do: grouping evens the replicas there and pulls the leaders further
-apart. `explain` shows such a layout before a topic is made: "10 of 30 brokers lead in a cycle of 30 partitions"."""
+Prefer `controller` for the third layout. With ten racks of three brokers and three replicas, each rack's list
+advances by a full rotation between its turns to lead. The same broker of each rack therefore leads until the next
+shuffle. Kafka's placer does this under both spreads, but many short runs randomize more often than one long run.
+Here, grouping improves replica balance and worsens leader balance. `explain` detects such a layout before you
+create the topic: it reports that only 10 of the 30 brokers lead in a cycle."""
 
 
 def brokers(racks: int) -> list[Broker]:

@@ -12,7 +12,7 @@ use super::{example, files, tool_texts};
 fn samples() -> Vec<(&'static str, String)> {
     let plan = r#"{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,2]}]}"#;
     let inline = [
-        ("brokers as JSON, own or of a client", r#"[{"id":1,"rack":"a","fenced":true}]"#),
+        ("brokers as JSON, from podstripe or a client", r#"[{"id":1,"rack":"a","fenced":true}]"#),
         ("`kafka-broker-api-versions`, `kafka-cluster api-versions`", tool_texts::API_VERSIONS),
         ("an [inventory](#inventories) as CSV, TSV or YAML", "id,rack,fenced\n1,a,true"),
         ("`rpk cluster info`", tool_texts::RPK),
@@ -34,7 +34,7 @@ fn samples() -> Vec<(&'static str, String)> {
         ),
         ("ZooKeeper's `get /brokers/ids/ID` and `get /brokers/topics/NAME`", tool_texts::ZOOKEEPER),
         (
-            "topics as JSON, own or of a client",
+            "topics as JSON, from podstripe or a client",
             r#"[{"name":"t","partitions":[{"partition":0,"leader":1,"replicas":[1],"isr":[1]}]}]"#,
         ),
         (
@@ -103,7 +103,7 @@ fn the_table_says_what_the_readers_say() {
     let rows: Vec<Vec<&str>> = page
         .lines()
         .take_while(|line| !line.starts_with("## "))
-        .filter(|line| line.starts_with("| ") && !line.starts_with("| text |"))
+        .filter(|line| line.starts_with("| ") && !line.starts_with("| Input |"))
         .map(|line| line.trim_matches('|').split('|').map(str::trim).collect())
         .collect();
     let samples = samples();
