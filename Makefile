@@ -39,12 +39,12 @@ clean:
 IN_PARALLEL := --no-print-directory --jobs=2 --keep-going $(if $(filter output-sync,$(.FEATURES)),-Otarget)
 
 # Tier 1: static checks and unit tests.
-.PHONY: check lint lint-rust lint-python lint-js test-unit public-api
+.PHONY: check lint lint-rust lint-python lint-js lint-generated test-unit generate public-api
 
 check: $(VENV)/check.group npm-tools
 	$(MAKE) $(IN_PARALLEL) lint test-unit
 
-lint: lint-rust lint-python lint-js
+lint: lint-rust lint-python lint-js lint-generated
 
 lint-rust: $(VENV)/check.group
 	@tools/need rust
@@ -58,22 +58,29 @@ lint-rust: $(VENV)/check.group
 	RUSTDOCFLAGS="-D warnings" cargo doc -q --no-deps -p podstripe-placement -p podstripe
 	$(BIN)/cargo-deny --locked check licenses bans sources
 
-PYTHON_FOLDERS := bindings-python tests examples tools/site tools/compat tools/test_need.py
+PYTHON_FOLDERS := bindings-python tests examples tools/site tools/compat tools/generate tools/test_need.py
 lint-python: $(VENV)/check.group npm-tools
 	$(BIN)/ruff check $(PYTHON_FOLDERS)
 	$(BIN)/ruff format --check $(PYTHON_FOLDERS)
 	$(BIN)/mypy
+	PYTHONPATH=bindings-python/python $(BIN)/lint-imports --no-cache
 	tools/npm/node_modules/.bin/pyright --project examples
 
 lint-js: npm-tools
 	tools/lint-js
+
+lint-generated: $(VENV)/check.group npm-tools
+	$(BIN)/python tools/generate/generate.py --check
 
 test-unit: $(VENV)/check.group
 	@tools/need rust
 	cargo test -q --lib
 	$(BIN)/pytest -q tools --ignore tools/site
 
-# Regenerates core/public-api.txt and core/placement/public-api.txt.
+# Regenerates every committed file that is derived from the core's types.
+generate: $(VENV)/check.group npm-tools public-api
+	$(BIN)/python tools/generate/generate.py
+
 public-api:
 	cargo run -q -p podstripe-public-api -- --write
 
@@ -155,7 +162,7 @@ test-fleet: $(VENV)/integration.group python
 test-readme: $(VENV)/test.group python js go jvm
 	$(BIN)/pytest -q tests/readme
 
-test-packages: $(VENV)/test.group packages
+test-packages: $(VENV)/test.group npm-tools packages
 	@tools/need chromium
 	$(BIN)/pytest -q $(addprefix tests/packaging/test_,python.py crates.py new_field.py version.py)
 	tests/packaging/npm/run

@@ -1,16 +1,48 @@
-/** A broker of the cluster. */
-export interface Broker {
-  id: number;
-  /**
-   * `null`: it has none. Left out: nobody said. `""` is a rack of that name, as it is for Kafka.
-   */
-  rack?: string | null;
-  pod?: string | null;
-  fenced?: boolean | null;
-  inControlledShutdown?: boolean | null;
-  /** All its log directories are cordoned: it takes no new replica. */
-  cordoned?: boolean | null;
-}
+// Requests and functions. The result types are generated.
+import type {
+  Algorithm,
+  Assigned,
+  Audit,
+  Batches,
+  BlastRadius,
+  Broker,
+  BrokersText,
+  Comparison,
+  CopyTime,
+  Counts,
+  Diff,
+  Document,
+  ErrorCode,
+  ErrorDetails,
+  Explanation,
+  FailedTopic,
+  Finding,
+  Generated,
+  Group,
+  Hash,
+  Impact,
+  KeyGrowth,
+  KeyPartitions,
+  Metadata,
+  ParsedLogDirs,
+  PlacedTopic,
+  Placement,
+  PlacementWarning,
+  Preflight,
+  ReadableFormat,
+  Reassigned,
+  Results,
+  Rollout,
+  Snapshot,
+  Spread,
+  Strays,
+  TopicHashes,
+  UnknownFact,
+  Validation,
+  WritableFormat,
+} from "./results.js";
+
+export type * from "./results.js";
 
 /** A topic to place, or to add partitions to: exactly one of `partitions` and `totalPartitions`. */
 export interface Topic {
@@ -81,116 +113,6 @@ export interface PlaceRequest {
   fixedStartIndex?: number | null;
 }
 
-export type Algorithm = "striped" | "classic";
-
-/** `"controller"`: as Kafka, each run of partitions anew. `"grouped"`: all partitions of a set of brokers as one. */
-export type Spread = "controller" | "grouped";
-
-/** The answer of `place`: plain data, which `JSON.stringify` turns into what `placeJson` gives. */
-export interface Placement {
-  /** Decimal text; give it back as it is to place the same again. */
-  seed: string;
-  algorithm: Algorithm;
-  spread: Spread;
-  /** The sets of brokers that the specs speak of. */
-  eligible: EligibleSet[];
-  /** In the order of the request. */
-  topics: (PlacedTopic | FailedTopic)[];
-  /** Ascending by broker. */
-  load: BrokerLoad[];
-  warnings: PlacementWarning[];
-}
-
-export interface EligibleSet {
-  pod: string | null;
-  brokers: number[];
-}
-
-export interface PlacedTopic {
-  name: string;
-  error?: undefined;
-  startPartition: number;
-  replicationFactor: number;
-  /** The replicas of each new partition, the preferred leader first. */
-  replicas: number[][];
-  specs: Spec[];
-  exposure: Exposure[];
-}
-
-/** A topic that could not be placed, under `errors: "report"`. */
-export interface FailedTopic {
-  name: string;
-  error: ErrorDetails;
-  replicas?: undefined;
-}
-
-/** Consecutive partitions that were placed together. */
-export interface Spec {
-  start: number;
-  count: number;
-  pod: string | null;
-  /** A place in `eligible` of the placement. */
-  eligible: number;
-}
-
-/** How much of a topic a pod can hurt. */
-export interface Exposure {
-  pod: string;
-  /** The partitions confined to it. */
-  confined: Share;
-  /** The partitions with a replica on its brokers. */
-  /** The same of the whole topic, where partitions are added to others. */
-  confinedOfAll?: Share;
-  exposed: Share;
-  /** The confined partitions that have a replica on a broker without a pod. */
-  outside: Share;
-}
-
-export interface Share {
-  part: number;
-  whole: number;
-  /** To a tenth: `"10"`, `"5.3"`. */
-  percent: string;
-}
-
-export interface BrokerLoad {
-  broker: number;
-  rack: string | null;
-  pod: string | null;
-  /** Partitions whose preferred leader it is. */
-  leaders: number;
-  /** Partitions that it leads now; absent where the source does not show leaders. */
-  currentLeaders?: number;
-  replicas: number;
-}
-
-/** What a warning is about; docs/codes.md says what each code means. */
-export type WarningCode =
-  | "RACKS_UNKNOWN"
-  | "RACKS_INCOMPLETE"
-  | "UNUSABLE_BROKERS"
-  | "PODLESS_BROKERS"
-  | "RULE_IGNORED"
-  | "VACUOUS_ISOLATION"
-  | "NO_ISOLATED_PARTITION"
-  | "EMPTY_TOPIC"
-  | "UNEVEN_RACKS"
-  | "UNAVAILABLE_BROKERS_LISTED"
-  | "REASSIGNMENT_IN_FLIGHT"
-  | "REPLICATION_FACTOR_CHANGE"
-  | "CANNOT_FINISH"
-  | "OBSERVERS_LOST"
-  | "TOPIC_MARKED_FOR_DELETION"
-  | "PODS_WITHOUT_RULE";
-
-export interface PlacementWarning {
-  code: WarningCode;
-  message: string;
-  pod?: string;
-  topics?: string[];
-  brokers?: number[];
-}
-
 /** @deprecated Use `PlacementWarning`. */
 export type Warning = Omit<PlacementWarning, "code"> & { code: string };
 
@@ -214,127 +136,6 @@ export interface FlatTopic extends Omit<PlacedTopic, "replicas" | "specs"> {
    * partition, how many partitions, and the place of their brokers in `eligible` of the placement, which names the pod.
    */
   specs: Int32Array;
-}
-
-/** What a note is about; docs/codes.md says what each code means. */
-export type NoteCode =
-  | "BROKER_ERRORS"
-  | "CANCEL_FIRST"
-  | "DIRECTORIES_UNKNOWN"
-  | "DUPLICATE_REPLICAS"
-  | "EMPTY_LISTING"
-  | "FENCED_BROKERS_MISSING"
-  | "FIELDS_IGNORED"
-  | "LEADERS_NOT_PREFERRED"
-  | "LEADERS_UNKNOWN"
-  | "LINES_SKIPPED"
-  | "LISTING_MAY_BE_PARTIAL"
-  | "MIXED_REPLICATION_FACTORS"
-  | "NO_CANARY_MEMBER"
-  | "NO_CANARY_PARTITION"
-  | "NOTHING_LISTED"
-  | "NOT_READ"
-  | "NO_LOG"
-  | "NULL_RACK"
-  | "ONLY_CANARY_MEMBERS"
-  | "ONLY_CANARY_PARTITIONS"
-  | "OVER_LIMIT"
-  | "PARTIAL_VIEW"
-  | "PARTITIONS_MISSING"
-  | "PARTITIONS_OFFLINE"
-  | "PARTITION_ERRORS"
-  | "PLAN_NOT_JSON"
-  | "RACKS_UNKNOWN"
-  | "REASSIGNMENT_IN_FLIGHT"
-  | "RENAMED_LOGS_NOT_SHOWN"
-  | "RULE_IGNORED"
-  | "SEVERAL_OUTPUTS"
-  | "SIMILAR_LABELS"
-  | "SUBSCRIPTIONS_UNKNOWN"
-  | "THROTTLE_OVERRUN"
-  | "TOPIC_ERRORS"
-  | "TOPIC_ID_UNKNOWN"
-  | "TOPIC_RECREATED"
-  | "TOPICS_MISSING"
-  | "UNKNOWN_BROKERS";
-
-export interface Note {
-  code: NoteCode;
-  message: string;
-}
-
-export interface BrokersText {
-  brokers: Broker[];
-  notes: Note[];
-}
-
-export interface PartitionMetadata {
-  partition: number;
-  leader: number | null;
-  replicas: number[];
-  isr: number[];
-}
-
-export interface Metadata {
-  brokers: Broker[];
-  topics: { name: string; partitions: PartitionMetadata[] }[];
-  notes: Note[];
-}
-
-/** What kind of thing went wrong; docs/codes.md says what each code means. */
-export type ErrorCode =
-  | "INVALID_REQUEST"
-  | "INVALID_TOPIC_EXCEPTION"
-  | "UNKNOWN_TOPIC_OR_PARTITION"
-  | "INVALID_PARTITIONS"
-  | "INVALID_REPLICATION_FACTOR"
-  | "INVALID_CONFIG"
-  | "BROKER_ID_NOT_REGISTERED"
-  | "CONFLICTING_POD_RULES"
-  | "RACKS_UNKNOWN"
-  | "RACKS_INCOMPLETE"
-  | "PARSE_ERROR"
-  | "UNEXPECTED_FORMAT"
-  | "LIMIT_EXCEEDED"
-  | "EMPTY_METADATA"
-  | "BAD_PARTITION_NAME"
-  | "BAD_DIR_NAME"
-  | "NEGATIVE_SIZE"
-  | "DUPLICATE_TOPIC"
-  | "DUPLICATE_TOPIC_ID"
-  | "DUPLICATE_LOG"
-  | "NEGATIVE_OFFSET"
-  | "OFFSETS_OUT_OF_ORDER"
-  | "LOCAL_START_WITHOUT_TIERING"
-  | "REMOTE_BEYOND_LOG_END"
-  | "REASSIGNMENT_IN_PROGRESS"
-  | "PARTITION_IDS_NOT_CONTIGUOUS"
-  | "INTERNAL_ERROR"
-  | "NOT_INITIALISED";
-
-/** An error as plain data. */
-export interface ErrorDetails {
-  code: ErrorCode;
-  /** The number of this error in Kafka's protocol, where it has one. */
-  kafkaCode?: number;
-  message: string;
-  /** The path of the field that the error is about: `topics[0].partitions`. */
-  field?: string;
-  /** The offending value, as JSON would show it. */
-  value?: string;
-  topic?: string;
-  pods?: string[];
-  // The numbers involved.
-  broker?: number;
-  brokers?: number;
-  column?: number;
-  limit?: number;
-  line?: number;
-  partition?: number;
-  partitions?: number;
-  replicationFactor?: number;
-  startPartition?: number;
-  unfenced?: number;
 }
 
 /** Why a call did nothing. Branch on `code`; show `message` to a person. */
@@ -401,61 +202,9 @@ export function readBrokers(
 /** Reads the output of `kcat -L -J`. */
 export function readMetadata(text: string): Metadata;
 
-/** What could not be read of a cluster, and the reason. Reports repeat it. */
-export interface UnknownFact {
-  what:
-    | "brokers"
-    | "kafkaVersion"
-    | "fencedBrokers"
-    | "cordonedBrokers"
-    | "topics"
-    | "hiddenTopics"
-    | "configs"
-    | "reassignments"
-    | "logDirs"
-    | "groups";
-  why: string;
-}
-
-/** A group of consumers, and the topics that it is subscribed to. */
-export interface Group {
-  id: string;
-  topics: string[];
-  type: "consumer" | "share" | "streams" | "classic";
-  /** Of classic groups: whether their members set `client.rack`. */
-  clientRack: boolean;
-}
-
-/** What `snapshot` writes: a part that was not read is absent. */
-export interface Snapshot {
-  podstripeSnapshot: 1;
-  clusterId?: string;
-  /** The brokers' release, such as 4.4. */
-  kafkaVersion?: string;
-  brokers?: Broker[];
-  topics?: TopicState[];
-  /** As `kafka-log-dirs` prints it. */
-  logDirs?: {
-    version: 1;
-    brokers: {
-      broker: number;
-      logDirs: {
-        logDir: string;
-        error: string | null;
-        partitions: { partition: string; size: number; offsetLag: number; isFuture: boolean }[];
-      }[];
-    }[];
-  };
-  groups?: Group[];
-  unknown: UnknownFact[];
-}
-
 /** A snapshot that also has the quorum, disk capacities or throttles. */
 export interface SnapshotV2 extends Omit<Snapshot, "podstripeSnapshot"> {
   podstripeSnapshot: 2;
-  quorum?: { voters: number[]; leader: number | null; lagging: number[] | null };
-  disks?: { broker: number; logDir: string; totalBytes: string; usableBytes: string }[];
-  throttles?: { broker: number; leaderRate: string | null; followerRate: string | null; logDirRate: string | null }[];
 }
 
 /** What a client for Kafka said of a running cluster, or a snapshot to write anew. All of it may be missing. */
@@ -599,129 +348,8 @@ export function toClientCall(
 ): PlatformaticReassignments;
 export function toClientCall(placement: PlacementLike | PlanLike, client: string, call: string): unknown;
 
-/** The kinds of text that `parse` reads and `convert` writes. */
-export type ReadableFormat =
-  | "snapshot"
-  | "brokers"
-  | "list-endpoints"
-  | "api-versions"
-  | "rpk-cluster-info"
-  | "kcat"
-  | "kcat-json"
-  | "describe"
-  | "state"
-  | "zookeeper"
-  | "cruise-control-state"
-  | "list"
-  | "reassignment"
-  | "generate"
-  | "execute"
-  | "topics-to-move"
-  | "broker-list"
-  | "replica-assignment"
-  | "log-dirs"
-  | "broker-sets"
-  | "proposals"
-  | "topicctl-partitions"
-  | "topicctl";
-export type WritableFormat =
-  | "brokers"
-  | "describe"
-  | "state"
-  | "reassignment"
-  | "generate"
-  | "topics-to-move"
-  | "broker-list"
-  | "replica-assignment"
-  | "log-dirs"
-  | "broker-sets"
-  | "proposals"
-  | "topicctl"
-  | "kcl"
-  | "rpk"
-  | "kafkactl";
-
 /** Which of the two plans in an output of `kafka-reassign-partitions --generate` is meant. */
 export type Half = "current" | "proposed";
-
-/** A partition as it stands. What the text did not show is absent. */
-export interface PartitionState {
-  partition: number;
-  /** `null` if nobody leads it. */
-  leader?: number | null;
-  replicas: number[];
-  isr?: number[];
-  elr?: number[];
-  lastKnownElr?: number[];
-  /** While a reassignment is in flight. */
-  adding?: number[];
-  removing?: number[];
-  /** Confluent's observers, which do not join the ISR. */
-  observers?: number[];
-  logDirs?: string[];
-}
-
-/** A topic as it stands. */
-export interface TopicState {
-  name: string;
-  topicId?: string;
-  partitionCount?: number;
-  replicationFactor?: number;
-  configs?: Record<string, string>;
-  /** The text may leave out partitions. */
-  partial?: true;
-  markedForDeletion?: true;
-  partitions: PartitionState[];
-}
-
-/** A reassignment plan, as `kafka-reassign-partitions` takes it. */
-export interface Plan {
-  version: 1;
-  partitions: { topic: string; partition: number; replicas: number[]; log_dirs?: string[] }[];
-}
-
-/** A replica in a log directory. Sizes are decimal text: they may pass 2^53. */
-export interface ReplicaSize {
-  topic: string;
-  partition: number;
-  broker: number;
-  logDir: string;
-  size: string;
-  offsetLag: string;
-  isFuture: boolean;
-}
-
-/** The log directories that a text shows, and the replicas in them. */
-export interface ParsedLogDirs {
-  brokers: number[];
-  dirs: { broker: number; logDir: string }[];
-  failed: { broker: number; logDir: string; error: string }[];
-  sizes: ReplicaSize[];
-}
-
-/** What a text holds: one or two of the keys after `what`. */
-export interface Document {
-  format: ReadableFormat;
-  /** The format in words. */
-  what: string;
-  brokers?: Broker[];
-  topics?: TopicState[];
-  /** The partitions of `topics` that are not as they should be. */
-  conditions?: (PartitionOf & {
-    conditions: ("offline" | "underMinIsr" | "underReplicated" | "reassigning" | "leaderNotPreferred")[];
-  })[];
-  plan?: Plan;
-  current?: Plan;
-  proposed?: Plan;
-  replicas?: number[][];
-  topicsToMove?: string[];
-  brokerList?: number[];
-  logDirs?: ParsedLogDirs;
-  groups?: Group[];
-  brokerSets?: { brokerSetId: string; brokerIds: number[]; doc?: string }[];
-  proposals?: { topicPartition: string; oldLeader: number | null; oldReplicas: number[]; newReplicas: number[] }[];
-  notes: Note[];
-}
 
 export interface ParseOptions {
   /** What the text is, where it is not to be looked at to find out. */
@@ -768,68 +396,11 @@ export interface GenerateRequest extends Omit<PlaceRequest, "topics" | "errors" 
   kafkaVersion?: string | null;
 }
 
-export interface Generated {
-  seed: string;
-  algorithm: Algorithm;
-  spread: Spread;
-  current: Plan;
-  proposed: Plan;
-  warnings: PlacementWarning[];
-  notes: Note[];
-}
-
 /** What `kafka-reassign-partitions --generate` proposes, with pods and canary partitions. */
 export function generate(request: GenerateRequest): Generated;
 
 /** The same, byte for byte as that tool prints it. */
 export function generateText(request: GenerateRequest): string;
-
-/** A partition that differs. */
-export interface PartitionChange {
-  topic: string;
-  partition: number;
-  change: "reordered" | "directories" | "moved" | "added" | "removed";
-  before?: number[];
-  after?: number[];
-  adds?: number[];
-  removes?: number[];
-  /** In words. */
-  reason: string;
-}
-
-export interface DiffSummary {
-  partitions: number;
-  unchanged: number;
-  partitionsWithDataMove: number;
-  partitionsOrderOnly: number;
-  replicasAdded: number;
-  replicasRemoved: number;
-  preferredLeaderChanges: number;
-  replicationFactorChanges: number;
-  directoryMoves: number;
-  /** Replicas that are to be in a directory, where the first side does not say which they are in. */
-  directoriesUnknown: number;
-  onlyBefore: number;
-  onlyAfter: number;
-}
-
-/** What a broker carries before and after. `leaders` are preferred ones. */
-export interface BrokerChange {
-  broker: number;
-  leadersBefore: number;
-  leadersAfter: number;
-  replicasBefore: number;
-  replicasAfter: number;
-}
-
-export interface Diff {
-  summary: DiffSummary;
-  partitions: PartitionChange[];
-  brokers: BrokerChange[];
-  /** What keeps the second side from being reached; empty unless brokers were given. */
-  findings: Finding[];
-  notes: Note[];
-}
 
 /** Two assignments, or an assignment and a plan, side by side; each as text in any format or as plain data. */
 export function diff(
@@ -855,145 +426,6 @@ export interface ValidateRequest {
   canary?: PlaceRequest["canary"];
   rules?: PlaceRequest["rules"];
   rackAware?: boolean | null;
-}
-
-/** What a finding is about, or what findings come from; docs/codes.md says what each code means. */
-export type FindingCode =
-  | "BROKER_CORDONED"
-  | "BROKER_FENCED"
-  | "BROKER_NOT_REGISTERED"
-  | "BROKER_SHUTTING_DOWN"
-  | "CANARY_NOT_DEPLOYED"
-  | "CANARY_OUTSIDE_POD"
-  | "CANCEL_FIRST"
-  | "CONFLICTING_POD_RULES"
-  | "DIRECTORIES_UNKNOWN"
-  | "DIRECTORY_MOVE"
-  | "DUPLICATE_REPLICA"
-  | "EXPOSURE_BELOW_INTENDED"
-  | "FENCED_BROKERS_NEEDED"
-  | "FRAGILE"
-  | "INTERNAL_TOPICS"
-  | "INTERNAL_TOPICS_ISOLATED"
-  | "ISOLATION_BROKEN"
-  | "KEPT_REPLICA_UNAVAILABLE"
-  | "LEADERS_NOT_PREFERRED"
-  | "LEADER_SKEW"
-  | "LEAVES_POD"
-  | "MARKED_FOR_DELETION"
-  | "MIN_ISR_NEEDS_ALL_REPLICAS"
-  | "MISSING_BROKER_KEPT"
-  | "MIXED_REPLICATION_FACTORS"
-  | "NOTHING_LEFT_IN_SYNC"
-  | "NOTHING_TO_COPY_FROM"
-  | "NOT_ALL_IN_SYNC"
-  | "NO_ISOLATED_PARTITION"
-  | "NO_OP"
-  | "NO_SPARE_BROKER"
-  | "NO_SPARE_RACK"
-  | "OBSERVERS"
-  | "OBSERVERS_LOST"
-  | "OFFLINE_BROKER"
-  | "OFFLINE_PARTITION"
-  | "ORDINARY_INSIDE_POD"
-  | "PARTIAL_VIEW"
-  | "PLAN_CHANGES_NOTHING"
-  | "PLAN_NOT_JSON"
-  | "PLAN_WITHHELD"
-  | "PODLESS_BROKER"
-  | "PODLESS_BROKERS"
-  | "POD_ALL_FENCED"
-  | "POD_IDLE"
-  | "POD_OVERLOADED"
-  | "POD_RACKS_NARROW"
-  | "POD_TOO_SMALL"
-  | "PREFERRED_LEADER_UNAVAILABLE"
-  | "QUORUM_AT_RISK"
-  | "RACKS_NARROW"
-  | "RACKS_UNKNOWN"
-  | "REASSIGNMENT_IN_FLIGHT"
-  | "REASSIGNMENT_STUCK"
-  | "REPLICAS_LAGGING"
-  | "REPLICATION_FACTOR"
-  | "REPLICATION_FACTOR_CHANGE"
-  | "REPLICA_SKEW"
-  | "RESTART_BLOCKED"
-  | "RESTART_NEEDS_DOWNTIME"
-  | "RULE_IGNORED"
-  | "SIMILAR_LABELS"
-  | "TOO_FEW_BROKERS"
-  | "TOPIC_MARKED_FOR_DELETION"
-  | "UNAVAILABLE_BROKER"
-  | "UNAVAILABLE_BROKER_KEPT"
-  | "UNDER_MIN_ISR"
-  | "UNDER_REPLICATED"
-  | "UNKNOWN_BROKER"
-  | "UNKNOWN_PARTITION"
-  | "UNKNOWN_POD"
-  | "VACUOUS_ISOLATION";
-
-export interface Finding {
-  code: FindingCode;
-  severity: "error" | "warning" | "info";
-  message: string;
-  topic?: string;
-  partition?: number;
-  brokers?: number[];
-  /** The code of its cause, in answers that have causes. */
-  cause?: FindingCode;
-}
-
-/** What findings come from. */
-export interface Cause {
-  /** No other cause of the answer has it. */
-  code: FindingCode;
-  severity: Finding["severity"];
-  message: string;
-  /** The brokers at fault, the one with the most findings first. */
-  brokers: number[];
-  /** How many topics and partitions the findings name. */
-  topics: number;
-  partitions: number;
-  /** How many findings there are of each code. */
-  findings: Partial<Record<FindingCode, number>>;
-  advice: string | null;
-  /** `null` if no plan helps. */
-  remedy: Remedy | null;
-}
-
-/** A call that makes a plan, and what it takes besides the brokers, the topics as they stand and the rules. */
-export interface Remedy {
-  call: "drain" | "fill" | "fix" | "isolate" | "changeReplicationFactor" | "balanceLeaders" | "elect";
-  brokerIds?: number[];
-  replicationFactor?: number;
-  topics?: string[];
-  internalTopics?: boolean;
-}
-
-/** A check that was left out, and the input that it needs. */
-export interface NotChecked {
-  what: string;
-  needs: string;
-}
-
-/** How many findings there are of each severity. */
-export interface Counts {
-  error: number;
-  warning: number;
-  info: number;
-}
-
-export interface Validation {
-  /** `"fine"` if nothing but `info` was found. */
-  verdict: "fine" | "findings";
-  counts: Counts;
-  findings: Finding[];
-  /** The most harmful first. */
-  causes: Cause[];
-  /** What the plan's partitions put on each broker. */
-  load: BrokerLoad[];
-  notChecked: NotChecked[];
-  notes: Note[];
 }
 
 /** A plan held against brokers, rules and topics as they stand; what is not given is not looked at. */
@@ -1055,23 +487,6 @@ export type NamedBrokers =
   | { rack: string; pod?: null; brokerIds?: null }
   | { brokerIds: readonly number[] | string; pod?: null; rack?: null };
 
-/** A plan with the fewest moves. */
-export interface Reassigned {
-  verdict: "fine" | "findings";
-  counts: Counts;
-  findings: Finding[];
-  plan: Plan;
-  /** The same partitions as they are. */
-  rollback: Plan;
-  summary: DiffSummary;
-  brokers: BrokerChange[];
-  /** Partitions that a limit left for another plan. */
-  remaining: number;
-  /** Partitions for which there are too few brokers. */
-  unreachable: { pod: string | null; replicationFactor: number; brokers: number; partitions: number }[];
-  notes: Note[];
-}
-
 /** Brings every partition under the rules. Replicas that may stay do, in their order. */
 export function isolate(request: ReassignRequest): Reassigned;
 /** Takes all replicas from some brokers. */
@@ -1099,32 +514,15 @@ export interface BatchesRequest extends ValidateRequest {
   isolated?: "first" | "last" | null;
 }
 
-export interface Batches {
-  verdict: "fine" | "findings";
-  counts: Counts;
-  findings: Finding[];
-  /** The most harmful first. */
-  causes: Cause[];
-  batches: {
-    plan: Plan;
-    rollback: Plan;
-    replicasAdded: number;
-    /** Decimal text; `null` if a size is not known. */
-    bytes: string | null;
-    seconds: string | null;
-  }[];
-  notChecked: NotChecked[];
-  notes: Note[];
-}
-
 /** A plan in parts that run one after the other. */
 export function batches(request: BatchesRequest): Batches;
 
 /** The plan that undoes another one, from the topics as they stand before it. */
-export function rollback(request: { current: CurrentLike; plan: string | PlanLike; half?: Half | null }): {
-  plan: Plan;
-  notes: Note[];
-};
+export function rollback(request: {
+  current: CurrentLike;
+  plan: string | PlanLike;
+  half?: Half | null;
+}): Results["rollback"];
 
 export interface ElectRequest extends RulesOptions {
   current: CurrentLike;
@@ -1136,7 +534,7 @@ export interface ElectRequest extends RulesOptions {
 }
 
 /** The partitions that another broker than the preferred leader leads: what kafka-leader-election takes. */
-export function elect(request: ElectRequest): { partitions: { topic: string; partition: number }[]; notes: Note[] };
+export function elect(request: ElectRequest): Results["elect"];
 
 export interface AuditRequest extends RulesOptions {
   brokers: BrokersLike;
@@ -1151,47 +549,6 @@ export interface AuditRequest extends RulesOptions {
   allowEmpty?: boolean | null;
 }
 
-/** The least and the most of something that one broker of a set has, and which brokers these are. */
-export interface Balance {
-  min: number;
-  minBroker: number;
-  max: number;
-  maxBroker: number;
-  total: number;
-}
-
-export interface Audit extends Verdict {
-  /** The most harmful first. */
-  causes: Cause[];
-  isolation: {
-    /** The partitions that a rule confines. */
-    partitions: Share;
-    /** The brokers in pods that have a rule. */
-    brokers: Share;
-    violations: number;
-    podless: number[];
-  };
-  /** `null` for what the topics do not show. */
-  health: {
-    partitions: number;
-    offline: number | null;
-    underReplicated: number | null;
-    /** Those that take no write with `acks=all`. */
-    underMinIsr: number | null;
-    /** Those that `kafka-topics --under-min-isr-partitions` lists. */
-    underMinIsrSetting: number | null;
-    atMinIsr: number | null;
-    leaderNotPreferred: number | null;
-    moving: number;
-  };
-  racks: { partitions: number; narrow: number | null };
-  /** One for each set of eligible brokers; `pod` is null for the partitions that no rule matches. */
-  balance: { pod: string | null; brokers: number; partitions: number; leaders: Balance; replicas: Balance }[];
-  load: BrokerLoad[];
-  notChecked: NotChecked[];
-  notes: Note[];
-}
-
 /** Topics as they stand, held against brokers and rules. */
 export function audit(request: AuditRequest): Audit;
 
@@ -1199,19 +556,6 @@ export function audit(request: AuditRequest): Audit;
 export interface WhatIfChoices {
   intervals?: readonly number[] | null;
   podSizes?: readonly number[] | null;
-}
-
-/** What one of them would isolate, and what brokers would carry. */
-export interface WhatIf {
-  interval: number;
-  podSize: number;
-  isolated: Share;
-  /** The topics with fewer partitions than the interval, so without a canary partition. */
-  topicsWithout: Share;
-  /** Replicas, of so many brokers. */
-  isolatedReplicasPerBroker: Share;
-  otherReplicasPerBroker: Share;
-  fits: boolean;
 }
 
 export interface PreflightRequest extends RulesOptions {
@@ -1224,57 +568,6 @@ export interface PreflightRequest extends RulesOptions {
   /** Whether `__consumer_offsets` and `__transaction_state` are looked at where no topic of that name is given. */
   internalTopics?: boolean | null;
   whatIf?: WhatIfChoices | null;
-}
-
-export interface Preflight extends Verdict {
-  pods: {
-    pod: string | null;
-    hasRule: boolean;
-    brokers: number;
-    usable: number;
-    unfenced: number;
-    racks: number;
-    shareOfBrokers: Share;
-  }[];
-  /** What each set of eligible brokers can hold. */
-  replicationFactors: {
-    replicationFactor: number;
-    pod: string | null;
-    eligible: number;
-    unfenced: number;
-    racks: number;
-    fits: boolean;
-    /** Brokers that can be away before a partition no longer fits. */
-    spare: number | null;
-    /** Topics with at least so many partitions cannot be made; `null` if every topic can. */
-    failsFromPartitions: number | null;
-  }[];
-  /** What becomes of new topics now, and when the whole pod is fenced or shutting down. */
-  scenarios: {
-    pod: string;
-    state: "now" | "allFenced" | "allShuttingDown";
-    outcome: "confined" | "fails" | "spills";
-    failsFromPartitions: number | null;
-    message: string;
-  }[];
-  exposure: { topic: string; partitions: number; isolated: Share; intended: Share | null; internal: boolean }[];
-  load: {
-    pod: string | null;
-    brokers: number;
-    partitions: number;
-    replicas: number;
-    replicasPerBroker: { min: number; max: number };
-  }[];
-  /** Which interval or pod size would even out what brokers inside and outside the pod carry. */
-  even: {
-    intervals: { interval: number; isolatedReplicasPerBroker: Share; otherReplicasPerBroker: Share }[];
-    bestInterval: number | null;
-    bestPodSize: number | null;
-  } | null;
-  /** Empty unless asked for. */
-  whatIf: WhatIf[];
-  notChecked: NotChecked[];
-  notes: Note[];
 }
 
 /** What will go wrong at topic creation, or while a canary build is deployed, before it does. */
@@ -1293,55 +586,6 @@ export interface Choice {
   spread?: Spread | null;
   /** A plan to look at as it is. */
   plan?: PlanLike | null;
-}
-
-/** What a bad build on the pod reaches once the plan of a choice has run, in partitions, and what that plan costs. */
-export interface ChoiceOutcome {
-  verdict: Verdict["verdict"];
-  findings: FindingCode[];
-  canaryPartitions: number;
-  topicsWithout: number;
-  /** As things stand. */
-  reachedNow: number;
-  reached: number;
-  led: number;
-  belowMinIsr: number;
-  /** Partitions that break the rule after the plan too. */
-  misplaced: number;
-  partitionsMoved: number;
-  replicasMoved: number;
-  /** Null if no size is known. */
-  bytesMoved: string | null;
-  /** Partitions that `bytesMoved` leaves out. */
-  sizesUnknown: number;
-  preferredLeaderChanges: number;
-  mostReplicasInPod: number;
-  mostReplicasOutside: number;
-}
-
-export interface ComparedChoice {
-  interval: number;
-  podSize: number | null;
-  /** Whether the cluster has the brokers for such a pod; null if something else is wrong. */
-  fits: boolean | null;
-  /** Why there is no outcome. */
-  error?: ErrorDetails;
-  podBrokers: number[];
-  podRacks: number | null;
-  seed?: string;
-  outcome: ChoiceOutcome | null;
-}
-
-export interface Comparison {
-  brokers: number;
-  /** Null if the source cannot show racks. */
-  racks: number | null;
-  topics: number;
-  partitions: number;
-  replicas: number;
-  pod: string;
-  choices: ComparedChoice[];
-  notes: Note[];
 }
 
 /** Canary intervals, pod sizes and plans compared on one cluster: what each would reach, and what it takes. */
@@ -1376,75 +620,6 @@ export interface BlastRadiusRequest extends RulesOptions {
   groupIds?: readonly string[] | null;
 }
 
-/** What a set of brokers can hurt: counts of partitions, each of all of them. */
-export interface Radius {
-  partitions: number;
-  hosted: Share;
-  /** The set leads them now. */
-  led: Share;
-  /** Their preferred leader is in the set. */
-  preferred: Share;
-  /** With no replica outside the set. */
-  inside: Share;
-  /** Without the set: fewer in sync than the minimum, just as many, none. */
-  belowMinIsr: Share;
-  atMinIsr: Share;
-  offline: Share;
-  /** With a replica in the set, and below the minimum without its doing. */
-  alreadyBelowMinIsr: Share;
-  topics: Share;
-  /** Partitions of `__consumer_offsets` that the set leads, of all of them. */
-  groupCoordinators: Share;
-  /** The same of `__transaction_state`. */
-  transactionCoordinators: Share;
-  /** The same of `__share_group_state`. */
-  shareCoordinators: Share;
-  /** Decimal text; `null` if no sizes were given. */
-  bytesHosted: string | null;
-  bytesLed: string | null;
-  bytesTotal: string | null;
-}
-
-export interface NamedRadius extends Radius {
-  name: string | null;
-  brokers: number[];
-}
-
-/** The worst that is known of a partition's replicas. */
-export type PartitionHealth = "inSync" | "underReplicated" | "underMinIsr" | "offline";
-
-/** The partitions of a topic, column by column: the same place in each list is the same partition. */
-export interface TopicConditions {
-  topic: string;
-  partitions: number[];
-  /** The pod that a rule confines each to. */
-  pods: (string | null)[];
-  /** As it stands; `null` where no ISR is shown and nothing is known to be missing. */
-  now: (PartitionHealth | null)[];
-  /** Without the set. */
-  without: PartitionHealth[];
-  /** Whether the set leads it. */
-  led: boolean[];
-}
-
-export interface BlastRadius {
-  set: { kind: "pod" | "rack" | "brokers"; name: string | null; brokers: number[] } | null;
-  radius: Radius | null;
-  /** All pods and all racks side by side. */
-  pods: NamedRadius[];
-  racks: NamedRadius[];
-  /** The brokers without a pod where others have one. */
-  podless: number[];
-  /** The topics that the set touches. */
-  topics: { topic: string; hosted: number; led: number; partitions: number }[];
-  whatIf: WhatIf[];
-  /** Empty unless `listPartitions` asks for them. */
-  partitions: TopicConditions[];
-  /** Each group's partition of `__consumer_offsets`, and who leads it: `null` if nobody does. */
-  groups: { group: string; partition: number; coordinator: number | null; pod: string | null }[];
-  notes: Note[];
-}
-
 /** Which partitions a pod, a rack or any set of brokers can hurt. */
 export function blastRadius(request: BlastRadiusRequest): BlastRadius;
 
@@ -1471,85 +646,12 @@ export interface RolloutRequest extends RulesOptions, RolloutSafeguards {
   controller?: number | null;
 }
 
-export interface Rollout {
-  /** Brokers that cannot be restarted yet, and the first of the partitions that would fall below their minimum. */
-  waiting: { broker: number; count: number; partitions: PartitionOf[] }[];
-  steps: {
-    pod: string | null;
-    brokers: number[];
-    hosted: Share;
-    led: Share;
-    confined: number;
-    /** Partitions without a replica to spare meanwhile. */
-    atMinIsr: number;
-    groupCoordinators: number;
-    transactionCoordinators: number;
-    shareCoordinators: number;
-    /** Which partitions cannot be created while these shut down: too few brokers are left for their replication factor. */
-    cannotCreate: { pod: string | null; replicationFactor: number; brokers: number }[];
-    /** The last step of a pod: a good moment to look at the new build. */
-    endsWave: boolean;
-  }[];
-  /** Brokers that are fenced already. */
-  down: number[];
-  rule: "exact" | "strict";
-  margin: number;
-  notChecked: NotChecked[];
-  notes: Note[];
-  verdict: "fine" | "findings";
-  counts: Counts;
-  /** Why brokers must wait, and the risks that remain. A broker that waits for the quorum or the canary pod has a `count` of 0. */
-  findings: Finding[];
-}
-
 /** The order of a deployment: the canary pod first, and which brokers can be down together. */
 export function rollout(request: RolloutRequest): Rollout;
 
 export interface ExplainRequest extends Omit<PlaceRequest, "bestOf"> {
   /** How many seeds to place with, for the distribution of leaders: 100 if it is not given, 0 for none. */
   resonance?: { seeds?: number | null } | null;
-}
-
-/** Over brokers and seeds. */
-export interface Distribution {
-  min: number;
-  median: number;
-  p95: number;
-  max: number;
-}
-
-export interface ExplainedTopic {
-  name: string;
-  error?: undefined;
-  replicationFactor: number;
-  specs: { start: number; count: number; pod: string | null; eligible: number[]; racks: number }[];
-  partitions: {
-    partition: number;
-    pod: string | null;
-    /** A place in `specs`. */
-    spec: number;
-    replicas: { broker: number; rack: string | null; why: string }[];
-  }[];
-  resonance: {
-    pod: string | null;
-    brokers: number;
-    partitions: number;
-    /** How many of the brokers lead in one cycle of Kafka's stripe. */
-    canLead: number;
-    leaders: Distribution;
-    replicas: Distribution;
-    seeds: { from: string; count: number };
-    message: string;
-  }[];
-}
-
-export interface Explanation {
-  seed: string;
-  algorithm: Algorithm;
-  spread: Spread;
-  brokers: Broker[];
-  topics: (ExplainedTopic | { name: string; error: ErrorDetails })[];
-  warnings: PlacementWarning[];
 }
 
 /** The placement of `place`, with the reason for every replica. */
@@ -1612,121 +714,6 @@ export interface ImpactRequest extends RulesOptions {
   cancel?: boolean | null;
 }
 
-export interface PartitionOf {
-  topic: string;
-  partition: number;
-}
-
-/** What a set of brokers can hurt: counts of partitions. */
-export interface ReachCounts {
-  partitions: number;
-  anyReplica: number;
-  leader: number;
-  allReplicas: number;
-  belowMinIsr: number;
-  /** The same in bytes, over the `known` partitions whose bytes are known; `null` if there is none. */
-  bytes: {
-    known: number;
-    total: string;
-    anyReplica: string;
-    leader: string;
-    allReplicas: string;
-    belowMinIsr: string;
-  } | null;
-}
-
-export interface CanaryCheck {
-  canaryPartitions: number;
-  canaryOutside: PartitionOf[];
-  ordinaryInside: PartitionOf[];
-}
-
-/** How long copying takes at least. */
-export interface CopyTime {
-  perBroker: { broker: number; direction: "in" | "out"; seconds: string | null }[];
-  /** `null` if it never ends. */
-  seconds: string | null;
-}
-
-/** What a plan costs. Bytes, seconds and hashes are decimal text. */
-export interface Impact extends Verdict {
-  /** Partitions whose reassignment does not finish; the findings say why. */
-  unfinished: number;
-  moves: {
-    replicaAdds: number;
-    replicaRemoves: number;
-    /** Replicas that a reassignment in flight is copying already. */
-    replicaContinues: number;
-    orderOnly: number;
-    rackMultisetChanged: number;
-    partitionsWithAdds: number;
-    newRackAdds: number;
-    detail: (PartitionOf & {
-      to: number;
-      newRack: boolean;
-      bytesFullLocal: string | null;
-      bytesLastTiered: string | null;
-    })[];
-  };
-  leaders: {
-    preferredChanged: number;
-    forcedChanges: number;
-    /** Of the forced changes, those of Kafka's own topics: so many coordinators move. */
-    groupCoordinators: number;
-    transactionCoordinators: number;
-    shareCoordinators: number;
-  };
-  bytes: {
-    fullLocal: string | null;
-    lastTiered: string | null;
-    saved: string | null;
-    /** Replicas whose leader does not know yet what is tiered. */
-    retryFirst: (PartitionOf & { broker: number })[];
-    /** Replicas that start without the older local data. */
-    thinReplicas: (PartitionOf & { broker: number; preferredLeader: boolean; localFrom: string })[];
-    thinPreferredLeaders: number;
-    /** Partitions of which no size is known. */
-    unknown: PartitionOf[];
-  };
-  time: CopyTime | null;
-  hashes: { topic: string; before: string | null; during: string | null; after: string | null }[];
-  groups: {
-    group: string;
-    type: string;
-    onStart: boolean;
-    onFinish: boolean;
-    net: boolean;
-    minBumps?: number;
-    maxBumps?: number;
-    /** The most bumps by `otherChanges`. */
-    otherBumps?: number;
-    missingTopics: string[];
-  }[];
-  exposure: { brokers: number[]; before: ReachCounts; after: ReachCounts } | null;
-  canary: { before: CanaryCheck; after: CanaryCheck; podlessBrokers: number[] } | null;
-  /** What replicas cost that change their log directory: bytes that come to each, and the least time. */
-  directories: {
-    peaks: { broker: number; logDir: string; extra: string | null }[];
-    seconds: string | null;
-  } | null;
-  /** Replicas that change their log directory and keep their broker. */
-  directoryMoves: (PartitionOf & {
-    broker: number;
-    fromDir: string;
-    toDir: string;
-    bytes: string | null;
-  })[];
-  disk: {
-    peakExtraByBroker: Record<string, string>;
-    freedByBroker: Record<string, string>;
-    leftAsStrayByBroker: Record<string, string>;
-    over: { broker: number; extra: string; usable: string }[];
-  };
-  straysLeft: (PartitionOf & { broker: number; size: string | null })[];
-  notChecked: NotChecked[];
-  notes: Note[];
-}
-
 /** What a plan costs: bytes, time, leaders, consumer groups, strays (KIP-1101, KIP-550, KIP-1023). */
 export function impact(request: ImpactRequest): Impact;
 
@@ -1770,35 +757,8 @@ export interface StraysRequest {
   allowEmptyMetadata?: boolean | null;
 }
 
-export interface FoundLog extends PartitionOf {
-  broker: number;
-  logDir: string;
-  future: boolean;
-  size: string;
-}
-
-export interface Strays {
-  strays: (FoundLog & {
-    reason: "no_topic_id" | "unknown_topic" | "unknown_partition" | "not_a_replica" | "topic_id_mismatch";
-  })[];
-  /** Renamed by Kafka already; their bytes are not among the strays'. */
-  alreadyMoved: (FoundLog & { state: "stray_dir" | "deleting" })[];
-  unknown: FoundLog[];
-  unscanned: { broker: number; logDir: string; error: string }[];
-  missing: (PartitionOf & { broker: number })[];
-  strayBytes: string;
-  strayBytesByBroker: Record<string, string>;
-  notes: Note[];
-}
-
 /** Replicas on disks that the controller does not know (KIP-550). */
 export function findStrays(request: StraysRequest): Strays;
-
-/** A hash of 64 bits, signed, as decimal text; and as 16 hexadecimal digits. */
-export interface Hash {
-  hash: string;
-  hex: string;
-}
 
 /** Kafka's topic hash (KIP-1101, Kafka 4.1 and later). */
 export function topicHash(request: {
@@ -1807,12 +767,6 @@ export function topicHash(request: {
   /** The rack of each replica, of each partition; `null` for none. */
   partitionRacks: readonly (readonly (string | null)[])[];
 }): Hash;
-
-export interface TopicHashes {
-  topics: { topic: string; topicId: string | null; partitions: number; hash: string | null; hex: string | null }[];
-  groups: { group: string; hash: string | null; missingTopics: string[] }[];
-  notes: Note[];
-}
 
 /** The hashes of topics as they stand, and of groups that subscribe to them. */
 export function topicHashes(request: {
@@ -1827,15 +781,6 @@ export function groupHash(request: {
   missingTopics?: readonly string[] | null;
 }): Hash;
 
-export interface FetchStart {
-  start: string | null;
-  via: string;
-  auxState: boolean;
-  bytes: string | null;
-  /** Whether the bytes were shared out evenly over offsets, as no segments were given. */
-  estimated: boolean;
-}
-
 /** Where an empty or returning follower starts to fetch (KIP-1023). Flags that are not given are false. */
 export function followerStart(request: {
   remoteLogEnabled?: boolean | null;
@@ -1844,7 +789,7 @@ export function followerStart(request: {
   /** 0 if it is not given: the follower is empty. */
   followerLogEnd?: Wide | null;
   leader: LogState & { localBytes: Wide };
-}): { chosen: FetchStart; fullLocal: FetchStart; lastTiered: FetchStart; savedBytes: string | null };
+}): Results["followerStart"];
 
 /** How long moves take at least under throttles, in bytes a second. */
 export function copyTime(request: {
@@ -1916,18 +861,6 @@ export function canaryPartitioner(
   context: { metadata: { topics: Map<string, { partitions: { leader: number }[] }> } | undefined },
 ) => number;
 
-export interface KeyPartitions {
-  /** The partitions that the traffic uses. */
-  used: Share;
-  /** The partition of each record; `null` for one without a key for which no random number is left. */
-  partitions: (number | null)[];
-  /** The same if the producer knew of no canary; `null` for a record without a key. */
-  withoutRule: (number | null)[];
-  notes: Note[];
-  /** The share of all keys that change partition when a producer with the same hash adopts this partitioner. */
-  moved: Share;
-}
-
 /** The partitions of many records at once. `null` stands for a record without a key. */
 export function partitionFor(
   request: Producer & {
@@ -1940,21 +873,6 @@ export function partitionFor(
     available?: readonly number[] | Int32Array | null;
   },
 ): KeyPartitions;
-
-/** The partitions of one kind of traffic before and after a topic grows, and the keys that change theirs. */
-export interface SetGrowth {
-  before: number;
-  after: number;
-  moved: Share;
-}
-
-export interface KeyGrowth {
-  /** If producers know of no canary. */
-  withoutRule: SetGrowth;
-  canary: SetGrowth;
-  other: SetGrowth;
-  notes: Note[];
-}
 
 /** How many keys change their partition when a topic grows. */
 export function keyGrowth(request: { partitions: number; totalPartitions: number; canary?: Canary | null }): KeyGrowth;
@@ -1972,32 +890,6 @@ export interface Member {
   canary?: boolean | null;
   /** The group's generation in which it was given its partitions. Then those are passed over that it no longer holds. */
   generation?: number | null;
-}
-
-export interface AssignedMember {
-  id: string;
-  canary: boolean;
-  /** How many partitions it gets, how many of these it does not hold now, and how many it loses. */
-  count: number;
-  added: number;
-  removed: number;
-  partitions: Record<string, number[]>;
-}
-
-/** What bad clients touch: partitions, the keys of all other traffic, and the members that read these partitions. */
-export interface ClientReach {
-  partitions: Share;
-  otherKeys: Share;
-  members: string[];
-}
-
-export interface Assigned {
-  members: AssignedMember[];
-  /** The partitions that go to another member, of those that are held now. */
-  moved: Share;
-  /** What a bad build of the canary clients reaches: as producers that write bad records, and as members of the group. */
-  radius: { producers: ClientReach; consumers: ClientReach };
-  notes: Note[];
 }
 
 /** The assignment of a group as its coordinator makes it, canary members kept to canary partitions. */

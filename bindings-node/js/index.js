@@ -1,69 +1,7 @@
-// The native addon, from the package for this platform. Where it does not load, the WebAssembly package runs in its place:
-// engine() says which, and why.
-import { createRequire } from "node:module";
+import { api } from "./engine.js";
 
-import { bind } from "./api.js";
-import { PlacementError as NativeError } from "./error.js";
-import { platform } from "./platform.js";
-
-const require = createRequire(import.meta.url);
-
-// By their whole names, so that what copies an application's files for its deployment sees them.
-const ADDONS = {
-  "darwin-arm64": () => require("podstripe-node-darwin-arm64"),
-  "darwin-x64": () => require("podstripe-node-darwin-x64"),
-  "linux-arm64-gnu": () => require("podstripe-node-linux-arm64-gnu"),
-  "linux-arm64-musl": () => require("podstripe-node-linux-arm64-musl"),
-  "linux-x64-gnu": () => require("podstripe-node-linux-x64-gnu"),
-  "linux-x64-musl": () => require("podstripe-node-linux-x64-musl"),
-  "win32-x64-gnu": () => require("podstripe-node-win32-x64-gnu"),
-};
-
-function native() {
-  const name = platform();
-  if (name in ADDONS) return ADDONS[name]();
-  throw new Error(`there is none for ${name}`);
-}
-
-/** Without the list of who asked for a module, which Node adds. */
-const sentence = ({ message }) => message.split(/\r?\n/, 1)[0];
-
-function wasm(reason) {
-  let module;
-  try {
-    module = require("podstripe");
-  } catch (error) {
-    const message =
-      `podstripe-node has no engine. The native addon does not load: ${sentence(reason)}. ` +
-      `Nor does WebAssembly, which would run in its place: ${sentence(error)}`;
-    throw new AggregateError([reason, error], message);
-  }
-  process.emitWarning(`podstripe-node runs as WebAssembly, as its native addon does not load: ${sentence(reason)}`, {
-    code: "PODSTRIPE_NODE_FALLBACK",
-  });
-  return { ...module, engine: () => ({ name: "wasm", reason }) };
-}
-
-function load() {
-  let addon;
-  try {
-    addon = native();
-  } catch (reason) {
-    return wasm(reason);
-  }
-  return { ...bind(() => addon), PlacementError: NativeError, engine: () => ({ name: "native", reason: null }) };
-}
-
-const api = load();
-
-export const { PlacementError, engine, place, placeFlat, placeJson } = api;
-export const { parse, convert, generate, generateText, diff, validate } = api;
-export const { isolate, drain, fill, fix, changeReplicationFactor, balanceLeaders, batches, rollback, elect } = api;
-export const { audit, preflight, compare, blastRadius, rollout, explain, impact, findStrays } = api;
-export const { topicHash, topicHashes, groupHash, followerStart, copyTime } = api;
-export const { partitioner, createPartitioner, canaryPartitioner } = api;
-export const { partitionFor, keyGrowth, assignPartitions } = api;
-export const { readBrokers, readMetadata, snapshot, toClientCall, toReassignmentJson, toReplicaAssignment } = api;
+export * from "./exports.js";
+export const { PlacementError, engine } = api;
 
 // Both are for engines that must be loaded first. This one is ready when imported.
 export const init = async () => {};

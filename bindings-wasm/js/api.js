@@ -1,36 +1,9 @@
 import { argumentsText } from "./arguments.js";
+import { CALLS } from "./calls.js";
 import { errorOf } from "./error.js";
 import { withFields } from "./fields.js";
 import { partitionersOf } from "./partitioner.js";
 import { seeded } from "./seed.js";
-
-/** The calls that take a request and give plain data, with nothing to do on the way. */
-const REPORTS = [
-  "audit",
-  "preflight",
-  "compare",
-  "blastRadius",
-  "rollout",
-  "isolate",
-  "drain",
-  "fill",
-  "fix",
-  "changeReplicationFactor",
-  "balanceLeaders",
-  "batches",
-  "rollback",
-  "elect",
-  "impact",
-  "findStrays",
-  "topicHash",
-  "topicHashes",
-  "groupHash",
-  "followerStart",
-  "copyTime",
-  "partitionFor",
-  "keyGrowth",
-  "assignPartitions",
-];
 
 // Answers come as JSON text from both engines. Milliseconds for objects of an answer of so many rows, each of a name, some
 // numbers and two lists, made by a call for each property (serde-wasm-bindgen, napi's serde) and by JSON.parse, in Node 20:
@@ -64,7 +37,13 @@ export function bind(engine) {
   /** A call that takes some fields of its request as arguments, and the others as options. */
   const callWith = (name, options, fields) => call(name, withFields(options, fields));
   const placeJson = (request) => call("place", seeded(request));
+  const plain = Object.entries(CALLS).map(([name, kind]) => [
+    name,
+    (request) => (kind === "text" ? call(name, request) : JSON.parse(call(name, request))),
+  ]);
   return {
+    ...Object.fromEntries(plain),
+    // These take a seed or several arguments.
     place: (request) => JSON.parse(placeJson(request)),
     placeJson,
     placeFlat(request) {
@@ -77,18 +56,13 @@ export function bind(engine) {
       return answer;
     },
     readBrokers: (text, options) => JSON.parse(call("readBrokers", text, options)),
-    readMetadata: (text) => JSON.parse(call("readMetadata", text)),
-    snapshot: (request) => call("snapshot", request),
     parse: (text, options) => JSON.parse(callWith("parse", options, { text })),
     convert: (text, to, options) => callWith("convert", options, { text, to }),
     generate: (request) => JSON.parse(call("generate", seeded(request))),
     generateText: (request) => call("generateText", seeded(request)),
     diff: (before, after, options) => JSON.parse(callWith("diff", options, { before, after })),
-    validate: (request) => JSON.parse(call("validate", request)),
     explain: (request) => JSON.parse(call("explain", seeded(request))),
-    ...Object.fromEntries(REPORTS.map((name) => [name, (request) => JSON.parse(call(name, request))])),
     ...partitionersOf(enter),
-    toReassignmentJson: (placement) => call("toReassignmentJson", placement),
     toReplicaAssignment: (placement, topic) => call("toReplicaAssignment", placement, topic),
     toClientCall: (placement, client, name) => JSON.parse(call("toClientCall", placement, client, name)),
   };

@@ -1,9 +1,4 @@
-"""A new field of an answer is named in four places: the core's struct, the Python type, the TypeScript type and a test.
-
-A copy of the sources gets a made-up field. Python and JSON text then show it, though nothing else was told of it.
-"""
-
-from __future__ import annotations
+"""Adding a result field takes one edit in Rust and one run of the generator."""
 
 import os
 import shutil
@@ -12,60 +7,44 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
-# Where the field is named: what a line is, and what it becomes.
-NAMED = {
-    "core/src/analysis/audit.rs": (
-        "pub struct RackSpread {",
-        "pub struct RackSpread {\n    /// Made up.\n    pub made_up: u64,",
-    ),
-    "bindings-python/python/podstripe/_audit_types.py": (
-        "    narrow: int | None",
-        "    narrow: int | None\n    made_up: int",
-    ),
-    "bindings-wasm/index.d.ts": ("; narrow: number | null }", "; narrow: number | null; madeUp: number }"),
-}
 AUDIT = """
 import json, podstripe
 found = podstripe.audit([{"id": 1}], {"topics": [{"name": "t", "partitions": [{"partition": 0, "replicas": [1]}]}]})
-print(found.racks.made_up, json.loads(found.to_json())["racks"]["madeUp"])
+print(found.racks.made_up, json.loads(found.to_json())["racks"]["madeUp"], podstripe.RackSpread(1, 0).narrow)
 """
 
 
-def with_field(folder: Path) -> None:
-    """Copies what is compiled, and names the field."""
-    for name in ("Cargo.toml", "Cargo.lock", "README.md"):
-        shutil.copy(ROOT / name, folder)
-    members = (
-        "core",
-        "bindings-node",
-        "bindings-python",
-        "bindings-wasm",
-        "examples/rust",
-        "tests/conformance",
-        "tests/live/draws",
-        "tools",
-    )
-    for member in members:
-        shutil.copytree(
-            ROOT / member,
-            folder / member,
-            ignore=shutil.ignore_patterns("node_modules", "target", "*.so", "__pycache__"),
-        )
-    for file, (line, changed) in NAMED.items():
-        text = (folder / file).read_text()
-        assert text.count(line) == 1
-        (folder / file).write_text(text.replace(line, changed))
+def test_a_new_field_reaches_every_language(tmp_path):
+    tree = tmp_path / "tree"
+    shutil.copytree(ROOT, tree, ignore=shutil.ignore_patterns(".*", "node_modules", "target", "dist", "*.so", "npm"))
+    for folder in ("tools/npm", "tools/typedoc/node_modules"):
+        (tree / folder).symlink_to(ROOT / folder)
+    source, line = tree / "core/src/analysis/audit/report.rs", "pub struct RackSpread {"
+    source.write_text(source.read_text().replace(line, f"{line}\n    /// A test field.\n    pub made_up: u64,"))
+    target, package = ROOT / "target/new-field", tree / "bindings-python/python"
 
+    def run(*command, code=0):
+        environment = {**os.environ, "CARGO_TARGET_DIR": str(target), "PYTHONPATH": str(package)}
+        ran = subprocess.run(command, cwd=tree, env=environment, capture_output=True, text=True)
+        assert ran.returncode == code, ran.stderr
+        return ran
 
-def test_a_new_field_of_a_report_reaches_python_and_json(tmp_path: Path) -> None:
-    with_field(tmp_path)
-    target = ROOT / "target/new-field"
-    build = ["cargo", "build", "--quiet", "--locked", "-p", "podstripe-python", "--features", "pyo3/extension-module"]
-    subprocess.run(build, cwd=tmp_path, check=True, env={**os.environ, "CARGO_TARGET_DIR": str(target)})
-    package = tmp_path / "bindings-python/python"
+    assert "results.d.ts" in run(sys.executable, "tools/generate/generate.py", "--check", code=1).stderr
+    run(sys.executable, "tools/generate/generate.py")
+
+    # The rest is what the builds do.
+    run("node", "tools/host-types/go.mjs", "types.go")
+    run("node", "tools/host-types/java.mjs", "java")
+    for path, declaration in {
+        "docs/schemas/results.schema.json": '"madeUp"',
+        "bindings-wasm/results.d.ts": "madeUp: number",
+        "bindings-python/python/podstripe/_results/audit.py": "made_up: int",
+        "types.go": "MadeUp int",
+        "java/podstripe/AuditRacks.java": "int madeUp",
+    }.items():
+        text = (tree / path).read_text()
+        assert declaration in text and "A test field." in text, path
+    run("cargo", "build", "--quiet", "--locked", "-p", "podstripe-python", "--features", "pyo3/extension-module")
     library = "lib_native.dylib" if sys.platform == "darwin" else "lib_native.so"
     shutil.copy(target / "debug" / library, package / "podstripe/_native.abi3.so")
-    ran = subprocess.run(
-        [sys.executable, "-c", AUDIT], env={**os.environ, "PYTHONPATH": str(package)}, capture_output=True, text=True
-    )
-    assert ran.stdout.split() == ["0", "0"], ran.stderr
+    assert run(sys.executable, "-c", AUDIT).stdout.split() == ["0", "0", "0"]

@@ -37,7 +37,7 @@ const commented = (doc, start = "// ") => wrapped(doc.replaceAll("`null`", "nil"
 
 /** A doc comment, which begins with the name of what it is about. */
 function about(name, doc) {
-  if (doc === "") return commented(`${name} is a part of a request or an answer.`);
+  if (doc === "") return commented(`${name} is part of a request or a result.`);
   const isWord = /^[A-Z][a-z]* /.test(doc);
   return commented(`${name}: ${isWord ? doc[0].toLowerCase() + doc.slice(1) : doc}`);
 }

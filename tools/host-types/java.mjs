@@ -18,6 +18,7 @@ const SCALARS = {
   leader: "Leader",
 };
 const BOXED = { int: "Integer", long: "Long", boolean: "Boolean" };
+const EMPTY = { int: "0", long: "0", boolean: "false" };
 const HEAD = "// Made by tools/host-types/java.mjs from bindings-wasm/index.d.ts.\npackage podstripe;\n";
 
 function typeOf({ kind, of, name, isOptional }) {
@@ -45,15 +46,6 @@ function comment(doc, fields, indent = "") {
   return about.length + parameters.length === 0 ? [] : [`${indent}/**`, ...about, ...parameters, `${indent} */`];
 }
 
-/** Fields added since 900cf7f. Their records keep a constructor without them, so that existing programs compile. */
-const ADDED = {
-  KeyPartitions: ["moved"],
-  PartitionForRequest: ["hash", "preserveKeys"],
-  Rollout: ["verdict", "counts", "findings"],
-  RolloutRequest: ["voters", "allowDowntime"],
-  SnapshotRequest: ["kafkaVersion", "quorum", "disks", "throttles"],
-};
-
 function record({ name, doc, fields }, isAsked) {
   const components = fields.map((field) => {
     // A limit that an error names may be beyond 32 bits; counts and ids of answers are not.
@@ -66,10 +58,20 @@ function record({ name, doc, fields }, isAsked) {
       ...(own === field.name ? [] : [`@JsonProperty("${field.name}") `]),
       ...(field.isOptional && !field.mayBeAbsent ? ["@JsonInclude "] : []),
     ];
-    return { own, type, isOptional: field.isOptional, text: `${type} ${own}`, marks: marks.join("") };
+    return {
+      own,
+      type,
+      isAdded: field.isAdded,
+      isOptional: field.isOptional,
+      text: `${type} ${own}`,
+      marks: marks.join(""),
+    };
   });
   const listed = components.map(({ text, marks }) => `${marks}${text}`);
   const body = isAsked && components.some(({ isOptional }) => isOptional) ? making(name, components) : [];
+  // Existing programs must still compile. The short constructor may already have the released signature.
+  const isShort = body.length > 0 && components.every(({ isAdded, isOptional }) => !isAdded === !isOptional);
+  const needsReleasedConstructor = !isShort && components.some(({ isAdded }) => isAdded);
   return [
     HEAD,
     "import com.fasterxml.jackson.annotation.JsonInclude;",
@@ -81,7 +83,7 @@ function record({ name, doc, fields }, isAsked) {
     "@JsonInclude(JsonInclude.Include.NON_NULL)",
     `public record ${name}(`,
     `    ${listed.join(",\n    ")}) {`,
-    ...(ADDED[name] ? constructorWithout(name, components, ({ own }) => ADDED[name].includes(own)) : []),
+    ...(needsReleasedConstructor ? constructorWithout(name, components, ({ isAdded }) => isAdded) : []),
     ...body,
     "}",
     "",
@@ -90,7 +92,7 @@ function record({ name, doc, fields }, isAsked) {
 
 function constructorWithout(name, components, isOmitted) {
   const needed = components.filter((component) => !isOmitted(component));
-  const all = components.map((component) => (isOmitted(component) ? "null" : component.own));
+  const all = components.map((component) => (isOmitted(component) ? (EMPTY[component.type] ?? "null") : component.own));
   return [`  public ${name}(${needed.map(({ text }) => text).join(", ")}) {`, `    this(${all.join(", ")});`, "  }"];
 }
 

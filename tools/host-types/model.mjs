@@ -12,11 +12,14 @@
 //
 // A struct whose TypeScript has no name of its own is called by the struct and the field that it stands in.
 
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "../typedoc/node_modules/typescript/lib/typescript.js";
 import { pascal } from "./text.mjs";
 
 const FILE = join(import.meta.dirname, "../../bindings-wasm/index.d.ts");
+/** The fields of each released struct, in order. Programs may pass them by position. */
+const RELEASED = JSON.parse(readFileSync(join(import.meta.dirname, "released.json"), "utf8"));
 const { SyntaxKind } = ts;
 const LISTS = new Set(["Int32Array", "Uint32Array", "Iterable"]);
 const MAPS = new Set(["Record", "ReadonlyMap", "Map"]);
@@ -47,6 +50,13 @@ export function read() {
   const structs = new Map();
   const words = new Map();
 
+  /** Resolves a type reference, following imports. */
+  function symbolOf({ typeName }) {
+    const symbol = checker.getSymbolAtLocation(typeName);
+    return symbol?.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
+  }
+  const isOurs = (symbol) =>
+    symbol?.declarations && !program.isSourceFileDefaultLibrary(symbol.declarations[0].getSourceFile());
   const docOf = (symbol) => ts.displayPartsToString(symbol.getDocumentationComment(checker)).trim();
 
   /** The fields of an object type, whatever it is made of: an interface, an intersection, or the members of a union. */
@@ -92,9 +102,8 @@ export function read() {
   function docOfType(node) {
     const [name, more] = (ts.isUnionTypeNode(node) ? node.types : [node]).filter((member) => !isEmpty(member));
     if (more !== undefined || !ts.isTypeReferenceNode(name)) return "";
-    const symbol = checker.getSymbolAtLocation(name.typeName);
-    const isOurs = symbol?.declarations?.[0].getSourceFile() === source;
-    return isOurs && ts.isTypeAliasDeclaration(symbol.declarations[0]) && !isWords(symbol) ? docOf(symbol) : "";
+    const symbol = symbolOf(name);
+    return isOurs(symbol) && ts.isTypeAliasDeclaration(symbol.declarations[0]) && !isWords(symbol) ? docOf(symbol) : "";
   }
 
   const isWords = ({ declarations: [{ type }] }) => ts.isUnionTypeNode(type) && type.types.every(isWord);
@@ -102,8 +111,8 @@ export function read() {
   /** Whether a member of a union is an object, and no list or map. */
   function isObject(node) {
     if (!ts.isTypeReferenceNode(node)) return node.kind === SyntaxKind.TypeLiteral;
-    const symbol = checker.getSymbolAtLocation(node.typeName);
-    return symbol?.declarations?.[0].getSourceFile() === source && ts.isInterfaceDeclaration(symbol.declarations[0]);
+    const symbol = symbolOf(node);
+    return isOurs(symbol) && ts.isInterfaceDeclaration(symbol.declarations[0]);
   }
 
   /** The type that a node stands for, in the field `place` of a struct. */
@@ -183,9 +192,9 @@ export function read() {
     if (name === "Uint8Array") return { kind: "key" };
     if (MAPS.has(name)) return { kind: "map", of: map(node.typeArguments[1], place) };
     if (TRANSPARENT.has(name)) return map(node.typeArguments[0], place);
-    const symbol = checker.getSymbolAtLocation(node.typeName);
+    const symbol = symbolOf(node);
     const [declaration] = symbol?.declarations ?? [];
-    if (declaration === undefined || declaration.getSourceFile() !== source) return { kind: "any" };
+    if (!isOurs(symbol)) return { kind: "any" };
     if (ts.isInterfaceDeclaration(declaration)) return struct(node, name, docOf(symbol));
     const { type } = declaration;
     if (isWords(symbol)) {
@@ -234,5 +243,13 @@ function reached(types, structs, words) {
   };
   types.forEach(visit);
   const named = (all) => [...all.values()].filter(({ name }) => names.has(name));
-  return { structs: named(structs), words: named(words) };
+  return { structs: named(structs).map(inReleasedOrder), words: named(words) };
+}
+
+/** Puts the released fields first, and marks the others with `isAdded`. */
+function inReleasedOrder(struct) {
+  const names = RELEASED[struct.name];
+  if (names === undefined) return struct;
+  const added = struct.fields.filter(({ name }) => !names.includes(name)).map((field) => ({ ...field, isAdded: true }));
+  return { ...struct, fields: [...names.map((name) => struct.fields.find((field) => field.name === name)), ...added] };
 }

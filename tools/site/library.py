@@ -11,43 +11,24 @@ import podstripe
 ROOT = Path(__file__).parents[2]
 # The parts of the package: title, what it says at its head, and the modules that a name may come from.
 PARTS = {
-    "place": (
-        "Place topics",
-        "New topics, and partitions added to old ones.",
-        "_place _explain _explain_types _types _native",
-    ),
-    "read": (
-        "Read clusters and texts",
-        "What Kafka's tools and clients show, as objects.",
-        "_read _states _clients _records",
-    ),
-    "plan": (
-        "Plan moves",
-        "Plans for existing topics, compared, checked, split and undone.",
-        "_plans _reassign _reassign_types",
-    ),
-    "report": (
-        "Audit and other reports",
-        "What a cluster risks now.",
-        "_audit _audit_types _compare _rollout _rollout_types",
-    ),
-    "cost": ("Costs, hashes and strays", "What a plan costs, and what Kafka computes.", "_impact _impact_types"),
-    "clients": (
-        "Clients in the canary",
-        "Producers and consumers that keep to canary partitions, or out of them.",
-        "_partitioner _assign _client_types",
-    ),
-    "errors": ("Errors", "All are a `PlacementError`.", "_errors"),
+    "place": ("Place topics", "Place new topics and added partitions.", "_place _explain _types _native"),
+    "read": ("Read clusters and files", "Parse the output of Kafka's tools and clients.", "_read _clients _records"),
+    "plan": ("Plan moves", "Create, compare, check, split and undo reassignment plans.", "_plans _reassign"),
+    "report": ("Audit and other reports", "Report the current risks of a cluster.", "_audit _compare _rollout"),
+    "cost": ("Costs, hashes and strays", "Estimate the cost of a plan, and compute Kafka's hashes.", "_impact"),
+    "clients": ("Canary clients", "Route canary traffic to canary partitions.", "_partitioner _assign"),
+    "results": ("Results", "The frozen dataclasses that the functions return.", "_results"),
+    "errors": ("Errors", "Every error is a `PlacementError`.", "_errors"),
 }
 # The public modules beside the package itself.
-MODULES = {"fleet": "Fleets of clusters", "kafka": "Running clusters", "typing": "Types of inputs"}
+MODULES = {"fleet": "Fleets of clusters", "kafka": "Live clusters", "typing": "Input types"}
 
 
 def python_library() -> dict[str, str]:
     """A page for each part: its functions, then its classes. Each public name is on one of them."""
     package = ast.parse((ROOT / "bindings-python/python/podstripe/__init__.pyi").read_text(encoding="utf-8"))
     imports = [node for node in package.body if isinstance(node, ast.ImportFrom) and node.level == 1]
-    module = {alias.name: node.module for node in imports for alias in node.names}
+    module = {alias.name: str(node.module).split(".")[0] for node in imports for alias in node.names}
     pages = {
         f"python/{name}.md": f"# {title}\n\n::: podstripe.{name}\n    options:\n      show_root_heading: false\n"
         for name, title in MODULES.items()

@@ -77,9 +77,9 @@ def options() -> str:
         return f"```text\n{shown.stdout.strip()}\n```\n"
 
     overall = help()
-    commands = re.findall(r"^  ([a-z-]+) ", overall[overall.index("\nCommands:") :], re.M)
+    commands = re.findall(r"^  ([a-z][a-z-]+)  ", overall, re.M)
     sections = [f"## {name}\n\n{help(name)}" for name in commands]
-    head = "# Options of the command\n\nWhat `--help` prints. [The command](commands.md) has an example of each.\n\n"
+    head = "# Command options\n\nThe output of `--help`. See [Commands](commands.md) for examples.\n\n"
     return head + overall + "\n" + "\n".join(sections)
 
 

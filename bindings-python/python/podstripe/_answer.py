@@ -14,6 +14,9 @@ AnyClass = TypeVar("AnyClass", bound=type[Any])
 Rows = tuple[Item, ...]
 """A tuple that may be long. In a class `with_rows`, its items are made when the field is first read, then kept."""
 
+NOT_SET: Any = None
+"""The default of a field added after its class was released. The core always sets the field."""
+
 
 class Answer:
     """An answer of the core's."""

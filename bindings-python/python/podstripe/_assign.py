@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, Literal
 from . import _native
 
 if TYPE_CHECKING:
-    from ._client_types import Assigned
+    from ._results.assigned import Assigned
     from .typing import CanaryLike, CurrentLike, MembersLike
 
 

@@ -10,7 +10,9 @@ from . import _native
 from ._types import Topic
 
 if TYPE_CHECKING:
-    from ._audit_types import Audit, BlastRadius, Preflight
+    from ._results.audit import Audit
+    from ._results.blast_radius import BlastRadius
+    from ._results.preflight import Preflight
     from .typing import BrokersLike, CanaryLike, CurrentLike, IdsLike, LogDirsLike, RulesLike, TopicsLike
 
 

@@ -3,69 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
 from typing import Any
 
 from . import _native
-from ._answer import Answer, Rows, with_rows
-from ._codes import FindingCode
-from ._types import Note, Verdict
+from ._results.comparison import Comparison
 from .typing import BrokersLike, CurrentLike, LogDirsLike
-
-
-@dataclass(frozen=True, slots=True)
-class ChoiceOutcome:
-    """What a bad build on the pod reaches once the plan of a choice has run, in partitions, and what that plan costs.
-
-    `reached_now` is the same as things stand. `misplaced` partitions break the rule after the plan too. `bytes_moved`
-    leaves out the `sizes_unknown` partitions whose size is not known."""
-
-    verdict: Verdict
-    findings: tuple[FindingCode, ...]
-    canary_partitions: int
-    topics_without: int
-    reached_now: int
-    reached: int
-    led: int
-    below_min_isr: int
-    misplaced: int
-    partitions_moved: int
-    replicas_moved: int
-    bytes_moved: int | None
-    sizes_unknown: int
-    preferred_leader_changes: int
-    most_replicas_in_pod: int
-    most_replicas_outside: int
-
-
-@dataclass(frozen=True, slots=True)
-class ComparedChoice:
-    """A choice and its outcome, or `error`, why there is none, as JSON has it. `fits` says whether the cluster has the
-    brokers for such a pod; `None` if something else is wrong."""
-
-    interval: int
-    pod_size: int | None
-    fits: bool | None
-    pod_brokers: tuple[int, ...]
-    pod_racks: int | None
-    outcome: ChoiceOutcome | None
-    seed: int | None = None
-    error: dict[str, Any] | None = None
-
-
-@with_rows
-@dataclass(frozen=True)
-class Comparison(Answer):
-    """A cluster, and a row for each choice, in the order given. `racks` is `None` if the source cannot show racks."""
-
-    brokers: int
-    racks: int | None
-    topics: int
-    partitions: int
-    replicas: int
-    pod: str
-    choices: Rows[ComparedChoice]
-    notes: Rows[Note] = ()
 
 
 def compare(

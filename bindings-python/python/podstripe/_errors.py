@@ -5,12 +5,16 @@ from __future__ import annotations
 import json
 from typing import Any, cast
 
-from ._codes import ErrorCode
 from ._deprecated import Numbers, snake_case
+from ._results.enums import ErrorCode
 
 
 class PlacementError(ValueError):
     """Why a call did nothing. Branch on the class or on `code`; show `str(error)` to a person."""
+
+    # Set by `_native` for the command, which names files and options instead of request fields.
+    _without_field: str | None = None
+    _needs: str | None = None
 
     def __init__(self, details: str, message: str | None = None, field: str | None = None) -> None:
         self._details: dict[str, Any] = json.loads(details)

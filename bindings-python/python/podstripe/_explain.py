@@ -9,7 +9,7 @@ from . import _native
 from ._place import seed_or_drawn
 
 if TYPE_CHECKING:
-    from ._explain_types import Explanation
+    from ._results.explanation import Explanation
     from .typing import Algorithm, BrokerOrder, BrokersLike, CanaryLike, RulesLike, Spread, TopicsLike
 
 

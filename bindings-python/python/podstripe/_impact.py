@@ -8,15 +8,13 @@ from typing import TYPE_CHECKING, Any
 from . import _native
 
 if TYPE_CHECKING:
-    from ._impact_types import (
-        CopyTime,
-        FollowerStart,
-        HashAnswer,
-        Impact,
-        PartitionLog,
-        Strays,
-        TopicHashes,
-    )
+    from ._results.copy_time import CopyTime
+    from ._results.follower_start import FollowerStart
+    from ._results.hash_answer import HashAnswer
+    from ._results.impact import Impact
+    from ._results.strays import Strays
+    from ._results.topic_hashes import TopicHashes
+    from ._types import PartitionLog
     from .typing import (
         BrokersLike,
         CanaryLike,

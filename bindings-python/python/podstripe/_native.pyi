@@ -4,7 +4,8 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, final, overload
 
 from ._errors import PlacementError
-from ._types import BrokerLoad, Exposure, PlacementWarning, Spec
+from ._results.common import BrokerLoad, Exposure, PlacementWarning
+from ._types import Spec
 
 __all__ = [
     "MAX_JSON_BYTES",

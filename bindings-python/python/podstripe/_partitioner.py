@@ -9,7 +9,8 @@ from . import _native
 from ._native import Partitioner as Partitioner
 
 if TYPE_CHECKING:
-    from ._client_types import KeyGrowth, KeyPartitions
+    from ._results.key_growth import KeyGrowth
+    from ._results.key_partitions import KeyPartitions
     from .typing import CanaryLike, KeyHash, Traffic
 
 

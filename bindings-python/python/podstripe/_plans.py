@@ -10,7 +10,10 @@ from ._options import with_options
 from ._place import seed_or_drawn
 
 if TYPE_CHECKING:
-    from ._states import Diff, Document, Generated, Validation
+    from ._results.diff import Diff
+    from ._results.document import Document
+    from ._results.generated import Generated
+    from ._results.validation import Validation
     from .typing import (
         Algorithm,
         BrokerOrder,

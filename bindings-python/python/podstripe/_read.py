@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Any
 from . import _native
 
 if TYPE_CHECKING:
-    from ._states import BrokersText, Metadata
+    from ._results.brokers_text import BrokersText
+    from ._results.metadata import Metadata
     from .typing import BrokersLike, TextLike
 
 

@@ -9,7 +9,10 @@ from . import _native
 from ._options import with_options
 
 if TYPE_CHECKING:
-    from ._reassign_types import Batches, Election, Reassigned, Rollback
+    from ._results.batches import Batches
+    from ._results.election import Election
+    from ._results.reassigned import Reassigned
+    from ._results.rollback import Rollback
     from .typing import BrokersLike, CanaryLike, CurrentLike, Half, IdsLike, LogDirsLike, PlanLike, RulesLike
 
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Literal
 from . import _native
 
 if TYPE_CHECKING:
-    from ._rollout_types import Rollout
+    from ._results.rollout import Rollout
     from .typing import BrokersLike, CanaryLike, CurrentLike, RulesLike
 
 

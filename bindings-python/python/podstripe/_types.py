@@ -1,19 +1,16 @@
-"""What goes into a call and what comes out of it, as frozen dataclasses."""
+"""The hand-written dataclasses, which are mostly inputs. `_results` has the generated ones."""
 
 from __future__ import annotations
 
 import enum
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from math import nan
 from typing import Final, Literal
 
-from ._codes import NoteCode, WarningCode
+from ._ids import IdsLike
 
-Algorithm = Literal["striped", "classic"]
-Spread = Literal["controller", "grouped"]
-Verdict = Literal["fine", "findings"]
-Severity = Literal["error", "warning", "info"]
+Counts = dict[str, int]
+"""The number of findings, by severity."""
 
 
 class Unknown(enum.Enum):
@@ -82,67 +79,47 @@ class Spec:
 
 
 @dataclass(frozen=True, slots=True)
-class Share:
-    """A part of a whole. `percent` is made from the counts, to a tenth: "10", "5.3"."""
+class Group:
+    """A group and the topics that it reads. `type` is "consumer", "share", "streams" or "classic"; `client_rack` says
+    whether the members of a classic group have a `client.rack`."""
 
-    part: int
-    whole: int
-    percent: str
-
-    @property
-    def fraction(self) -> float:
-        """The part as a number from 0 to 1; not a number (`math.nan`) of nothing."""
-        return self.part / self.whole if self.whole else nan
+    id: str
+    topics: Sequence[str]
+    type: Literal["consumer", "share", "streams", "classic"] | None = None
+    client_rack: bool | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class Exposure:
-    """How much of a topic a pod can hurt: the partitions confined to it, and those with a replica on its brokers.
-    `outside` are the confined ones with a replica on a broker without a pod. Where partitions are added,
-    `confined_of_all` counts those of the whole topic."""
+class Member:
+    """A member of a consumer group. Without `topics` it is subscribed to all; `partitions` are those that it holds now,
+    by topic. `canary` says whether it is one, whatever its ids are. `generation` is that of the group in which it was
+    given its partitions: then those are passed over that it no longer holds."""
 
-    pod: str
-    confined: Share
-    exposed: Share
-    outside: Share
-    confined_of_all: Share | None = None
-
-
-@dataclass(frozen=True, slots=True)
-class BrokerLoad:
-    """What one broker carries. `leaders` counts the partitions that prefer it as their leader, `current_leaders` those
-    that it leads now: `None` where the source does not show leaders."""
-
-    broker: int
-    rack: str | None
-    pod: str | None
-    leaders: int
-    replicas: int
-    current_leaders: int | None = None
+    id: str
+    instance_id: str | None = None
+    client_id: str | None = None
+    topics: Sequence[str] | None = None
+    partitions: Mapping[str, IdsLike] | None = None
+    canary: bool | None = None
+    generation: int | None = None
 
 
 @dataclass(frozen=True, slots=True)
-class PlacementWarning:
-    """What to know before a placement is used."""
+class PartitionLog:
+    """A partition's log as its leader holds it: offsets, bytes, and bytes a second.
 
-    code: WarningCode
-    message: str
-    pod: str | None = None
-    topics: tuple[str, ...] = ()
-    brokers: tuple[int, ...] = ()
+    `highest_remote` is -1 where the leader knows of nothing that was uploaded. `segments` are pairs of base offset and
+    bytes of the local segments, ascending; with them the bytes that are copied are exact.
+    """
 
-
-@dataclass(frozen=True, slots=True)
-class NotChecked:
-    """A check that was left out, and the input that it needs."""
-
-    what: str
-    needs: str
-
-
-@dataclass(frozen=True, slots=True)
-class Note:
-    """What to know about a text that was read."""
-
-    code: NoteCode
-    message: str
+    topic: str
+    partition: int
+    log_end: int | None = None
+    log_start: int | None = None
+    local_log_start: int | None = None
+    highest_remote: int | None = None
+    local_bytes: int | None = None
+    segments: Sequence[tuple[int, int]] | None = None
+    write_rate: int | None = None
+    remote: bool | None = None
+    compact: bool | None = None

@@ -7,16 +7,27 @@ them is needed here.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence, Set
+from collections.abc import Mapping, Sequence
 from os import PathLike
 from typing import Any, Literal, Protocol, TypeAlias
 
-from ._client_types import Member
-from ._codes import ErrorCode, FindingCode, NoteCode, RemedyCall, WarningCode
 from ._files import Readable
-from ._formats import ReadableFormat, WritableFormat
-from ._states import Document, Group, LogDirs
-from ._types import Algorithm, Broker, Canary, Rule, Severity, Spread, Topic, Verdict
+from ._ids import IdsLike
+from ._results.document import Document, LogDirs
+from ._results.enums import (
+    Algorithm,
+    ErrorCode,
+    FindingCode,
+    NoteCode,
+    ReadableFormat,
+    RemedyCall,
+    Severity,
+    Spread,
+    Verdict,
+    WarningCode,
+    WritableFormat,
+)
+from ._types import Broker, Canary, Group, Member, Rule, Topic
 
 __all__ = [
     "Algorithm",
@@ -107,12 +118,6 @@ class HasProposed(Protocol):
     def proposed(self) -> Any: ...
 
 
-class HasArray(Protocol):
-    """An array of numpy, or a column of a data frame."""
-
-    def __array__(self) -> Any: ...
-
-
 TextLike: TypeAlias = str | PathLike[str] | Readable
 """Text, a path or an open file. A `str` is never the name of a file."""
 
@@ -153,9 +158,6 @@ TopicsLike: TypeAlias = Sequence[Topic | Mapping[str, Any]]
 
 CanaryLike: TypeAlias = Canary | Mapping[str, Any]
 RulesLike: TypeAlias = Sequence[Rule | Mapping[str, Any]]
-
-IdsLike: TypeAlias = Sequence[int] | Set[int] | Iterator[int] | HasArray | str
-"""Ids of brokers; text is comma separated, as Kafka's tools take it. A set is refused where their order counts."""
 
 NamesLike: TypeAlias = Sequence[str] | TextLike | Mapping[str, Any]
 """Names of topics, or a topics-to-move file."""

@@ -13,13 +13,7 @@
 //! A size is never negative. An offset lag is -1 where the broker does not know it, and a copy made for a move between
 //! directories may for a moment be ahead: so any lag is taken.
 
-use alloc::{
-    borrow::ToOwned as _,
-    collections::BTreeSet,
-    format,
-    string::String,
-    vec::Vec,
-};
+use alloc::{borrow::ToOwned as _, collections::BTreeSet, format, string::String, vec::Vec};
 
 use super::{
     records::{Ignored, ToolLogDirs, topic_partition, versioned},

@@ -10,6 +10,8 @@ const COMMON = [
   "README.md",
   "api.js",
   "arguments.js",
+  "calls.js",
+  "exports.js",
   "deprecated.js",
   "error.js",
   "fields.js",
@@ -24,10 +26,10 @@ const PLACE = [...ENTRIES, "index.d.ts", "placer.js", "podstripe_place.js", "pod
 const OWN = {
   podstripe: [
     ...ENTRIES.filter((name) => name !== "index.js"),
-    ...["instance.js", "podstripe.js", "podstripe_bg.wasm", "whole.js"],
+    ...["instance.js", "podstripe.js", "podstripe_bg.wasm", "results.d.ts", "whole.js"],
     ...PLACE.map((name) => `place/${name}`),
   ],
-  "podstripe-node": ["platform.js"],
+  "podstripe-node": ["engine.js", "platform.js"],
 };
 
 const contents = async (name) => (await run("tar", ["-tzf", tarball(name)])).trim().split("\n").sort();

@@ -1,0 +1,84 @@
+"""The methods of the generated result classes."""
+
+from __future__ import annotations
+
+from math import nan
+from typing import Any
+
+from . import _native
+from ._clients import shaped
+from ._deprecated import snake_case
+
+
+class _Fraction:
+    __slots__ = ()
+    part: int
+    whole: int
+
+    @property
+    def fraction(self) -> float:
+        """The share as a number from 0 to 1, or `math.nan` if `whole` is 0."""
+        return self.part / self.whole if self.whole else nan
+
+
+class _SnakeCaseCall:
+    __slots__ = ()
+    call: str
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "call", snake_case(self.call))
+
+
+class _PlanExports:
+    __slots__ = ()
+
+    def to_json(self) -> str:
+        """The plan as JSON, as it stands in the answers of every engine."""
+        return _native.plan_json(self)
+
+    def to_reassignment_json(self) -> str:
+        """The file that `kafka-reassign-partitions` takes, byte for byte as that tool writes one.
+
+        >>> import podstripe
+        >>> plan = podstripe.parse('{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}').plan
+        >>> plan.to_reassignment_json()
+        '{"version":1,"partitions":[{"topic":"t","partition":0,"replicas":[1,2],"log_dirs":["any","any"]}]}'
+        """
+        text: str = _native.call("toReassignmentJson", self)
+        return text
+
+    def to_client_call(self, client: str, call: str) -> Any:
+        """What a client's call takes to make these changes: see `Placement.to_client_call`.
+
+        >>> import podstripe
+        >>> plan = podstripe.parse('{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}').plan
+        >>> plan.to_client_call("kafka-python", "alter_partition_reassignments")
+        {TopicPartition(topic='t', partition=0): [1, 2]}
+        """
+        return shaped(_native.call("toClientCall", self, client, call))
+
+
+class WithPlan:
+    """An answer whose plan can be handed to Kafka's tool."""
+
+    plan: _PlanExports
+
+    def to_reassignment_json(self) -> str:
+        """The plan as the file that `kafka-reassign-partitions` takes."""
+        return self.plan.to_reassignment_json()
+
+    def to_client_call(self, client: str, call: str) -> Any:
+        """What a client's call takes to execute the plan: see `Placement.to_client_call`."""
+        return self.plan.to_client_call(client, call)
+
+
+class _WithProposed:
+    proposed: _PlanExports
+
+    def to_reassignment_json(self) -> str:
+        """The proposed plan as the file that `kafka-reassign-partitions` takes."""
+        return self.proposed.to_reassignment_json()
+
+    def to_client_call(self, client: str, call: str) -> Any:
+        """What a client's call takes to execute the proposed plan: see `Placement.to_client_call`."""
+        return self.proposed.to_client_call(client, call)

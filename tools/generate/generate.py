@@ -1,0 +1,52 @@
+"""Regenerates the files that are derived from the core's types."""
+
+from __future__ import annotations
+
+import argparse
+import sys
+
+import python
+import schemas
+import typescript
+from schemas import ROOT, Core
+
+
+def codes_page(core: Core) -> str:
+    """Returns docs/codes.md with the table after each `<!-- generated: Type -->` line replaced."""
+    extra = {
+        "FindingCode": ("Severity", {code: ", ".join(each) or "cause only" for code, each in core.severities.items()}),
+        "ErrorCode": ("Kafka code", {code: str(number or "") for code, number in core.kafka_codes.items()}),
+    }
+    blocks = (ROOT / "docs/codes.md").read_text(encoding="utf-8").rstrip().split("\n\n")
+    for name in ("FindingCode", "NoteCode", "WarningCode", "ErrorCode"):
+        title, cells = extra.get(name, (None, {}))
+        rows = [["Code", title, "Meaning"], ["---", title and "---", "---"]]
+        rows += [
+            [f"`{each['const']}`", cells.get(each["const"]), each["description"]] for each in core.types[name]["oneOf"]
+        ]
+        table = "\n".join(f"| {' | '.join(cell for cell in row if cell is not None)} |" for row in rows)
+        blocks[blocks.index(f"<!-- generated: {name} -->") + 1] = table
+    return "\n\n".join(blocks) + "\n"
+
+
+def main(check: bool) -> None:
+    """Writes the files that have changed, or with `check`, fails if there are any."""
+    core = schemas.load()
+    texts = schemas.published(core) | typescript.files(core) | python.files(core) | {"docs/codes.md": codes_page(core)}
+    files = {ROOT / path: text.encode() for path, text in texts.items()}
+    stale = [path for path, data in files.items() if not path.exists() or path.read_bytes() != data]
+    stale += [path for path in (ROOT / python.PACKAGE / "_results").glob("*.py") if path not in files]
+    if check and stale:
+        sys.exit(f"Run `make generate`. Out of date: {', '.join(str(path.relative_to(ROOT)) for path in stale)}")
+    for path in stale:
+        path.parent.mkdir(exist_ok=True)
+        if path in files:
+            path.write_bytes(files[path])
+        else:
+            path.unlink()
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--check", action="store_true", help="fail if a file is out of date, and write nothing")
+    main(parser.parse_args().check)

@@ -1,0 +1,168 @@
+"""Generates the Python result classes and the package's export lists.
+
+General-purpose generators do not fit: the classes have lazy rows, keep their released argument order and defaults, and
+are split into modules that load on demand.
+"""
+
+from __future__ import annotations
+
+import ast
+import json
+import keyword
+import re
+import sys
+import textwrap
+from collections import defaultdict
+from pathlib import Path
+
+from schemas import MARK, ROOT, Core, Schema, literals, map_values, run, target, variants
+
+PACKAGE = "bindings-python/python/podstripe"
+RELEASED: dict[str, list[str]] = json.loads((ROOT / "tests/compat/releases/900cf7f/python.json").read_bytes())
+SCALARS = {"integer": "int", "string": "str", "boolean": "bool", "null": "None"}
+# Types that are not generated. Broker and Group are also inputs, and accept more than results contain.
+MAPPED = {
+    "Broker": "Broker",
+    "Counts": "Counts",
+    "Decimal": "int",
+    "ErrorDetails": "dict[str, Any]",
+    "Group": "Group",
+    "TopicExplanation": "ExplainedTopic",
+    "UnplacedTopic": "ExplainedTopic",
+}
+BASES = {
+    "Generated": "_WithProposed",
+    "Plan": "_PlanExports",
+    "Remedy": "_SnakeCaseCall",
+    "SetRadius": "Radius",
+    "Share": "_Fraction",
+    **dict.fromkeys(("Batch", "Reassigned", "Rollback"), "WithPlan"),
+}
+# Public names other than results, calls, errors and inputs.
+OTHER_NAMES = {
+    "_clients": ["TopicPartition"],
+    "_native": ["Placement", "Replicas", "TopicPlacement", "place_json"],
+    "_partitioner": ["Partitioner", "partitioner"],
+    "_place": ["place_request"],
+    "_records": ["records"],
+    "_results.explanation": ["FailedTopic"],
+    "_types": ["UNKNOWN", "Counts"],
+}
+# ruff removes the imports that a module does not use.
+IMPORTS = """from __future__ import annotations
+from dataclasses import dataclass, field
+from typing import Any, Literal
+from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._mixins import WithPlan, _Fraction, _PlanExports, _SnakeCaseCall, _WithProposed
+from .._types import UNKNOWN, Broker, Counts, Group, Unknown
+"""
+
+
+def files(core: Core) -> dict[str, str]:
+    """Returns the generated files, by path."""
+    homes = _homes(core)
+    modules: dict[str, str] = {}
+    for name, home in homes.items():
+        if home not in modules:
+            modules[home] = IMPORTS + "".join(f"from .{at} import {each}\n" for each, at in homes.items() if at != home)
+        modules[home] += _alias(core, name) if home == "enums" else _class(core, name)
+    modules["explanation"] += 'FailedTopic = ExplainedTopic\n"""An `ExplainedTopic` that has an error."""\n'
+    texts = {f"_results/{home}.py": text for home, text in modules.items()}
+    texts["_results/__init__.py"] = '"""The result classes. Each module loads on first use."""\n'
+    exports = _exports(core) | {name: f"_results.{home}" for name, home in homes.items() if home != "enums"}
+    texts["_exports.py"] = f'"""The module of each public name."""\nHOMES = {dict(sorted(exports.items()))}\n'
+    texts["__init__.pyi"] = "".join(f"from .{home} import {name} as {name}\n" for name, home in exports.items()) + (
+        "__all__: list[str]\n__version__: str\n\n# Deprecated names.\n"
+        "PartitionMetadata = PartitionState\nTopicMetadata = TopicState\nWarning = PlacementWarning\n"
+    )
+    return {f"{PACKAGE}/{path}": _formatted(f"{PACKAGE}/{path}", text) for path, text in texts.items()}
+
+
+def _homes(core: Core) -> dict[str, str]:
+    """Assigns each type to the module of the only result that uses it, or to `common`."""
+    # `Placement` is a native class, which uses three of the generated ones.
+    roots = [name for name in dict.fromkeys(map(target, core.calls.values())) if name not in ("", "Placement")]
+    users = defaultdict(list, {name: ["common"] for name in ("Exposure", "PlacementWarning", "BrokerLoad")})
+    for root in roots:
+        for name in core.reachable(root):
+            users[name].append(_snake_case(root))
+    homes = {name: by[0] if len(by) == 1 else "common" for name, by in users.items() if name not in MAPPED}
+    return homes | {name: "enums" for name, node in core.types.items() if literals(node)}
+
+
+def _exports(core: Core) -> dict[str, str]:
+    """Returns the module of each hand-written public name."""
+    calls = set(map(_snake_case, core.calls))
+    homes = {}
+    for path in sorted((ROOT / PACKAGE).glob("_[a-z]*.py")):
+        for node in ast.parse(path.read_bytes()).body:
+            if isinstance(node, ast.FunctionDef) and node.name in calls:
+                homes[node.name] = path.stem
+            if isinstance(node, ast.ClassDef) and path.stem in ("_errors", "_types"):
+                homes[node.name] = path.stem
+    return homes | {name: home for home, names in OTHER_NAMES.items() for name in names}
+
+
+def _alias(core: Core, name: str) -> str:
+    values = [_snake_case(each) if name == "RemedyCall" else each for each in literals(core.types[name])]
+    return f"{name} = Literal{values}\n{_docstring(core.types[name], '')}\n"
+
+
+def _class(core: Core, name: str) -> str:
+    node, facts = core.types[name], "\n".join(RELEASED.get(f"podstripe.{name}", ()))
+    positions = {key: int(at) for key, at in re.findall(r"takes (\w+) at (\d+)", facts)}
+    defaults = dict(re.findall(r"defaults (\w+)=(.*)", facts))
+    properties = node["properties"] | (core.types["UnplacedTopic"]["properties"] if name == "ExplainedTopic" else {})
+    inherited = core.types.get(BASES.get(name, ""), {}).get("properties", {})
+    fields = []
+    for key, schema in properties.items():
+        own = _snake_case(key) + "_" * keyword.iskeyword(key)
+        kind, default = _type(core, schema), defaults.get(own, "")
+        if own not in positions and key not in node.get("required", ()):
+            default = "()" if "items" in schema else "None"
+        elif own not in positions and facts:
+            # An added field must not make its class unhashable, or shift the arguments of a subclass.
+            options = ", hash=False" * kind.startswith(("dict", "Counts")) + ", kw_only=True" * (name in BASES.values())
+            default = f"field(default=NOT_SET{options})" if options else "NOT_SET"
+        if default == "UNKNOWN":
+            kind = kind.replace("None", "Unknown | None")
+        elif default == "None" and not kind.endswith("None"):
+            kind += " | None"
+        if key not in inherited:
+            line = f"    {own}: {kind}{default and ' = '}{default}\n{_docstring(schema, '    ')}"
+            fields.append((positions.get(own, len(positions) + bool(default)), line))
+    body = "".join(line for _, line in sorted(fields, key=lambda each: each[0]))
+    is_result = name in map(target, core.calls.values())
+    bases = ", ".join(filter(None, (BASES.get(name), "Answer" * is_result)))
+    decorators = "@with_rows\n" * (": Rows[" in body) + f"@dataclass(frozen=True{', slots=True' * (not is_result)})\n"
+    return f"{decorators}class {name}({bases}):\n{_docstring(node, '    ')}\n{body}\n"
+
+
+def _type(core: Core, node: Schema) -> str:
+    if name := target(node):
+        return MAPPED.get(name, name)
+    if len(members := variants(node)) > 1:
+        return " | ".join(_type(core, member) for member in members)
+    if values := map_values(node):
+        keys = "int" if "patternProperties" in node else target(node.get("propertyNames", {})) or "str"
+        return f"dict[{keys}, {_type(core, values)}]"
+    if "items" in node:
+        item = _type(core, node["items"])
+        is_long = "items" in node["items"] or "properties" in core.types.get(item, {})
+        return f"Rows[{item}]" if is_long else f"tuple[{item}, ...]"
+    return SCALARS[node["type"]]
+
+
+def _docstring(node: Schema, indent: str) -> str:
+    text = re.sub(r"`[a-z]\w+`", lambda name: _snake_case(name[0]), node["description"]).replace("`null`", "`None`")
+    text = '"""' + text.replace("\\", "\\\\") + '"""'
+    return textwrap.fill(text, 120, initial_indent=indent, subsequent_indent=indent, break_on_hyphens=False) + "\n"
+
+
+def _snake_case(name: str) -> str:
+    return re.sub("(?<!^)(?=[A-Z])", "_", name).lower()
+
+
+def _formatted(path: str, text: str) -> str:
+    ruff, stdin = Path(sys.executable).with_name("ruff"), f"--stdin-filename={path}"
+    return run(ruff, "format", stdin, text=run(ruff, "check", "-q", "--fix-only", stdin, text=f"# {MARK}\n{text}"))

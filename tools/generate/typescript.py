@@ -1,0 +1,82 @@
+"""Generates the TypeScript result types and the export lists of the npm packages."""
+
+from __future__ import annotations
+
+import json
+import re
+import tomllib
+from pathlib import Path
+
+from schemas import MARK, ROOT, Core, Schema, literals, map_values, run, target, variants
+
+BIN = ROOT / "tools/npm/node_modules/.bin"
+RELEASED = tomllib.loads(Path(__file__).with_name("typescript.toml").read_text(encoding="utf-8"))
+NOT_CALLS = ["placeJson", "placeFlat", "partitioner", "createPartitioner", "canaryPartitioner"]
+
+
+def files(core: Core) -> dict[str, str]:
+    """Returns the generated files, by path."""
+    kinds = {name: "data" if target(result) else "text" for name, result in core.calls.items()}
+    exports = f"export const {{ {', '.join([*core.calls, *NOT_CALLS])} }} = api;"
+    texts = {
+        "bindings-wasm/results.d.ts": _declarations(core),
+        "bindings-wasm/js/calls.js": f"export const CALLS = {json.dumps(kinds)};",
+        "bindings-wasm/js/exports.js": f'import {{ api }} from "./whole.js";\n\n{exports}',
+        "bindings-node/js/exports.js": f'import {{ api }} from "./engine.js";\n\n{exports}',
+    }
+    prettier = (BIN / "prettier", "--config", "tools/npm/prettier.json", "--stdin-filepath")
+    return {path: run(*prettier, path, text=f"// {MARK}\n\n{text}") for path, text in texts.items()}
+
+
+def _declarations(core: Core) -> str:
+    """Rewrites the schema to the released names and shapes, and passes it to json-schema-to-typescript."""
+    named: dict[str, Schema] = dict(RELEASED["extra"])
+
+    def definition(name: str) -> Schema:
+        node = core.types[name]
+        if "properties" not in node:
+            return {"enum": [*literals(node), "NOT_INITIALISED"]} if name == "ErrorCode" else convert(node)
+        fields = {key: convert(each) | {"description": each["description"]} for key, each in node["properties"].items()}
+        required = set(node.get("required", ()))
+        for declared, kind in RELEASED["fields"].get(name, {}).items():
+            key = declared.removesuffix("?")
+            fields[key] = {"description": fields.get(key, {}).get("description"), "tsType": kind}
+            if key != declared:
+                required.discard(key)
+            if not kind:
+                del fields[key]
+        return {"type": "object", "properties": fields, "required": sorted(required & fields.keys())}
+
+    def convert(node: Schema) -> Schema:
+        if name := target(node):
+            if name in RELEASED["anonymous"]:
+                return definition(name)
+            return {"tsType": RELEASED["names"].get(name, name)}
+        if len(members := variants(node)) > 1:
+            return {"anyOf": [convert(member) for member in members]}
+        if values := map_values(node):
+            return {"tsType": f"Record<string, {simple(convert(values))}>"}
+        if "items" in node:
+            return {"type": "array", "items": convert(node["items"])}
+        if constants := [node["const"]] if "const" in node else literals(node):
+            return {"enum": constants}
+        return {"tsType": node["type"].replace("integer", "number")}
+
+    def simple(node: Schema) -> str:
+        return f"{simple(node['items'])}[]" if "items" in node else str(node["tsType"])
+
+    for name, node in core.types.items():
+        if name not in RELEASED["anonymous"]:
+            named[RELEASED["names"].get(name, name)] = definition(name) | {"description": node["description"]}
+    root = {
+        "title": "Results",
+        "description": "The result of each call, by name.",
+        "type": "object",
+        "properties": {name: convert(result) for name, result in core.calls.items()},
+        "required": list(core.calls),
+        "$defs": named,
+    }
+    options = ("--unreachableDefinitions", "--no-additionalProperties", "--no-format", "--bannerComment=")
+    text = run(BIN / "json2ts", *options, text=json.dumps(root))
+    # Descriptions are one line. The tool appends a note on where each type is referenced.
+    return re.sub(r"/\*\*\n \* ([^\n]*).*?\*/", r"/** \1 */", text, flags=re.S)
