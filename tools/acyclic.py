@@ -7,7 +7,7 @@ names on imports nothing. Tests inside of a file (`#[cfg(test)]`) may import wha
 
 Methods are not followed: a call of one names no path. What a macro makes is not seen.
 
-`cargo-modules` knows more of the language, but no layers; and it brings rust-analyzer, over 250 crates to compile.
+`cargo-modules` cannot express layers, and would add rust-analyzer (over 250 crates) to every clean build.
 
     tools/acyclic.py            in the repository; prints what is wrong, and fails then
     tools/acyclic.py --graph    prints all imports
