@@ -16,8 +16,8 @@ import pytest
 from kafka.errors import KafkaConnectionError
 from test_cli import CANARY, KAFKA, command, environment, podstripe
 
-from podstripe.cli import live
-from podstripe.cli.ending import CommandError
+from podstripe.cli.errors import CommandError
+from podstripe.cli.io import live
 from podstripe.kafka._connection import bootstrap
 
 SNAPSHOT = KAFKA / "snapshot.json"

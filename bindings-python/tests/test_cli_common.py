@@ -11,7 +11,7 @@ import pytest
 from test_cli import KAFKA, podstripe
 
 from podstripe.cli.app import COMMANDS
-from podstripe.cli.options import bytes_of
+from podstripe.cli.framework.options import bytes_of
 
 DESCRIBE, BROKERS = KAFKA / "describe.txt", KAFKA / "list-endpoints.txt"
 AUDIT = ("audit", "--brokers", BROKERS, "--current", DESCRIBE)

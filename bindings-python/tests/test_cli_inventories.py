@@ -5,7 +5,7 @@ import json
 import pytest
 from test_cli import KAFKA, podstripe
 
-from podstripe.cli.inventory import read_cluster
+from podstripe.cli.io.inventory import read_cluster
 
 POOL = "kind: KafkaNodePool\nmetadata:\n  name: %s\nspec:\n  roles: [%s]\nstatus:\n  nodeIds: [%d]\n"
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from podstripe.cli.grid import bar
-from podstripe.cli.window import Window
+from podstripe.cli.layout.grid import bar
+from podstripe.cli.layout.window import Window
 
 WINDOW = Window(whole=10, head=3, notable=2, tail=2)
 

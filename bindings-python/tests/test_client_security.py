@@ -9,8 +9,8 @@ from types import SimpleNamespace
 import pytest
 from kafka.net.sasl import get_sasl_mechanism
 
-from podstripe.cli.client_config import client_config
-from podstripe.cli.ending import CommandError
+from podstripe.cli.errors import CommandError
+from podstripe.cli.io.client_config import client_config
 
 PROTOCOL = "security.protocol"
 HOST_CHECK = "ssl.endpoint.identification.algorithm"

@@ -15,7 +15,7 @@ from kafka.errors import ClusterAuthorizationFailedError, KafkaConnectionError, 
 from kafka_admins import Admin, confluent_kafka_admin, done, kafka_python, log_dirs
 
 from podstripe import Canary, audit, find_strays, impact, read_brokers
-from podstripe.cli.live import read_live
+from podstripe.cli.io.live import read_live
 from podstripe.kafka import Snapshot, read
 
 
@@ -197,7 +197,7 @@ def test_a_topic_that_is_deleted_during_the_read_is_left_out():
 
 def test_sigpipe_is_ignored_only_during_a_live_read(monkeypatch):
     monkeypatch.setattr("podstripe.kafka._connection.bootstrap.connect", lambda *_: nullcontext())
-    monkeypatch.setattr("podstripe.cli.live.read", lambda *_, **__: signal.getsignal(signal.SIGPIPE))
+    monkeypatch.setattr("podstripe.cli.io.live.read", lambda *_, **__: signal.getsignal(signal.SIGPIPE))
     previous = signal.signal(signal.SIGPIPE, signal.SIG_DFL)
     try:
         assert read_live("k:9092", None, None, ["topics"]) == signal.SIG_IGN

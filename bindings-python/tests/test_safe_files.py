@@ -120,7 +120,8 @@ def test_an_expensive_pattern_is_rejected(pattern, message):
 
 def test_running_out_of_memory_is_not_reported_as_a_bug():
     program = (
-        "import podstripe.cli.command as c, podstripe.__main__ as m; c._show = lambda *_: bytes(2**62); exit(m.main())"
+        "import podstripe.cli.framework.command as c, podstripe.__main__ as m; "
+        "c._show = lambda *_: bytes(2**62); exit(m.main())"
     )
     ended = subprocess.run([sys.executable, "-c", program, "show", "plan.json"], capture_output=True)
     assert ended.returncode == 2 and b"out of memory" in ended.stderr

@@ -18,8 +18,7 @@ def main() -> int:
     try:
         import rich  # noqa: F401  # Used in earnest only once there is a table to draw.
 
-        from .cli.app import application
-        from .cli.ending import run
+        from .cli.app import application, run
     except ModuleNotFoundError as missing:
         print(
             f"podstripe: the command needs the package {missing.name}: pip install typer rich",

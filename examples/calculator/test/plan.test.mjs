@@ -173,7 +173,7 @@ test("the commands are those that podstripe prints", () => {
 test("minimum times are said as the command says them", () => {
   const seconds = [0, 59, 60, 61, 3599, 3600, 3660, 86_399, 86_400, 90_000, 1_000_000];
   const script =
-    "import sys; from podstripe.cli.costs import timed; print(*[timed(int(s)) for s in sys.argv[1:]], sep='\\n')";
+    "import sys; from podstripe.cli.reports.impact import timed; print(*[timed(int(s)) for s in sys.argv[1:]], sep='\\n')";
   const expected = execFileSync(inRepository(".venv/bin/python"), ["-c", script, ...seconds.map(String)], {
     encoding: "utf8",
   });

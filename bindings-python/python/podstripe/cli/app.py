@@ -1,20 +1,36 @@
-"""The commands. A new one is a module with a function, and a line in the table below."""
+"""Builds and runs the application. To add a command, write its function in `commands` and list it below."""
 
 from __future__ import annotations
 
+import json
+import os
+import sys
+import warnings
 from collections.abc import Collection
 from importlib import import_module
 from typing import Annotated
 
 import typer
 
+from .. import InternalError, PlacementError
+from .errors import BAD_INPUT, BUG, CANNOT_WRITE, INTERRUPTED, PIPE_GONE, CommandError, option_hint
+from .io.settings import load_settings
+from .layout.page import say
+
 COMMANDS = {
-    **{name: name for name in ("snapshot", "place", "generate", "show", "convert", "diff", "validate")},
+    **{name: name for name in ("snapshot", "place", "generate", "show", "diff", "validate")},
     **dict.fromkeys(("isolate", "drain", "fill", "fix", "change-replication-factor", "balance-leaders"), "reassign"),
-    **{name: name for name in ("batches", "rollback", "elect", "audit", "preflight")},
+    **{name: name for name in ("batches", "audit", "preflight")},
     **{"blast-radius": "blast_radius", "rollout": "rollout", "explain": "explain", "impact": "impact"},
     **{"fleet": "fleet", "strays": "strays", "topic-hash": "topic_hash"},
-    **{"partition-for": "partition_for", "assign": "assign", "config": "config"},
+    **{
+        "partition-for": "clients",
+        "assign": "clients",
+        "convert": "show",
+        "rollback": "plans",
+        "elect": "plans",
+        "config": "config",
+    },
 }
 """The module of each command, in the order of `--help`."""
 
@@ -53,6 +69,73 @@ def application(words: Collection[str]) -> typer.Typer:
     app.callback(invoke_without_command=True)(podstripe)
     named = next((word for word in words if not word.startswith("-")), None)
     for name in [named] if named in COMMANDS else COMMANDS:
-        module = import_module(f".{COMMANDS[name]}", __package__)
+        module = import_module(f".commands.{COMMANDS[name]}", __package__)
         app.command()(getattr(module, name.replace("-", "_")))
     return app
+
+
+def run(app: typer.Typer) -> int:
+    """Run the application on the process's arguments; the result is the exit code."""
+    if sys.stdout is None:
+        say("standard output is closed")
+        return CANNOT_WRITE
+    try:
+        warnings.showwarning = lambda message, *_, **__: say(f"warning: {message}")
+        load_settings()
+        code = app(prog_name="podstripe", standalone_mode=False)
+        sys.stdout.flush()
+        return code or 0
+    except PlacementError as error:
+        hint = option_hint(error)
+        _say_error(f"{error} ({hint})" if hint else str(error), error)
+        return BUG if isinstance(error, InternalError) else BAD_INPUT
+    except CommandError as error:
+        _say_error(str(error), error.__cause__, error.code)
+        return BAD_INPUT
+    except MemoryError:
+        _say_error("out of memory; select fewer topics or partitions, or allow more memory", code="LIMIT_EXCEEDED")
+        return BAD_INPUT
+    except BrokenPipeError:
+        _drop_output()
+        return PIPE_GONE
+    except OSError as error:
+        _drop_output()
+        say(f"standard output: {error.strerror}")
+        return CANNOT_WRITE
+    except KeyboardInterrupt:
+        return INTERRUPTED
+    except Exception as error:
+        return _other(error)
+
+
+def _say_error(message: str, error: BaseException | None = None, code: str = "BAD_USAGE") -> None:
+    """Say it in a line, or with --json as JSON: the core's fields, and a sentence with the user's own names."""
+    if "--json" in sys.argv[1:] and sys.stderr is not None:
+        details = json.loads(error.to_json()) if isinstance(error, PlacementError) else {"code": code}
+        print(json.dumps(details | {"message": message}, ensure_ascii=False), file=sys.stderr)
+    else:
+        say(message)
+
+
+def _other(error: Exception) -> int:
+    """A usage error that typer found, or a bug.
+
+    Typer's exceptions are click's in some releases and its own in others; all have `format_message`.
+    """
+    if isinstance(error, typer.Abort):
+        return INTERRUPTED
+    message = getattr(error, "format_message", None)
+    if message is None:
+        say(f"a bug in podstripe, please report it: {type(error).__name__}: {error}")
+        return BUG
+    context = getattr(error, "ctx", None)
+    command = context.command_path if context else "podstripe"
+    # The second words are those of the library that reads options.
+    text = " ".join(message().split()).rstrip(".").replace(": Value error, ", ": ", 1)
+    _say_error(f"{text}; see {command} --help")
+    return BAD_INPUT
+
+
+def _drop_output() -> None:
+    """Keep the interpreter from flushing the same output again at exit."""
+    os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())

@@ -1,0 +1,43 @@
+"""`podstripe config`."""
+
+from __future__ import annotations
+
+import json
+import os
+from collections.abc import Mapping
+
+from ..framework.command import Result, command
+from ..framework.request import Given
+from ..io.settings import DEFAULT, SETTINGS, config_file, from_file, variable
+from ..layout.grid import Column, write_table
+from ..layout.page import Page, Span, Tone, printable
+
+
+@command(ending=("as_json",))
+def config(given: Given) -> Result:
+    """Show the options that are set for every call.
+
+    A file podstripe.toml in the working directory, or the one that PODSTRIPE_CONFIG names, has them by their names. An
+    environment variable comes before it, and an option of the command line before both.
+
+    \b
+    Example of podstripe.toml:
+      pods = "pods.json"
+      canary-name = "canary"
+      canary-interval = 10
+    """
+    values = {name: os.environ.get(variable(name)) for name in SETTINGS}
+    text = json.dumps(values, ensure_ascii=False) if given.wanted else None
+    return Result(text=text, report=lambda page: _write(page, values))
+
+
+def _write(page: Page, values: Mapping[str, str | None]) -> None:
+    file = config_file()
+    page.paragraph(f"settings of {file}" if file else f"there is no {DEFAULT} here")
+    sources = [str(file) if name in from_file else variable(name) for name in SETTINGS]
+    columns = [
+        Column("option", [Span(f"--{name}") for name in SETTINGS]),
+        Column("value", [Span(printable(value or "-")) for value in values.values()]),
+        Column("set by", [Span(printable(source), Tone.QUIET) for source in sources]),
+    ]
+    write_table(page, columns)

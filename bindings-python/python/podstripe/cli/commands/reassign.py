@@ -1,0 +1,209 @@
+"""`podstripe isolate`, `drain`, `fill`, `fix`, `change-replication-factor` and `balance-leaders`: plans with few moves.
+
+Each command is a function with the options of its goal, which returns them as the library's arguments. `_planning` adds
+what all of them share: the options, the call and the report.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from inspect import cleandoc, signature
+from typing import Annotated, Any
+
+import typer
+
+from ... import (
+    Reassigned,
+    balance_leaders as plan_leaders,
+    change_replication_factor as plan_replication_factor,
+    drain as plan_drain,
+    fill as plan_fill,
+    fix as plan_fix,
+    impact as impact_of,
+    isolate as plan_isolation,
+)
+from ..errors import CommandError, only_one_of
+from ..framework.command import Result, command
+from ..framework.options import RULES, declare, integer, option
+from ..framework.request import ARGUMENTS, Given
+
+Arguments = dict[str, Any]
+
+ReplicationFactor = Annotated[
+    int, typer.Option("--replication-factor", metavar="N", parser=integer, help="Replicas per partition.")
+]
+MAX_MOVES = option(int | None, "max_moves", "The most new replicas in all.", metavar="N", parser=integer)
+INTERNAL_TOPICS = option(
+    bool, "internal_topics", "Change Kafka's internal topics too, such as __consumer_offsets.", False
+)
+Partial = Annotated[
+    bool, typer.Option("--partial", help="If some partitions cannot reach the goal, make a plan for the others.")
+]
+
+FEW_MOVES = "The plan moves as few replicas as possible. "
+SHARED_HELP = """\
+The report shows what the plan changes and costs; nothing is sent to a cluster. A FILE may be - for standard input.
+
+\b
+Exit codes: 0 done, 1 errors or warnings (see --fail-on), 2 bad input.
+"""
+
+BROKERS = ("broker_list", "pod", "rack")
+COSTS = ("throttle", "min_insync_replicas")
+"""What the plan does not depend on, but its costs do."""
+
+
+def _planning(
+    plan: Callable[..., Reassigned], *takes: str, moves: bool = True
+) -> Callable[[Callable[..., Arguments]], Callable[..., int]]:
+    """Make a command from a goal's function, with its own options and the shared ones. `plan` is the library's call.
+
+    `moves` says whether replicas may move: there are limits then, and racks matter.
+    """
+    limits = ("max_moves", "internal_topics") if moves else ("internal_topics",)
+    limit_options = (MAX_MOVES, INTERNAL_TOPICS) if moves else (INTERNAL_TOPICS,)
+
+    def command_of(goal: Callable[..., Arguments]) -> Callable[..., int]:
+        own = signature(goal, eval_str=True).parameters.values()
+
+        def planned(given: Given, **options: Any) -> Result:
+            shared = {name: options.pop(name) for name in limits}
+            if (
+                takes
+                and only_one_of(
+                    {f"--{name.replace('_', '-')}": ARGUMENTS.get(name, name) in given.request for name in takes}
+                )
+                is None
+            ):
+                raise CommandError("expected one of --broker-list, --pod and --rack")
+            if moves:
+                # The user can be asked for racks.
+                shared["require_racks"] = True
+            return _plan(plan, given, {**shared, **goal(**options)})
+
+        planned.__name__ = goal.__name__
+        planned.__doc__ = f"{cleandoc(goal.__doc__ or '')}\n\n{FEW_MOVES * moves}{SHARED_HELP}"
+        return command(
+            needs=("brokers", "current"),
+            takes=(
+                *("racks", "pods", *takes, *RULES, "topic", "topic_regex", "exclude_topic"),
+                "kafka_version",
+                *("max_moves_per_broker", "max_bytes", "log_dirs", *COSTS) * moves,
+            ),
+            cluster=("brokers", "current", *("log_dirs",) * moves),
+            ending=("fail_on", "as_json", "as_reassignment", "as_rollback", "everything"),
+            filters=False,
+        )(declare(planned, [*own, *limit_options]))
+
+    return command_of
+
+
+def _plan(plan: Callable[..., Reassigned], given: Given, arguments: Arguments) -> Result:
+    from ..reports.reassign import without_plan, write_plan_report
+
+    request = given.request
+    costs = {name: request.pop(name) for name in COSTS if name in request}
+    if given.topics.topic or given.topics.topic_regex:
+        request["topics"] = given.topics.of({"current": request["current"]})["current"]
+    elif given.topics:
+        request["exclude_topics"] = given.topics.exclude_topic
+    planned = plan(**request, **arguments)
+    impact = None
+    if given.wanted is None and planned.plan.partitions:
+        shared = ("brokers", "current", "canary", "rules", "log_dirs", "kafka_version")
+        known = {name: request[name] for name in shared if name in request}
+        impact = impact_of(**known, plan=planned.plan, **costs)
+    remarks = [f"{finding.severity} {finding.code}: {finding.message}" for finding in planned.findings]
+    return Result(
+        planned,
+        lambda page: write_plan_report(page, given.brokers, planned, impact, costs.get("throttle")),
+        formats={
+            "--reassignment-json": planned.plan.to_json,
+            "--rollback-json": planned.rollback.to_json,
+        },
+        remarks=remarks if planned.plan.partitions else [*remarks, without_plan(planned)],
+        keeps_output=not planned.plan.partitions and bool(planned.unreachable or planned.remaining),
+    )
+
+
+@_planning(plan_isolation)
+def isolate(*, partial: Partial = False) -> Arguments:
+    """Bring existing topics under the canary rule.
+
+    Canary partitions move into the canary pod, and the others out of it.
+
+    \b
+    Examples:
+      podstripe isolate --brokers brokers.txt --pods pods.json \\
+          --current describe.txt --canary-name canary --canary-interval 10
+    """
+    return {"partial": partial}
+
+
+@_planning(plan_drain, *BROKERS)
+def drain(*, partial: Partial = False) -> Arguments:
+    """Take all replicas from some brokers.
+
+    To remove the brokers, pass --internal-topics too: replicas of internal topics stay on them otherwise.
+
+    \b
+    Examples:
+      podstripe drain --brokers brokers.txt --current describe.txt \\
+          --broker-list 3 --internal-topics
+      podstripe drain ... --rack a --max-moves 100
+    """
+    return {"partial": partial}
+
+
+@_planning(plan_fill, *BROKERS)
+def fill() -> Arguments:
+    """Give new brokers their share of replicas.
+
+    They get as many as the other brokers have.
+
+    \b
+    Examples:
+      podstripe fill --brokers brokers.txt --current describe.txt \\
+          --broker-list 7,8
+    """
+    return {}
+
+
+@_planning(plan_fix)
+def fix(*, partial: Partial = False) -> Arguments:
+    """Replace lost replicas, and use all racks.
+
+    Lost are replicas on brokers that are not registered, and all but one of several on the same broker.
+
+    \b
+    Examples:
+      podstripe fix --brokers brokers.txt --current describe.txt
+    """
+    return {"partial": partial}
+
+
+@_planning(plan_replication_factor)
+def change_replication_factor(*, replication_factor: ReplicationFactor, partial: Partial = False) -> Arguments:
+    """Add or remove replicas of existing topics.
+
+    \b
+    Examples:
+      podstripe change-replication-factor --brokers brokers.txt \\
+          --current describe.txt --topic orders --replication-factor 3
+    """
+    return {"replication_factor": replication_factor, "partial": partial}
+
+
+@_planning(plan_leaders, moves=False)
+def balance_leaders() -> Arguments:
+    """Let brokers lead equally many partitions.
+
+    Only the order of replicas changes, so nothing is copied. The new leaders lead once they are elected: see
+    podstripe elect.
+
+    \b
+    Examples:
+      podstripe balance-leaders --brokers brokers.txt \\
+          --current describe.txt --internal-topics
+    """
+    return {}

@@ -1,0 +1,97 @@
+"""`podstripe rollout`."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+import typer
+
+from ... import rollout as order_of
+from ..framework.command import Result, command
+from ..framework.options import CANARY, Plot, integer, integers
+from ..framework.request import Given
+
+Strict = Annotated[
+    bool,
+    typer.Option(
+        "--strict", help="Restart no two brokers together that share a partition, even with replicas to spare."
+    ),
+]
+Margin = Annotated[
+    int | None,
+    typer.Option("--margin", metavar="N", parser=integer, help="How many more than the minimum stay in sync."),
+]
+AtOnce = Annotated[
+    int | None, typer.Option("--at-once", metavar="N", parser=integer, help="How many brokers may be down together.")
+]
+PodOrder = Annotated[
+    list[str] | None,
+    typer.Option("--pod", metavar="NAME", help="The first pod. Repeat for the next ones. Default: the canary pod."),
+]
+Controller = Annotated[
+    int | None,
+    typer.Option("--controller", metavar="ID", parser=integer, help="The active controller's broker, restarted last."),
+]
+Voters = Annotated[
+    Any,
+    typer.Option(
+        "--voters",
+        metavar="IDS",
+        parser=lambda text: [] if text == "none" else integers(text),
+        help="Voters of the KRaft quorum: 1,2,3, or none for ZooKeeper. Default: read from the cluster.",
+    ),
+]
+AllowDowntime = Annotated[
+    bool,
+    typer.Option("--allow-downtime", help="Also schedule restarts that are never safe, as with replication factor 1."),
+]
+
+
+@command(
+    needs=("brokers", "current"),
+    takes=("racks", "pods", *CANARY, "min_insync_replicas"),
+    cluster=("brokers", "current"),
+)
+def rollout(
+    given: Given,
+    *,
+    strict: Strict = False,
+    margin: Margin = None,
+    at_once: AtOnce = None,
+    pod: PodOrder = None,
+    controller: Controller = None,
+    plot: Plot = None,
+    voters: Voters = None,
+    allow_downtime: AllowDowntime = False,
+) -> Result:
+    """Order the brokers for a deployment.
+
+    The canary pod first, then the others; in each pod, groups of brokers that can be restarted together. No step takes
+    a partition offline or below its minimum in sync, or stops a majority of the quorum's voters. Brokers that cannot be
+    restarted yet are listed first, with the reason. A FILE may be - for standard input.
+
+    \b
+    Examples:
+      podstripe rollout --brokers brokers.txt --pods pods.json \\
+          --current describe.txt --canary-name canary --canary-interval 10
+      podstripe rollout ... --strict --at-once 2
+    \b
+    Exit codes: 0 fine, 1 errors or warnings (see --fail-on), 2 bad input.
+    """
+    from ..reports.rollout import write_rollout
+
+    order = order_of(
+        **given.request,
+        rule="strict" if strict else None,
+        margin=margin,
+        at_once=at_once,
+        pod_order=pod,
+        controller=controller,
+        voters=given.snapshot if voters is None else voters,
+        allow_downtime=allow_downtime,
+    )
+    if plot is not None:
+        from ..reports.plot import plot_rollout
+
+        plot_rollout(order, given.brokers, plot)
+    return Result(order, lambda page: write_rollout(page, order))

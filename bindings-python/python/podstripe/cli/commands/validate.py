@@ -1,0 +1,35 @@
+"""`podstripe validate`."""
+
+from __future__ import annotations
+
+from ... import validate as check
+from ..framework.command import Result, command
+from ..framework.options import RULES, TOPICS
+from ..framework.request import Given
+
+
+@command(
+    needs=("plan",),
+    takes=("brokers", "racks", "pods", "current", "half", *TOPICS, *RULES, "min_insync_replicas", "kafka_version"),
+    cluster=("brokers", "current"),
+)
+def validate(given: Given) -> Result:
+    """Check a plan before it is executed.
+
+    Finds duplicate replicas, brokers that do not exist or cannot take replicas, isolation violations, partitions in too
+    few racks, leader skew and more. Checks need their input: --brokers for brokers and racks, --pods and the canary
+    options for isolation, --current for what changes. A FILE may be - for standard input.
+
+    \b
+    Examples:
+      podstripe validate plan.json --brokers brokers.txt --current describe.txt
+      podstripe validate generate.txt --half proposed --brokers brokers.txt \\
+          --pods pods.json --canary-name canary --canary-interval 10
+      podstripe generate ... --reassignment-json | podstripe validate - ...
+    \b
+    Exit codes: 0 fine, 1 errors or warnings (see --fail-on), 2 bad input.
+    """
+    from ..reports.validate import write_validation
+
+    checked = check(**given.request)
+    return Result(checked, lambda page: write_validation(page, checked, given.brokers, given.isolated))

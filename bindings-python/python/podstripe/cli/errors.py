@@ -1,0 +1,154 @@
+"""Exit codes and one-line errors.
+
+| | exit code | standard error |
+|---|---|---|
+| done | 0 | warnings, if standard output is for a program |
+| differences, findings or strays | 1 | the same |
+| bad input: options, files, what the core refuses | 2 | one line; with `--json` a JSON object |
+| standard output cannot be written | 74 | one line |
+| Ctrl-C | 130 | nothing |
+| broken pipe | 141 | nothing |
+| a bug | 70 | one line |
+
+130 and 141 are the codes that a shell shows for SIGINT and SIGPIPE; on systems without them they are returned.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping
+from contextlib import contextmanager
+
+from .. import InternalError, PlacementError
+
+FOUND = 1
+BAD_INPUT = 2
+BUG = 70
+CANNOT_WRITE = 74
+INTERRUPTED = 130
+PIPE_GONE = 141
+
+OPTIONS = {
+    "topics[].name": "--topic",
+    "topics[].partitions": "--partitions",
+    "topics[].total_partitions": "--total-partitions",
+    "total_partitions": "--grow-to",
+    "topics[].start_partition": "--start-partition",
+    "topics[].replication_factor": "--replication-factor",
+    "canary.pod": "--canary-name",
+    "canary.interval": "--canary-interval",
+    "half": "--half",
+    "topics_to_move": "--topics-to-move-json-file",
+    "best_of": "--best-of",
+    "replication_factor": "--replication-factor",
+    "log_dirs": "--log-dirs",
+    "min_insync_replicas": "--min-insync-replicas",
+    "pod": "--pod",
+    "rack": "--rack",
+    "broker_ids": "--broker-list",
+    "group_ids": "--group",
+    "what_if.intervals[]": "--intervals",
+    "what_if.pod_sizes[]": "--pod-sizes",
+    "replication_factors[]": "--replication-factor",
+    "choices[].interval": "--intervals",
+    "choices[].pod_size": "--pod-sizes",
+    "choices[].replication_factor": "--replication-factors",
+    "choices[].seed": "--seeds",
+    "choices[].best_of": "--best-of",
+    "logs": "--logs",
+    "groups": "--groups",
+    "other_changes.partitions_added[]": "--partitions-added",
+    "other_changes.topics_created[]": "--topic-created",
+    "other_changes.topics_deleted[]": "--topic-deleted",
+    "throttle": "--throttle",
+    "directory_throttle": "--replica-alter-log-dirs-throttle",
+    "exposed_brokers": "--exposed-broker-list",
+    "resonance.seeds": "--resonance",
+    "canary": "--canary-name and --canary-interval",
+    "topics": "--topic",
+    "exclude_topics": "--exclude-topic",
+    "kafka_version": "--kafka-version",
+    "voters[]": "--voters",
+    "max_moves": "--max-moves",
+    "max_moves_per_broker": "--max-moves-per-broker",
+    "max_partitions": "--max-partitions",
+    "max_bytes": "--max-bytes",
+}
+"""The option for each field of the request that has another name."""
+
+EMPTY = '""'
+"""How the core shows an empty text."""
+
+CURES = {
+    "EMPTY_METADATA": "--allow-empty-metadata accepts it",
+    "RACKS_UNKNOWN": "pass --racks FILE, or --disable-rack-aware to place without racks",
+}
+"""The options that resolve an error."""
+
+
+class CommandError(Exception):
+    """An error of the command itself: an unreadable file, options that exclude each other."""
+
+    def __init__(self, message: str, *, code: str = "BAD_USAGE") -> None:
+        super().__init__(message)
+        self.code = code
+
+
+def too_large(source: str, limit: int, unit: str) -> CommandError:
+    """Returns the error for an input over a limit."""
+    return CommandError(f"{source}: the input is too large, the limit is {limit} {unit}", code="LIMIT_EXCEEDED")
+
+
+def only_one_of(given: Mapping[str, bool]) -> str | None:
+    """The one of several options that is given, if any."""
+    names = [name for name, is_given in given.items() if is_given]
+    if len(names) > 1:
+        raise CommandError(f"{' and '.join(names)} cannot be used together")
+    return names[0] if names else None
+
+
+def exit_code(answer: object, fail_on: str, *, found: bool = False, accepted: Collection[str] = ()) -> int:
+    """1 if there is a finding as severe as that, or more. `found` stands for a warning, and findings whose codes are
+    `accepted` do not count."""
+    failing = {"error": ("error",), "warning": ("error", "warning"), "never": ()}[fail_on]
+    counts = Counter(getattr(answer, "counts", {}))
+    counts["warning"] += found
+    if accepted:
+        findings = getattr(answer, "findings", ())
+        counts -= Counter(finding.severity for finding in findings if finding.code in accepted)
+    return FOUND if any(counts[severity] for severity in failing) else 0
+
+
+@contextmanager
+def naming(names: Mapping[str, str], when_empty: str = "") -> Iterator[None]:
+    """Name the user's file or option in the core's messages, instead of a field of the request.
+
+    `when_empty` is the option that accepts an empty file."""
+    try:
+        yield
+    except InternalError:
+        raise
+    except PlacementError as error:
+        field = error.field or ""
+        root = re.split(r"[.\[]", field, maxsplit=1)[0]
+        name = names.get(re.sub("[A-Z]", lambda letter: f"_{letter[0].lower()}", root))
+        topic = f"topic {error.topic}: " if error.topic else ""
+        sentence = str(error).removeprefix(topic)
+        if name is None or not sentence.startswith(f"{field}:"):
+            raise
+        within = field[len(root) :].lstrip(".")
+        sentence = topic + sentence[len(field) + 1 :].lstrip().removeprefix(topic)
+        hint = " (--half)" if root != "before" and "name one, as half" in sentence else ""
+        if when_empty and error.code == "PARSE_ERROR" and error.value == EMPTY:
+            hint = f" ({when_empty} accepts it)"
+        raise CommandError(": ".join(filter(None, (name, within, sentence))) + hint) from error
+
+
+def option_hint(error: PlacementError) -> str | None:
+    """The command's own options, to add to the core's message."""
+    field = error.field or ""
+    if not str(error).startswith(f"{field}:"):
+        # A message of Kafka's, which names no field.
+        return None
+    return CURES.get(error.code) or OPTIONS.get(re.sub(r"\[\d+\]", "[]", field))

@@ -1,0 +1,1 @@
+"""Reads files, settings and live clusters, and writes output files."""

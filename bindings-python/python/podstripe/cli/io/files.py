@@ -1,0 +1,110 @@
+"""Files and standard input, as text."""
+
+from __future__ import annotations
+
+import json
+import re
+import sys
+from collections import Counter
+from gzip import BadGzipFile
+from pathlib import Path
+from typing import Any
+
+from ..._files import bytes_of, decoded
+from ..._native import MAX_JSON_BYTES, MAX_TEXT_BYTES
+from ..errors import CommandError, too_large
+from .yaml_input import YAML_SUFFIXES, yaml_as_json
+
+STANDARD_INPUT = Path("-")
+
+MAX_JSON_VALUES = 5_000_000
+"""The limit for JSON that is parsed here. It is below the core's, because Python objects take more memory."""
+
+_KEPT: dict[Path, str] = {}
+"""Texts that are there already, by the path that stands for them: of a cluster, or of a file read as several."""
+
+SNAPSHOT = re.compile(r'"podstripeSnapshot"\s*:')
+"""The key that only a snapshot has, wherever a tool like jq has put it."""
+
+
+def check_standard_input(*paths: Path | None) -> None:
+    """Refuse to read standard input twice."""
+    if paths.count(STANDARD_INPUT) > 1:
+        raise CommandError("only one of the files can be standard input (-)")
+
+
+def name_of(path: Path) -> str:
+    """The name of a file in messages."""
+    return "standard input" if path == STANDARD_INPUT else str(path)
+
+
+def keep_text(path: Path, text: str) -> Path:
+    """Let a path stand for this text from now on."""
+    path = Path(name_of(path))
+    _KEPT[path] = text
+    return path
+
+
+def read_bytes(option: str, path: Path, limit: int) -> bytes:
+    """Reads a file or standard input, up to `limit` bytes after decompression. `option` is empty for an argument."""
+    if path == STANDARD_INPUT and sys.stdin is None:
+        raise CommandError(f"{option}: standard input is closed" if option else "standard input is closed")
+    try:
+        data = bytes_of(sys.stdin.buffer if path == STANDARD_INPUT else path, limit)
+    except (BadGzipFile, EOFError) as error:
+        raise CommandError(f"{_source(option, path)}: not what gzip writes: {error}") from error
+    except OSError as error:
+        raise CommandError(f"{_source(option, path)}: {error.strerror}") from error
+    if len(data) > limit:
+        raise too_large(_source(option, path), limit, "bytes")
+    return data
+
+
+def _source(option: str, path: Path) -> str:
+    if path == STANDARD_INPUT:
+        return f"{option} (standard input)" if option else "standard input"
+    return f"{option} {path}".strip()
+
+
+def read_text(option: str, path: Path, limit: int = MAX_TEXT_BYTES) -> str:
+    """The text of a file. `option` is empty for an argument."""
+    if path in _KEPT:
+        return _KEPT[path]
+    try:
+        return decoded(read_bytes(option, path, limit), path)
+    except UnicodeDecodeError as error:
+        encoding = error.encoding.upper() if error.encoding.startswith("utf-16") else "UTF-8"
+        raise CommandError(f"{_source(option, path)}: not {encoding} text (byte {error.start + 1})") from error
+
+
+def read_document(option: str, path: Path) -> str:
+    """Like `read_text`, but returns a YAML file as JSON."""
+    text = read_text(option, path)
+    return yaml_as_json(text, name_of(path)) if path.suffix.lower() in YAML_SUFFIXES else text
+
+
+def read_json(option: str, path: Path) -> Any:
+    """Reads JSON or YAML as data for the core to check. A snapshot stays text, and duplicate keys are rejected."""
+    text, name = read_document(option, path), name_of(path)
+    if SNAPSHOT.search(text):
+        return text
+    if len(text) > MAX_JSON_BYTES:
+        raise too_large(name, MAX_JSON_BYTES, "bytes")
+    if sum(map(text.count, ",[{")) > MAX_JSON_VALUES:
+        raise too_large(name, MAX_JSON_VALUES, "values")
+    try:
+        return json.loads(text.removeprefix("\N{ZERO WIDTH NO-BREAK SPACE}"), object_pairs_hook=_object)
+    except json.JSONDecodeError as error:
+        raise CommandError(f"{name}: line {error.lineno}: not JSON: {error.msg} (column {error.colno})") from error
+    except RecursionError as error:
+        raise CommandError(f"{name}: lists and objects are nested too deeply") from error
+    except ValueError as error:
+        raise CommandError(f"{name}: {error}") from error
+
+
+def _object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
+    found = dict(pairs)
+    if len(found) < len(pairs):
+        [(twice, _)] = Counter(name for name, _ in pairs).most_common(1)
+        raise ValueError(f"an object has {twice!r} twice")
+    return found

@@ -1,0 +1,84 @@
+"""Options that are the same in each call: environment variables, and a file `podstripe.toml`.
+
+    pods = "pods.json"
+    canary-name = "canary"
+    canary-interval = 10
+
+An option of the command line comes first, then a variable (`PODSTRIPE_CANARY_NAME`), then the file: that of the working
+directory, or the one that `PODSTRIPE_CONFIG` names. Files in it are relative to it.
+"""
+
+from __future__ import annotations
+
+import os
+import reprlib
+import sys
+from pathlib import Path
+
+from ..errors import CommandError
+from .files import read_text
+
+MAX_BYTES = 16 << 10
+"""The parser takes quadratic time and memory on long dotted keys."""
+
+FILES = ("command-config", "brokers", "racks", "pods")
+SETTINGS = (
+    *("bootstrap-server", *FILES, "canary-name", "canary-interval"),
+    *("min-insync-replicas", "kafka-version"),
+)
+CONFIG = "PODSTRIPE_CONFIG"
+DEFAULT = Path("podstripe.toml")
+STANDS_FOR = {"--bootstrap-server": ("brokers",), "--snapshot": ("brokers", "bootstrap-server")}
+"""Settings that an option of the command line takes the place of."""
+
+from_file: set[str] = set()
+"""The settings that the file gave."""
+
+
+def variable(name: str) -> str:
+    """The environment variable of a setting."""
+    return f"PODSTRIPE_{name.upper().replace('-', '_')}"
+
+
+def config_file() -> Path | None:
+    """The file with settings, if there is one."""
+    named = os.environ.get(CONFIG)
+    return Path(named) if named else DEFAULT if DEFAULT.is_file() else None
+
+
+def load_settings() -> None:
+    """Let the environment have what the file says, for options that were not given."""
+    path = config_file()
+    if path is not None:
+        for name, value in _read(path).items():
+            if variable(name) not in os.environ:
+                os.environ[variable(name)] = str(path.parent / value) if name in FILES else value
+                from_file.add(name)
+    for option, names in STANDS_FOR.items():
+        if is_typed(option):
+            for name in names:
+                os.environ.pop(variable(name), None)
+
+
+def is_typed(option: str) -> bool:
+    """Whether an option stands on the command line. One that is set for every call may not matter to this one."""
+    return any(argument.split("=")[0] == option for argument in sys.argv)
+
+
+def _read(path: Path) -> dict[str, str]:
+    import tomllib
+
+    try:
+        found = tomllib.loads(read_text("", path, MAX_BYTES).removeprefix("\ufeff"))
+    except RecursionError as error:
+        raise CommandError(f"{path}: lists and tables are nested too deeply") from error
+    except ValueError as error:
+        raise CommandError(f"{path}: not TOML: {error}") from error
+    for name, value in found.items():
+        if name not in SETTINGS:
+            raise CommandError(f"{path}: unknown setting {name!r}; expected one of {', '.join(SETTINGS)}")
+        if not isinstance(value, (str, int)) or isinstance(value, bool):
+            raise CommandError(f"{path}: {name}: expected text or an integer, got {reprlib.repr(value)}")
+        if "\0" in str(value):
+            raise CommandError(f"{path}: {name}: expected text without NUL characters")
+    return {name: str(value) for name, value in found.items()}

@@ -1,0 +1,1 @@
+"""Human-readable reports, each named after its module in `commands`, and the plots."""

@@ -1,0 +1,163 @@
+"""What a set of brokers could hurt, as tables."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+from ... import BlastRadius, FailingSet, GroupCoordinator, Radius, SetRadius, Share, TouchedTopic
+from ..layout.byte_counts import size_cell, size_heading, size_text
+from ..layout.grid import Column, counted
+from ..layout.listing import ids, numbers, write_listing
+from ..layout.page import BLANK, Page, Span, Tone, printable
+from ..layout.summary import write_title
+from .sections.shares import Counted, count_cell, name_cell, share_columns, write_counts
+from .sections.what_if import write_what_if
+
+IDS_SHOWN = 24
+"""So many brokers are named on a terminal."""
+
+
+def write_radius(page: Page, answer: BlastRadius, isolated: Collection[str]) -> None:
+    """The set first, in a sentence and in numbers; each pod and rack; other intervals and sizes; the topics."""
+    if answer.set is not None and answer.radius is not None:
+        page.paragraph(_sentence(answer.set, answer.radius), Tone.TITLE)
+        page.paragraph(_brokers(page, answer.set.brokers), Tone.QUIET)
+        page.lines([BLANK])
+        write_counts(page, "if all of them fail", _facts(page, answer.radius))
+    else:
+        page.paragraph(_overview(answer), Tone.TITLE)
+    _write_sets(page, "pod", answer.pods, isolated)
+    if answer.podless:
+        page.paragraph(f"  {_podless(page, answer.podless)}", Tone.WARNING)
+    _write_sets(page, "rack", answer.racks, ())
+    if answer.topics:
+        write_title(page, "topics", "those with a replica there")
+        write_listing(page, answer.topics, _topic_columns, noun="topic")
+    if answer.groups:
+        write_title(page, "groups", "the leader of a group's partition of __consumer_offsets coordinates it")
+        write_listing(page, answer.groups, lambda rows: _group_columns(rows, answer.set), noun="group")
+    if answer.what_if:
+        write_what_if(page, answer.what_if)
+
+
+def name_of_set(failing: FailingSet) -> str:
+    """`pod canary`, `rack a`, `brokers 1,2`."""
+    if failing.name is not None:
+        return f"{failing.kind} {printable(failing.name)}"
+    if len(failing.brokers) == 1:
+        return f"broker {failing.brokers[0]}"
+    return f"brokers {ids(failing.brokers)}" if len(failing.brokers) <= 6 else counted("broker", len(failing.brokers))
+
+
+def _sentence(failing: FailingSet, radius: Radius) -> str:
+    hosted = radius.hosted
+    share = f"{hosted.part} of {counted('partition', hosted.whole)} ({hosted.percent} %)"
+    without = "without it" if failing.name is not None or len(failing.brokers) == 1 else "without them"
+    harm = f"{radius.offline.part} offline and {radius.below_min_isr.part} below min ISR {without}"
+    return f"{name_of_set(failing)} can hurt {share}: {radius.led.part} led there, {harm}"
+
+
+def _brokers(page: Page, brokers: Sequence[int]) -> str:
+    named = brokers if page.plain else brokers[:IDS_SHOWN]
+    more = len(brokers) - len(named)
+    rest = f" and {more} more" if more else ""
+    return f"{counted('broker', len(brokers))}: {ids(named)}{rest}"
+
+
+def _podless(page: Page, brokers: Sequence[int]) -> str:
+    return f"in no pod, so replicas of every pod's partitions may lie there: {_brokers(page, brokers)}"
+
+
+def _overview(answer: BlastRadius) -> str:
+    some = (*answer.pods, *answer.racks)
+    of_all = counted("partition", some[0].partitions) if some else "no pods and no racks"
+    return f"{of_all}: what each pod and each rack could hurt" if some else of_all
+
+
+def _facts(page: Page, radius: Radius) -> list[Counted]:
+    facts = [
+        Counted("partitions with a replica there", radius.hosted, Tone.LEADER),
+        Counted("partitions led there now", radius.led, Tone.LEADER),
+        Counted("partitions with their preferred leader there", radius.preferred),
+        Counted("partitions with no replica elsewhere", radius.inside, Tone.WARNING),
+        Counted("partitions offline", radius.offline, Tone.BAD),
+        Counted("partitions below min ISR", radius.below_min_isr, Tone.BAD),
+        Counted("partitions at min ISR", radius.at_min_isr, Tone.WARNING),
+        Counted("partitions under min ISR already", radius.already_below_min_isr, Tone.WARNING),
+        Counted("topics with a replica there", radius.topics),
+        Counted("group coordinators", radius.group_coordinators),
+        Counted("transaction coordinators", radius.transaction_coordinators),
+        Counted("share coordinators", radius.share_coordinators),
+    ]
+    facts = [fact for fact in facts if not isinstance(fact.number, Share) or fact.number.whole]
+    for what, size in (("bytes of all replicas there", radius.bytes_hosted), ("bytes led there", radius.bytes_led)):
+        if size is not None and radius.bytes_total is not None:
+            facts.append(Counted(what, size_cell(page, size), remark=f"of {size_text(page, radius.bytes_total)}"))
+    return facts
+
+
+def _write_sets(page: Page, noun: str, sets: Sequence[SetRadius], isolated: Collection[str]) -> None:
+    if not any(row.name is not None for row in sets):
+        return
+    write_title(page, f"by {noun}", "partitions, if all of its brokers fail")
+    write_listing(
+        page,
+        sets,
+        lambda rows: [
+            Column(noun, [name_cell(row.name, row.name in isolated) for row in rows]),
+            Column("brokers", numbers(len(row.brokers) for row in rows), right=True),
+            *share_columns("hosted", rows, lambda row: row.hosted, Tone.LEADER),
+            *share_columns("led", rows, lambda row: row.led),
+            *share_columns("offline", rows, lambda row: row.offline, Tone.BAD),
+            Column("below min ISR", [count_cell(row.below_min_isr.part, Tone.BAD) for row in rows], right=True),
+            Column("at min", [count_cell(row.at_min_isr.part, Tone.WARNING) for row in rows], right=True),
+            Column("none elsewhere", [count_cell(row.inside.part) for row in rows], right=True, optional=True),
+            Column("topics", [count_cell(row.topics.part) for row in rows], right=True, optional=True),
+            *_coordinators(rows),
+            *_bytes_column(page, rows),
+        ],
+        noun=noun,
+    )
+
+
+def _coordinators(rows: Sequence[SetRadius]) -> list[Column]:
+    """Of groups and of transactions, where Kafka's topics for them are there."""
+    kinds = {
+        "groups": [row.group_coordinators for row in rows],
+        "transactions": [row.transaction_coordinators for row in rows],
+    }
+    return [
+        Column(heading, [count_cell(share.part) for share in shares], right=True, optional=True)
+        for heading, shares in kinds.items()
+        if any(share.whole for share in shares)
+    ]
+
+
+def _bytes_column(page: Page, rows: Sequence[SetRadius]) -> list[Column]:
+    cells = [Span("" if row.bytes_hosted is None else size_cell(page, row.bytes_hosted)) for row in rows]
+    return [Column(size_heading(page), cells, right=True, optional=True)]
+
+
+def _group_columns(rows: Sequence[GroupCoordinator], failing: FailingSet | None) -> list[Column]:
+    exposed = failing.brokers if failing else ()
+    return [
+        Column("group", [Span(printable(row.group), Tone.LEADER) for row in rows]),
+        Column("partition", numbers(row.partition for row in rows), right=True),
+        Column("coordinator", [_coordinator(row, row.coordinator in exposed) for row in rows], right=True),
+        Column("pod", [name_cell(row.pod, row.coordinator in exposed) for row in rows]),
+    ]
+
+
+def _coordinator(row: GroupCoordinator, exposed: bool) -> Span:
+    if row.coordinator is None:
+        return Span("none", Tone.BAD)
+    return Span(str(row.coordinator), Tone.WARNING if exposed else Tone.NORMAL)
+
+
+def _topic_columns(rows: Sequence[TouchedTopic]) -> list[Column]:
+    return [
+        Column("topic", [Span(printable(row.topic), Tone.LEADER) for row in rows]),
+        Column("partitions", numbers(row.partitions for row in rows), right=True),
+        Column("hosted", numbers(row.hosted for row in rows), right=True),
+        Column("led", [count_cell(row.led) for row in rows], right=True),
+    ]

@@ -1,0 +1,30 @@
+"""The report of `podstripe generate`."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ... import Broker, Diff, Generated
+from ..._answer import unbuilt
+from ..layout.grid import counted
+from ..layout.page import BLANK, Page
+from ..layout.summary import write_title
+from .diff import summary_line, write_broker_changes, write_changes
+from .sections.brokers import cluster_line
+
+
+def write_proposal(page: Page, brokers: Sequence[Broker], generated: Generated, changes: Diff) -> None:
+    """Write the changes, the load before and after, the remarks, and how to get the plan."""
+    page.paragraph(cluster_line(brokers))
+    write_title(page, "the plan", counted("partition", len(unbuilt(generated.proposed, "partitions"))))
+    page.paragraph(summary_line(changes.summary))
+    if partitions := unbuilt(changes, "partitions"):
+        page.lines([BLANK])
+        write_changes(page, partitions)
+    write_broker_changes(page, changes, brokers)
+    page.lines([BLANK])
+    page.paragraph(f"seed {generated.seed}: the same seed gives the same plan")
+    page.paragraph(
+        f"to get the plan, add --seed {generated.seed} --reassignment-json > plan.json; to get it with the current "
+        f"assignment for a rollback, --seed {generated.seed} --text > generate.txt"
+    )

@@ -1,0 +1,68 @@
+"""The report of the commands that plan with the fewest moves."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ... import Broker, Impact, Reassigned
+from ..layout.byte_counts import size_text
+from ..layout.grid import counted
+from ..layout.page import BLANK, Page, Tone
+from ..layout.summary import write_summary, write_title
+from .diff import leaders_change, write_broker_changes
+from .impact import cost_facts, violations, write_exposure
+from .sections.findings import verdict_line, write_findings, write_not_checked
+from .sections.next_steps import write_steps
+
+
+def write_plan_report(
+    page: Page, brokers: Sequence[Broker], planned: Reassigned, costs: Impact | None, throttle: int | None
+) -> None:
+    """Write what the plan changes, what it cannot reach, the load of brokers, and what it costs.
+
+    An empty plan has no costs.
+    """
+    page.paragraph(without_plan(planned) if costs is None else _answer(page, planned, costs), Tone.TITLE)
+    if planned.remaining:
+        page.paragraph(
+            f"{counted('partition', planned.remaining)} left for another plan: a limit is reached", Tone.WARNING
+        )
+    if any(planned.counts.values()):
+        page.lines([BLANK, (verdict_line(planned),), BLANK])
+        write_findings(page, planned)
+    if costs is not None:
+        write_broker_changes(page, planned, brokers)
+        write_title(page, "costs")
+        write_summary(page, list(cost_facts(page, costs, throttle)))
+        write_not_checked(page, costs.not_checked)
+        write_exposure(page, costs)
+        save = ["this command with --reassignment-json > plan.json,", "and again with --rollback-json > rollback.json"]
+        write_steps(page, "plan.json", "rollback.json", throttle, save=save)
+
+
+def without_plan(planned: Reassigned) -> str:
+    """Why a plan is empty."""
+    if planned.unreachable:
+        count = sum(row.partitions for row in planned.unreachable)
+        others = any(finding.code == "PLAN_WITHHELD" for finding in planned.findings)
+        hint = " (--partial plans the others)" if others else ""
+        return f"no plan: {counted('partition', count)} cannot reach the goal{hint}"
+    return "no plan: the limits allow no change" if planned.remaining else "nothing to change"
+
+
+def _answer(page: Page, planned: Reassigned, costs: Impact) -> str:
+    """The plan in one sentence, without counts that are zero."""
+    summary, size = planned.summary, costs.bytes.full_local
+    copied = f" ({size_text(page, size)})" if size else ""
+    # A replica that moves is removed too: only other numbers say more.
+    removed = summary.replicas_removed if summary.replicas_removed != summary.replicas_added else 0
+    parts = [
+        (summary.replicas_added, f"{counted('new replica', summary.replicas_added)}{copied}"),
+        (removed, f"{counted('replica', removed)} removed"),
+        (summary.preferred_leader_changes, leaders_change(summary.preferred_leader_changes)),
+    ]
+    change = "changes" if summary.partitions == 1 else "change"
+    text = f"{counted('partition', summary.partitions)} {change}: " + ", ".join(text for count, text in parts if count)
+    if costs.canary:
+        text += f"; isolation violations: {violations(costs.canary.before)} -> {violations(costs.canary.after)}"
+    return text

@@ -1,0 +1,71 @@
+"""The report of `podstripe rollout`: who must wait, then the steps."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ... import Rollout, RolloutStep, WaitingBroker
+from ..layout.grid import Column, counted
+from ..layout.listing import ids, numbers, write_listing
+from ..layout.page import BLANK, Page, Span, Tone, printable
+from ..layout.summary import write_title
+from .sections.findings import write_findings, write_not_checked
+from .sections.shares import count_cell, name_cell, share_columns
+
+
+def write_rollout(page: Page, order: Rollout) -> None:
+    """Write all of it."""
+    brokers = sum(len(step.brokers) for step in order.steps)
+    page.paragraph(f"{counted('broker', brokers)} in {counted('step', len(order.steps))}", Tone.TITLE)
+    if order.down:
+        page.paragraph(f"fenced already, so in no step: {ids(order.down)}", Tone.QUIET)
+    write_not_checked(page, order.not_checked)
+    if order.findings:
+        page.lines([BLANK])
+        write_findings(page, order)
+    if any(row.code == "RESTART_NEEDS_DOWNTIME" for row in order.findings) and order.waiting:
+        page.paragraph("--allow-downtime schedules the restarts that waiting cannot make safe", Tone.QUIET)
+    if blocked := [row.broker for row in order.waiting if not row.count]:
+        write_title(page, "must wait for the quorum or the canary pod", ids(blocked))
+    if waiting := [row for row in order.waiting if row.count]:
+        write_title(page, "must wait", "their restart alone takes partitions below min ISR")
+        write_listing(page, waiting, lambda rows: _waiting(page, rows), noun="broker")
+    if order.steps:
+        write_title(page, "steps", "the brokers of a step can be down together")
+        numbered = list(enumerate(order.steps, 1))
+        write_listing(page, numbered, _steps, noun="step")
+
+
+def _waiting(page: Page, rows: Sequence[WaitingBroker]) -> list[Column]:
+    return [
+        Column("broker", [Span(str(row.broker), Tone.LEADER) for row in rows], right=True),
+        Column("partitions", numbers(row.count for row in rows), right=True),
+        Column("such as", [Span(_partitions(row), Tone.WARNING) for row in rows]),
+    ]
+
+
+def _partitions(row: WaitingBroker) -> str:
+    return printable(", ".join(f"{at.topic}-{at.partition}" for at in row.partitions[:3]))
+
+
+def _steps(rows: Sequence[tuple[int, RolloutStep]]) -> list[Column]:
+    steps = [step for _, step in rows]
+    coordinators = [step.group_coordinators + step.transaction_coordinators + step.share_coordinators for step in steps]
+    return [
+        Column("step", numbers(number for number, _ in rows), right=True),
+        Column("pod", [name_cell(step.pod) for step in steps]),
+        Column("brokers", [Span(ids(step.brokers), Tone.LEADER) for step in steps]),
+        *share_columns("partitions", steps, lambda step: step.hosted),
+        Column("led", [count_cell(step.led.part) for step in steps], right=True),
+        Column("isolated", [count_cell(step.confined) for step in steps], right=True),
+        Column("at min ISR", [count_cell(step.at_min_isr, Tone.WARNING) for step in steps], right=True),
+        Column("coordinators", [count_cell(count) for count in coordinators], right=True, optional=True),
+        Column("cannot create at shutdown", [Span(_blocked(step), Tone.WARNING) for step in steps], optional=True),
+        Column("", [Span("then check the new build" if step.ends_wave else "", Tone.MOVING) for step in steps]),
+    ]
+
+
+def _blocked(step: RolloutStep) -> str:
+    """`RF 3 in pod canary`: which topics cannot be created while the brokers of a step shut down."""
+    cases = [(f"RF {row.replication_factor}", row.pod) for row in step.cannot_create]
+    return printable(", ".join(factor if pod is None else f"{factor} in pod {pod}" for factor, pod in cases))

@@ -1,0 +1,101 @@
+"""Findings, the most severe first."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Mapping, Sequence
+from typing import Protocol
+
+from .... import Cause, Diff, Finding, NotChecked, Remedy
+from ...._answer import unbuilt
+from ...layout.grid import Column, counted
+from ...layout.listing import ids, write_listing
+from ...layout.page import BLANK, Page, Span, Tone, printable
+
+TONES = {"error": Tone.BAD, "warning": Tone.WARNING, "info": Tone.QUIET}
+
+
+class Judged(Protocol):
+    """An answer with a verdict."""
+
+    @property
+    def verdict(self) -> str: ...
+    @property
+    def counts(self) -> Mapping[str, int]: ...
+    @property
+    def findings(self) -> Sequence[Finding]: ...
+
+
+def verdict_line(judged: Judged) -> Span:
+    """The verdict, and the number of findings of each severity."""
+    said = ", ".join(
+        f"{count} info" if severity == "info" else counted(severity, count)
+        for severity, count in judged.counts.items()
+        if count
+    )
+    tone = next((TONES[name] for name in TONES if judged.counts.get(name)), Tone.GOOD)
+    tone = Tone.GOOD if judged.verdict == "fine" else tone
+    return Span(f"{judged.verdict}: {said}" if said else judged.verdict, tone)
+
+
+def write_verdict(page: Page, judged: Judged, not_checked: Sequence[NotChecked]) -> None:
+    """Write the verdict, what was not checked, and the findings."""
+    page.lines([(verdict_line(judged),)])
+    write_not_checked(page, not_checked)
+    if any(judged.counts.values()):
+        page.lines([BLANK])
+        write_findings(page, judged)
+
+
+def write_not_checked(page: Page, checks: Sequence[NotChecked]) -> None:
+    """Write what could not be checked, and what would tell."""
+    for check in checks:
+        page.paragraph(f"not checked: {check.what} (needs {check.needs})", Tone.QUIET)
+
+
+def write_findings(page: Page, judged: Judged | Diff) -> None:
+    """Write the causes, with what to do about each, then a row for each finding."""
+    if causes := getattr(judged, "causes", ()):
+        write_listing(
+            page,
+            causes,
+            lambda rows: [Column("severity", [_severity(page, row) for row in rows])],
+            noun="cause",
+            sentence=_cause,
+            about="cause",
+        )
+        page.lines([BLANK])
+    write_listing(
+        page,
+        unbuilt(judged, "findings"),
+        lambda rows: [
+            Column("severity", [_severity(page, row) for row in rows]),
+            Column("code", [Span(row.code, TONES[row.severity]) for row in rows]),
+        ],
+        noun="finding",
+        sentence=lambda row: Span(printable(row.message)),
+        about="finding",
+    )
+
+
+def _severity(page: Page, row: Cause | Finding) -> Span:
+    tone = TONES[row.severity]
+    return Span(f"{page.marks[tone]} {row.severity}", tone)
+
+
+def _cause(cause: Cause) -> Span:
+    """What it is, what to do, and the command that plans it; the command's inputs are those of this one."""
+    advice = f"; {cause.advice}" if cause.advice else ""
+    remedy = f":\n{printable(_command(cause.remedy))}" if cause.remedy else ""
+    return Span(printable(cause.message + advice) + remedy)
+
+
+def _command(remedy: Remedy) -> str:
+    name = remedy.call.replace("_", "-")
+    options = [
+        *([f"--broker-list {ids(remedy.broker_ids)}"] if remedy.broker_ids else []),
+        *([f"--replication-factor {remedy.replication_factor}"] if remedy.replication_factor else []),
+        *(f"--topic {shlex.quote(topic)}" for topic in remedy.topics),
+        *(["--internal-topics"] if remedy.internal_topics else []),
+    ]
+    return " ".join(["podstripe", name, "...", *options])

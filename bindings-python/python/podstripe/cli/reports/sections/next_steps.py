@@ -1,0 +1,40 @@
+"""How to execute a plan with Kafka's own tool."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Sequence
+
+from ...layout.grid import GAP
+from ...layout.page import Page, Span, Tone, printable
+from ...layout.summary import write_title
+
+
+def write_steps(
+    page: Page, plan: str, rollback: str, throttle: int | None, *, save: Sequence[str] = (), then: Sequence[str] = ()
+) -> None:
+    """Write how to execute a plan that is in a file, and how to undo it.
+
+    `save` tells how to get the files, `then` what follows.
+    """
+    steps = {
+        "save": save,
+        "execute": _command("--execute", plan, throttle),
+        "verify": _command("--verify", plan),
+        "cancel": _command("--cancel", plan),
+        "undo": _command("--execute", rollback, throttle),
+        "then": then,
+    }
+    write_title(page, "next steps", "cancel a plan that is still running before you undo it")
+    for label, lines in steps.items():
+        for at, line in enumerate(lines):
+            page.lines([(GAP, Span(f"{'' if at else label:7}", Tone.TITLE), GAP, Span(printable(line)))])
+
+
+def _command(action: str, file: str, throttle: int | None = None) -> list[str]:
+    """A call of Kafka's tool, on short lines that can be copied."""
+    return [
+        f"kafka-reassign-partitions.sh --bootstrap-server b:9092 {action} \\",
+        *([] if throttle is None else [f"    --throttle {throttle} \\"]),
+        f"    --reassignment-json-file {shlex.quote(f'./{file}' if file.startswith('-') else file)}",
+    ]

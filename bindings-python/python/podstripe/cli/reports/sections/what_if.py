@@ -1,0 +1,57 @@
+"""Other canary intervals and pod sizes, compared."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from fractions import Fraction
+
+from .... import WhatIf
+from ...layout.grid import Column, write_table
+from ...layout.page import Page, Span, Tone
+from ...layout.summary import write_title
+from .shares import count_cell, each, share_columns
+
+
+def write_what_if(page: Page, rows: Sequence[WhatIf]) -> None:
+    """A row for each interval, a column for each size of the pod."""
+    even = most_even(rows)
+    sizes = list(dict.fromkeys(row.pod_size for row in rows))
+    cells = {(row.interval, row.pod_size): _each(page, row, row in even) for row in rows}
+    lines = {row.interval: row for row in rows}
+    columns = [
+        Column("interval", [Span(str(interval), Tone.LEADER) for interval in lines], right=True),
+        *share_columns("confined", list(lines.values()), lambda row: row.isolated),
+        Column(
+            "topics without", [count_cell(row.topics_without.part, Tone.WARNING) for row in lines.values()], right=True
+        ),
+        *(
+            Column(f"pod of {size}", [cells[interval, size] for interval in lines], right=True, optional=True)
+            for size in sizes
+        ),
+    ]
+    write_title(page, "what if", "replicas on each broker of the pod / outside, with another rule")
+    write_table(page, columns)
+    marks = [
+        *([f"{page.marks[Tone.GOOD]} most even"] if even else []),
+        *([f"{page.marks[Tone.BAD]} does not fit"] if not all(row.fits for row in rows) else []),
+    ]
+    if marks:
+        page.paragraph("  " + ", ".join(marks), Tone.QUIET)
+
+
+def _each(page: Page, row: WhatIf, even: bool) -> Span:
+    text = f"{each(row.isolated_replicas_per_broker)} / {each(row.other_replicas_per_broker)}"
+    tone = Tone.BAD if not row.fits else Tone.GOOD if even else Tone.NORMAL
+    return Span(text if tone is Tone.NORMAL else f"{page.marks[tone]} {text}", tone)
+
+
+def most_even(rows: Sequence[WhatIf]) -> list[WhatIf]:
+    """Those that fit with the brokers of the pod and the others loaded most alike."""
+    distances = {row: _distance(row) for row in rows if row.fits}
+    least = min(distances.values(), default=None)
+    return [row for row, distance in distances.items() if distance == least]
+
+
+def _distance(row: WhatIf) -> Fraction:
+    inside, outside = row.isolated_replicas_per_broker, row.other_replicas_per_broker
+    return abs(Fraction(inside.part, max(inside.whole, 1)) - Fraction(outside.part, max(outside.whole, 1)))
