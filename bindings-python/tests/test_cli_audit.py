@@ -43,7 +43,7 @@ class TestAudit:
         ended = podstripe(*self.JOB, stdin=placed)
         assert (ended.code, ended.err) == (0, "")
         assert ended.out.startswith("fine\nnot checked: in-sync replicas (needs ")
-        assert re.search(r"^  isolated by a rule +2  20  10  on 3 of 6 brokers \(50 %\)$", ended.out, re.M)
+        assert re.search(r"^  isolated by a rule +2  20  10  on 3 of 6 brokers \(50%\)$", ended.out, re.M)
         assert "\n  canary        3           2 " in ended.out
 
     def test_what_is_wrong(self) -> None:
@@ -138,7 +138,7 @@ def test_an_empty_listing_is_accepted_when_it_is_said_to_be_one() -> None:
     refused = podstripe(*job, stdin="")
     assert (refused.code, refused.err) == (
         2,
-        "podstripe: standard input: the text is empty (--allow-empty accepts it)\n",
+        "podstripe: standard input: the text is empty (pass --allow-empty to allow this)\n",
     )
     accepted = podstripe(*job, "--allow-empty", stdin="")
     assert (accepted.code, accepted.out.splitlines()[0]) == (0, "fine")
@@ -153,21 +153,21 @@ class TestBlastRadius:
         assert (ended.code, ended.err) == (0, "")
         first, brokers, *_ = ended.out.splitlines()
         assert first == (
-            "pod canary can hurt 2 of 20 partitions (10 %): 2 led there, 2 offline and 2 below min ISR without it"
+            "pod canary can affect 2 of 20 partitions (10%): leader of 2; 2 offline and 2 below min ISR if it fails"
         )
         assert brokers == "3 brokers: 4,5,6"
-        assert re.search(r"^  partitions led there now +2  20   10$", ended.out, re.M)
-        assert re.search(r"^  partitions with their preferred leader there +2  20   10$", ended.out, re.M)
+        assert re.search(r"^  partitions currently led +2  20   10$", ended.out, re.M)
+        assert re.search(r"^  partitions as preferred leader +2  20   10$", ended.out, re.M)
         assert "\n  stable        3      18  90   18  90       18  90             18       0 " in ended.out
         assert "\n         2        10  50               0  + 10.0 / 10.0\n" in ended.out
 
     @pytest.mark.parametrize(
         ("options", "sentence"),
         [
-            (("--rack", "a", "--brokers", BROKERS), "rack a can hurt 10 of 10 partitions (100 %): 4 led there, "),
-            (("--broker-list", "5,4"), "brokers 4,5 can hurt 5 of 10 partitions (50 %): 2 led there, "),
-            (("--broker-list", 4), "broker 4 can hurt 5 of 10 partitions (50 %): 1 led there, "),
-            (("--brokers", BROKERS), "10 partitions: what each pod and each rack could hurt"),
+            (("--rack", "a", "--brokers", BROKERS), "rack a can affect 10 of 10 partitions (100%): leader of 4; "),
+            (("--broker-list", "5,4"), "brokers 4,5 can affect 5 of 10 partitions (50%): leader of 2; "),
+            (("--broker-list", 4), "broker 4 can affect 5 of 10 partitions (50%): leader of 1; "),
+            (("--brokers", BROKERS), "10 partitions: blast radius by pod and rack"),
         ],
     )
     def test_sets(self, options: Sequence[object], sentence: str) -> None:
@@ -191,11 +191,11 @@ class TestBlastRadius:
 
     def test_bytes(self) -> None:
         job = ("blast-radius", "--current", DESCRIBE, "--broker-list", "4,5", "--log-dirs", KAFKA / "log-dirs.txt")
-        assert re.search(r"bytes of all replicas there +1877594 +of 5633301 bytes\n", podstripe(*job).out)
+        assert re.search(r"bytes hosted +1877594 +of 5633301 bytes\n", podstripe(*job).out)
 
     def test_brokers_without_a_pod_are_named(self, fleet: str) -> None:
         ended = podstripe("blast-radius", "--brokers", FLEET, "--pods", FLEET_PODS, "--current", "-", stdin=fleet)
-        assert "in no pod, so replicas of every pod's partitions may lie there: 1 broker: 30\n" in ended.out
+        assert "without a pod, so eligible for the partitions of every pod: 1 broker: 30\n" in ended.out
 
     def test_json_is_the_library_s(self, placed: str) -> None:
         answer = library.blast_radius(
@@ -234,7 +234,7 @@ class TestOnATerminal:
         plan = tmp_path / "plan.json"
         plan.write_text(fleet)
         job = ("blast-radius", "--brokers", FLEET, "--current", plan)
-        assert "no room for: pod of 15, " in plain(on_terminal(*job, columns=100))
+        assert "hidden columns: pod of 15, " in plain(on_terminal(*job, columns=100))
         assert "no room" not in plain(on_terminal(*job, columns=200))
 
 
@@ -262,7 +262,7 @@ BAD = {
         ("preflight", "--brokers", KIP, "--replication-factor", "3,0"),
         "from 1 to 32767, got 0 (--replication-factor)",
     ),
-    "no set": (("blast-radius", "--current", DESCRIBE), "expected --broker-list, or --brokers to look at each pod"),
+    "no set": (("blast-radius", "--current", DESCRIBE), "expected --broker-list, or --brokers to report on each pod"),
     "two sets": (
         ("blast-radius", "--current", DESCRIBE, "--pod", "a", "--rack", "b"),
         "--pod and --rack cannot be used together",

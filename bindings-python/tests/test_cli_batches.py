@@ -54,7 +54,7 @@ class TestBatches:
         (tmp_path / "batch-009.json").touch()
         ended = podstripe("batches", plan, *CURRENT, "-o", tmp_path)
         assert_one_line(ended.code, ended.out, ended.err)
-        assert "it has batches already; expected a new folder" in ended.err
+        assert "the directory already contains batches; choose another" in ended.err
         assert [file.name for file in tmp_path.iterdir()] == ["batch-009.json"]
 
     def test_json_is_the_library_s(self, plan: Path) -> None:

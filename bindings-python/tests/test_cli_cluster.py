@@ -76,7 +76,7 @@ def test_groups_and_sizes_come_from_it_too(plan: Path) -> None:
 
 def test_preflight_looks_at_the_topics_of_a_snapshot() -> None:
     ended = podstripe("preflight", *CLUSTER)
-    assert "load of these topics\n" in ended.out and "\npods\n" not in ended.out
+    assert "load from these topics\n" in ended.out and "\npods\n" not in ended.out
 
 
 def test_strays_and_show_need_no_other_file() -> None:
@@ -126,12 +126,12 @@ BAD = {
     "a scheme that would not turn TLS on": (("audit", "--bootstrap-server", "SSL://127.0.0.1:1"), "expected HOST:PORT"),
     "no time": (
         ("audit", "--bootstrap-server", "b:1", "--timeout", 0),
-        "expected seconds, at least 1, got 0",
+        "expected at least 1 second, got 0",
     ),
     "a timeout for a file": (("audit", *CLUSTER, "--timeout", 5), "--timeout needs --bootstrap-server"),
     "a file that is none": (
         ("audit", "--snapshot", KAFKA / "list.txt"),
-        "list.txt: expected what podstripe snapshot writes",
+        "list.txt: expected a file written by podstripe snapshot",
     ),
 }
 
@@ -190,7 +190,7 @@ def test_a_connection_that_is_lost_or_too_slow(monkeypatch: pytest.MonkeyPatch) 
     with pytest.raises(CommandError, match=r"k:9092: socket disconnected, while reading topics"):
         live.read_live("k:9092", None, 1, ["topics"])
     monkeypatch.setattr(live, "read", wait)
-    with pytest.raises(CommandError, match=r"k:9092: still reading topics after 1 s; --timeout gives it longer"):
+    with pytest.raises(CommandError, match=r"k:9092: still reading topics after 1 s; increase --timeout"):
         live.read_live("k:9092", None, 1, ["topics"])
     never.set()
 

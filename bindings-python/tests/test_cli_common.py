@@ -52,7 +52,7 @@ def test_a_packed_file_is_read(tmp_path: Path) -> None:
     assert podstripe("show", packed).out == podstripe("show", DESCRIBE).out
     packed.write_bytes(packed.read_bytes()[:100])
     broken = podstripe("show", packed)
-    assert broken.code == 2 and "not what gzip writes" in broken.err and broken.err.count("\n") == 1
+    assert broken.code == 2 and "not valid gzip" in broken.err and broken.err.count("\n") == 1
 
 
 def test_what_powershell_saves_is_read(tmp_path: Path) -> None:
@@ -113,8 +113,8 @@ def test_a_snapshot_comes_before_the_cluster_of_the_settings() -> None:
     ("text", "message"),
     [
         ("interval = 1", "unknown setting 'interval'"),
-        ("canary-interval = 1.5", "expected text or an integer, got 1.5"),
-        ("canary-interval", "not TOML"),
+        ("canary-interval = 1.5", "expected a string or an integer, got 1.5"),
+        ("canary-interval", "not valid TOML"),
     ],
 )
 def test_wrong_settings_are_named(text: str, message: str, tmp_path: Path) -> None:

@@ -17,10 +17,10 @@ PLAN = """\
  {"topic": "orders", "partition": 3, "replicas": [1, 2, 3]}, {"topic": "new", "partition": 0, "replicas": [1]}]}"""
 
 PLAN_SHOWN = """\
-4 partitions on both sides: 1 move (1 replica to copy), 2 only change their order, 1 unchanged, 1 preferred \
-leader changes, 6 are only before, 1 are only after
+4 partitions on both sides: 1 move (1 replica to copy), 2 reordered only, 1 unchanged, 1 preferred \
+leader changes, 6 only in BEFORE, 1 only in AFTER
 
-  partition  before       after    why
+  partition  before       after    reason
   new-0      -        ->  [1]      only after
   orders-0   [4,5,0]  ->  [4,5,1]  adds 1; removes 0
   orders-1   [2,3,1]  ->  [3,2,1]  preferred leader 2 -> 3

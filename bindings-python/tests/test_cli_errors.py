@@ -60,7 +60,7 @@ REFUSED_BY_THE_CORE = {
     "fewer partitions than there are": ((*TOPIC[:2], *TOPIC[4:], "--start-partition", 9, "--total-partitions", 8), "9"),
     "two topics as one argument": (
         (*TOPIC, "--topic", "u", "--replica-assignment"),
-        "--replica-assignment holds one topic; --topic is given 2 times",
+        "--replica-assignment supports one topic; --topic is given 2 times",
     ),
     "more than fits memory": ((*TOPIC, "--partitions", 10**9), "the limit is"),
 }
@@ -227,5 +227,5 @@ def test_a_misspelt_pod(job: tuple[object, ...]) -> None:
     misspelt = (*job, "--brokers", KIP, "--canary-name", "canry", "--canary-interval", 10)
     ended = podstripe(*misspelt)
     assert_one_line(ended.code, ended.out, ended.err)
-    assert 'did you mean "canary"? (--ignore-unknown-pod accepts it)' in ended.err
+    assert 'did you mean "canary"? (pass --ignore-unknown-pod to allow this)' in ended.err
     assert podstripe(*misspelt, "--ignore-unknown-pod").err == ""

@@ -31,7 +31,7 @@ def test_sets_reasons_and_other_seeds() -> None:
     assert len(reasons) == 60
     assert sum(row.lstrip().startswith(("9  * ", "19  * ")) for row in reasons) == 6
     assert all("stable" in row or "canary" in row for row in reasons)
-    assert "other seeds: load per broker with seeds 42 to 141: least, median, 95 %, most" in rows
+    assert "other seeds: load per broker with seeds 42 to 141: min, median, p95, max" in rows
     assert any(row.startswith("  pod canary        3         3           2  ") for row in rows)
     assert rows[-1].startswith("seed 42: the same seed gives the same placement; algorithm striped, spread controller")
 
@@ -82,7 +82,7 @@ class TestOnATerminal:
     def test_long_topics_are_windowed(self) -> None:
         job = ("explain", "--brokers", KIP, "--topic", "t", "--partitions", 500, "--replication-factor", 3, *CANARY)
         shown = plain(on_terminal(*job))
-        assert "of 1500 replicas left out; --all shows all" in shown
+        assert "of 1500 replicas hidden; use --all to show them" in shown
         assert len(shown.splitlines()) < 150
 
 

@@ -59,7 +59,7 @@ def test_the_filter_is_the_same_everywhere(command: tuple[object, ...], partitio
         (("--exclude-topic", "gone"), "--exclude-topic gone: there is no such topic"),
         (("--topic-regex", "gone"), "--topic-regex: no topic matches 'gone'"),
         (("--topic-regex", "("), "--topic-regex: missing )"),
-        (("--topic", "orders", "--exclude-topic", "orders"), "no topic is left"),
+        (("--topic", "orders", "--exclude-topic", "orders"), "the filters exclude every topic"),
         (("--topic", "orders", "--topic-regex", "o"), "--topic and --topic-regex cannot be used together"),
     ],
 )

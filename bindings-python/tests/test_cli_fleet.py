@@ -37,7 +37,7 @@ def test_the_worst_clusters_come_first_and_a_second_run_computes_nothing(snapsho
         ((*ASKED, "--best-of", "5"), "--best-of needs --seeds"),
         ((*ASKED, "--dask", "a", "--ray", "b"), "--dask and --ray cannot be used together"),
         ((*ASKED, "-o", "fleet.xlsx"), "fleet.xlsx: expected a name that ends in .parquet or .csv"),
-        ((*ASKED, "--plans", "nowhere"), "nowhere: no snapshot there"),
+        ((*ASKED, "--plans", "nowhere"), "nowhere: no snapshots found"),
     ],
 )
 def test_what_cannot_be_done_is_said_in_a_line(snapshots: Path, options: tuple[str, ...], message: str) -> None:

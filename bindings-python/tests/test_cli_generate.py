@@ -102,7 +102,7 @@ class TestOnATerminal:
         assert "\x1b[36m" in shown
         lines = plain(shown).splitlines()
         assert lines[0] == "6 brokers; 3 racks; 0 pods"
-        assert "the plan: 10 partitions" in lines
+        assert "plan: 10 partitions" in lines
         assert "  orders-0        [4,5,0]  ->  [5,3,1]  adds 3, 1; removes 4, 0; preferred leader 4 -> 5" in lines
         assert "  a          0        2  ->  1  -1         4  ->  5  +1" in [line.rstrip() for line in lines]
         assert "seed 42: the same seed gives the same plan" in lines

@@ -43,16 +43,16 @@ def plan(tmp_path: Path) -> Path:
 
 
 SHOWN = """\
-copied    2 replicas of 2 partitions, 622892 bytes, or 339673 bytes from the last tiered offset on
-time      at least 5 min 10 s at 1000 bytes a second
+copied    2 replicas of 2 partitions, 622892 bytes, or 339673 bytes starting from the last tiered offset
+time      at least 5 min 10 s at 1000 bytes per second
 leaders   none must move; 0 preferred leaders differ
-groups    1 of 3 bumped, up to 3 times in all
-exposure  brokers 3,4,5: a replica of 9 of 10 partitions -> 8 of 10
-canary    partitions that break the rule: 9 -> 7
-strays    none left
+groups    1 of 3 bumped, up to 3 times in total
+exposure  brokers 3,4,5: hosting 9 of 10 partitions -> 8 of 10
+canary    isolation violations: 9 -> 7
+strays    none
 
 disks and time: bytes received before any are freed, bytes freed, minimum times
-  broker  pod     receives   freed    time out     time in
+  broker  pod     receives   freed   send time  receive time
        0  stable    309673  313219              5 min 10 s
        2  stable                    5 min 10 s
        3  canary     30000  309673                    30 s
@@ -68,7 +68,7 @@ def test_the_costs_of_a_plan(plan: Path) -> None:
     assert ["fraud", "share", "no", "no", "no", "0", "refunds"] in rows
     assert ["billing", "consumer", "yes", "yes", "no", "up", "to", "3"] in rows
     assert ["a", "replica", "on", "them", "9", "->", "8", "-1", "1877767", "->", "1568094"] in rows
-    assert "\nisolation: others with a replica in the pod, after the plan\n  partition\n  orders-0\n" in ended.out
+    assert "\nisolation: non-canary partitions with a replica in the pod, after the plan\n  partition\n  orders-0\n" in ended.out
     assert "partial local logs: " in ended.out and ["orders-4", "3", "950"] in rows
     assert not any(command in ended.out for command in COMMANDS)
 
@@ -108,16 +108,16 @@ def test_a_plan_from_standard_input_that_only_changes_an_order() -> None:
     ended = podstripe("impact", "-", *CLUSTER, "--exposed-broker-list", "4,5", stdin=text)
     assert ended.code == 0
     assert ended.out.startswith("copied    nothing\ntime      none\n")
-    assert "leaders   none must move; 1 preferred leader differs; 1 partition only changes its order\n" in ended.out
-    assert "exposure  brokers 4,5: a replica of 5 of 10 partitions -> 5 of 10\n" in ended.out
+    assert "leaders   none must move; 1 preferred leader differs; 1 partition is only reordered\n" in ended.out
+    assert "exposure  brokers 4,5: hosting 5 of 10 partitions -> 5 of 10\n" in ended.out
 
 
 def test_a_throttle_that_is_too_low(plan: Path, tmp_path: Path) -> None:
     logs = tmp_path / "logs.json"
     logs.write_text('[{"topic": "orders", "partition": 1, "localBytes": 5000, "writeRate": 1000}]')
     ended = podstripe("impact", plan, *CLUSTER, "--logs", logs, "--throttle", 1000)
-    assert "time     never done: at 1000 bytes a second, producers write faster than replicas are copied\n" in ended.out
-    assert "2 replicas of 2 partitions, 5000 bytes; 1 partition of unknown size left out\n" in ended.out
+    assert "time     never completes: at 1000 bytes per second, producers write faster than replicas are copied\n" in ended.out
+    assert "2 replicas of 2 partitions, 5000 bytes; 1 partition of unknown size not counted\n" in ended.out
 
 
 def test_replicas_of_offline_brokers_are_left(tmp_path: Path) -> None:
@@ -134,10 +134,10 @@ class TestOnATerminal:
         shown = on_terminal("impact", plan, *EVERYTHING, columns=100)
         rows = plain(shown).splitlines()
         assert rows[:2] == [
-            "copied    2 replicas of 2 partitions, 622.9 kB, or 339.7 kB from the last tiered offset on",
-            "time      at least 5 min 10 s at 1.0 kB a second",
+            "copied    2 replicas of 2 partitions, 622.9 kB, or 339.7 kB starting from the last tiered offset",
+            "time      at least 5 min 10 s at 1.0 kB per second",
         ]
-        assert "\x1b[33mpartitions that break the rule: 9 -> 7" in shown
+        assert "\x1b[33misolation violations: 9 -> 7" in shown
 
     @pytest.mark.parametrize("columns", [60, 100, 160])
     def test_it_stays_within_the_width(self, columns: int, plan: Path) -> None:
@@ -154,7 +154,7 @@ class TestOnATerminal:
             file.write_text(json.dumps({"version": 1, "partitions": rows}))
         rule = ("--pods", COSTS / "pods.json", "--canary-name", "canary", "--canary-interval", 1)
         job = ("impact", plan, "--brokers", BROKERS, "--current", current, *rule)
-        assert "265 of 300 partitions left out; --all shows all" in plain(on_terminal(*job))
+        assert "265 of 300 partitions hidden; use --all to show them" in plain(on_terminal(*job))
         assert "left out" not in plain(on_terminal(*job, "--all"))
 
 
@@ -205,7 +205,7 @@ def test_a_broker_without_room_is_named(plan: Path, tmp_path: Path) -> None:
     ended = podstripe("impact", plan, *EVERYTHING, "--usable-bytes", usable)
     assert ended.code == 0
     assert "disks     broker 0 would receive more bytes than it has free\n" in ended.out
-    assert "  broker  pod     receives  over free   freed    time out     time in\n" in ended.out
+    assert "  broker  pod     receives  free space   freed   send time  receive time\n" in ended.out
     assert "       0  stable    309673       1000  313219              5 min 10 s\n" in ended.out
     found = json.loads(podstripe("impact", plan, *EVERYTHING, "--usable-bytes", usable, "--json").out)
     assert found["disk"]["over"] == [{"broker": 0, "extra": "309673", "usable": "1000"}]
@@ -217,7 +217,7 @@ BAD: dict[str, tuple[tuple[Any, ...], str]] = {
     "standard input twice": (("-", "--brokers", BROKERS, "--current", "-"), "of the files can be standard input"),
     "a throttle of nothing": (("PLAN", *CLUSTER, "--throttle", 0), "(--throttle)"),
     "no number": (("PLAN", *CLUSTER, "--throttle", "10mb"), "got '10mb'"),
-    "logs that are no JSON": (("PLAN", *CLUSTER, "--logs", DESCRIBE), "describe.txt: line 1: not JSON"),
+    "logs that are no JSON": (("PLAN", *CLUSTER, "--logs", DESCRIBE), "describe.txt: line 1: not valid JSON"),
     "logs that are no list": (("PLAN", *CLUSTER, "--logs", COSTS / "pods.json"), "pods.json: "),
     "groups that are logs": (("PLAN", *CLUSTER, "--groups", COSTS / "logs.json"), "logs.json: [0]"),
     "a broker that is not there": (("PLAN", *CLUSTER, "--exposed-broker-list", "3,77"), "77"),
@@ -240,10 +240,10 @@ def test_bad_input(arguments: tuple[Any, ...], message: str, plan: Path) -> None
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        ('[{"id": "g", "id": "h", "topics": []}]', "an object has 'id' twice"),
+        ('[{"id": "g", "id": "h", "topics": []}]', "duplicate key 'id'"),
         ("[" * 100_000, "nested too deep"),
         ('[{"id": "g", "topics": [1.5]}]', "[0].topics[0]"),
-        ("[", "line 1: not JSON"),
+        ("[", "line 1: not valid JSON"),
     ],
 )
 def test_json_files_that_are_wrong(text: str, message: str, plan: Path, tmp_path: Path) -> None:

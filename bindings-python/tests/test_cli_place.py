@@ -40,7 +40,7 @@ orders: 20 partitions, replication factor 3  replicas: broker pod
          18    1 stable  3 stable  2 stable
          19 *  6 canary  4 canary  5 canary
 
-load of each broker
+load per broker
   pod     broker  leaders  replicas
   canary       4        0         2
   canary       5        0         2
@@ -49,7 +49,7 @@ load of each broker
   stable       2        6        18
   stable       3        6        18
 
-* 2 of 20 partitions (10 %) of orders are confined to pod canary
+* 2 of 20 partitions (10%) of orders are confined to pod canary
 seed 42: the same seed gives the same placement
 """
 
@@ -80,10 +80,10 @@ def test_a_fleet_from_a_table_and_a_pod_map() -> None:
     assert "  partition    leader              followers\n" in ended.out
     assert "  pod     rack      broker  leaders  replicas\n" in ended.out
     assert lines_with(ended.out, "* ") == [
-        "* 1 of 12 partitions (8.3 %) of orders is confined to pod canary and 1 broker without a pod "
-        "(1 partition there)",
-        "* 1 of 12 partitions (8.3 %) of clicks is confined to pod canary and 1 broker without a pod "
-        "(1 partition there)",
+        "* 1 of 12 partitions (8.3%) of orders is confined to pod canary and 1 broker without a pod "
+        "(1 partition on those brokers)",
+        "* 1 of 12 partitions (8.3%) of clicks is confined to pod canary and 1 broker without a pod "
+        "(1 partition on those brokers)",
     ]
     assert "  stable  use1-az2      14        0         0  fenced\n" in ended.out
     assert lines_with(ended.out, "warning PODLESS_BROKERS: broker 30")
@@ -101,7 +101,7 @@ def test_a_pipe_gets_no_escapes_no_wrapping_and_no_trailing_blanks() -> None:
 def test_a_pipe_gets_every_partition() -> None:
     ended = podstripe(*KIP_TOPIC, "--partitions", 5000, *CANARY)
     assert len([line for line in ended.out.splitlines() if line[:11].strip().isdigit()]) == 5000
-    assert "* 500 of 5000 partitions (10 %) of orders are confined to pod canary\n" in ended.out
+    assert "* 500 of 5000 partitions (10%) of orders are confined to pod canary\n" in ended.out
 
 
 def test_json_is_the_library_s() -> None:
@@ -126,7 +126,7 @@ def test_replica_assignment_is_the_library_s() -> None:
 
 def test_added_partitions_have_no_replica_assignment() -> None:
     job = (*KIP_TOPIC, "--start-partition", 15, "--total-partitions", 25, *CANARY)
-    assert "1 of 10 new partitions (10 %) of orders is confined to pod canary" in podstripe(*job).out
+    assert "1 of 10 new partitions (10%) of orders is confined to pod canary" in podstripe(*job).out
     ended = podstripe(*job, "--replica-assignment")
     assert (ended.code, ended.out) == (2, "")
     assert "expected all partitions from 0 on" in ended.err
@@ -189,8 +189,8 @@ def test_the_share_with_replicas_in_the_pod_is_shown_if_it_is_another() -> None:
         stdin=brokers,
     )
     assert (
-        "* 2 of 4 partitions (50 %) of t are confined to pod canary and 1 broker without a pod "
-        "(1 partition there); 1 (25 %) has a replica on its brokers\n" in ended.out
+        "* 2 of 4 partitions (50%) of t are confined to pod canary and 1 broker without a pod "
+        "(1 partition on those brokers); 1 (25%) has a replica on its brokers\n" in ended.out
     )
 
 
@@ -198,7 +198,7 @@ def test_added_partitions_keep_their_ids() -> None:
     by_number = podstripe(*KIP_TOPIC, *CANARY, "--start-partition", 15, "--partitions", 10)
     by_total = podstripe(*KIP_TOPIC, *CANARY, "--start-partition", 15, "--total-partitions", 25)
     assert by_number == by_total
-    assert "orders: 10 more partitions from 15 on, replication factor 3" in by_number.out
+    assert "orders: 10 new partitions starting at 15, replication factor 3" in by_number.out
     assert lines_with(by_number.out, "         15    ")
     assert lines_with(by_number.out, "         19 *  ")
     assert "confined to pod canary, 2 of 25 in the whole topic\n" in by_number.out

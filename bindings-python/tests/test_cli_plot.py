@@ -41,7 +41,7 @@ class TestExplain:
         job = (*EXPLAIN, "--brokers", BROKERS, "--pods", DATA / "plan-costs/pods.json", *CANARY)
         drawn = Drawn(path, *job)
         assert drawn.texts[:2] == [
-            "orders: the brokers of each partition",
+            "orders: replica placement",
             "20 partitions (2 isolated), 6 brokers, replication factor 3, seed 42",
         ]
         assert {"pod", "rack", "broker", "partition", "canary", "stable", "a", "b", "c", "18"} <= set(drawn.texts)
@@ -60,7 +60,7 @@ class TestExplain:
         brokers.write_text(json.dumps(rows))
         job = (*EXPLAIN, "--partitions", 10_000, "--brokers", brokers, *CANARY)
         drawn = Drawn(path, *job)
-        assert "Only the first 400 of 10000 partitions are drawn; --json has all." in drawn.texts
+        assert "Only the first 400 of 10000 partitions are drawn; use --json for the full data." in drawn.texts
         assert drawn.texts.count("300 brokers") == 3
         # Every replica of those partitions has its cell: a rack holds one of each.
         assert drawn.cells.total() == 400 * 3
@@ -84,9 +84,9 @@ class TestBlastRadius:
         plan = podstripe("place", "--brokers", FLEET, *topic, "--reassignment-json").out
         job = ("blast-radius", "--brokers", FLEET, "--current", "-", "--intervals", "5,10,20,50", "--pod-sizes")
         drawn = Drawn(path, *job, "2,3,6,9", stdin=plan)
-        assert drawn.texts[:2] == ["How much a canary pod exposes", "30 brokers, 200 partitions, 600 replicas"]
+        assert drawn.texts[:2] == ["Exposure by canary interval and pod size", "30 brokers, 200 partitions, 600 replicas"]
         # For each of four sizes.
-        assert [drawn.texts.count(share) for share in ("20 %", "10 %", "5 %", "2 %")] == [4, 4, 4, 4]
+        assert [drawn.texts.count(share) for share in ("20%", "10%", "5%", "2%")] == [4, 4, 4, 4]
         # The two that are the most even, 10 with 3 brokers and 5 with 6.
         assert drawn.texts.count("pod 20.0") == drawn.texts.count("most even") == 2
         assert drawn.texts.count("does not fit") == 4
@@ -94,17 +94,17 @@ class TestBlastRadius:
 
     def test_topics_too_small_for_the_interval(self, path: Path) -> None:
         job = ("blast-radius", "--brokers", BROKERS, "--current", DESCRIBE, "--intervals", 100, "--pod-sizes", 3)
-        assert "0 %" in Drawn(path, *job).texts
+        assert "0%" in Drawn(path, *job).texts
 
 
 class TestRollout:
     def test_each_broker_has_its_step(self, path: Path) -> None:
         plan = podstripe("place", "--brokers", KIP, *TOPIC, *CANARY, "--reassignment-json").out
         drawn = Drawn(path, *ROLLOUT, *CANARY, stdin=plan)
-        assert drawn.texts[:2] == ["When each broker restarts", "6 brokers, 6 steps, 0 must wait"]
+        assert drawn.texts[:2] == ["Broker restart order", "6 brokers, 6 steps, 0 must wait"]
         assert drawn.texts.index("canary") < drawn.texts.index("stable")
         # Each restarts alone: the canary partitions are two of twenty.
-        assert (drawn.texts.count("10 %"), drawn.texts.count("90 %")) == (3, 3)
+        assert (drawn.texts.count("10%"), drawn.texts.count("90%")) == (3, 3)
 
     def test_all_must_wait(self, path: Path) -> None:
         partition = {"partition": 0, "replicas": [1, 2, 3, 4, 5, 6], "leader": 1, "isr": [1, 2]}

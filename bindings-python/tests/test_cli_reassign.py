@@ -54,7 +54,7 @@ def test_the_report_answers_first() -> None:
         "9 partitions change: 14 new replicas (2503345 bytes), 3 preferred leaders change; isolation violations: 9 -> 0"
     )
     assert "  canary  a          3        2  ->  0  -2         6  ->  1  -5" in rows
-    assert "time      at least 15 min 39 s at 1000 bytes a second" in rows
+    assert "time      at least 15 min 39 s at 1000 bytes per second" in rows
     assert "findings" not in ended.out
     assert [
         row.split()[0]
@@ -83,7 +83,7 @@ class TestAGoalThatCannotBeReached:
     def test_has_no_plan(self) -> None:
         ended = podstripe(*FOUR)
         assert (ended.code, ended.err) == (1, "")
-        assert ended.out.startswith("no plan: 1 partition cannot reach the goal (--partial plans the others)\n")
+        assert ended.out.startswith("no plan: 1 partition cannot reach the goal (pass --partial to plan the rest)\n")
         assert "x error    TOO_FEW_BROKERS" in ended.out and "next steps" not in ended.out
 
     def test_says_so_beside_the_empty_plan(self) -> None:
@@ -107,7 +107,7 @@ def test_what_a_limit_leaves_is_counted() -> None:
     ended = podstripe("drain", *CLUSTER, "--broker-list", 0, "--max-moves", 1)
     assert ended.code == 0
     assert ended.out.startswith(
-        "1 partition changes: 1 new replica\n3 partitions left for another plan: a limit is reached\n"
+        "1 partition changes: 1 new replica\n3 partitions left for another plan: a limit was reached\n"
     )
 
 
@@ -115,7 +115,7 @@ def test_a_pod_that_does_not_exist_is_refused_unless_accepted() -> None:
     misspelt = ("drain", *CLUSTER, "--broker-list", 0, "--canary-name", "canry", "--canary-interval", 5)
     ended = podstripe(*misspelt)
     assert_one_line(ended.code, ended.out, ended.err)
-    assert 'did you mean "canary"? (--ignore-unknown-pod accepts it)' in ended.err
+    assert 'did you mean "canary"? (pass --ignore-unknown-pod to allow this)' in ended.err
     assert podstripe(*misspelt, "--ignore-unknown-pod").code == 0
 
 

@@ -183,7 +183,7 @@ class TestOnATerminal:
         shown = plain(on_terminal("show", text))
         assert "        700    none  1         1    ✖ offline\n" in shown
         assert "  ⋮\n" in shown
-        assert "  964 of 1000 partitions left out; --all shows all\n" in shown
+        assert "  964 of 1000 partitions hidden; use --all to show them\n" in shown
         whole = plain(on_terminal("show", text, "--all"))
         assert len(whole.splitlines()) > 1000 and "left out" not in whole
 

@@ -21,14 +21,14 @@ SHOWN = """\
 3 stray replicas, 8777681 bytes, on 1 broker
 
 strays: 3 logs, 8777681 bytes
-  broker  log directory      replica           bytes  why
+  broker  log directory      replica           bytes  reason
        3  /var/lib/kafka/b3  clicks-7        8412160  x no such topic
-       3  /var/lib/kafka/b3  orders-0         314321  x not among its replicas
-       3  /var/lib/kafka/b3  pay-ments.v1-2    51200  x of an earlier topic of this name
+       3  /var/lib/kafka/b3  orders-0         314321  x not assigned to this broker
+       3  /var/lib/kafka/b3  pay-ments.v1-2    51200  x from an earlier topic with this name
 
-When a broker that holds a stray replica starts, it renames its directory to end in -stray; that alone frees no bytes.
+On startup, a broker adds the suffix -stray to the directory of a stray replica. This frees no disk space.
 
-already moved aside: 1 log, 311257 bytes
+already renamed: 1 log, 311257 bytes
   broker  log directory      replica    bytes
        3  /var/lib/kafka/b3  orders-2  311257  ! kept as stray (-stray)
 
@@ -37,7 +37,7 @@ missing: replicas that are not on their broker's disks
        3  pay-ments.v1-1
        3  pay-ments.v1-2
 
-not scanned: nothing is known of what they hold
+not scanned: the contents of these directories are unknown
   broker  log directory
        4  /var/lib/kafka/b4  x KafkaStorageException
 """
@@ -60,9 +60,9 @@ def test_the_text_of_kafka_log_dirs_from_standard_input() -> None:
     current = json.dumps(plan)
     ended = podstripe("strays", "--all-topics", "--current", "-", "--log-dirs", LOG_DIRS, stdin=current)
     assert ended.code == 1
-    assert "\nbrokers: bytes of strays\n  broker  strays   bytes\n" in ended.out
+    assert "\nbrokers: size of stray replicas\n  broker  strays   bytes\n" in ended.out
     assert "       2       6  938970\n" in ended.out
-    assert "  x no such topic\n" in ended.out and "  x not among its replicas\n" in ended.out
+    assert "  x no such topic\n" in ended.out and "  x not assigned to this broker\n" in ended.out
     only_json = LOG_DIRS.read_text().splitlines()[-1]
     assert podstripe(*JOB, "-", stdin=only_json).out == podstripe(*JOB, LOG_DIRS).out
 

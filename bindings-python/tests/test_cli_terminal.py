@@ -54,13 +54,13 @@ def test_colours_and_shapes() -> None:
     assert "\x1b[35m" in shown
     assert "          9 ◆  6 canary  4 canary  5 canary\n" in plain(shown)
     assert "  ─────────    ────────  ──────────────────\n" in plain(shown)
-    assert "◆ 2 of 20 partitions (10 %) of orders are confined to pod canary\n" in plain(shown)
+    assert "◆ 2 of 20 partitions (10%) of orders are confined to pod canary\n" in plain(shown)
     assert "  stable       1        6  ████████████████        18  ████████████████\n" in plain(shown)
 
 
 def test_a_person_sees_pods_and_racks_where_they_change() -> None:
     shown = plain(on_terminal(*FLEET_JOB, "--partitions", 24))
-    load = shown[shown.index("load of each broker") :]
+    load = shown[shown.index("load per broker") :]
     assert load.count("use1-az1  ") == 3
     assert load.count("  canary  use1") == 1
 
@@ -105,8 +105,8 @@ class TestLongTopics:
         ids = [int(id) for id in re.findall(r"^ +(\d+) [ ◆] ", shown[: shown.index("load of")], re.MULTILINE)]
         assert ids == [*range(30), *range(39, 130, 10), *range(4995, 5000)]
         assert shown.count("          ⋮\n") == 11
-        assert "  4955 of 5000 partitions left out, 486 of them marked ◆; --all shows all\n" in shown
-        assert "◆ 500 of 5000 partitions (10 %) of orders are confined to pod canary" in shown
+        assert "  4955 of 5000 partitions hidden, 486 of them marked ◆; use --all to show them\n" in shown
+        assert "◆ 500 of 5000 partitions (10%) of orders are confined to pod canary" in shown
 
     def test_are_shown_whole_if_asked_for(self) -> None:
         shown = plain(on_terminal(*self.JOB, "--all"))
@@ -120,7 +120,7 @@ def test_many_brokers_are_summed_up_by_pod_and_rack(tmp_path: Path) -> None:
     brokers.write_text(json.dumps([{"id": id, "rack": f"r{id % 3}", "pod": pods[id % 10 == 0]} for id in range(90)]))
     job = ("place", "--brokers", brokers, "--topic", "t", "--partitions", 100, "--replication-factor", 3, *CANARY)
     shown, whole = plain(on_terminal(*job)), plain(on_terminal(*job, "--all"))
-    assert "  pod     rack  brokers  leaders each  replicas each\n" in shown
+    assert "  pod     rack  brokers  leaders/broker  replicas/broker\n" in shown
     assert "  canary  r0          3  " in shown
     assert "  90 brokers by pod and rack; --all shows every broker\n" in shown
     assert "  canary  r0         0  " in whole

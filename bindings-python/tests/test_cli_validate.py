@@ -32,7 +32,7 @@ or give its replicas to other brokers
   x error   DUPLICATE_REPLICA  t-0: broker 1 appears more than once in the replica list
   x error   UNKNOWN_BROKER     t-1: broker 99 is not registered; Kafka refuses a plan that puts a new replica there
 
-load of each broker, from the plan only
+load per broker, from the plan only
 """
 
 
@@ -112,7 +112,7 @@ class TestOnATerminal:
         text = tmp_path / "plan.json"
         text.write_text(plan(*[[id % 6, 9] for id in range(200)]))
         shown = plain(on_terminal("validate", text, "--brokers", BROKERS, code=1))
-        assert "findings left out; --all shows all\n" in shown
+        assert "findings hidden; use --all to show them\n" in shown
         assert "broker 9 is not registered: 200 partitions" in shown
         assert "left out" not in plain(on_terminal("validate", text, "--brokers", BROKERS, "--all", code=1))
 

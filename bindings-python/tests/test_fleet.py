@@ -171,7 +171,7 @@ def test_what_is_wrong_for_all_clusters_is_an_error_at_once(
         fleet.compare(snapshots, fleet.choices(intervals=[0]))
     with pytest.raises(podstripe.InvalidRequestError, match="kafka_version"):
         fleet.compare(snapshots, CHOICES, kafka_version="new")
-    with pytest.raises(FileNotFoundError, match="no snapshot there"):
+    with pytest.raises(FileNotFoundError, match="no snapshots found"):
         fleet.compare(tmp_path / "nowhere", CHOICES)
     with pytest.raises(ValueError, match=r"expected a name that ends in \.parquet or \.csv"):
         fleet.compare(snapshots, CHOICES, output=tmp_path / "fleet.xlsx")

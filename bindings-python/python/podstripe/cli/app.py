@@ -126,7 +126,7 @@ def _other(error: Exception) -> int:
         return INTERRUPTED
     message = getattr(error, "format_message", None)
     if message is None:
-        say(f"a bug in podstripe, please report it: {type(error).__name__}: {error}")
+        say(f"internal error, please report this bug: {type(error).__name__}: {error}")
         return BUG
     context = getattr(error, "ctx", None)
     command = context.command_path if context else "podstripe"

@@ -81,7 +81,7 @@ EMPTY = '""'
 """How the core shows an empty text."""
 
 CURES = {
-    "EMPTY_METADATA": "--allow-empty-metadata accepts it",
+    "EMPTY_METADATA": "pass --allow-empty-metadata to allow this",
     "RACKS_UNKNOWN": "pass --racks FILE, or --disable-rack-aware to place without racks",
 }
 """The options that resolve an error."""
@@ -141,7 +141,7 @@ def naming(names: Mapping[str, str], when_empty: str = "") -> Iterator[None]:
         sentence = topic + sentence[len(field) + 1 :].lstrip().removeprefix(topic)
         hint = " (--half)" if root != "before" and "name one, as half" in sentence else ""
         if when_empty and error.code == "PARSE_ERROR" and error.value == EMPTY:
-            hint = f" ({when_empty} accepts it)"
+            hint = f" (pass {when_empty} to allow this)"
         raise CommandError(": ".join(filter(None, (name, within, sentence))) + hint) from error
 
 

@@ -1,15 +1,15 @@
-"""The same questions to many clusters: one table of what each could have, and what it would cost.
+"""Compares canary settings across many clusters, and writes their exposure and cost to one table.
 
     from podstripe import fleet
 
     found = fleet.compare("snapshots/", fleet.choices(intervals=[5, 10, 20], pod_sizes=[3, 6]), output="fleet.parquet")
     print(found.clusters[0].name, found.clusters[0].error)
 
-A snapshot is a file of `podstripe snapshot`, or any text that shows brokers and topics. Each row of the table is one of
-them with one choice, as `podstripe.compare` answers it. docs/fleet.md describes the columns.
+A snapshot is the output of `podstripe snapshot`, or any input that lists brokers and topics. Each row holds the result
+of `podstripe.compare` for one snapshot and one choice. docs/fleet.md describes the columns.
 
     snapshots ──> tasks ──> engine: threads, Dask, Ray ──> journal ──> table, overview
-                  pure                                     what is done stays done
+                  pure                                     makes runs resumable
 """
 
 from __future__ import annotations

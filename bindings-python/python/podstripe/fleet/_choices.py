@@ -18,7 +18,9 @@ def choices(
     spreads: Sequence[Spread] | None = None,
     best_of: int | None = None,
 ) -> list[dict[str, Any]]:
-    """Every combination. With `seeds` topics are placed anew; without, they get there with the fewest moves.
+    """Returns every combination of the given values.
+
+    With `seeds`, all topics are reassigned. Otherwise each choice is planned with the fewest moves.
 
     >>> len(choices(intervals=[5, 10, 20], pod_sizes=[3, 6]))
     6

@@ -17,29 +17,29 @@ TRIES = 5
 
 
 class Engine(Protocol):
-    """What runs tasks. What `submit` gives stands for a task until its result is taken."""
+    """A task executor. `submit` returns a handle to pass to `first_done` and `result`."""
 
     shares_files: bool
-    """Whether workers see the files of this machine."""
+    """Whether workers can read this machine's files."""
 
     def slots(self) -> int:
-        """How many tasks run at once."""
+        """Returns the number of tasks that can run concurrently."""
 
     def submit(self, job: Job, task: Task) -> Any:
-        """Start a task."""
+        """Submits a task and returns its handle."""
 
     def first_done(self, running: Collection[Any]) -> Collection[Any]:
-        """Wait until one of these is done, or several."""
+        """Waits for at least one task to finish, and returns the handles of the finished tasks."""
 
     def result(self, submitted: Any) -> Done:
-        """What the task gave, or the error that kept it from giving anything."""
+        """Returns the rows of a task, or raises its error."""
 
     def close(self) -> None:
-        """Let go of the workers."""
+        """Releases the workers."""
 
 
 class Threads:
-    """All cores of this machine, or so many: the core computes without the interpreter's lock."""
+    """Runs tasks on `count` local threads, by default one per core. The computation releases the GIL."""
 
     shares_files = True
 
@@ -48,29 +48,29 @@ class Threads:
         self._pool = ThreadPoolExecutor(self._count, "podstripe")
 
     def slots(self) -> int:
-        """One a thread."""
+        """Returns the number of threads."""
         return self._count
 
     def submit(self, job: Job, task: Task) -> Any:
-        """Start a task."""
+        """Submits a task and returns its handle."""
         return self._pool.submit(job, task)
 
     def first_done(self, running: Collection[Any]) -> Collection[Any]:
-        """Wait for one."""
+        """Waits for at least one task to finish, and returns the handles of the finished tasks."""
         return wait(running, return_when=FIRST_COMPLETED).done
 
     def result(self, submitted: Any) -> Done:
-        """Take its rows."""
+        """Returns the rows of a task, or raises its error."""
         done: Done = submitted.result()
         return done
 
     def close(self) -> None:
-        """Start no other task."""
+        """Cancels pending tasks."""
         self._pool.shutdown(wait=False, cancel_futures=True)
 
 
 class Dask:
-    """The workers of a Dask cluster: the address of its scheduler."""
+    """Runs tasks on the Dask cluster whose scheduler is at `address`."""
 
     shares_files = False
 
@@ -79,32 +79,34 @@ class Dask:
         self._client = self._dask.Client(address, set_as_default=False)
 
     def slots(self) -> int:
-        """One a thread of each worker that is there now."""
+        """Returns the total number of threads on the current workers."""
         return sum(self._client.nthreads().values()) or 1
 
     def submit(self, job: Job, task: Task) -> Any:
-        """Start a task."""
+        """Submits a task and returns its handle."""
         return self._client.submit(job, task, pure=False, retries=TRIES)
 
     def first_done(self, running: Collection[Any]) -> Collection[Any]:
-        """Wait for one."""
+        """Waits for at least one task to finish, and returns the handles of the finished tasks."""
         with self._client.as_current():
             done: Collection[Any] = self._dask.wait(list(running), return_when="FIRST_COMPLETED").done
         return done
 
     def result(self, submitted: Any) -> Done:
-        """Take its rows."""
+        """Returns the rows of a task, or raises its error."""
         done: Done = submitted.result()
         return done
 
     def close(self) -> None:
-        """Leave the cluster, which stays."""
+        """Disconnects, leaving an existing cluster running."""
         self._client.close()
 
 
 class Ray:
-    """The workers of a Ray cluster: its address, "auto" for the one that this machine belongs to, or "local" for one
-    that is started here and ends with the run."""
+    """Runs tasks on the Ray cluster at `address`.
+
+    Use "auto" for the cluster that this machine belongs to, or "local" to start a temporary one.
+    """
 
     shares_files = False
 
@@ -117,27 +119,27 @@ class Ray:
         self._jobs: dict[Job, Any] = {}
 
     def slots(self) -> int:
-        """One a core."""
+        """Returns the number of CPUs in the cluster."""
         return int(self._ray.cluster_resources().get("CPU", 1)) or 1
 
     def submit(self, job: Job, task: Task) -> Any:
-        """Start a task."""
+        """Submits a task and returns its handle."""
         if job not in self._jobs:
             self._jobs[job] = self._ray.remote(max_retries=TRIES)(job)
         return self._jobs[job].remote(task)
 
     def first_done(self, running: Collection[Any]) -> Collection[Any]:
-        """Wait for one."""
+        """Waits for at least one task to finish, and returns the handles of the finished tasks."""
         done: Collection[Any] = self._ray.wait(list(running), num_returns=1)[0]
         return done
 
     def result(self, submitted: Any) -> Done:
-        """Take its rows."""
+        """Returns the rows of a task, or raises its error."""
         done: Done = self._ray.get(submitted)
         return done
 
     def close(self) -> None:
-        """Leave the cluster, which stays."""
+        """Disconnects, leaving an existing cluster running."""
         if self._is_mine:
             self._ray.shutdown()
 

@@ -14,8 +14,11 @@ ASKED = ("interval", "pod_size", "replication_factor", "seed", "best_of", "sprea
 
 @dataclass(slots=True)
 class ClusterView:
-    """A cluster over all its choices. Of those that fit, `reached` is the least that the pod can hurt, in partitions,
-    and the replicas and bytes are those that it takes to get there. `error` is why a choice has no figures."""
+    """Summary of one cluster across all choices.
+
+    `reached` is the lowest number of exposed partitions among the choices that fit. `replicas_moved` and `bytes_moved`
+    are the cost of that choice. `error` is the first error, if any choice failed.
+    """
 
     name: str
     brokers: int | None = None
@@ -32,11 +35,11 @@ class ClusterView:
 
     @property
     def reached_share(self) -> float:
-        """The part of all partitions that can be hurt at the least; 1 of a cluster without figures."""
+        """The lowest fraction of exposed partitions, or 1 if the cluster has no results."""
         return 1.0 if self.reached is None else self.reached / (self.partitions or 1)
 
     def add(self, row: Row) -> None:
-        """Count a row."""
+        """Adds a row to the summary."""
         known: Any = row
         self.choices += 1
         self.fine += known.get("verdict") == "fine"
@@ -55,8 +58,10 @@ class ClusterView:
 
 @dataclass(slots=True)
 class ChoiceView:
-    """A choice over all clusters: how many it fits, and sums over those. `bytes_moved` is `None` if the bytes of a
-    cluster are not known."""
+    """Summary of one choice, with totals over the clusters that it fits.
+
+    `bytes_moved` is `None` if the sizes are unknown for any of those clusters.
+    """
 
     asked: Row
     clusters: int = 0
@@ -68,7 +73,7 @@ class ChoiceView:
     bytes_moved: int | None = 0
 
     def add(self, row: Row) -> None:
-        """Count a row."""
+        """Adds a row to the summary."""
         known: Any = row
         self.clusters += 1
         if known.get("reached") is None:
@@ -82,9 +87,11 @@ class ChoiceView:
 
 @dataclass(frozen=True, slots=True)
 class Fleet:
-    """What was found. `clusters` begins with the worst: those without figures, then those that fit the fewest choices,
-    then those of which a pod can hurt most. Of `rows`, `computed` are new; the others were there from an earlier
-    run."""
+    """Result of `compare()`.
+
+    `clusters` is sorted worst first: clusters without results, then by fewest fitting choices, then by highest
+    exposure. `computed` is the number of `rows` that were not reused from an earlier run.
+    """
 
     clusters: tuple[ClusterView, ...]
     choices: tuple[ChoiceView, ...]

@@ -19,7 +19,7 @@ from ._work import Progress, Work
 
 
 class Options(TypedDict, total=False):
-    """What is the same for all clusters, as `podstripe.compare` takes it."""
+    """Options that are passed to `podstripe.compare` for every cluster."""
 
     pod: str | None
     rack_aware: bool | None
@@ -39,14 +39,14 @@ def compare(
     require_readable: bool = False,
     **options: Unpack[Options],
 ) -> Fleet:
-    """Answer each choice for each snapshot, and write the table to `output`, whose name ends in .parquet or .csv.
+    """Evaluates each choice on each snapshot, and writes the table to `output` (.parquet or .csv).
 
-    Snapshots are a folder, a pattern, a URL of a store that fsspec knows, or several of them. A cluster that has a file
-    of its name in `plans` gets further rows, for the plan that is in there. What is done is kept beside the table, in a
-    file whose name ends in .journal: the next run computes only what is new. `progress` is called with the rows that
-    are there and all rows. With `require_readable`, raises `ValueError` and writes no table if no snapshot can be read.
+    `snapshots` is one or more directories, glob patterns or fsspec URLs. If `plans` contains a file named after a
+    cluster, that plan is evaluated in additional rows. Completed rows are saved in a .journal file next to the table,
+    so the next run computes only missing rows. `progress` is called with the completed and total row counts. With
+    `require_readable`, raises `ValueError` and writes no table if no snapshot can be read.
 
-    The rows are the same whatever runs them: by default, threads on all cores of this machine.
+    `engine` defaults to one local thread per core. All engines produce the same rows.
     """
     target = None if output is None else Path(output)
     if target is not None:

@@ -74,7 +74,7 @@ def find_snapshots(sources: Source | Sequence[Source], *, but: Collection[str] =
         every = _stored(source) if "://" in source else _local(source)
         files = [file for file in every if file.path not in left_out]
         if not files:
-            raise FileNotFoundError(2, "no snapshot there", source)
+            raise FileNotFoundError(2, "no snapshots found", source)
         found |= {file.path: file for file in files if not _is_hidden(file.name)}
     if not found:
         raise ValueError("snapshots: expected a folder, a pattern or files, got none")

@@ -75,6 +75,6 @@ def _pyarrow(path: Path) -> Any:
         import pyarrow
     except ModuleNotFoundError as missing:
         raise ModuleNotFoundError(
-            f"{path}: Parquet needs the package pyarrow: pip install pyarrow; a name that ends in .csv does without"
+            f"{path}: Parquet needs the package pyarrow: pip install pyarrow, or write a .csv file instead"
         ) from missing
     return pyarrow

@@ -1,4 +1,4 @@
-"""A running cluster, read through the admin client of a program.
+"""Reads a live cluster through your application's admin client.
 
     from kafka.admin import KafkaAdminClient
     from podstripe import audit
@@ -7,9 +7,9 @@
     cluster = read(KafkaAdminClient(bootstrap_servers="localhost:9092"))
     print(audit(cluster, cluster).verdict)
 
-`read` only describes and lists: it changes nothing. docs/kafka.md says what each client can tell.
+`read` never modifies the cluster. docs/kafka.md lists the data that each client provides.
 
-`CanaryPartitioner` and `CanaryAssignor` are for producers and consumers: docs/clients.md.
+`CanaryPartitioner` and `CanaryAssignor` are for producers and consumers; see docs/clients.md.
 """
 
 from __future__ import annotations
@@ -27,7 +27,7 @@ if TYPE_CHECKING:
 
 Part = Literal["brokers", "topics", "log_dirs", "groups"]
 PARTS: tuple[Part, ...] = ("brokers", "log_dirs", "topics", "groups")
-"""In the order in which they are read: a topic that is created meanwhile must not have logs that no topic explains."""
+"""All parts, in read order. Logs are read before topics so that a newly created topic does not appear stray."""
 
 _RETRY_SECONDS = 0.5
 
@@ -48,19 +48,19 @@ def __getattr__(name: str) -> Any:
 
 
 class Snapshot(str):
-    """What was read of a cluster, as one JSON document.
+    """The state of a cluster, as a JSON string.
 
-    It is text: every call that takes brokers, topics, log directories or groups as text reads its own part of it.
+    Pass it to any function that accepts brokers, topics, log directories or groups as a string.
     """
 
     __slots__ = ()
 
     def to_json(self) -> str:
-        """The document as plain text."""
+        """Returns the JSON document as a plain `str`."""
         return str(self)
 
     def redacted(self) -> Snapshot:
-        """The same cluster with the names of topics, groups and log directories replaced, to show it to others."""
+        """Returns a copy for sharing, with the names of topics, groups and log directories replaced."""
         return Snapshot(_native.call("snapshot", {"snapshot": str(self), "redact": True}))
 
     def __repr__(self) -> str:
@@ -70,14 +70,14 @@ class Snapshot(str):
 def read(
     admin: Any, parts: Collection[Part] = PARTS, *, progress: Callable[[str], None] | None = None, retry_for: float = 0
 ) -> Snapshot:
-    """Read a cluster through `KafkaAdminClient` of kafka-python or `AdminClient` of confluent-kafka.
+    """Reads a cluster through a kafka-python `KafkaAdminClient` or a confluent-kafka `AdminClient`.
 
-    Only the `parts` that are named are read. What the client cannot tell, or the user may not see, is named in the
-    document, and reports repeat it. `progress` is called with the name of what is read next. Errors of the connection
-    are those of the client.
+    Reads only the given `parts`. Data that the client does not support, or that the user has no permission to read, is
+    marked as unknown in the snapshot and in reports. `progress` is called with the name of each part before it is read.
+    Connection errors are raised as the client's own exceptions.
 
-    After a transient error, such as a broker that has just stopped, the read starts again if it can be expected to end
-    within `retry_for` seconds of the call.
+    After a transient error, such as a broker shutdown, the read is retried if it is expected to finish within
+    `retry_for` seconds of the call.
     """
     deadline = time.monotonic() + retry_for
 

@@ -16,13 +16,13 @@ from ..typing import CanaryLike
 
 
 class CanaryAssignor(AbstractPartitionAssignor):  # type: ignore[misc]
-    """Gives canary partitions to the canary members of a group, and the others to all other members.
+    """Assigns canary partitions to a group's canary members, and all other partitions to the remaining members.
 
         own = CanaryAssignor({"interval": 10}, is_canary=True)
         KafkaConsumer("orders", group_id="billing", partition_assignment_strategy=[own])
 
-    Every member of the group has such an assignor, each with its own `is_canary`. Both sides are assigned as Kafka's
-    group coordinator would do it. Members tell each other what they hold, so a rebalance moves little.
+    Every member must use this assignor and set its own `is_canary`. Each set of partitions is assigned as Kafka's
+    group coordinator would assign it. Members report their current partitions, so a rebalance moves few of them.
     """
 
     name = "podstripe-canary"
@@ -38,12 +38,12 @@ class CanaryAssignor(AbstractPartitionAssignor):  # type: ignore[misc]
         assign_partitions([{"id": "own", "canary": is_canary}], [], canary=canary, assignor=assignor)
 
     def metadata(self, topics: Any) -> Any:
-        """What a member says of itself as it joins."""
+        """Returns the subscription that this member sends when it joins the group."""
         own = json.dumps({"canary": self._is_canary, **self._held}).encode()
         return ConsumerProtocolSubscription(0, sorted(topics), own)
 
     def assign(self, cluster: Any, members: Any) -> Any:
-        """What the member that leads the group answers for all."""
+        """Returns the assignment for all members. Called on the group leader."""
         asked = [
             {
                 "id": member.member_id,
@@ -65,6 +65,6 @@ class CanaryAssignor(AbstractPartitionAssignor):  # type: ignore[misc]
         }
 
     def on_assignment(self, assignment: Any, generation: int) -> None:
-        """Keeps what the member was given, and when: it may miss a rebalance, and others then have its partitions."""
+        """Records the assignment with its generation, which identifies it as stale after a missed rebalance."""
         partitions = {topic: list(partitions) for topic, partitions in assignment.assigned_partitions}
         self._held = {"partitions": partitions, "generation": generation}

@@ -44,7 +44,7 @@ class _Route(NamedTuple):
 
 
 class CanaryPartitioner(Base):  # type: ignore[misc]
-    """Sends canary traffic to canary partitions alone, and all other traffic to the others.
+    """Sends canary traffic to canary partitions, and all other traffic to the remaining partitions.
 
         own = CanaryPartitioner({"interval": 10}, preserve_keys=True)
 
@@ -111,13 +111,13 @@ class CanaryPartitioner(Base):  # type: ignore[misc]
         serialized_value: bytes | None,
         cluster: Any,
     ) -> int:
-        """What a `KafkaProducer` of kafka-python asks for each record."""
+        """Returns the partition for a record. Called by kafka-python's `KafkaProducer`."""
         route = self._route(topic, len(cluster.partitions_for_topic(topic) or ()))
         size = len(serialized_value or b"")
         return self._next(route, serialized_key, size, lambda: cluster.available_partitions_for_topic(topic) or ())
 
     def __call__(self, key: bytes | None, partitions: Collection[int], available: Collection[int]) -> int:
-        """What an `AIOKafkaProducer` asks for each record."""
+        """Returns the partition for a record. Called by `AIOKafkaProducer`."""
         return self._next(self._route(None, len(partitions)), key, ENDS_BATCH, lambda: available)
 
     def produce(self, producer: Any, topic: str, value: Any = None, key: Any = None, **options: Any) -> None:

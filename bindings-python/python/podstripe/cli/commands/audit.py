@@ -14,14 +14,17 @@ from ..framework.request import Given
 ReplicationFactor = Annotated[
     int | None,
     typer.Option(
-        "--replication-factor", metavar="N", parser=integer, help="The replication factor that every topic should have."
+        "--replication-factor",
+        metavar="N",
+        parser=integer,
+        help="Expected replication factor of every topic. [default: not checked]",
     ),
 ]
 AllowEmpty = Annotated[
     bool,
     typer.Option(
         "--allow-empty",
-        help="Accept an empty listing: kafka-topics --unavailable-partitions prints nothing if all is well.",
+        help="Accept empty input, such as kafka-topics --unavailable-partitions prints for a healthy cluster.",
     ),
 ]
 
@@ -32,10 +35,10 @@ AllowEmpty = Annotated[
     cluster=("brokers", "current"),
 )
 def audit(given: Given, *, replication_factor: ReplicationFactor = None, allow_empty: AllowEmpty = False) -> Result:
-    """Audit the topics of a running cluster.
+    """Audit a cluster.
 
-    Finds partitions that break the canary rule, are offline, under min ISR or under-replicated, or are in fewer racks
-    than they could be, and brokers with too many leaders or replicas. A FILE may be - for standard input.
+    Finds partitions that violate the canary rule, are offline, under min ISR or under-replicated, or span too few
+    racks. Also finds brokers with too many leaders or replicas. Use - as a FILE to read standard input.
 
     \b
     Examples:
@@ -45,7 +48,7 @@ def audit(given: Given, *, replication_factor: ReplicationFactor = None, allow_e
       kafka-topics.sh --describe ... | podstripe audit --current - \\
           --brokers brokers.txt --min-insync-replicas 2
     \b
-    Exit codes: 0 fine, 1 errors or warnings (see --fail-on), 2 bad input.
+    Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
     """
     from ..reports.audit import write_audit
 

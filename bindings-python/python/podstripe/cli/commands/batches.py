@@ -17,16 +17,22 @@ from ..framework.options import CANARY, TOPICS, integer
 from ..framework.request import Given
 
 MaxPartitions = Annotated[
-    int | None, typer.Option("--max-partitions", metavar="N", parser=integer, help="The most partitions in a batch.")
+    int | None,
+    typer.Option(
+        "--max-partitions", metavar="N", parser=integer, help="Maximum partitions per batch. [default: no limit]"
+    ),
 ]
 Isolated = Annotated[
     Literal["first", "last"] | None,
-    typer.Option("--isolated", help="Move canary partitions before all others, or after them."),
+    typer.Option("--isolated", help="Move canary partitions before or after all other partitions."),
 ]
 OutputDir = Annotated[
     Path | None,
     typer.Option(
-        "--output-dir", "-o", metavar="DIR", help="Write each batch and its rollback there: batch-001.json and so on."
+        "--output-dir",
+        "-o",
+        metavar="DIR",
+        help="Write each batch (batch-001.json, ...) and its rollback plan to this directory.",
     ),
 ]
 
@@ -44,8 +50,8 @@ def batches(
 ) -> Result:
     """Split a plan into batches.
 
-    They are executed one after the other, and the limits apply to each. With --brokers, the whole plan is validated
-    too. A FILE may be - for standard input.
+    Batches are meant to be executed in order, and the limits apply to each batch. With --brokers, also validates the
+    whole plan. Use - as a FILE to read standard input.
 
     \b
     Examples:
@@ -54,7 +60,7 @@ def batches(
       podstripe isolate ... --reassignment-json \\
           | podstripe batches - --current describe.txt --max-partitions 50
     \b
-    Exit codes: 0 done, 1 errors or warnings (see --fail-on), 2 bad input.
+    Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
     """
     from ..reports.batches import write_batches
 
@@ -72,7 +78,7 @@ def _write(answer: Batches, folder: Path) -> Sequence[tuple[Path, Path]]:
         folder.mkdir(parents=True, exist_ok=True)
         if any(folder.glob("batch-*.json")):
             # Batches of two plans in one folder would be executed together.
-            raise CommandError(f"--output-dir {folder}: it has batches already; expected a new folder")
+            raise CommandError(f"--output-dir {folder}: the directory already contains batches; choose another")
         # All files are written before any is renamed, and the first batch appears last.
         with ExitStack() as staged:
             for number, batch in enumerate(answer.batches, 1):

@@ -13,7 +13,7 @@ from ..framework.options import RULES, TOPICS, WHAT_IF, Plot
 from ..framework.request import Given
 
 Groups = Annotated[
-    list[str] | None, typer.Option("--group", metavar="ID", help="A group whose coordinator to name. Can be repeated.")
+    list[str] | None, typer.Option("--group", metavar="ID", help="Show this group's coordinator. Can be repeated.")
 ]
 
 
@@ -34,9 +34,9 @@ def blast_radius(
 ) -> Result:
     """Show the blast radius of a set of brokers.
 
-    The set is a pod, a rack or a list. Counts the partitions with a replica or the leader there, and those that would
-    be offline or below min ISR without these brokers; the same for every pod and rack. With --brokers, also compares
-    other canary intervals and pod sizes. A FILE may be - for standard input.
+    Select the brokers by pod, rack or id. Counts the partitions that they host or lead, and those that would be offline
+    or below min ISR if they failed. With --brokers, also reports on every pod and rack and can compare other canary
+    intervals and pod sizes. Use - as a FILE to read standard input.
 
     \b
     Examples:
@@ -46,7 +46,7 @@ def blast_radius(
       podstripe blast-radius --current describe.txt --brokers brokers.txt \\
           --intervals 5,10,20 --pod-sizes 3,6 --plot exposure.svg
     \b
-    Exit codes: 0 done, 2 bad input.
+    Exit codes: 0 success, 2 bad input.
     """
     from ..reports.blast_radius import write_radius
 
@@ -59,7 +59,7 @@ def blast_radius(
             if value is not None:
                 raise CommandError(f"{option} needs --brokers")
         if "broker_ids" not in request:
-            raise CommandError("expected --broker-list, or --brokers to look at each pod and rack")
+            raise CommandError("expected --broker-list, or --brokers to report on each pod and rack")
     if plot is not None:
         # It draws the comparison.
         request.setdefault("what_if", {})

@@ -15,13 +15,13 @@ from ..framework.options import TOPICS, integer
 from ..framework.request import Given
 from ..io.files import name_of, read_text
 
-Keys = Annotated[list[str] | None, typer.Argument(metavar="KEY", help="Keys of records.", show_default=False)]
+Keys = Annotated[list[str] | None, typer.Argument(metavar="KEY", help="Record keys.", show_default=False)]
 Partitions = Annotated[
-    int, typer.Option("--partitions", metavar="N", parser=integer, help="How many partitions the topic has.")
+    int, typer.Option("--partitions", metavar="N", parser=integer, help="Number of partitions in the topic.")
 ]
 Traffic = Annotated[
     Literal["canary", "other"] | None,
-    typer.Option("--traffic", help="Whose records: those of canary clients, or of all others. Default: other."),
+    typer.Option("--traffic", help="Type of traffic that the keys belong to. [default: other]"),
 ]
 GrowTo = Annotated[
     int | None,
@@ -29,7 +29,7 @@ GrowTo = Annotated[
         "--grow-to",
         metavar="N",
         parser=integer,
-        help="Instead of keys: show how many keys move if the topic grows to N partitions.",
+        help="Show the share of keys that move if the topic grows to N partitions. Takes no KEY.",
     ),
 ]
 Hash = Annotated[
@@ -37,7 +37,7 @@ Hash = Annotated[
     typer.Option(
         "--hash",
         metavar="HASH",
-        help="The client's key hash: murmur2 (Java; default), crc32 (librdkafka) or murmur2-unsigned (Platformatic).",
+        help="Key hash: murmur2 (Java), crc32 (librdkafka) or murmur2-unsigned (Platformatic). [default: murmur2]",
     ),
 ]
 PreserveKeys = Annotated[
@@ -56,10 +56,10 @@ def partition_for(
     hash: Hash = None,
     preserve_keys: PreserveKeys = False,
 ) -> Result:
-    """Show which partitions keys go to.
+    """Show the partition for each key.
 
-    Producers that keep to the canary's split send canary traffic to canary partitions only, and all other traffic to
-    the others. Also shows the share of all keys that change partition when a producer adopts the partitioner.
+    The canary partitioner sends canary traffic to canary partitions and all other traffic to the remaining partitions.
+    Also shows the share of keys that change partition when a producer adopts it.
 
     \b
     Examples:
@@ -71,7 +71,7 @@ def partition_for(
 
     if grow_to is not None:
         if key or traffic:
-            raise CommandError("--grow-to speaks of all keys and all traffic; leave out keys and --traffic")
+            raise CommandError("--grow-to covers all keys and all traffic; omit the keys and --traffic")
         if preserve_keys:
             raise CommandError("--grow-to and --preserve-keys cannot be used together")
         growth = key_growth(partitions, grow_to, **given.request)
@@ -87,21 +87,23 @@ Members = Annotated[
     typer.Option(
         "--members",
         metavar="FILE",
-        help="The members of the group: what kafka-consumer-groups --describe --members --verbose prints, or JSON: "
+        help="Group members: the output of kafka-consumer-groups --describe --members --verbose, or JSON: "
         '[{"id": "a", "clientId": "app-1", "partitions": {"orders": [0]}}].',
     ),
 ]
 Assignor = Annotated[
     Literal["uniform", "range"] | None,
-    typer.Option("--assignor", help="The group's assignor: group.remote.assignor. Default: uniform."),
+    typer.Option("--assignor", help="Server-side assignor (group.remote.assignor). [default: uniform]"),
 ]
 ClientIds = Annotated[
     list[str] | None,
-    typer.Option("--canary-client-id", metavar="PREFIX", help="What client ids of canary members begin with."),
+    typer.Option("--canary-client-id", metavar="PREFIX", help="Client id prefix of canary members. Can be repeated."),
 ]
 InstanceIds = Annotated[
     list[str] | None,
-    typer.Option("--canary-instance-id", metavar="ID", help="The group.instance.id of a canary member."),
+    typer.Option(
+        "--canary-instance-id", metavar="ID", help="The group.instance.id of a canary member. Can be repeated."
+    ),
 ]
 
 
@@ -119,10 +121,11 @@ def assign(
     canary_client_id: ClientIds = None,
     canary_instance_id: InstanceIds = None,
 ) -> Result:
-    """Show which partitions a group's members get.
+    """Assign partitions to consumer group members.
 
-    As the group coordinator assigns them (KIP-848), with canary members kept to canary partitions and all other members
-    to the rest. Also what a bad build of the canary clients reaches. A FILE may be - for standard input.
+    Computes the assignment as the group coordinator does (KIP-848), but gives canary partitions to canary members and
+    all other partitions to the remaining members. Also shows the blast radius of a bad canary client build. Use - as a
+    FILE to read standard input.
 
     \b
     Examples:

@@ -15,13 +15,13 @@ from ..layout.page import Page, Span, Tone, printable
 
 @command(ending=("as_json",))
 def config(given: Given) -> Result:
-    """Show the options that are set for every call.
+    """Show the settings that apply to all commands.
 
-    A file podstripe.toml in the working directory, or the one that PODSTRIPE_CONFIG names, has them by their names. An
-    environment variable comes before it, and an option of the command line before both.
+    Settings are read from the file named by PODSTRIPE_CONFIG, or from podstripe.toml in the working directory. Its keys
+    are option names. Environment variables override the file, and command-line options override both.
 
     \b
-    Example of podstripe.toml:
+    Example podstripe.toml:
       pods = "pods.json"
       canary-name = "canary"
       canary-interval = 10
@@ -33,7 +33,7 @@ def config(given: Given) -> Result:
 
 def _write(page: Page, values: Mapping[str, str | None]) -> None:
     file = config_file()
-    page.paragraph(f"settings of {file}" if file else f"there is no {DEFAULT} here")
+    page.paragraph(f"settings from {file}" if file else f"no {DEFAULT} in the working directory")
     sources = [str(file) if name in from_file else variable(name) for name in SETTINGS]
     columns = [
         Column("option", [Span(f"--{name}") for name in SETTINGS]),

@@ -13,9 +13,9 @@ from ..framework.request import Given
 def diff(given: Given) -> Result:
     """Compare two assignments or plans.
 
-    Shows each partition that differs, with the reason, then the load of each broker before and after. Both sides may be
-    any text that shows replicas: describe, plans, --generate, kcat. One of them may be - for standard input; --half
-    applies to AFTER. With --brokers, shows what keeps a plan from finishing.
+    Shows each changed partition with the reason, then each broker's load before and after. Both inputs can be in any
+    format that lists replicas: --describe, --generate or kcat output, or a plan. One of them can be - for standard
+    input; --half applies to AFTER. With --brokers, also reports problems that prevent a plan from completing.
 
     \b
     Examples:

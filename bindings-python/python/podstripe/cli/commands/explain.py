@@ -19,7 +19,7 @@ ResonanceSeeds = Annotated[
         "--resonance",
         metavar="SEEDS",
         parser=integer,
-        help="How many other seeds to try, to see how even they would be; 0 for none. Default: 100.",
+        help="Number of other seeds to compare for balance; 0 disables the comparison. [default: 100]",
     ),
 ]
 
@@ -41,10 +41,10 @@ def explain(
     resonance: ResonanceSeeds = None,
     plot: Plot = None,
 ) -> Result:
-    """Explain why each replica is where it is.
+    """Explain the placement of each replica.
 
-    Places topics as `podstripe place` does with the same seed, explains the choice of each broker, and shows how evenly
-    other seeds would place the topics. Nothing is sent to a cluster. A FILE may be - for standard input.
+    Places topics as `podstripe place` does with the same seed, explains why each broker was chosen, and shows how
+    balanced the placement is with other seeds. Does not modify the cluster. Use - as a FILE to read standard input.
 
     \b
     Examples:
@@ -52,7 +52,7 @@ def explain(
           --partitions 20 --replication-factor 3 \\
           --canary-name canary --canary-interval 10 --seed 42
     \b
-      With a picture of brokers and partitions:
+      Plot brokers and partitions:
       podstripe explain ... --plot orders.svg
     """
     from ..reports.explain import write_reasons

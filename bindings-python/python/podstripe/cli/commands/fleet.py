@@ -18,51 +18,59 @@ if TYPE_CHECKING:
 
 Snapshots = Annotated[
     list[str],
-    typer.Argument(help="Folders, files, patterns or URLs of snapshots, one for each cluster.", show_default=False),
+    typer.Argument(help="Snapshots, one per cluster: directories, files, globs or URLs.", show_default=False),
 ]
 Factors = Annotated[
     Any,
     typer.Option(
-        "--replication-factors", metavar="N,N", parser=integers, help="Replication factors to change topics to."
+        "--replication-factors",
+        metavar="N,N",
+        parser=integers,
+        help="Target replication factors to compare. [default: unchanged]",
     ),
 ]
 Seeds = Annotated[
     Any,
     typer.Option(
-        "--seeds", metavar="N,N", parser=integers, help="Place all topics anew from these seeds, as generate does."
+        "--seeds",
+        metavar="N,N",
+        parser=integers,
+        help="Reassign all topics with these seeds, as generate does. [default: use the fewest moves]",
     ),
 ]
 BestOf = Annotated[
     int | None,
     typer.Option(
-        "--best-of", metavar="N", parser=integer, help="Try so many seeds from each on; the most even placement counts."
+        "--best-of",
+        metavar="N",
+        parser=integer,
+        help="Try N consecutive seeds from each seed and use the most balanced placement. [default: 1]",
     ),
 ]
-Internal = Annotated[bool, typer.Option("--internal-topics", help="Move Kafka's internal topics too.")]
+Internal = Annotated[bool, typer.Option("--internal-topics", help="Also move Kafka's internal topics.")]
 Plans = Annotated[
     str | None,
-    typer.Option(
-        "--plans", metavar="DIR", help="Also look at plans: files with the names of their clusters' snapshots."
-    ),
+    typer.Option("--plans", metavar="DIR", help="Also evaluate these plans, each named after its cluster's snapshot."),
 ]
 Table = Annotated[
     Path | None,
     typer.Option(
-        "--output", "-o", metavar="FILE", help="Write the table: a name that ends in .parquet or .csv. Can be resumed."
+        "--output", "-o", metavar="FILE", help="Write all rows to a .parquet or .csv file. Makes the run resumable."
     ),
 ]
 Workers = Annotated[
-    int | None, typer.Option("--threads", metavar="N", parser=integer, help="Default: one for each core.")
+    int | None,
+    typer.Option("--threads", metavar="N", parser=integer, help="Number of threads. [default: one per core]"),
 ]
 DaskAddress = Annotated[
-    str | None, typer.Option("--dask", metavar="ADDRESS", help="Run on the Dask cluster of this scheduler.")
+    str | None, typer.Option("--dask", metavar="ADDRESS", help="Run on the Dask cluster at this scheduler address.")
 ]
 RayAddress = Annotated[
-    str | None, typer.Option("--ray", metavar="ADDRESS", help="Run on this Ray cluster; auto is that of this machine.")
+    str | None, typer.Option("--ray", metavar="ADDRESS", help="Run on this Ray cluster; auto finds a running one.")
 ]
 FailOn = Annotated[
     Literal["error", "warning", "never"],
-    typer.Option("--fail-on", help="Exit with 1 if a row has an error, or (warning) if any row is not fine."),
+    typer.Option("--fail-on", help="Exit with 1 if any row has an error (error) or is not fine (warning)."),
 ]
 
 
@@ -86,20 +94,21 @@ def fleet(
     ray: RayAddress = None,
     fail_on: FailOn = "never",
 ) -> Result:
-    """Compare canary choices on many clusters.
+    """Compare canary settings across clusters.
 
-    Each snapshot is looked at with each interval, pod size and so on: how many partitions a canary deployment would
-    reach, and what it takes to get there. Prints the worst clusters first; --output has all rows. A cluster that cannot
-    be read is a row with its error. What is done is kept beside the table, so the same command goes on where it was
-    interrupted.
+    Evaluates every combination of interval, pod size and the other choices on each snapshot. Reports how many
+    partitions a canary deployment would affect and how much data must move, worst clusters first. --output writes all
+    rows, including error rows for unreadable clusters. Progress is saved next to the output file: repeat the command to
+    resume an interrupted run.
 
     \b
     Examples:
-      podstripe fleet snapshots/ --intervals 5,10,20 --pod-sizes 3,6 -o fleet.parquet
+      podstripe fleet snapshots/ --intervals 5,10,20 --pod-sizes 3,6 \\
+          -o fleet.parquet
       podstripe fleet 's3://kafka/*/today.json' --intervals 10 --pod-sizes 6 \\
           -o fleet.csv --dask tcp://scheduler:8786
     \b
-    Exit codes: 0 done, 1 see --fail-on, 2 bad input or no readable snapshot.
+    Exit codes: 0 success, 1 see --fail-on, 2 bad input or no readable snapshot.
     """
     only_one_of({"--threads": threads is not None, "--dask": dask is not None, "--ray": ray is not None})
     from ...fleet import choices, compare

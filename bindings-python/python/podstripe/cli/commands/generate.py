@@ -20,7 +20,7 @@ TopicsFile = Annotated[
     typer.Option(
         "--topics-to-move-json-file",
         metavar="FILE",
-        help='The topics to reassign, as for Kafka\'s tool: {"topics": [{"topic": "orders"}]}. Default: all.',
+        help='Topics to reassign, in Kafka\'s format: {"topics": [{"topic": "orders"}]}. [default: all]',
     ),
 ]
 ReplicationFactor = Annotated[
@@ -29,7 +29,7 @@ ReplicationFactor = Annotated[
         "--replication-factor",
         metavar="N",
         parser=integer,
-        help="Replicas per partition. Default: as many as each topic has.",
+        help="Replicas per partition. [default: unchanged]",
     ),
 ]
 
@@ -46,9 +46,9 @@ def generate(
 ) -> Result:
     """Propose a plan, as Kafka's --generate does.
 
-    On a terminal, shows what the plan would change. In a pipe, prints what kafka-reassign-partitions --generate prints,
-    byte for byte: the current assignment, to keep for a rollback, and the proposed one. Nothing is sent to a cluster. A
-    FILE may be - for standard input.
+    On a terminal, shows the changes in the plan. In a pipe, prints the current assignment (keep it for a rollback) and
+    the proposed one, in the exact format of kafka-reassign-partitions --generate. Does not modify the cluster. Use - as
+    a FILE to read standard input.
 
     \b
     Examples:
@@ -56,7 +56,7 @@ def generate(
       podstripe generate --brokers brokers.txt --current describe.txt \\
           --pods pods.json --canary-name canary --canary-interval 10
     \b
-      The plan for kafka-reassign-partitions.sh --execute:
+      Write a plan for kafka-reassign-partitions.sh --execute:
       podstripe generate ... --seed 42 --reassignment-json > plan.json
     """
     from ..reports.generate import write_proposal

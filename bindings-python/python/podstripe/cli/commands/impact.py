@@ -18,7 +18,7 @@ LogsFile = Annotated[
     typer.Option(
         "--logs",
         metavar="FILE",
-        help="Offsets, bytes and write rates of partitions at their leaders, as a JSON list.",
+        help="Offsets, sizes and write rates of partition leaders, as a JSON list.",
     ),
 ]
 UsableFile = Annotated[
@@ -33,32 +33,40 @@ LastTiered = Annotated[
     bool,
     typer.Option(
         "--follower-fetch-last-tiered-offset",
-        help="The brokers have follower.fetch.last.tiered.offset.enable (Kafka 4.3 and later).",
+        help="Assume that follower.fetch.last.tiered.offset.enable is set (Kafka 4.3 and later).",
     ),
 ]
 Cancel = Annotated[
-    bool, typer.Option("--cancel", help="The plan is given to kafka-reassign-partitions --cancel, not --execute.")
+    bool, typer.Option("--cancel", help="Estimate the cost of cancelling the plan instead of executing it.")
 ]
 ExposedBrokers = Annotated[
     str | None,
     typer.Option(
         "--exposed-broker-list",
         metavar="IDS",
-        help="The brokers whose blast radius is compared: 3,4,5. Default: the canary pod's.",
+        help="Brokers whose blast radius to compare, such as 3,4,5. [default: all pods with a rule]",
     ),
 ]
 PartitionsAdded = Annotated[
     list[str] | None,
-    typer.Option("--partitions-added", metavar="TOPIC", help="A topic that gets more partitions. Can be repeated."),
+    typer.Option(
+        "--partitions-added", metavar="TOPIC", help="Assume that this topic gains partitions. Can be repeated."
+    ),
 ]
 TopicsCreated = Annotated[
-    list[str] | None, typer.Option("--topic-created", metavar="TOPIC", help="A topic that is created. Can be repeated.")
+    list[str] | None,
+    typer.Option("--topic-created", metavar="TOPIC", help="Assume that this topic is created. Can be repeated."),
 ]
 TopicsDeleted = Annotated[
-    list[str] | None, typer.Option("--topic-deleted", metavar="TOPIC", help="A topic that is deleted. Can be repeated.")
+    list[str] | None,
+    typer.Option("--topic-deleted", metavar="TOPIC", help="Assume that this topic is deleted. Can be repeated."),
 ]
 GroupVersionRaised = Annotated[
-    bool, typer.Option("--group-version-raised", help="group.version is raised to the first release with hashes, 4.1.")
+    bool,
+    typer.Option(
+        "--group-version-raised",
+        help="Assume that group.version is raised to 4.1, the first release with topic hashes.",
+    ),
 ]
 DirectoryThrottle = Annotated[
     int | None,
@@ -66,7 +74,7 @@ DirectoryThrottle = Annotated[
         "--replica-alter-log-dirs-throttle",
         metavar="BYTES_PER_SECOND",
         parser=bytes_of,
-        help="The same for copies between the log directories of a broker.",
+        help="Throttle for moves between a broker's log directories.",
     ),
 ]
 
@@ -93,11 +101,11 @@ def impact(
     last_tiered: LastTiered = False,
     cancel: Cancel = False,
 ) -> Result:
-    """Show what executing a plan costs.
+    """Estimate the cost of executing a plan.
 
-    Replicas and bytes to copy and the minimum time, leader changes, groups whose epoch is bumped (KIP-1101), the blast
-    radius of a set of brokers before and after, isolation violations, and replicas left on the disks of offline
-    brokers. Sizes come from --log-dirs or --logs. A FILE may be - for standard input.
+    Reports the replicas and bytes to copy, the minimum duration, leader changes, group epoch bumps (KIP-1101), the
+    blast radius before and after, isolation violations, and stray replicas left on offline brokers. Sizes come from
+    --log-dirs or --logs. Use - as a FILE to read standard input.
 
     \b
     Examples:
@@ -105,13 +113,13 @@ def impact(
           --log-dirs log-dirs.txt --groups groups.json --throttle 10000000
       podstripe generate ... --reassignment-json | podstripe impact - ...
     \b
-    A row of --logs; only topic and partition are required:
+    Example --logs entry; only topic and partition are required:
       {"topic": "orders", "partition": 0, "logStart": 0, "localLogStart": 500,
        "logEnd": 1000, "highestRemote": 949, "localBytes": 10000,
        "segments": [[500, 9000], [950, 1000]], "writeRate": 200,
        "remote": true, "compact": false}
     \b
-    Exit codes: 0 done, 1 errors or warnings (see --fail-on), 2 bad input.
+    Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
     """
     from ..reports.impact import write_costs
 

@@ -14,7 +14,7 @@ from ..framework.request import Given
 
 NewPartitions = Annotated[
     int | None,
-    typer.Option("--partitions", metavar="N", parser=integer, help="New partitions of each topic."),
+    typer.Option("--partitions", metavar="N", parser=integer, help="Number of new partitions per topic."),
 ]
 ReplicationFactor = Annotated[
     int | None,
@@ -26,7 +26,7 @@ StartPartition = Annotated[
         "--start-partition",
         metavar="N",
         parser=integer,
-        help="To add partitions: how many the topic already has.",
+        help="Current partition count, when adding partitions to a topic. [default: 0]",
     ),
 ]
 TotalPartitions = Annotated[
@@ -35,12 +35,12 @@ TotalPartitions = Annotated[
         "--total-partitions",
         metavar="N",
         parser=integer,
-        help="Instead of --partitions: how many the topic will have in total.",
+        help="Final partition count. Alternative to --partitions.",
     ),
 ]
 Topics = Annotated[
     list[str],
-    typer.Option("--topic", metavar="NAME", help="A topic. Repeat to place several from one random stream."),
+    typer.Option("--topic", metavar="NAME", help="Topic to place. Repeat to place several topics with one seed."),
 ]
 BestOf = Annotated[
     int | None,
@@ -48,7 +48,7 @@ BestOf = Annotated[
         "--best-of",
         metavar="N",
         parser=integer,
-        help="Try N seeds and use the most even placement. Its seed is shown.",
+        help="Try N seeds and use the most balanced placement. Prints the chosen seed. [default: 1]",
     ),
 ]
 
@@ -71,8 +71,8 @@ def place(
 ) -> Result:
     """Place topics as Kafka's controller would.
 
-    Shows each partition's replicas, each broker's load, and how much of each topic the canary pod can hurt. Nothing is
-    sent to a cluster. A FILE may be - for standard input.
+    Shows each partition's replicas, each broker's load, and each topic's exposure to the canary pod. Does not modify
+    the cluster. Use - as a FILE to read standard input.
 
     \b
     Examples:
@@ -82,13 +82,13 @@ def place(
           --partitions 20 --replication-factor 3 \\
           --canary-name canary --canary-interval 10
     \b
-      As a plan for kafka-reassign-partitions.sh:
+      Write a plan for kafka-reassign-partitions.sh:
       podstripe place ... --seed 42 --reassignment-json > plan.json
     """
     from ..reports.place import write_placement
 
     if given.wanted == "--replica-assignment" and len(topic) > 1:
-        raise CommandError(f"--replica-assignment holds one topic; --topic is given {len(topic)} times")
+        raise CommandError(f"--replica-assignment supports one topic; --topic is given {len(topic)} times")
     topics = [Topic(name, partitions, replication_factor, start_partition, total_partitions) for name in topic]
     # The user can be asked for racks.
     placement = place_topics(topics=topics, best_of=best_of, require_racks=True, **given.request)

@@ -15,7 +15,7 @@ from ..framework.request import Given
 from ..io.files import name_of, read_text
 
 OptionalPlanFile = Annotated[
-    Path | None, typer.Option("--plan", metavar="FILE", help="A plan that is executed before the election.")
+    Path | None, typer.Option("--plan", metavar="FILE", help="Assume that this plan is executed first.")
 ]
 
 
@@ -28,8 +28,8 @@ OptionalPlanFile = Annotated[
 def elect(given: Given, *, plan: OptionalPlanFile = None) -> Result:
     """List partitions that need a leader election.
 
-    Another broker than the preferred leader leads them, now or after a plan. The output is for
-    kafka-leader-election. With --brokers, fenced brokers are not elected. A FILE may be - for standard input.
+    Lists the partitions that are not led by their preferred leader, now or after a plan, as input for
+    kafka-leader-election. With --brokers, fenced brokers are not elected. Use - as a FILE to read standard input.
 
     \b
     Examples:
@@ -51,10 +51,10 @@ def elect(given: Given, *, plan: OptionalPlanFile = None) -> Result:
 
 @command(needs=("plan", "current"), takes=("half", *TOPICS), cluster=("current",), ending=("as_json",))
 def rollback(given: Given) -> Result:
-    """Print the plan that undoes another one.
+    """Print the rollback plan for a plan.
 
-    --current must show the topics as they are before the plan is executed. The output is for kafka-reassign-partitions.
-    A FILE may be - for standard input.
+    --current must describe the topics before the plan is executed. Pass the output to kafka-reassign-partitions. Use -
+    as a FILE to read standard input.
 
     \b
     Examples:

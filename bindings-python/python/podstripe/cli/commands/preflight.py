@@ -14,11 +14,11 @@ from ..framework.request import Given
 
 Topics = Annotated[
     list[str] | None,
-    typer.Option("--topic", metavar="NAME", help="A topic to be created. Repeat for several."),
+    typer.Option("--topic", metavar="NAME", help="Planned topic. Can be repeated."),
 ]
 NewPartitions = Annotated[
     int | None,
-    typer.Option("--partitions", metavar="N", parser=integer, help="How many partitions each --topic gets."),
+    typer.Option("--partitions", metavar="N", parser=integer, help="Number of partitions per --topic."),
 ]
 Factors = Annotated[
     Any,
@@ -26,12 +26,12 @@ Factors = Annotated[
         "--replication-factor",
         metavar="N[,N]",
         parser=integers,
-        help="The replication factors to look at. If not given, 3. With --topic, that of the topics.",
+        help="Replication factors to check. With --topic, the replication factor of those topics. [default: 3]",
     ),
 ]
 WithoutInternal = Annotated[
     bool,
-    typer.Option("--without-internal-topics", help="Leave out __consumer_offsets and __transaction_state."),
+    typer.Option("--without-internal-topics", help="Exclude __consumer_offsets and __transaction_state."),
 ]
 
 
@@ -48,11 +48,11 @@ def preflight(
     replication_factor: Factors = None,
     without_internal_topics: WithoutInternal = False,
 ) -> Result:
-    """Check pods and the canary rule in advance.
+    """Check pods and the canary rule before use.
 
-    Shows whether replication factors fit, what happens to new topics while a whole pod is fenced or shutting down, the
-    exposure of each topic, and the resulting load. Topics come from --current or --topic. A FILE may be - for standard
-    input.
+    Shows whether there are enough brokers for each replication factor, what happens to new topics while a whole pod is
+    fenced or shutting down, each topic's exposure, and the resulting load. Topics come from --current or --topic. Use -
+    as a FILE to read standard input.
 
     \b
     Examples:
@@ -62,7 +62,7 @@ def preflight(
           --canary-name canary --canary-interval 10 \\
           --topic orders --partitions 20 --replication-factor 3
     \b
-    Exit codes: 0 fine, 1 errors or warnings (see --fail-on), 2 bad input.
+    Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
     """
     from ..reports.preflight import write_preflight
 

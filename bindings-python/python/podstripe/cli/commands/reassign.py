@@ -32,20 +32,20 @@ Arguments = dict[str, Any]
 ReplicationFactor = Annotated[
     int, typer.Option("--replication-factor", metavar="N", parser=integer, help="Replicas per partition.")
 ]
-MAX_MOVES = option(int | None, "max_moves", "The most new replicas in all.", metavar="N", parser=integer)
-INTERNAL_TOPICS = option(
-    bool, "internal_topics", "Change Kafka's internal topics too, such as __consumer_offsets.", False
+MAX_MOVES = option(
+    int | None, "max_moves", "Maximum number of replica moves. [default: no limit]", metavar="N", parser=integer
 )
+INTERNAL_TOPICS = option(bool, "internal_topics", "Include Kafka's internal topics, such as __consumer_offsets.", False)
 Partial = Annotated[
-    bool, typer.Option("--partial", help="If some partitions cannot reach the goal, make a plan for the others.")
+    bool, typer.Option("--partial", help="Skip partitions that cannot reach the goal and plan the rest.")
 ]
 
 FEW_MOVES = "The plan moves as few replicas as possible. "
 SHARED_HELP = """\
-The report shows what the plan changes and costs; nothing is sent to a cluster. A FILE may be - for standard input.
+Reports the plan's changes and costs. Does not modify the cluster. Use - as a FILE to read standard input.
 
 \b
-Exit codes: 0 done, 1 errors or warnings (see --fail-on), 2 bad input.
+Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
 """
 
 BROKERS = ("broker_list", "pod", "rack")
@@ -128,9 +128,9 @@ def _plan(plan: Callable[..., Reassigned], given: Given, arguments: Arguments) -
 
 @_planning(plan_isolation)
 def isolate(*, partial: Partial = False) -> Arguments:
-    """Bring existing topics under the canary rule.
+    """Apply the canary rule to existing topics.
 
-    Canary partitions move into the canary pod, and the others out of it.
+    Moves canary partitions into the canary pod and all other partitions out of it.
 
     \b
     Examples:
@@ -142,9 +142,9 @@ def isolate(*, partial: Partial = False) -> Arguments:
 
 @_planning(plan_drain, *BROKERS)
 def drain(*, partial: Partial = False) -> Arguments:
-    """Take all replicas from some brokers.
+    """Move all replicas off the given brokers.
 
-    To remove the brokers, pass --internal-topics too: replicas of internal topics stay on them otherwise.
+    Replicas of internal topics stay in place by default. Pass --internal-topics if you are decommissioning the brokers.
 
     \b
     Examples:
@@ -157,9 +157,9 @@ def drain(*, partial: Partial = False) -> Arguments:
 
 @_planning(plan_fill, *BROKERS)
 def fill() -> Arguments:
-    """Give new brokers their share of replicas.
+    """Move replicas onto new brokers.
 
-    They get as many as the other brokers have.
+    Moves replicas until the given brokers have as many as the other brokers.
 
     \b
     Examples:
@@ -171,9 +171,9 @@ def fill() -> Arguments:
 
 @_planning(plan_fix)
 def fix(*, partial: Partial = False) -> Arguments:
-    """Replace lost replicas, and use all racks.
+    """Replace lost replicas and fix rack spread.
 
-    Lost are replicas on brokers that are not registered, and all but one of several on the same broker.
+    A replica counts as lost if its broker is not registered or already hosts another replica of the partition.
 
     \b
     Examples:
@@ -184,7 +184,7 @@ def fix(*, partial: Partial = False) -> Arguments:
 
 @_planning(plan_replication_factor)
 def change_replication_factor(*, replication_factor: ReplicationFactor, partial: Partial = False) -> Arguments:
-    """Add or remove replicas of existing topics.
+    """Change the replication factor of topics.
 
     \b
     Examples:
@@ -196,10 +196,9 @@ def change_replication_factor(*, replication_factor: ReplicationFactor, partial:
 
 @_planning(plan_leaders, moves=False)
 def balance_leaders() -> Arguments:
-    """Let brokers lead equally many partitions.
+    """Balance preferred leaders.
 
-    Only the order of replicas changes, so nothing is copied. The new leaders lead once they are elected: see
-    podstripe elect.
+    Only reorders replicas, so no data is copied. The change takes effect after a leader election; see podstripe elect.
 
     \b
     Examples:

@@ -13,24 +13,25 @@ from ..framework.request import Given
 
 Strict = Annotated[
     bool,
-    typer.Option(
-        "--strict", help="Restart no two brokers together that share a partition, even with replicas to spare."
-    ),
+    typer.Option("--strict", help="Never restart two replicas of a partition together, even if min ISR allows it."),
 ]
 Margin = Annotated[
     int | None,
-    typer.Option("--margin", metavar="N", parser=integer, help="How many more than the minimum stay in sync."),
+    typer.Option("--margin", metavar="N", parser=integer, help="In-sync replicas to keep above min ISR. [default: 0]"),
 ]
 AtOnce = Annotated[
-    int | None, typer.Option("--at-once", metavar="N", parser=integer, help="How many brokers may be down together.")
+    int | None,
+    typer.Option("--at-once", metavar="N", parser=integer, help="Maximum brokers per step. [default: no limit]"),
 ]
 PodOrder = Annotated[
     list[str] | None,
-    typer.Option("--pod", metavar="NAME", help="The first pod. Repeat for the next ones. Default: the canary pod."),
+    typer.Option(
+        "--pod", metavar="NAME", help="Pod to restart first. Repeat to set the order. [default: the canary pod]"
+    ),
 ]
 Controller = Annotated[
     int | None,
-    typer.Option("--controller", metavar="ID", parser=integer, help="The active controller's broker, restarted last."),
+    typer.Option("--controller", metavar="ID", parser=integer, help="Active controller, which restarts last."),
 ]
 Voters = Annotated[
     Any,
@@ -38,7 +39,7 @@ Voters = Annotated[
         "--voters",
         metavar="IDS",
         parser=lambda text: [] if text == "none" else integers(text),
-        help="Voters of the KRaft quorum: 1,2,3, or none for ZooKeeper. Default: read from the cluster.",
+        help="KRaft quorum voters, such as 1,2,3, or none for ZooKeeper. [default: read from the cluster]",
     ),
 ]
 AllowDowntime = Annotated[
@@ -64,11 +65,11 @@ def rollout(
     voters: Voters = None,
     allow_downtime: AllowDowntime = False,
 ) -> Result:
-    """Order the brokers for a deployment.
+    """Plan a rolling restart.
 
-    The canary pod first, then the others; in each pod, groups of brokers that can be restarted together. No step takes
-    a partition offline or below its minimum in sync, or stops a majority of the quorum's voters. Brokers that cannot be
-    restarted yet are listed first, with the reason. A FILE may be - for standard input.
+    Starts with the canary pod, and groups each pod's brokers into steps that can restart together. No step takes a
+    partition offline or below min ISR, or stops a majority of the quorum voters. Brokers that cannot restart yet are
+    listed first, with the reason. Use - as a FILE to read standard input.
 
     \b
     Examples:
@@ -76,7 +77,7 @@ def rollout(
           --current describe.txt --canary-name canary --canary-interval 10
       podstripe rollout ... --strict --at-once 2
     \b
-    Exit codes: 0 fine, 1 errors or warnings (see --fail-on), 2 bad input.
+    Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
     """
     from ..reports.rollout import write_rollout
 

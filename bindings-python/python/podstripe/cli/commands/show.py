@@ -14,7 +14,7 @@ from ..framework.request import Given
 
 Kind = Annotated[
     ReadableFormat | None,
-    typer.Option("--format", metavar="FORMAT", help="The format of the text, if it cannot be detected."),
+    typer.Option("--format", metavar="FORMAT", help="Input format. [default: auto-detect]"),
 ]
 
 
@@ -22,7 +22,8 @@ Kind = Annotated[
 def show(given: Given, *, format: Kind = None) -> Result:
     """Show the output of Kafka's tools as tables.
 
-    Topics, with partitions that are offline, under min ISR or being reassigned; plans; brokers; log directories.
+    Shows topics, plans, brokers and log directories, and marks partitions that are offline, under min ISR or being
+    reassigned.
 
     \b
     Examples:
@@ -31,16 +32,16 @@ def show(given: Given, *, format: Kind = None) -> Result:
       podstripe show generate.txt --half proposed
       podstripe show describe.txt --json | jq .topics
     \b
-    It reads kafka-topics --describe; kafka-reassign-partitions --generate,
+    Reads kafka-topics --describe; kafka-reassign-partitions --generate,
     --execute and --list, its plans and its files; kafka-cluster list-endpoints;
     kafka-broker-api-versions; kafka-log-dirs; kcat -L with and without -J;
     brokers and topics as JSON; Cruise Control's load, state, brokerSets.json and
     proposals; topicctl; rpk cluster info; ZooKeeper's nodes.
-    Names for --format: snapshot, brokers, list-endpoints, api-versions,
+    Values for --format: snapshot, brokers, list-endpoints, api-versions,
     rpk-cluster-info, kcat, kcat-json, describe, state, zookeeper,
     cruise-control-state, list, reassignment, generate, execute, topics-to-move,
     broker-list, replica-assignment, log-dirs, broker-sets, proposals,
-    topicctl-partitions, topicctl. docs/texts.md says what each can show.
+    topicctl-partitions, topicctl. docs/texts.md describes each format.
     """
     from ..reports.show import write_document
 
@@ -49,22 +50,22 @@ def show(given: Given, *, format: Kind = None) -> Result:
     return Result(document, lambda page: write_document(page, document))
 
 
-To = Annotated[WritableFormat, typer.Option("--to", metavar="FORMAT", help="The format to write.")]
+To = Annotated[WritableFormat, typer.Option("--to", metavar="FORMAT", help="Output format.")]
 From = Annotated[
     ReadableFormat | None,
-    typer.Option("--from", metavar="FORMAT", help="The format of the text, if it cannot be detected."),
+    typer.Option("--from", metavar="FORMAT", help="Input format. [default: auto-detect]"),
 ]
 Topic = Annotated[
     str | None,
-    typer.Option("--topic", metavar="NAME", help="The topic to write. Default: all, if the format can hold them."),
+    typer.Option("--topic", metavar="NAME", help="Topic to convert. [default: all, if the format allows]"),
 ]
 
 
 @command(needs=("file",), takes=("half",), ending=())
 def convert(given: Given, *, to: To, from_: From = None, topic: Topic = None) -> Result:
-    """Convert a text to another format.
+    """Convert a file to another format.
 
-    Reads the output of any of Kafka's tools. Only the new text is written to standard output, so that it can be piped.
+    Reads the output of any of Kafka's tools. Writes only the converted data to standard output, so it can be piped.
 
     \b
     Examples:
@@ -73,10 +74,10 @@ def convert(given: Given, *, to: To, from_: From = None, topic: Topic = None) ->
       podstripe convert describe.txt --to replica-assignment --topic orders
       kcat -L -J -b b:9092 | podstripe convert - --to describe
     \b
-    Names for --to: brokers, describe, state, reassignment, generate,
+    Values for --to: brokers, describe, state, reassignment, generate,
     topics-to-move, broker-list, replica-assignment, log-dirs, broker-sets,
     proposals, topicctl, kcl, rpk, kafkactl.
-    Names for --from: see podstripe show --help.
+    Values for --from: see podstripe show --help.
     """
     given.names |= {"to": "--to", "topic": "--topic"}
     return Result(text=convert_text(**given.request, to=to, format=from_, topic=topic))

@@ -19,16 +19,16 @@ Redact = Annotated[bool, typer.Option("--redact", help="Replace the names of top
 
 @command(takes=CLUSTER_OPTIONS, ending=())
 def snapshot(given: Given, *, redact: Redact = False) -> Result:
-    """Save a running cluster as one file.
+    """Save a live cluster's state to a file.
 
-    Brokers, topics with configs and reassignments in flight, the sizes of replicas, and consumer groups. Other commands
-    take it with --snapshot. Nothing is changed in the cluster.
+    Saves brokers, topics and their configs, ongoing reassignments, replica sizes and consumer groups. Pass the file to
+    other commands with --snapshot. Does not modify the cluster.
 
     \b
     Examples:
       podstripe snapshot --bootstrap-server localhost:9092 -o cluster.json
       podstripe audit --snapshot cluster.json --pods pods.json
-      podstripe snapshot --snapshot cluster.json --redact -o for-others.json
+      podstripe snapshot --snapshot cluster.json --redact -o redacted.json
     """
     text = cluster_text(PARTS, **{name: given.request.get(name) for name in CLUSTER_OPTIONS})
     if text is None:

@@ -13,14 +13,14 @@ from ..framework.request import Given
 
 Incremental = Annotated[
     bool,
-    typer.Option("--incremental", help="--current shows only some topics: logs of others are unknown, not stray."),
+    typer.Option("--incremental", help="Treat --current as partial: logs of other topics are unknown, not stray."),
 ]
 AllTopics = Annotated[
-    bool, typer.Option("--all-topics", help="--current shows every topic of the cluster, though no internal one.")
+    bool, typer.Option("--all-topics", help="Treat --current as complete, even if it lists no internal topic.")
 ]
 AllowEmpty = Annotated[
     bool,
-    typer.Option("--allow-empty-metadata", help="Accept a --current without topics: then every log is stray."),
+    typer.Option("--allow-empty-metadata", help="Accept --current without topics, and report every log as stray."),
 ]
 
 
@@ -32,11 +32,11 @@ def strays(
     all_topics: AllTopics = False,
     allow_empty_metadata: AllowEmpty = False,
 ) -> Result:
-    """Find replicas on disk that Kafka does not know.
+    """Find stray replicas on disk.
 
-    Stray replicas use disk space until an operator deletes them (KIP-550). kafka-log-dirs does not show directories
-    that a broker has already renamed; a listing of the directories does. Nothing is deleted. A FILE may be - for
-    standard input.
+    A stray replica is on a broker's disk but not in the cluster metadata. It uses disk space until an operator deletes
+    it (KIP-550). kafka-log-dirs omits directories that a broker has already renamed; pass a directory listing to
+    include them. Does not delete anything. Use - as a FILE to read standard input.
 
     \b
     Examples:
@@ -44,11 +44,12 @@ def strays(
       kafka-log-dirs.sh --describe --bootstrap-server b:9092 \\
           | podstripe strays --current describe.txt --log-dirs -
     \b
-    A listing, with the topic's id where partition.metadata has one:
+    Example directory listing; topicId is optional (see partition.metadata):
       [{"broker": 3, "logDirs": [{"logDir": "/data", "logs": [
         {"dir": "orders-0", "size": 700, "topicId": "bxjS5OIkQJOH8Q7vbGtqxg"}]}]}]
     \b
-    Exit codes: 0 no stray, 1 strays, also renamed ones (--fail-on), 2 bad input.
+    Exit codes: 0 no strays, 1 strays, including renamed ones (see --fail-on),
+    2 bad input.
     """
     from ..reports.strays import write_strays
 

@@ -16,11 +16,11 @@ from ..framework.request import Given
     ending=("as_json", "everything"),
 )
 def topic_hash(given: Given) -> Result:
-    """Compute Kafka's hashes of topics and groups.
+    """Compute Kafka's topic and group hashes.
 
-    As Kafka 4.1 and later (KIP-1101): the hash of a topic covers its id, name, partitions and racks, that of a group
-    its topics' hashes. If it differs from the stored one, the group's epoch is bumped. A FILE may be - for standard
-    input.
+    Matches Kafka 4.1 and later (KIP-1101). A topic hash covers the topic's id, name, partitions and racks; a group hash
+    covers the hashes of the group's topics. Kafka bumps the group epoch when the group hash changes. Use - as a FILE to
+    read standard input.
 
     \b
     Examples:
@@ -31,6 +31,6 @@ def topic_hash(given: Given) -> Result:
     from ..reports.topic_hash import write_hashes
 
     if given.topics and "groups" in given.request:
-        raise CommandError("--groups: the hash of a group covers all of its topics; leave out --topic and the like")
+        raise CommandError("--groups: the hash of a group covers all of its topics; omit the topic filters")
     hashes = topic_hashes(**given.request)
     return Result(hashes, lambda page: write_hashes(page, hashes))

@@ -14,11 +14,11 @@ from ..framework.request import Given
     cluster=("brokers", "current"),
 )
 def validate(given: Given) -> Result:
-    """Check a plan before it is executed.
+    """Check a plan before executing it.
 
-    Finds duplicate replicas, brokers that do not exist or cannot take replicas, isolation violations, partitions in too
-    few racks, leader skew and more. Checks need their input: --brokers for brokers and racks, --pods and the canary
-    options for isolation, --current for what changes. A FILE may be - for standard input.
+    Finds duplicate replicas, unknown or ineligible brokers, isolation violations, partitions in too few racks, leader
+    skew and more. Broker and rack checks need --brokers, isolation checks need --pods and a rule, and checks against
+    the current assignment need --current. Use - as a FILE to read standard input.
 
     \b
     Examples:
@@ -27,7 +27,7 @@ def validate(given: Given) -> Result:
           --pods pods.json --canary-name canary --canary-interval 10
       podstripe generate ... --reassignment-json | podstripe validate - ...
     \b
-    Exit codes: 0 fine, 1 errors or warnings (see --fail-on), 2 bad input.
+    Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
     """
     from ..reports.validate import write_validation
 

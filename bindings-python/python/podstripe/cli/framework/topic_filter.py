@@ -50,7 +50,11 @@ class TopicFilter:
         with _time_limit():
             found = {name: [topic for topic in topics if accepts(topic)] for name, topics in names.items()}
         if not any(found.values()):
-            what = f"--topic-regex: no topic matches {self.topic_regex!r}" if self.topic_regex else "no topic is left"
+            what = (
+                f"--topic-regex: no topic matches {self.topic_regex!r}"
+                if self.topic_regex
+                else "the filters exclude every topic"
+            )
             raise CommandError(what)
         return found
 

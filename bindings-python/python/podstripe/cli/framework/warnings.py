@@ -16,7 +16,7 @@ def check_rules(warnings: Iterable[PlacementWarning | Cause | Finding | Note]) -
     """Refuse an answer whose rule counts nowhere: most likely its pod is misspelt."""
     for warning in warnings:
         if warning.code == UNKNOWN_POD:
-            raise CommandError(f"{warning.message} (--ignore-unknown-pod accepts it)")
+            raise CommandError(f"{warning.message} (pass --ignore-unknown-pod to allow this)")
 
 
 def write_remarks(page: Page, warnings: Iterable[PlacementWarning], notes: Iterable[Note]) -> None:

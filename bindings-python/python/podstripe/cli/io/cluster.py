@@ -40,5 +40,5 @@ def cluster_text(
         return None
     text = read_text("--snapshot", snapshot)
     if not SNAPSHOT.search(text):
-        raise CommandError(f"--snapshot {name_of(snapshot)}: expected what podstripe snapshot writes")
+        raise CommandError(f"--snapshot {name_of(snapshot)}: expected a file written by podstripe snapshot")
     return text

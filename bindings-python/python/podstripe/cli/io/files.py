@@ -52,7 +52,7 @@ def read_bytes(option: str, path: Path, limit: int) -> bytes:
     try:
         data = bytes_of(sys.stdin.buffer if path == STANDARD_INPUT else path, limit)
     except (BadGzipFile, EOFError) as error:
-        raise CommandError(f"{_source(option, path)}: not what gzip writes: {error}") from error
+        raise CommandError(f"{_source(option, path)}: not valid gzip: {error}") from error
     except OSError as error:
         raise CommandError(f"{_source(option, path)}: {error.strerror}") from error
     if len(data) > limit:
@@ -95,7 +95,9 @@ def read_json(option: str, path: Path) -> Any:
     try:
         return json.loads(text.removeprefix("\N{ZERO WIDTH NO-BREAK SPACE}"), object_pairs_hook=_object)
     except json.JSONDecodeError as error:
-        raise CommandError(f"{name}: line {error.lineno}: not JSON: {error.msg} (column {error.colno})") from error
+        raise CommandError(
+            f"{name}: line {error.lineno}: not valid JSON: {error.msg} (column {error.colno})"
+        ) from error
     except RecursionError as error:
         raise CommandError(f"{name}: lists and objects are nested too deeply") from error
     except ValueError as error:
@@ -106,5 +108,5 @@ def _object(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     found = dict(pairs)
     if len(found) < len(pairs):
         [(twice, _)] = Counter(name for name, _ in pairs).most_common(1)
-        raise ValueError(f"an object has {twice!r} twice")
+        raise ValueError(f"duplicate key {twice!r}")
     return found

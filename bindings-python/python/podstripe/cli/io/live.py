@@ -24,7 +24,7 @@ CONNECT_SECONDS, RECONNECT_SECONDS = 15, 1
 def read_live(server: str, config: Path | None, timeout: int | None, parts: Collection[str]) -> str:
     """Returns a snapshot with these parts."""
     if timeout is not None and timeout < 1:
-        raise CommandError(f"--timeout: expected seconds, at least 1, got {timeout}")
+        raise CommandError(f"--timeout: expected at least 1 second, got {timeout}")
     seconds = min(timeout or DEFAULT_SECONDS, 24 * 3600)
     options = _options(config)
     # Short enough that an unresponsive broker leaves time for another attempt.
@@ -55,7 +55,7 @@ def read_live(server: str, config: Path | None, timeout: int | None, parts: Coll
         except ConnectError as error:
             problem = str(error)
         except TimeoutError:
-            problem = f"still reading {stage} after {seconds} s; --timeout gives it longer"
+            problem = f"still reading {stage} after {seconds} s; increase --timeout"
         except (KafkaError, OSError) as error:
             problem = f"{security_failure(error) or words_of(error)}, while reading {stage}"
     raise CommandError(f"--bootstrap-server {server}: {problem}")

@@ -73,12 +73,12 @@ def _read(path: Path) -> dict[str, str]:
     except RecursionError as error:
         raise CommandError(f"{path}: lists and tables are nested too deeply") from error
     except ValueError as error:
-        raise CommandError(f"{path}: not TOML: {error}") from error
+        raise CommandError(f"{path}: not valid TOML: {error}") from error
     for name, value in found.items():
         if name not in SETTINGS:
             raise CommandError(f"{path}: unknown setting {name!r}; expected one of {', '.join(SETTINGS)}")
         if not isinstance(value, (str, int)) or isinstance(value, bool):
-            raise CommandError(f"{path}: {name}: expected text or an integer, got {reprlib.repr(value)}")
+            raise CommandError(f"{path}: {name}: expected a string or an integer, got {reprlib.repr(value)}")
         if "\0" in str(value):
-            raise CommandError(f"{path}: {name}: expected text without NUL characters")
+            raise CommandError(f"{path}: {name}: expected a string without NUL characters")
     return {name: str(value) for name, value in found.items()}

@@ -78,7 +78,7 @@ class _Converter:
         own: dict[str, Any] = {}
         for key, value in node.value:
             if not isinstance(key.value, str) or key.value in own:
-                raise self._error(key, "expected each key once, as text")
+                raise self._error(key, "keys must be unique strings")
             self._size += len(key.value)
             own[key.value] = self.convert(value, key.value)
         merged = own.pop("<<", [])

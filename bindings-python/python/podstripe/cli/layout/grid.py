@@ -63,7 +63,7 @@ def write_left_out(page: Page, columns: Sequence[Column], shown: Sequence[Column
     headings = [column.heading for column in shown]
     hidden = [column.heading for column in columns if column.heading not in headings and column.has_cells]
     if hidden:
-        page.paragraph(f"  no room for: {', '.join(hidden)}", Tone.QUIET)
+        page.paragraph(f"  hidden columns: {', '.join(hidden)}", Tone.QUIET)
 
 
 def fitted(page: Page, columns: Sequence[Column]) -> list[Column]:

@@ -58,7 +58,7 @@ def write_listing(
     write_left_out(page, every, table)
     hidden = len(rows) - len(picked)
     if hidden:
-        page.paragraph(f"  {hidden} of {counted(noun, len(rows))} left out; --all shows all", Tone.QUIET)
+        page.paragraph(f"  {hidden} of {counted(noun, len(rows))} hidden; use --all to show them", Tone.QUIET)
 
 
 def _wrapped(text: str, width: int) -> list[str]:

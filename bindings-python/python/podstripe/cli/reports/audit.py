@@ -19,16 +19,16 @@ def write_audit(page: Page, audit: Audit, brokers: Sequence[Broker], isolated: C
     write_verdict(page, audit, audit.not_checked)
     page.lines([BLANK])
     write_counts(page, "partitions", _counts(audit))
-    write_title(page, "balance", "over the eligible brokers of each set")
+    write_title(page, "balance", "across the eligible brokers of each set")
     write_listing(page, audit.balance, lambda rows: _balance(page, rows, isolated), noun="set")
-    write_load(page, audit.load, brokers, isolated, "of each broker")
+    write_load(page, audit.load, brokers, isolated, "per broker")
 
 
 def _counts(audit: Audit) -> list[Counted]:
     health, isolation = audit.health, audit.isolation
     counts = [Counted("all", health.partitions, Tone.LEADER)]
     if isolation.partitions.part or isolation.brokers.part:
-        pods = f"on {isolation.brokers.part} of {isolation.brokers.whole} brokers ({isolation.brokers.percent} %)"
+        pods = f"on {isolation.brokers.part} of {isolation.brokers.whole} brokers ({isolation.brokers.percent}%)"
         counts.append(Counted("isolated by a rule", isolation.partitions, remark=pods))
         counts.append(Counted("violating isolation", isolation.violations, Tone.BAD))
     return [
@@ -48,7 +48,7 @@ def _by_setting(health: Health) -> list[Counted]:
     """What `kafka-topics` counts as under min ISR, if that is more: the setting may ask for more than there are."""
     if health.under_min_isr_setting == health.under_min_isr:
         return []
-    remark = "as kafka-topics --under-min-isr-partitions lists them"
+    remark = "as listed by kafka-topics --under-min-isr-partitions"
     return [Counted("under min.insync.replicas", _known(health.under_min_isr_setting), Tone.WARNING, remark)]
 
 
@@ -70,7 +70,7 @@ def _extents(noun: str, rows: Sequence[SetBalance], of: Callable[[SetBalance], E
     """The least and the most loaded broker."""
     extents = [of(row) for row in rows]
     return [
-        Column(f"{noun} each", [Span(extent(one.min, one.max) if one else "") for one in extents], right=True),
+        Column(f"{noun}/broker", [Span(extent(one.min, one.max) if one else "") for one in extents], right=True),
         Column(
             f"fewest {noun} on",
             [_broker(one.min_broker if one else None) for one in extents],

@@ -37,7 +37,7 @@ def write_batches(
         write_not_checked(page, answer.not_checked)
     if files:
         plan, rollback = map(str, files[0])
-        following = ["the next batch, once --verify reports this one complete"] if len(files) > 1 else []
+        following = ["run the next batch once --verify reports this one complete"] if len(files) > 1 else []
         write_steps(page, plan, rollback, throttle, then=following)
 
 

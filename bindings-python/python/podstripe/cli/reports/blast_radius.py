@@ -23,7 +23,7 @@ def write_radius(page: Page, answer: BlastRadius, isolated: Collection[str]) -> 
         page.paragraph(_sentence(answer.set, answer.radius), Tone.TITLE)
         page.paragraph(_brokers(page, answer.set.brokers), Tone.QUIET)
         page.lines([BLANK])
-        write_counts(page, "if all of them fail", _facts(page, answer.radius))
+        write_counts(page, "if these brokers fail", _facts(page, answer.radius))
     else:
         page.paragraph(_overview(answer), Tone.TITLE)
     _write_sets(page, "pod", answer.pods, isolated)
@@ -31,10 +31,10 @@ def write_radius(page: Page, answer: BlastRadius, isolated: Collection[str]) -> 
         page.paragraph(f"  {_podless(page, answer.podless)}", Tone.WARNING)
     _write_sets(page, "rack", answer.racks, ())
     if answer.topics:
-        write_title(page, "topics", "those with a replica there")
+        write_title(page, "topics", "with a replica on these brokers")
         write_listing(page, answer.topics, _topic_columns, noun="topic")
     if answer.groups:
-        write_title(page, "groups", "the leader of a group's partition of __consumer_offsets coordinates it")
+        write_title(page, "groups", "coordinated by the leader of their __consumer_offsets partition")
         write_listing(page, answer.groups, lambda rows: _group_columns(rows, answer.set), noun="group")
     if answer.what_if:
         write_what_if(page, answer.what_if)
@@ -51,10 +51,10 @@ def name_of_set(failing: FailingSet) -> str:
 
 def _sentence(failing: FailingSet, radius: Radius) -> str:
     hosted = radius.hosted
-    share = f"{hosted.part} of {counted('partition', hosted.whole)} ({hosted.percent} %)"
-    without = "without it" if failing.name is not None or len(failing.brokers) == 1 else "without them"
+    share = f"{hosted.part} of {counted('partition', hosted.whole)} ({hosted.percent}%)"
+    without = "if it fails" if failing.name is not None or len(failing.brokers) == 1 else "if they fail"
     harm = f"{radius.offline.part} offline and {radius.below_min_isr.part} below min ISR {without}"
-    return f"{name_of_set(failing)} can hurt {share}: {radius.led.part} led there, {harm}"
+    return f"{name_of_set(failing)} can affect {share}: leader of {radius.led.part}; {harm}"
 
 
 def _brokers(page: Page, brokers: Sequence[int]) -> str:
@@ -65,32 +65,32 @@ def _brokers(page: Page, brokers: Sequence[int]) -> str:
 
 
 def _podless(page: Page, brokers: Sequence[int]) -> str:
-    return f"in no pod, so replicas of every pod's partitions may lie there: {_brokers(page, brokers)}"
+    return f"without a pod, so eligible for the partitions of every pod: {_brokers(page, brokers)}"
 
 
 def _overview(answer: BlastRadius) -> str:
     some = (*answer.pods, *answer.racks)
     of_all = counted("partition", some[0].partitions) if some else "no pods and no racks"
-    return f"{of_all}: what each pod and each rack could hurt" if some else of_all
+    return f"{of_all}: blast radius by pod and rack" if some else of_all
 
 
 def _facts(page: Page, radius: Radius) -> list[Counted]:
     facts = [
-        Counted("partitions with a replica there", radius.hosted, Tone.LEADER),
-        Counted("partitions led there now", radius.led, Tone.LEADER),
-        Counted("partitions with their preferred leader there", radius.preferred),
-        Counted("partitions with no replica elsewhere", radius.inside, Tone.WARNING),
+        Counted("partitions hosted", radius.hosted, Tone.LEADER),
+        Counted("partitions currently led", radius.led, Tone.LEADER),
+        Counted("partitions as preferred leader", radius.preferred),
+        Counted("partitions fully hosted", radius.inside, Tone.WARNING),
         Counted("partitions offline", radius.offline, Tone.BAD),
         Counted("partitions below min ISR", radius.below_min_isr, Tone.BAD),
         Counted("partitions at min ISR", radius.at_min_isr, Tone.WARNING),
-        Counted("partitions under min ISR already", radius.already_below_min_isr, Tone.WARNING),
-        Counted("topics with a replica there", radius.topics),
+        Counted("partitions already under min ISR", radius.already_below_min_isr, Tone.WARNING),
+        Counted("topics hosted", radius.topics),
         Counted("group coordinators", radius.group_coordinators),
         Counted("transaction coordinators", radius.transaction_coordinators),
         Counted("share coordinators", radius.share_coordinators),
     ]
     facts = [fact for fact in facts if not isinstance(fact.number, Share) or fact.number.whole]
-    for what, size in (("bytes of all replicas there", radius.bytes_hosted), ("bytes led there", radius.bytes_led)):
+    for what, size in (("bytes hosted", radius.bytes_hosted), ("bytes led", radius.bytes_led)):
         if size is not None and radius.bytes_total is not None:
             facts.append(Counted(what, size_cell(page, size), remark=f"of {size_text(page, radius.bytes_total)}"))
     return facts
@@ -99,7 +99,7 @@ def _facts(page: Page, radius: Radius) -> list[Counted]:
 def _write_sets(page: Page, noun: str, sets: Sequence[SetRadius], isolated: Collection[str]) -> None:
     if not any(row.name is not None for row in sets):
         return
-    write_title(page, f"by {noun}", "partitions, if all of its brokers fail")
+    write_title(page, f"by {noun}", "partitions affected if all of its brokers fail")
     write_listing(
         page,
         sets,
@@ -111,7 +111,7 @@ def _write_sets(page: Page, noun: str, sets: Sequence[SetRadius], isolated: Coll
             *share_columns("offline", rows, lambda row: row.offline, Tone.BAD),
             Column("below min ISR", [count_cell(row.below_min_isr.part, Tone.BAD) for row in rows], right=True),
             Column("at min", [count_cell(row.at_min_isr.part, Tone.WARNING) for row in rows], right=True),
-            Column("none elsewhere", [count_cell(row.inside.part) for row in rows], right=True, optional=True),
+            Column("fully hosted", [count_cell(row.inside.part) for row in rows], right=True, optional=True),
             Column("topics", [count_cell(row.topics.part) for row in rows], right=True, optional=True),
             *_coordinators(rows),
             *_bytes_column(page, rows),

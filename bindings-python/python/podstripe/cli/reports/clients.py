@@ -39,7 +39,7 @@ def write_growth(page: Page, growth: KeyGrowth) -> None:
         [
             Column("traffic", [Span(name) for name in rows]),
             Column("partitions", numbers(row.before for row in rows.values()), right=True),
-            Column("then", numbers(row.after for row in rows.values()), right=True),
+            Column("after", numbers(row.after for row in rows.values()), right=True),
             Column("keys that move", [_fraction(row.moved) for row in rows.values()], right=True),
             Column("%", [percent_cell(row.moved) for row in rows.values()], right=True),
         ],
@@ -57,14 +57,14 @@ def write_assigned(page: Page, assigned: Assigned) -> None:
     members = counted("member", len(assigned.members))
     page.paragraph(f"{counted('partition', partitions)} for {members}, {canaries} of them canary", Tone.TITLE)
     write_listing(page, assigned.members, _members, noun="member")
-    write_title(page, "reach", "what a bad build of the canary clients touches")
+    write_title(page, "blast radius", "impact of a bad canary client build")
     reaches = {"producers": assigned.radius.producers, "consumers": assigned.radius.consumers}
     write_table(
         page,
         [
-            Column("bad", [Span(name) for name in reaches]),
+            Column("clients", [Span(name) for name in reaches]),
             *share_columns("partitions", list(reaches.values()), lambda reach: reach.partitions, Tone.WARNING),
-            *share_columns("keys of others", list(reaches.values()), lambda reach: reach.other_keys, Tone.WARNING),
+            *share_columns("non-canary keys", list(reaches.values()), lambda reach: reach.other_keys, Tone.WARNING),
             Column("members", [count_cell(len(reach.members), Tone.WARNING) for reach in reaches.values()], right=True),
         ],
     )
@@ -77,7 +77,7 @@ def _members(rows: Sequence[AssignedMember]) -> list[Column]:
         Column("partitions", numbers(row.count for row in rows), right=True),
         Column("added", [count_cell(row.added, Tone.MOVING) for row in rows], right=True),
         Column("removed", [count_cell(row.removed, Tone.WARNING) for row in rows], right=True),
-        Column("which", [Span(_named(row)) for row in rows]),
+        Column("assignment", [Span(_named(row)) for row in rows]),
     ]
 
 

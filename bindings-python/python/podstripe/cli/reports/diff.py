@@ -23,13 +23,13 @@ def summary_line(summary: DiffSummary) -> str:
     replicas = counted("replica", summary.replicas_added)
     parts = [
         (summary.partitions_with_data_move, f"{summary.partitions_with_data_move} move ({replicas} to copy)"),
-        (summary.partitions_order_only, f"{summary.partitions_order_only} only change their order"),
+        (summary.partitions_order_only, f"{summary.partitions_order_only} reordered only"),
         (summary.directory_moves, f"{counted('replica', summary.directory_moves)} to another log directory"),
         (summary.unchanged, f"{summary.unchanged} unchanged"),
         (summary.preferred_leader_changes, leaders_change(summary.preferred_leader_changes)),
-        (summary.replication_factor_changes, f"{summary.replication_factor_changes} get another replication factor"),
-        (summary.only_before, f"{summary.only_before} are only before"),
-        (summary.only_after, f"{summary.only_after} are only after"),
+        (summary.replication_factor_changes, f"{summary.replication_factor_changes} with a new replication factor"),
+        (summary.only_before, f"{summary.only_before} only in BEFORE"),
+        (summary.only_after, f"{summary.only_after} only in AFTER"),
     ]
     said = ", ".join(text for count, text in parts if count)
     return f"{counted('partition', total)} on both sides: {said}" if said else "no partitions on either side"
@@ -60,7 +60,7 @@ def write_changes(page: Page, changes: Sequence[PartitionChange]) -> None:
         _change_columns,
         noun="partition",
         sentence=lambda row: Span(row.reason, TONES.get(row.change, Tone.NORMAL)),
-        about="why",
+        about="reason",
     )
 
 

@@ -65,7 +65,7 @@ def _write_sets(page: Page, topic: ExplainedTopic) -> None:
         lambda rows: [
             Column("", [Span(_confined(page, spec), _tone(spec.pod)) for spec, _, _ in rows]),
             Column("partitions", numbers(partitions for _, _, partitions in rows), right=True),
-            Column("in specs", numbers(count for _, count, _ in rows), right=True),
+            Column("specs", numbers(count for _, count, _ in rows), right=True),
             Column("racks", [Span(str(spec.racks) if has_racks else "") for spec, _, _ in rows], right=True),
             Column("eligible brokers", [Span(_eligible(page, spec)) for spec, _, _ in rows]),
         ],
@@ -103,7 +103,7 @@ def _write_replicas(page: Page, topic: ExplainedTopic, pods: dict[int, str | Non
         noun="replica",
         notable=(at for at, (partition, _, _) in enumerate(rows) if partition.pod is not None),
         sentence=lambda row: Span(printable(row[2].why)),
-        about="why",
+        about="reason",
     )
 
 
@@ -129,7 +129,7 @@ def _write_resonance(page: Page, resonance: Sequence[Resonance]) -> None:
         return
     seeds = resonance[0].seeds
     last = seeds.from_ + seeds.count - 1
-    each = f"load per broker with seeds {seeds.from_} to {last}: least, median, 95 %, most"
+    each = f"load per broker with seeds {seeds.from_} to {last}: min, median, p95, max"
     write_title(page, "other seeds", each)
     write_listing(
         page,

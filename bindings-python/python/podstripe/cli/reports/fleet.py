@@ -15,7 +15,7 @@ from .sections.brokers import NONE
 
 HEADINGS = {
     "interval": "interval",
-    "pod_size": "pod of",
+    "pod_size": "pod size",
     "replication_factor": "RF",
     "seed": "seed",
     "best_of": "best of",
@@ -35,13 +35,13 @@ def write_fleet(page: Page, fleet: Fleet, table: Path | None) -> None:
     )
     if table is not None:
         page.paragraph(f"all rows: {table}", Tone.QUIET)
-    write_title(page, "choices", "what a bad build on the canary pod can hurt, over all clusters that fit")
+    write_title(page, "choices", "exposure to the canary pod, across all clusters that fit")
     write_table(page, _choices(page, fleet.choices))
-    write_title(page, "clusters", "the worst first, each with the choice that leaves least to hurt")
+    write_title(page, "clusters", "worst first, each with its lowest-exposure choice")
     write_listing(page, fleet.clusters, lambda rows: _clusters(page, rows), noun="cluster")
     wrong = [view for view in fleet.clusters if view.error]
     if wrong:
-        write_title(page, "what does not fit or cannot be read", "the first reason of each cluster")
+        write_title(page, "errors", "the first error for each cluster")
         write_listing(page, wrong, lambda rows: [_names(rows)], noun="cluster", sentence=_why)
 
 
@@ -55,7 +55,7 @@ def _choices(page: Page, rows: Sequence[ChoiceView]) -> list[Column]:
         *asked,
         Column("fits", [_fitting(row.fitting, row.clusters) for row in rows], right=True),
         Column("% now", [_percent(row.reached_now, row.partitions) for row in rows], right=True),
-        Column("% then", [_percent(row.reached, row.partitions) for row in rows], right=True),
+        Column("% after", [_percent(row.reached, row.partitions) for row in rows], right=True),
         Column("replicas to copy", [_count(row.replicas_moved if row.fitting else None) for row in rows], right=True),
         Column(
             "bytes", [_bytes(page, row.bytes_moved if row.fitting else None) for row in rows], right=True, optional=True
@@ -70,7 +70,7 @@ def _clusters(page: Page, rows: Sequence[ClusterView]) -> list[Column]:
         Column("partitions", [_count(row.partitions) for row in rows], right=True),
         Column("fits", [_fitting(row.fitting, row.choices) for row in rows], right=True),
         Column("% now", [_percent(row.reached_now, row.partitions) for row in rows], right=True),
-        Column("% then", [_percent(row.reached, row.partitions) for row in rows], right=True),
+        Column("% after", [_percent(row.reached, row.partitions) for row in rows], right=True),
         Column("replicas to copy", [_count(row.replicas_moved) for row in rows], right=True),
         Column("bytes", [_bytes(page, row.bytes_moved) for row in rows], right=True, optional=True),
     ]

@@ -16,7 +16,7 @@ from .sections.brokers import cluster_line
 def write_proposal(page: Page, brokers: Sequence[Broker], generated: Generated, changes: Diff) -> None:
     """Write the changes, the load before and after, the remarks, and how to get the plan."""
     page.paragraph(cluster_line(brokers))
-    write_title(page, "the plan", counted("partition", len(unbuilt(generated.proposed, "partitions"))))
+    write_title(page, "plan", counted("partition", len(unbuilt(generated.proposed, "partitions"))))
     page.paragraph(summary_line(changes.summary))
     if partitions := unbuilt(changes, "partitions"):
         page.lines([BLANK])
@@ -25,6 +25,6 @@ def write_proposal(page: Page, brokers: Sequence[Broker], generated: Generated, 
     page.lines([BLANK])
     page.paragraph(f"seed {generated.seed}: the same seed gives the same plan")
     page.paragraph(
-        f"to get the plan, add --seed {generated.seed} --reassignment-json > plan.json; to get it with the current "
-        f"assignment for a rollback, --seed {generated.seed} --text > generate.txt"
+        f"to save the plan, add --seed {generated.seed} --reassignment-json > plan.json; to include the current "
+        f"assignment for a rollback, add --seed {generated.seed} --text > generate.txt"
     )

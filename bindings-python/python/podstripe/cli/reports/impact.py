@@ -24,7 +24,7 @@ from .sections.brokers import NONE
 from .sections.findings import verdict_line, write_findings, write_not_checked
 from .strays import RENAMED
 
-REACHED = ("a replica on them", "led by them", "all replicas on them", "below min ISR without them")
+REACHED = ("hosted", "led", "fully hosted", "below min ISR on failure")
 UNKNOWN_SIZE = "?"
 """Shown for an unknown size."""
 
@@ -65,21 +65,21 @@ def cost_facts(page: Page, impact: Impact, throttle: int | None) -> Iterable[Fac
         before, after = impact.exposure.before, impact.exposure.after
         yield Fact(
             "exposure",
-            f"{_named(impact.exposure.brokers)}: a replica of {before.any_replica} of "
+            f"{_named(impact.exposure.brokers)}: hosting {before.any_replica} of "
             f"{counted('partition', before.partitions)} -> {after.any_replica} of {after.partitions}",
             Tone.WARNING if after.any_replica > before.any_replica else Tone.NORMAL,
         )
     if impact.canary:
         broken = [violations(impact.canary.before), violations(impact.canary.after)]
         tone = Tone.BAD if broken[1] > broken[0] else Tone.WARNING if broken[1] else Tone.GOOD
-        yield Fact("canary", f"partitions that break the rule: {broken[0]} -> {broken[1]}", tone)
+        yield Fact("canary", f"isolation violations: {broken[0]} -> {broken[1]}", tone)
     if impact.directory_moves:
         sizes = [move.bytes for move in impact.directory_moves if move.bytes is not None]
         size = f", {size_text(page, sum(sizes))}" if sizes else ""
         seconds = impact.directories.seconds if impact.directories else None
         time = f", at least {timed(seconds)}" if seconds is not None else ""
         yield Fact(
-            "directories", f"{counted('replica', len(impact.directory_moves))} moved inside a broker{size}{time}"
+            "directories", f"{counted('replica', len(impact.directory_moves))} moved within a broker{size}{time}"
         )
     yield _strays_told(page, impact)
     if impact.disk.over:
@@ -104,26 +104,26 @@ def _copied(page: Page, impact: Impact) -> str:
     else:
         text += f", {size_text(page, copied.full_local)}"
         if copied.last_tiered not in (None, copied.full_local):
-            text += f", or {size_text(page, copied.last_tiered or 0)} from the last tiered offset on"
+            text += f", or {size_text(page, copied.last_tiered or 0)} starting from the last tiered offset"
         if copied.unknown:
-            text += f"; {counted('partition', len(copied.unknown))} of unknown size left out"
+            text += f"; {counted('partition', len(copied.unknown))} of unknown size not counted"
     if copied.retry_first:
-        text += f"; {len(copied.retry_first)} retry until their leader knows what is in remote storage"
+        text += f"; {len(copied.retry_first)} will retry until the leader has the remote log state"
     return text
 
 
 def _time(page: Page, impact: Impact, throttle: int | None) -> Fact:
     if impact.unfinished:
-        return Fact("time", f"never done: {counted('partition', impact.unfinished)} cannot finish", Tone.BAD)
+        return Fact("time", f"never completes: {counted('partition', impact.unfinished)} cannot finish", Tone.BAD)
     if not impact.moves.replica_adds and not impact.moves.replica_continues:
         return Fact("time", "none")
     if impact.time is None or throttle is None:
         return Fact("time", "unknown: pass --throttle", Tone.QUIET)
-    rate = f"{size_text(page, throttle)} a second"
+    rate = f"{size_text(page, throttle)} per second"
     if impact.bytes.full_local is None:
         return Fact("time", "unknown: pass --log-dirs", Tone.QUIET)
     if impact.time.seconds is None:
-        return Fact("time", f"never done: at {rate}, producers write faster than replicas are copied", Tone.BAD)
+        return Fact("time", f"never completes: at {rate}, producers write faster than replicas are copied", Tone.BAD)
     return Fact("time", f"at least {timed(impact.time.seconds)} at {rate}")
 
 
@@ -151,7 +151,7 @@ def _coordinators(leaders: LeaderChanges) -> Iterable[Fact]:
 
 
 def _only_reordered(count: int) -> str:
-    return "1 partition only changes its order" if count == 1 else f"{count} partitions only change their order"
+    return "1 partition is only reordered" if count == 1 else f"{count} partitions are only reordered"
 
 
 def _must_move(count: int) -> str:
@@ -163,7 +163,7 @@ def _groups(groups: Sequence[GroupImpact]) -> Fact:
     if not bumped:
         return Fact("groups", f"none of {len(groups)} is bumped by the plan", Tone.GOOD)
     most = sum(group.max_bumps or 0 for group in groups)
-    times = f", up to {most} {'time' if most == 1 else 'times'} in all" if most else ""
+    times = f", up to {most} {'time' if most == 1 else 'times'} in total" if most else ""
     return Fact("groups", f"{len(bumped)} of {len(groups)} bumped{times}", Tone.WARNING)
 
 
@@ -181,7 +181,7 @@ def violations(check: CanaryCheck) -> int:
 def _strays_told(page: Page, impact: Impact) -> Fact:
     left = impact.strays_left
     if not left:
-        return Fact("strays", "none left", Tone.GOOD)
+        return Fact("strays", "none", Tone.GOOD)
     known = [stray.size for stray in left if stray.size is not None]
     size = f", {size_text(page, sum(known))}" if known else ""
     return Fact("strays", f"{counted('replica', len(left))} left on offline brokers{size}", Tone.WARNING)
@@ -212,11 +212,11 @@ def _write_brokers(page: Page, brokers: Sequence[Broker], impact: Impact) -> Non
             Column("broker", [Span(str(broker), Tone.LEADER) for broker in picked], right=True),
             Column("pod", [Span(printable(pod(broker) or NONE) if has_pods else "") for broker in picked]),
             _bytes_column(page, "receives", [disk.peak_extra_by_broker.get(broker) for broker in picked]),
-            _bytes_column(page, "over free", [free.get(broker) for broker in picked], Tone.BAD),
+            _bytes_column(page, "free space", [free.get(broker) for broker in picked], Tone.BAD),
             _bytes_column(page, "freed", [disk.freed_by_broker.get(broker) for broker in picked]),
             _bytes_column(page, "left as stray", [disk.left_as_stray_by_broker.get(broker) for broker in picked]),
-            Column("time out", [_seconds(seconds, (broker, "out")) for broker in picked], right=True),
-            Column("time in", [_seconds(seconds, (broker, "in")) for broker in picked], right=True),
+            Column("send time", [_seconds(seconds, (broker, "out")) for broker in picked], right=True),
+            Column("receive time", [_seconds(seconds, (broker, "in")) for broker in picked], right=True),
         ],
         noun="broker",
     )
@@ -231,7 +231,7 @@ def _seconds(seconds: dict[tuple[int, str], int | None], key: tuple[int, str]) -
     if key not in seconds:
         return Span("")
     value = seconds[key]
-    return Span("never done", Tone.BAD) if value is None else Span(timed(value))
+    return Span("never completes", Tone.BAD) if value is None else Span(timed(value))
 
 
 def _write_groups(page: Page, impact: Impact) -> None:
@@ -284,7 +284,7 @@ def write_exposure(page: Page, impact: Impact) -> None:
         return
     before, after = exposure.before, exposure.after
     of = str(after.partitions) if before.partitions == after.partitions else f"{before.partitions}, {after.partitions}"
-    write_title(page, "exposure", f"of {of} partitions, to {_named(exposure.brokers)}")
+    write_title(page, "exposure", f"{of} partitions, measured on {_named(exposure.brokers)}")
     columns = [
         Column("partitions", [Span(name) for name in REACHED]),
         *before_and_after("", list(zip(_reached(before), _reached(after), strict=True)), growth=Tone.WARNING),
@@ -308,7 +308,7 @@ def _write_violations(page: Page, impact: Impact) -> None:
         return
     kinds = {
         "canary_outside": "canary partitions outside the pod",
-        "ordinary_inside": "others with a replica in the pod",
+        "ordinary_inside": "non-canary partitions with a replica in the pod",
     }
     for name, what in kinds.items():
         if partitions := unbuilt(impact.canary.after, name):
@@ -358,7 +358,7 @@ def _write_strays(page: Page, impact: Impact) -> None:
     left = impact.strays_left
     if not left:
         return
-    write_title(page, "left as stray", "removed from brokers that are offline")
+    write_title(page, "left as stray", "replicas removed from offline brokers")
     write_listing(
         page,
         left,

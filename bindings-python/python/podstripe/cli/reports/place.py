@@ -25,7 +25,7 @@ def write_placement(page: Page, brokers: Sequence[Broker], placement: Placement)
         page.lines([BLANK, (Span(topic.name, Tone.TITLE), Span(f": {_size(topic)}"), parts)])
         PartitionTable(page, roster, topic).write()
 
-    write_load(page, loads, brokers, isolated, "of each broker")
+    write_load(page, loads, brokers, isolated, "per broker")
 
     page.lines([BLANK])
     podless = sum(broker.pod is None for broker in brokers)
@@ -38,7 +38,7 @@ def write_placement(page: Page, brokers: Sequence[Broker], placement: Placement)
 def _size(topic: TopicPlacement) -> str:
     partitions = counted("partition", topic.partitions)
     if topic.start_partition:
-        partitions = f"{topic.partitions} more partitions from {topic.start_partition} on"
+        partitions = f"{topic.partitions} new partitions starting at {topic.start_partition}"
     return f"{partitions}, replication factor {topic.replication_factor}"
 
 
@@ -48,14 +48,14 @@ def _reach(topic: TopicPlacement, exposure: Exposure, podless: int) -> str:
     are = "is" if confined.part == 1 else "are"
     have = "has" if exposed.part == 1 else "have"
     partitions = counted("new partition" if topic.start_partition else "partition", confined.whole)
-    share = f"{confined.part} of {partitions} ({confined.percent} %)"
+    share = f"{confined.part} of {partitions} ({confined.percent}%)"
     text = f"{share} of {topic.name} {are} confined to pod {exposure.pod}"
     if podless:
         text += f" and {counted('broker', podless)} without a pod"
         if exposure.outside.part:
-            text += f" ({counted('partition', exposure.outside.part)} there)"
+            text += f" ({counted('partition', exposure.outside.part)} on those brokers)"
     if exposure.confined_of_all:
         text += f", {exposure.confined_of_all.part} of {exposure.confined_of_all.whole} in the whole topic"
     if exposed.part != confined.part:
-        text += f"; {exposed.part} ({exposed.percent} %) {have} a replica on its brokers"
+        text += f"; {exposed.part} ({exposed.percent}%) {have} a replica on its brokers"
     return text

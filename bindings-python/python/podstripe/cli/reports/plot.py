@@ -81,7 +81,7 @@ def plot_explanation(explained: Explanation, path: Path) -> None:
     isolated = sum(partition.pod is not None for partition in topic.partitions)
     _draw(
         path,
-        title=f"{cut(printable(topic.name), 60, '...')}: the brokers of each partition",
+        title=f"{cut(printable(topic.name), 60, '...')}: replica placement",
         facts=[
             counted("partition", len(topic.partitions)) + (f" ({isolated} isolated)" if isolated else ""),
             counted("broker", len(explained.brokers)),
@@ -113,20 +113,20 @@ def plot_rollout(order: Rollout, brokers: Sequence[Broker], path: Path) -> None:
         hint = f"step {column + 1}: {step.hosted.part} of {counted('partition', step.hosted.whole)}"
         for row in sorted({row_of[broker] for broker in step.brokers}):
             steps[row].append(column + 1)
-            lines = [f"{step.hosted.percent} %"]
+            lines = [f"{step.hosted.percent}%"]
             cells.append(Cell(row, column, "field", _strength(step.hosted.part, most), hint, lines))
     restarts = {row_of[waiting.broker]: "must wait" for waiting in order.waiting}
     restarts |= {row: extent(at[0], at[-1]) for row, at in steps.items()}
     _draw(
         path,
-        title="When each broker restarts",
+        title="Broker restart order",
         facts=[counted("broker", len(brokers)), counted("step", len(order.steps)), f"{len(order.waiting)} must wait"],
         heads=("pod", "rack", "broker", "state", "restarts in step"),
         rows=[(*name, restarts.get(row, NONE)) for row, name in enumerate(names)],
         axis="step",
         columns=range(1, len(order.steps) + 1),
         cells=cells,
-        legend=[("field", 1, "restarts; the stronger, the more partitions have a replica on the step's brokers (%)")],
+        legend=[("field", 1, "restart; color intensity shows the share of partitions hosted by the step's brokers")],
         width=3 * LINE,
     )
 
@@ -141,13 +141,13 @@ def plot_exposure(rows: Sequence[WhatIf], path: Path) -> None:
         inside, outside = row.isolated_replicas_per_broker, row.other_replicas_per_broker
         kind = "even" if row in even else "field" if row.fits else "unfit"
         remark = {"even": ["most even"], "unfit": ["does not fit"]}.get(kind, [])
-        lines = [f"{row.isolated.percent} %", f"pod {each(inside)}", f"others {each(outside)}", *remark]
+        lines = [f"{row.isolated.percent}%", f"pod {each(inside)}", f"others {each(outside)}", *remark]
         at = sizes.index(row.pod_size), intervals.index(row.interval)
         hint = f"interval {row.interval}, {counted('broker', row.pod_size)} in the pod"
         cells.append(Cell(*at, kind, _strength(row.isolated.part, most), hint, lines))
     _draw(
         path,
-        title="How much a canary pod exposes",
+        title="Exposure by canary interval and pod size",
         facts=[
             counted("broker", inside.whole + outside.whole),
             counted("partition", row.isolated.whole),
@@ -159,7 +159,7 @@ def plot_exposure(rows: Sequence[WhatIf], path: Path) -> None:
         columns=intervals,
         cells=cells,
         legend=[
-            ("field", 1, "isolated partitions in %; replicas on each broker of the pod, and on each of the others"),
+            ("field", 1, "share of isolated partitions; replicas per broker inside and outside the pod"),
             ("even", 1, "replicas are spread most evenly"),
             ("unfit", 1, "too few brokers for the replication factor, in the pod or outside"),
         ],
@@ -224,7 +224,9 @@ def _draw(
     _add(svg, "text", title, x=MARGIN, y=MARGIN + 14, class_="title")
     lines = [", ".join(facts)]
     if len(columns) > MOST_COLUMNS:
-        lines.append(f"Only the first {MOST_COLUMNS} of {len(columns)} {axis}s are drawn; --json has all.")
+        lines.append(
+            f"Only the first {MOST_COLUMNS} of {len(columns)} {axis}s are drawn; use --json for the full data."
+        )
     for at, line in enumerate(lines, 1):
         _add(svg, "text", line, x=MARGIN, y=MARGIN + 14 + at * LINE, class_="quiet")
 

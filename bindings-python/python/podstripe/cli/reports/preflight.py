@@ -13,7 +13,7 @@ from .sections.findings import write_verdict
 from .sections.shares import each, extent, name_cell, percent_cell, share_columns
 from .sections.what_if import write_what_if
 
-STATES = {"now": "as it is", "allFenced": "all fenced", "allShuttingDown": "all shutting down"}
+STATES = {"now": "current state", "allFenced": "all fenced", "allShuttingDown": "all shutting down"}
 OUTCOMES = {"confined": Tone.GOOD, "spills": Tone.WARNING, "fails": Tone.BAD}
 
 
@@ -41,7 +41,7 @@ def write_preflight(page: Page, looked: Preflight) -> None:
         write_title(page, "exposure", "isolated partitions")
         write_listing(page, looked.exposure, _exposure, noun="topic")
     if any(row.replicas for row in looked.load):
-        write_title(page, "load of these topics")
+        write_title(page, "load from these topics")
         write_table(page, _load(looked.load, ruled))
     if looked.what_if:
         write_what_if(page, looked.what_if)
@@ -99,8 +99,8 @@ def _exposure(rows: Sequence[TopicExposure]) -> list[Column]:
     return [
         Column("topic", [Span(printable(row.topic), Tone.LEADER) for row in rows]),
         Column("partitions", numbers(row.partitions for row in rows), right=True),
-        *share_columns("confined", rows, lambda row: row.isolated, Tone.ISOLATED),
-        Column("meant %", [percent_cell(row.intended) for row in rows], right=True),
+        *share_columns("isolated", rows, lambda row: row.isolated, Tone.ISOLATED),
+        Column("target %", [percent_cell(row.intended) for row in rows], right=True),
         Column("", [Span("internal" if row.internal else "", Tone.QUIET) for row in rows]),
     ]
 
@@ -113,7 +113,7 @@ def _load(rows: Sequence[PodLoad], ruled: set[str | None]) -> list[Column]:
         Column("partitions", numbers(row.partitions for row in rows), right=True),
         Column("replicas", numbers(row.replicas for row in rows), right=True),
         Column(
-            "replicas each",
+            "replicas/broker",
             [Span(extent(least, most)) for least, most in extents],
             right=True,
         ),
@@ -124,7 +124,7 @@ def _write_even(page: Page, looked: Preflight) -> None:
     even = looked.even
     if even is None:
         return
-    write_title(page, "even load", "replicas on each broker, with another interval")
+    write_title(page, "even load", "replicas per broker for other intervals")
     write_table(page, _intervals(page, even.intervals, even.best_interval))
     best = [
         *([f"interval {even.best_interval}"] if even.best_interval is not None else []),

@@ -25,7 +25,7 @@ def write_plan_report(
     page.paragraph(without_plan(planned) if costs is None else _answer(page, planned, costs), Tone.TITLE)
     if planned.remaining:
         page.paragraph(
-            f"{counted('partition', planned.remaining)} left for another plan: a limit is reached", Tone.WARNING
+            f"{counted('partition', planned.remaining)} left for another plan: a limit was reached", Tone.WARNING
         )
     if any(planned.counts.values()):
         page.lines([BLANK, (verdict_line(planned),), BLANK])
@@ -36,7 +36,7 @@ def write_plan_report(
         write_summary(page, list(cost_facts(page, costs, throttle)))
         write_not_checked(page, costs.not_checked)
         write_exposure(page, costs)
-        save = ["this command with --reassignment-json > plan.json,", "and again with --rollback-json > rollback.json"]
+        save = ["rerun with --reassignment-json > plan.json,", "and again with --rollback-json > rollback.json"]
         write_steps(page, "plan.json", "rollback.json", throttle, save=save)
 
 
@@ -45,7 +45,7 @@ def without_plan(planned: Reassigned) -> str:
     if planned.unreachable:
         count = sum(row.partitions for row in planned.unreachable)
         others = any(finding.code == "PLAN_WITHHELD" for finding in planned.findings)
-        hint = " (--partial plans the others)" if others else ""
+        hint = " (pass --partial to plan the rest)" if others else ""
         return f"no plan: {counted('partition', count)} cannot reach the goal{hint}"
     return "no plan: the limits allow no change" if planned.remaining else "nothing to change"
 

@@ -18,20 +18,20 @@ def write_rollout(page: Page, order: Rollout) -> None:
     brokers = sum(len(step.brokers) for step in order.steps)
     page.paragraph(f"{counted('broker', brokers)} in {counted('step', len(order.steps))}", Tone.TITLE)
     if order.down:
-        page.paragraph(f"fenced already, so in no step: {ids(order.down)}", Tone.QUIET)
+        page.paragraph(f"skipped because already fenced: {ids(order.down)}", Tone.QUIET)
     write_not_checked(page, order.not_checked)
     if order.findings:
         page.lines([BLANK])
         write_findings(page, order)
     if any(row.code == "RESTART_NEEDS_DOWNTIME" for row in order.findings) and order.waiting:
-        page.paragraph("--allow-downtime schedules the restarts that waiting cannot make safe", Tone.QUIET)
+        page.paragraph("pass --allow-downtime to schedule restarts that can never be safe", Tone.QUIET)
     if blocked := [row.broker for row in order.waiting if not row.count]:
         write_title(page, "must wait for the quorum or the canary pod", ids(blocked))
     if waiting := [row for row in order.waiting if row.count]:
-        write_title(page, "must wait", "their restart alone takes partitions below min ISR")
+        write_title(page, "must wait", "restarting any of these brokers takes partitions below min ISR")
         write_listing(page, waiting, lambda rows: _waiting(page, rows), noun="broker")
     if order.steps:
-        write_title(page, "steps", "the brokers of a step can be down together")
+        write_title(page, "steps", "brokers in the same step can restart together")
         numbered = list(enumerate(order.steps, 1))
         write_listing(page, numbered, _steps, noun="step")
 
@@ -40,7 +40,7 @@ def _waiting(page: Page, rows: Sequence[WaitingBroker]) -> list[Column]:
     return [
         Column("broker", [Span(str(row.broker), Tone.LEADER) for row in rows], right=True),
         Column("partitions", numbers(row.count for row in rows), right=True),
-        Column("such as", [Span(_partitions(row), Tone.WARNING) for row in rows]),
+        Column("examples", [Span(_partitions(row), Tone.WARNING) for row in rows]),
     ]
 
 

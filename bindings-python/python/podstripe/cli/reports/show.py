@@ -123,7 +123,7 @@ def _write_broker_sets(page: Page, sets: Sequence[BrokerSet]) -> None:
             Column("set", [Span(printable(row.broker_set_id) or '""', Tone.LEADER) for row in rows]),
             Column("size", numbers(len(row.broker_ids) for row in rows), right=True),
             Column("brokers", [Span(ids(row.broker_ids)) for row in rows]),
-            Column("what for", [Span(printable(row.doc or ""), Tone.QUIET) for row in rows]),
+            Column("description", [Span(printable(row.doc or ""), Tone.QUIET) for row in rows]),
         ],
         noun="broker set",
     )

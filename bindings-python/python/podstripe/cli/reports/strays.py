@@ -11,17 +11,14 @@ from ..layout.listing import numbers, without_repeats, write_listing
 from ..layout.page import BLANK, Page, Span, Tone, printable
 from ..layout.summary import write_title
 
-RENAMED = (
-    "When a broker that holds a stray replica starts, it renames its directory to end in -stray; that alone frees no "
-    "bytes."
-)
+RENAMED = "On startup, a broker adds the suffix -stray to the directory of a stray replica. This frees no disk space."
 
 REASONS = {
-    "no_topic_id": "no topic id on the disk",
+    "no_topic_id": "no topic id on disk",
     "unknown_topic": "no such topic",
-    "topic_id_mismatch": "of an earlier topic of this name",
+    "topic_id_mismatch": "from an earlier topic with this name",
     "unknown_partition": "no such partition",
-    "not_a_replica": "not among its replicas",
+    "not_a_replica": "not assigned to this broker",
 }
 
 
@@ -39,7 +36,7 @@ def write_strays(page: Page, found: Strays) -> None:
         _write_by_broker(page, found)
         page.lines([BLANK])
         page.paragraph(RENAMED, Tone.WARNING)
-    _write_logs(page, "already moved aside", found.already_moved, _state, Tone.WARNING)
+    _write_logs(page, "already renamed", found.already_moved, _state, Tone.WARNING)
     _write_logs(page, "unknown", found.unknown, _beyond, Tone.QUIET)
     _write_missing(page, found)
     _write_unscanned(page, found)
@@ -82,7 +79,7 @@ def _write_logs(page: Page, title: str, logs: Sequence[FoundLog], why: Callable[
         ],
         noun="log",
         sentence=lambda log: Span(f"{page.marks[tone]} {printable(why(log))}", tone),
-        about="why" if tone is Tone.BAD else "",
+        about="reason" if tone is Tone.BAD else "",
     )
 
 
@@ -94,7 +91,7 @@ def _write_by_broker(page: Page, found: Strays) -> None:
     by_broker = sorted(found.stray_bytes_by_broker.items())
     if len(by_broker) < 2:
         return
-    write_title(page, "brokers", "bytes of strays")
+    write_title(page, "brokers", "size of stray replicas")
     counts = {broker: sum(log.broker == broker for log in found.strays) for broker, _ in by_broker}
     write_listing(
         page,
@@ -126,7 +123,7 @@ def _write_missing(page: Page, found: Strays) -> None:
 def _write_unscanned(page: Page, found: Strays) -> None:
     if not found.unscanned:
         return
-    write_title(page, "not scanned", "nothing is known of what they hold")
+    write_title(page, "not scanned", "the contents of these directories are unknown")
     write_listing(
         page,
         found.unscanned,

@@ -13,4 +13,4 @@ from .sections.load import write_load
 def write_validation(page: Page, checked: Validation, brokers: Sequence[Broker], isolated: Collection[str]) -> None:
     """Write what was found, and the load of each broker."""
     write_verdict(page, checked, checked.not_checked)
-    write_load(page, checked.load, brokers, isolated, "of each broker, from the plan only")
+    write_load(page, checked.load, brokers, isolated, "per broker, from the plan only")

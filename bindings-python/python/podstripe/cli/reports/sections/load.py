@@ -81,12 +81,12 @@ def _write_by_rack(page: Page, roster: Roster, loads: Sequence[BrokerLoad]) -> N
     columns = [
         *_places(page, roster, [rack[0] for rack in shown]),
         Column("brokers", [Span(str(len(rack))) for rack in shown], right=True),
-        Column("leaders each", [_extent([load.leaders for load in rack]) for rack in shown], right=True),
-        Column("replicas each", [_extent([load.replicas for load in rack]) for rack in shown], right=True),
+        Column("leaders/broker", [_extent([load.leaders for load in rack]) for rack in shown], right=True),
+        Column("replicas/broker", [_extent([load.replicas for load in rack]) for rack in shown], right=True),
     ]
     write_table(page, columns)
     hidden = len(racks) - len(shown)
-    left_out = f", {hidden} of the {len(racks)} groups left out" if hidden else ""
+    left_out = f", {hidden} of the {len(racks)} groups hidden" if hidden else ""
     page.paragraph(f"  {counted('broker', len(loads))} by pod and rack{left_out}; --all shows every broker", Tone.QUIET)
 
 

@@ -84,7 +84,7 @@ def _largest_columns(page: Page, sizes: Sequence[ReplicaSize]) -> list[Column]:
     if page.plain:
         return [
             Column(name, numbers(size.partition for size in sizes), right=True),
-            Column("its bytes", numbers(size.size for size in sizes), right=True),
+            Column("partition bytes", numbers(size.size for size in sizes), right=True),
         ]
     cells = [Span(f"{size.partition}: {size_cell(page, size.size)}") for size in sizes]
     return [Column(name, cells, right=True, optional=True)]
@@ -100,7 +100,7 @@ def _state(page: Page, error: str | None, sizes: Sequence[ReplicaSize]) -> Span:
     lagging = sum(size.offset_lag > 0 for size in sizes)
     future = sum(size.is_future for size in sizes)
     words = [
-        *([f"{lagging} behind"] if lagging else []),
+        *([f"{lagging} lagging"] if lagging else []),
         *([f"{future} future"] if future else []),
     ]
     return Span(f"{page.marks[Tone.MOVING]} {', '.join(words)}" if words else "", Tone.MOVING)

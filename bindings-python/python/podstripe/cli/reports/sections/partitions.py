@@ -41,8 +41,8 @@ class PartitionTable:
         if hidden:
             marked = sum(self._isolated) - sum(self._is_isolated(id) for ids in shown for id in ids)
             self._page.paragraph(
-                f"  {hidden} of {len(self._ids)} partitions left out, {marked} of them marked "
-                f"{self._page.isolated}; --all shows all",
+                f"  {hidden} of {len(self._ids)} partitions hidden, {marked} of them marked "
+                f"{self._page.isolated}; use --all to show them",
                 Tone.QUIET,
             )
 

@@ -58,7 +58,7 @@ def _pair_columns(page: Page, pairs: Sequence[Pair]) -> list[Column]:
                 for (_, right), other in zip(pairs, differs, strict=True)
             ],
         ),
-        Column("log dirs now", [Span(log_dirs(left.log_dirs) if left else "", Tone.QUIET) for left, _ in pairs]),
+        Column("current log dirs", [Span(log_dirs(left.log_dirs) if left else "", Tone.QUIET) for left, _ in pairs]),
     ]
 
 
@@ -68,7 +68,7 @@ def _replicas(row: PlanPartition | None) -> str:
 
 def write_replicas(page: Page, replicas: Sequence[tuple[int, ...]]) -> None:
     """Write the replicas of a topic that is not named."""
-    page.paragraph(f"the replicas of a topic that is not named: {counted('partition', len(replicas))}")
+    page.paragraph(f"replicas of an unnamed topic: {counted('partition', len(replicas))}")
     page.lines([BLANK])
     write_listing(
         page,

@@ -102,7 +102,7 @@ def _topic_columns(page: Page, topics: Sequence[TopicState], ailing: dict[str, C
     return [
         Column("topic", [Span(printable(topic.name), Tone.LEADER) for topic in topics]),
         Column("partitions", [Span(_count(topic)) for topic in topics], right=True),
-        Column("replicas each", [Span(_factors(topic)) for topic in topics], right=True),
+        Column("RF", [Span(_factors(topic)) for topic in topics], right=True),
         Column("min ISR", [Span((topic.configs or {}).get(MIN_ISR, "")) for topic in topics], right=True),
         Column("", [_state(page, topic, ailing.get(topic.name, Counter())) for topic in topics]),
         Column("other configs", [Span(_configs(topic), Tone.QUIET) for topic in topics]),

@@ -20,16 +20,16 @@ def write_what_if(page: Page, rows: Sequence[WhatIf]) -> None:
     lines = {row.interval: row for row in rows}
     columns = [
         Column("interval", [Span(str(interval), Tone.LEADER) for interval in lines], right=True),
-        *share_columns("confined", list(lines.values()), lambda row: row.isolated),
+        *share_columns("isolated", list(lines.values()), lambda row: row.isolated),
         Column(
-            "topics without", [count_cell(row.topics_without.part, Tone.WARNING) for row in lines.values()], right=True
+            "topics missed", [count_cell(row.topics_without.part, Tone.WARNING) for row in lines.values()], right=True
         ),
         *(
             Column(f"pod of {size}", [cells[interval, size] for interval in lines], right=True, optional=True)
             for size in sizes
         ),
     ]
-    write_title(page, "what if", "replicas on each broker of the pod / outside, with another rule")
+    write_title(page, "what if", "replicas per broker inside / outside the pod, for other rules")
     write_table(page, columns)
     marks = [
         *([f"{page.marks[Tone.GOOD]} most even"] if even else []),
