@@ -94,8 +94,22 @@ def test_help_names_the_commands(arguments: tuple[str, ...]) -> None:
         *REASSIGNING,
     ):
         assert f"\n  {name} " in ended.out
-    assert "..." not in ended.out.split("Commands:")[1]
+    assert "..." not in ended.out.split("Inspect a cluster:")[1]
     assert "--install-completion" in ended.out
+
+
+def sections(*arguments: str) -> dict[str, str]:
+    """Returns the help text under each heading, unwrapped."""
+    blocks = (block.partition(":\n") for block in podstripe(*arguments, "--help").out.split("\n\n"))
+    return {heading: " ".join(text.split()) for heading, _, text in blocks}
+
+
+def test_help_has_headings_and_defaults() -> None:
+    assert "drain Move all replicas off the given brokers." in sections()["Plan a reassignment"]
+    place = sections("place")
+    assert "--bootstrap-server" in place["Live cluster"] and "--json" in place["Output"]
+    assert "--topic" in place["Options"] and "[default: striped]" in place["Options"]
+    assert "--json" in sections("config")["Options"], "a short list is not split"
 
 
 def test_help_of_place_has_examples_that_fit_a_terminal() -> None:

@@ -21,6 +21,7 @@ AUDIT = ("audit", "--brokers", BROKERS, "--current", DESCRIBE)
 def test_every_command_has_the_common_options(name: str) -> None:
     shown = podstripe(name, "--help").out
     assert "--color" in shown and re.search(r"-o, --output|--output-dir", shown)
+    assert all(len(line) <= 80 for line in shown.splitlines())
 
 
 def test_output_goes_to_a_file_if_the_command_ends_well(tmp_path: Path) -> None:

@@ -14,25 +14,29 @@ import typer
 
 from .. import InternalError, PlacementError
 from .errors import BAD_INPUT, BUG, CANNOT_WRITE, INTERRUPTED, PIPE_GONE, CommandError, option_hint
+from .framework.help import GroupedCommands, GroupedOptions
 from .io.settings import load_settings
 from .layout.page import say
 
-COMMANDS = {
-    **{name: name for name in ("snapshot", "place", "generate", "show", "diff", "validate")},
-    **dict.fromkeys(("isolate", "drain", "fill", "fix", "change-replication-factor", "balance-leaders"), "reassign"),
-    **{name: name for name in ("batches", "audit", "preflight")},
-    **{"blast-radius": "blast_radius", "rollout": "rollout", "explain": "explain", "impact": "impact"},
-    **{"fleet": "fleet", "strays": "strays", "topic-hash": "topic_hash"},
-    **{
-        "partition-for": "clients",
-        "assign": "clients",
-        "convert": "show",
-        "rollback": "plans",
-        "elect": "plans",
-        "config": "config",
-    },
+PLANNERS = ("isolate", "drain", "fill", "fix", "change-replication-factor", "balance-leaders")
+GROUPS = {
+    "Inspect a cluster": ("snapshot", "audit", "blast-radius", "strays", "topic-hash"),
+    "Place new topics": ("place", "explain"),
+    "Prepare a canary deployment": ("preflight", "fleet", "rollout"),
+    "Plan a reassignment": (*PLANNERS, "generate"),
+    "Review a plan": ("validate", "diff", "impact"),
+    "Prepare to execute a plan": ("batches", "rollback", "elect"),
+    "Route client traffic": ("partition-for", "assign"),
+    "Files and settings": ("show", "convert", "config"),
 }
-"""The module of each command, in the order of `--help`."""
+COMMANDS = {name: heading for heading, names in GROUPS.items() for name in names}
+"""The heading of each command, in the order of `--help`."""
+
+MODULES = {
+    **dict.fromkeys(PLANNERS, "reassign"),
+    **{"partition-for": "clients", "assign": "clients", "convert": "show", "rollback": "plans", "elect": "plans"},
+}
+"""Commands whose module has a different name."""
 
 
 def show_version(wanted: bool) -> None:
@@ -56,12 +60,13 @@ def podstripe(
 
 
 def application(words: Collection[str]) -> typer.Typer:
-    """The application, with the command that the words of the command line name, or with all commands.
+    """Returns the application with only the command named in `words`, or with all commands if none is named.
 
     Importing all of them takes a third of the time that a small audit does."""
     app = typer.Typer(
         name="podstripe",
         help="Kafka replica placement with broker pods and canary partitions (KIP-1095).",
+        cls=GroupedCommands,
         rich_markup_mode=None,
         pretty_exceptions_enable=False,
         context_settings={"help_option_names": ["-h", "--help"]},
@@ -69,8 +74,9 @@ def application(words: Collection[str]) -> typer.Typer:
     app.callback(invoke_without_command=True)(podstripe)
     named = next((word for word in words if not word.startswith("-")), None)
     for name in [named] if named in COMMANDS else COMMANDS:
-        module = import_module(f".commands.{COMMANDS[name]}", __package__)
-        app.command()(getattr(module, name.replace("-", "_")))
+        function = name.replace("-", "_")
+        module = import_module(f".commands.{MODULES.get(name, function)}", __package__)
+        app.command(cls=GroupedOptions, rich_help_panel=COMMANDS[name])(getattr(module, function))
     return app
 
 

@@ -19,7 +19,11 @@ from ..framework.request import Given
 MaxPartitions = Annotated[
     int | None,
     typer.Option(
-        "--max-partitions", metavar="N", parser=integer, help="Maximum partitions per batch. [default: no limit]"
+        "--max-partitions",
+        metavar="N",
+        parser=integer,
+        help="Maximum partitions per batch. [default: no limit]",
+        rich_help_panel="Limits",
     ),
 ]
 Isolated = Annotated[
@@ -33,6 +37,7 @@ OutputDir = Annotated[
         "-o",
         metavar="DIR",
         help="Write each batch (batch-001.json, ...) and its rollback plan to this directory.",
+        rich_help_panel="Output",
     ),
 ]
 

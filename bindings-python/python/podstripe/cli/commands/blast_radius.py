@@ -26,12 +26,7 @@ Groups = Annotated[
     cluster=("current", "brokers", "log_dirs"),
     ending=("as_json", "everything"),
 )
-def blast_radius(
-    given: Given,
-    *,
-    group: Groups = None,
-    plot: Plot = None,
-) -> Result:
+def blast_radius(given: Given, *, group: Groups = None, plot: Plot = None) -> Result:
     """Show the blast radius of a set of brokers.
 
     Select the brokers by pod, rack or id. Counts the partitions that they host or lead, and those that would be offline
@@ -63,10 +58,7 @@ def blast_radius(
     if plot is not None:
         # It draws the comparison.
         request.setdefault("what_if", {})
-    answer = count(
-        **request,
-        group_ids=group or None,
-    )
+    answer = count(**request, group_ids=group or None)
     if plot is not None:
         from ..reports.plot import plot_exposure
 

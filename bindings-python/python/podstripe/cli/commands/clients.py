@@ -107,12 +107,7 @@ InstanceIds = Annotated[
 ]
 
 
-@command(
-    needs=("current",),
-    takes=("canary_interval", *TOPICS),
-    cluster=("current",),
-    ending=("as_json", "everything"),
-)
+@command(needs=("current",), takes=("canary_interval", *TOPICS), cluster=("current",), ending=("as_json", "everything"))
 def assign(
     given: Given,
     *,

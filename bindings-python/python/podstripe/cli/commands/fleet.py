@@ -17,8 +17,7 @@ if TYPE_CHECKING:
     from ...fleet import Engine
 
 Snapshots = Annotated[
-    list[str],
-    typer.Argument(help="Snapshots, one per cluster: directories, files, globs or URLs.", show_default=False),
+    list[str], typer.Argument(help="Snapshots, one per cluster: directories, files, globs or URLs.", show_default=False)
 ]
 Factors = Annotated[
     Any,
@@ -55,7 +54,11 @@ Plans = Annotated[
 Table = Annotated[
     Path | None,
     typer.Option(
-        "--output", "-o", metavar="FILE", help="Write all rows to a .parquet or .csv file. Makes the run resumable."
+        "--output",
+        "-o",
+        metavar="FILE",
+        help="Write all rows to a .parquet or .csv file. Makes the run resumable.",
+        rich_help_panel="Output",
     ),
 ]
 Workers = Annotated[
@@ -70,7 +73,11 @@ RayAddress = Annotated[
 ]
 FailOn = Annotated[
     Literal["error", "warning", "never"],
-    typer.Option("--fail-on", help="Exit with 1 if any row has an error (error) or is not fine (warning)."),
+    typer.Option(
+        "--fail-on",
+        help="Exit with 1 if any row has an error (error) or is not fine (warning).",
+        rich_help_panel="Output",
+    ),
 ]
 
 

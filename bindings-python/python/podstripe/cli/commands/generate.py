@@ -26,10 +26,7 @@ TopicsFile = Annotated[
 ReplicationFactor = Annotated[
     int | None,
     typer.Option(
-        "--replication-factor",
-        metavar="N",
-        parser=integer,
-        help="Replicas per partition. [default: unchanged]",
+        "--replication-factor", metavar="N", parser=integer, help="Replicas per partition. [default: unchanged]"
     ),
 ]
 

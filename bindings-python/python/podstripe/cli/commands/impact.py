@@ -19,6 +19,7 @@ LogsFile = Annotated[
         "--logs",
         metavar="FILE",
         help="Offsets, sizes and write rates of partition leaders, as a JSON list.",
+        rich_help_panel="Input files",
     ),
 ]
 UsableFile = Annotated[
@@ -27,6 +28,7 @@ UsableFile = Annotated[
         "--usable-bytes",
         metavar="FILE",
         help='Free bytes by broker, as JSON: {"3": 5000000000}. Brokers that would receive more are reported.',
+        rich_help_panel="Input files",
     ),
 ]
 LastTiered = Annotated[

@@ -13,12 +13,10 @@ from ..framework.options import RULES, integer
 from ..framework.request import Given
 
 NewPartitions = Annotated[
-    int | None,
-    typer.Option("--partitions", metavar="N", parser=integer, help="Number of new partitions per topic."),
+    int | None, typer.Option("--partitions", metavar="N", parser=integer, help="Number of new partitions per topic.")
 ]
 ReplicationFactor = Annotated[
-    int | None,
-    typer.Option("--replication-factor", metavar="N", parser=integer, help="Replicas per partition."),
+    int | None, typer.Option("--replication-factor", metavar="N", parser=integer, help="Replicas per partition.")
 ]
 StartPartition = Annotated[
     int | None,
@@ -32,10 +30,7 @@ StartPartition = Annotated[
 TotalPartitions = Annotated[
     int | None,
     typer.Option(
-        "--total-partitions",
-        metavar="N",
-        parser=integer,
-        help="Final partition count. Alternative to --partitions.",
+        "--total-partitions", metavar="N", parser=integer, help="Final partition count. Alternative to --partitions."
     ),
 ]
 Topics = Annotated[
@@ -97,8 +92,6 @@ def place(
         placement,
         lambda page: write_placement(page, given.brokers, placement),
         streams={"--reassignment-json": placement.write_reassignment_json},
-        formats={
-            "--replica-assignment": placement.to_replica_assignment,
-        },
+        formats={"--replica-assignment": placement.to_replica_assignment},
         remarks=() if is_known else (f"seed {placement.seed}",),
     )

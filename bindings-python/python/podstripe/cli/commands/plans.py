@@ -20,10 +20,7 @@ OptionalPlanFile = Annotated[
 
 
 @command(
-    needs=("current",),
-    takes=("half", "brokers", *TOPICS, "kafka_version"),
-    cluster=("current", "brokers"),
-    ending=(),
+    needs=("current",), takes=("half", "brokers", *TOPICS, "kafka_version"), cluster=("current", "brokers"), ending=()
 )
 def elect(given: Given, *, plan: OptionalPlanFile = None) -> Result:
     """List partitions that need a leader election.
@@ -51,7 +48,7 @@ def elect(given: Given, *, plan: OptionalPlanFile = None) -> Result:
 
 @command(needs=("plan", "current"), takes=("half", *TOPICS), cluster=("current",), ending=("as_json",))
 def rollback(given: Given) -> Result:
-    """Print the rollback plan for a plan.
+    """Print a plan that reverts the given plan.
 
     --current must describe the topics before the plan is executed. Pass the output to kafka-reassign-partitions. Use -
     as a FILE to read standard input.

@@ -12,13 +12,9 @@ from ..framework.command import Result, command
 from ..framework.options import RULES, WHAT_IF, integer, integers
 from ..framework.request import Given
 
-Topics = Annotated[
-    list[str] | None,
-    typer.Option("--topic", metavar="NAME", help="Planned topic. Can be repeated."),
-]
+Topics = Annotated[list[str] | None, typer.Option("--topic", metavar="NAME", help="Planned topic. Can be repeated.")]
 NewPartitions = Annotated[
-    int | None,
-    typer.Option("--partitions", metavar="N", parser=integer, help="Number of partitions per --topic."),
+    int | None, typer.Option("--partitions", metavar="N", parser=integer, help="Number of partitions per --topic.")
 ]
 Factors = Annotated[
     Any,
@@ -30,16 +26,11 @@ Factors = Annotated[
     ),
 ]
 WithoutInternal = Annotated[
-    bool,
-    typer.Option("--without-internal-topics", help="Exclude __consumer_offsets and __transaction_state."),
+    bool, typer.Option("--without-internal-topics", help="Exclude __consumer_offsets and __transaction_state.")
 ]
 
 
-@command(
-    needs=("brokers",),
-    takes=("racks", "pods", "current", *RULES, *WHAT_IF),
-    cluster=("brokers", "current"),
-)
+@command(needs=("brokers",), takes=("racks", "pods", "current", *RULES, *WHAT_IF), cluster=("brokers", "current"))
 def preflight(
     given: Given,
     *,

@@ -117,10 +117,7 @@ def _plan(plan: Callable[..., Reassigned], given: Given, arguments: Arguments) -
     return Result(
         planned,
         lambda page: write_plan_report(page, given.brokers, planned, impact, costs.get("throttle")),
-        formats={
-            "--reassignment-json": planned.plan.to_json,
-            "--rollback-json": planned.rollback.to_json,
-        },
+        formats={"--reassignment-json": planned.plan.to_json, "--rollback-json": planned.rollback.to_json},
         remarks=remarks if planned.plan.partitions else [*remarks, without_plan(planned)],
         keeps_output=not planned.plan.partitions and bool(planned.unreachable or planned.remaining),
     )

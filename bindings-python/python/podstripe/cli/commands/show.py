@@ -13,8 +13,7 @@ from ..framework.options import TOPICS
 from ..framework.request import Given
 
 Kind = Annotated[
-    ReadableFormat | None,
-    typer.Option("--format", metavar="FORMAT", help="Input format. [default: auto-detect]"),
+    ReadableFormat | None, typer.Option("--format", metavar="FORMAT", help="Input format. [default: auto-detect]")
 ]
 
 
@@ -52,12 +51,10 @@ def show(given: Given, *, format: Kind = None) -> Result:
 
 To = Annotated[WritableFormat, typer.Option("--to", metavar="FORMAT", help="Output format.")]
 From = Annotated[
-    ReadableFormat | None,
-    typer.Option("--from", metavar="FORMAT", help="Input format. [default: auto-detect]"),
+    ReadableFormat | None, typer.Option("--from", metavar="FORMAT", help="Input format. [default: auto-detect]")
 ]
 Topic = Annotated[
-    str | None,
-    typer.Option("--topic", metavar="NAME", help="Topic to convert. [default: all, if the format allows]"),
+    str | None, typer.Option("--topic", metavar="NAME", help="Topic to convert. [default: all, if the format allows]")
 ]
 
 

@@ -12,15 +12,13 @@ from ..framework.command import Result, command
 from ..framework.request import Given
 
 Incremental = Annotated[
-    bool,
-    typer.Option("--incremental", help="Treat --current as partial: logs of other topics are unknown, not stray."),
+    bool, typer.Option("--incremental", help="Treat --current as partial: logs of other topics are unknown, not stray.")
 ]
 AllTopics = Annotated[
     bool, typer.Option("--all-topics", help="Treat --current as complete, even if it lists no internal topic.")
 ]
 AllowEmpty = Annotated[
-    bool,
-    typer.Option("--allow-empty-metadata", help="Accept --current without topics, and report every log as stray."),
+    bool, typer.Option("--allow-empty-metadata", help="Accept --current without topics, and report every log as stray.")
 ]
 
 

@@ -17,6 +17,25 @@ import typer
 from ..io.settings import SETTINGS, variable
 from .completion import brokers as known_brokers, topics as known_topics
 
+CANARY = ("canary_name", "canary_interval", "rule", "rules", "ignore_unknown_pod")
+RULES = (*CANARY, "disable_rack_aware")
+WHAT_IF = ("intervals", "pod_sizes")
+TOPICS = ("topic", "topic_regex", "exclude_topic", "exclude_internal")
+"""Options that are given together."""
+
+HEADINGS = {
+    "Input files": ("brokers", "racks", "pods", "current", "half", "log_dirs", "groups", "snapshot"),
+    "Live cluster": ("bootstrap_server", "command_config", "timeout"),
+    "Placement rules": RULES,
+    "Topic filters": (*TOPICS, "internal_topics"),
+    "Limits": ("max_moves", "max_moves_per_broker", "max_bytes"),
+    "Output": (
+        *("fail_on", "everything", "output", "color"),
+        *("as_json", "as_reassignment", "as_rollback", "as_argument", "as_text"),
+    ),
+}
+"""The shared options under each heading of `--help`."""
+
 
 def integer(text: str) -> int:
     """A decimal integer: no 1.0, no 1_000, no spaces."""
@@ -68,7 +87,7 @@ def _svg(path: Path | None) -> Path | None:
 
 Plot = Annotated[
     Path | None,
-    typer.Option("--plot", metavar="FILE.svg", callback=_svg, help="Also write an SVG plot to this file."),
+    typer.Option("--plot", metavar="FILE.svg", callback=_svg, help="Also write an SVG plot.", rich_help_panel="Output"),
 ]
 
 
@@ -87,6 +106,7 @@ def option(kind: Any, name: str, help: str, default: Any = None, **more: Any) ->
     flag = more.pop("flag", f"--{name.replace('_', '-')}")
     if flag.removeprefix("--") in SETTINGS:
         more |= {"envvar": variable(flag.removeprefix("--")), "show_envvar": False}
+    more["rich_help_panel"] = next((heading for heading, names in HEADINGS.items() if name in names), None)
     declared = Annotated[kind, typer.Option(flag, *more.pop("short", ()), help=help, **more)]
     return Parameter(name, Parameter.KEYWORD_ONLY, default=default, annotation=declared)
 
@@ -123,7 +143,7 @@ _DECLARED = (
     ),
     _file("log_dirs", "Replica sizes: the output of kafka-log-dirs --describe."),
     _file("groups", 'Consumer groups and their topics, as JSON: [{"id": "billing", "topics": ["orders"]}].'),
-    option(str | None, "canary_name", "Name of the canary pod.", metavar="POD"),
+    option(str | None, "canary_name", "Name of the canary pod. [default: canary-broker]", metavar="POD"),
     _number("canary_interval", "Place every Nth partition of a topic in the canary pod and keep the others out of it."),
     option(
         list[str] | None,
@@ -138,13 +158,11 @@ _DECLARED = (
     option(
         str | None,
         "kafka_version",
-        "Kafka version, which determines when a reassignment completes. [default: the cluster's if known, else 4.4]",
+        "Kafka version, such as 4.2; affects when moves complete. [default: the cluster's if known, else the latest]",
         metavar="VERSION",
     ),
     option(
-        Literal["current", "proposed"] | None,
-        "half",
-        "Assignment to read from the output of --generate or --execute.",
+        Literal["current", "proposed"] | None, "half", "Assignment to read from the output of --generate or --execute."
     ),
     _number("seed", "Seed for reproducible placement. [default: random, and printed]"),
     option(
@@ -244,9 +262,3 @@ _DECLARED = (
 
 SHARED = {declared.name: declared for declared in _DECLARED}
 """The options, by the names of their variables."""
-
-CANARY = ("canary_name", "canary_interval", "rule", "rules", "ignore_unknown_pod")
-RULES = (*CANARY, "disable_rack_aware")
-WHAT_IF = ("intervals", "pod_sizes")
-TOPICS = ("topic", "topic_regex", "exclude_topic", "exclude_internal")
-"""Options that are given together."""

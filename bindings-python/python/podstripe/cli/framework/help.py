@@ -1,0 +1,42 @@
+"""Plain-text help with headings. typer shows `rich_help_panel` only in rich mode, which draws boxes and is slower."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from typer.core import TyperCommand, TyperGroup
+
+from .options import HEADINGS
+
+MAX_UNGROUPED = 10
+
+
+class GroupedCommands(TyperGroup):
+    """Lists commands under their headings."""
+
+    def format_commands(self, ctx: Any, formatter: Any) -> None:
+        width = max(map(len, self.commands))
+        sections: dict[str, list[tuple[str, str]]] = {}
+        for name, command in self.commands.items():
+            row = name.ljust(width), command.get_short_help_str(formatter.width)
+            sections.setdefault(getattr(command, "rich_help_panel", "Commands"), []).append(row)
+        _write(formatter, sections)
+
+
+class GroupedOptions(TyperCommand):
+    """Lists a command's own options, then the shared ones under their headings."""
+
+    def format_options(self, ctx: Any, formatter: Any) -> None:
+        sections: dict[str, list[tuple[str, str]]] = {name: [] for name in ("Arguments", "Options", *HEADINGS)}
+        for param in self.get_params(ctx):
+            heading = getattr(param, "rich_help_panel", None) if len(self.params) > MAX_UNGROUPED else None
+            if row := param.get_help_record(ctx):
+                sections[heading or f"{param.param_type_name.title()}s"].append(row)
+        _write(formatter, sections)
+
+
+def _write(formatter: Any, sections: dict[str, list[tuple[str, str]]]) -> None:
+    for heading, rows in sections.items():
+        if rows:
+            with formatter.section(heading):
+                formatter.write_dl(rows)
