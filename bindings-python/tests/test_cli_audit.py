@@ -90,7 +90,7 @@ class TestPreflight:
         assert "\n       3  canary         3         3      1      0  + fits\n" in ended.out
         assert "  canary  all fenced         x fails     " in ended.out
         assert "  canary  all shutting down  ! spills    " in ended.out
-        assert "\n  orders          20         2  10       10\n" in ended.out
+        assert "\n  orders          20         2  10        10\n" in ended.out
         assert "\n  canary        3           2         6              2\n" in ended.out
         assert "  most even: interval 2, or 3 brokers in the pod\n" in ended.out
 
@@ -110,8 +110,8 @@ class TestPreflight:
 
     def test_topics_as_they_stand(self) -> None:
         ended = podstripe("preflight", "--brokers", KIP, *CANARY[:3], 2, "--current", DESCRIBE)
-        assert "\n  pay-ments.v1                  4         2  50       50\n" in ended.out
-        assert "\n  __consumer_offsets           50        25  50       50  internal\n" in ended.out
+        assert "\n  pay-ments.v1                  4         2  50        50\n" in ended.out
+        assert "\n  __consumer_offsets           50        25  50        50  internal\n" in ended.out
 
     def test_json_is_the_library_s(self) -> None:
         looked = library.preflight(
@@ -159,7 +159,7 @@ class TestBlastRadius:
         assert re.search(r"^  partitions currently led +2  20   10$", ended.out, re.M)
         assert re.search(r"^  partitions as preferred leader +2  20   10$", ended.out, re.M)
         assert "\n  stable        3      18  90   18  90       18  90             18       0 " in ended.out
-        assert "\n         2        10  50               0  + 10.0 / 10.0\n" in ended.out
+        assert "\n         2        10  50              0  + 10.0 / 10.0\n" in ended.out
 
     @pytest.mark.parametrize(
         ("options", "sentence"),
@@ -235,7 +235,7 @@ class TestOnATerminal:
         plan.write_text(fleet)
         job = ("blast-radius", "--brokers", FLEET, "--current", plan)
         assert "hidden columns: pod of 15, " in plain(on_terminal(*job, columns=100))
-        assert "no room" not in plain(on_terminal(*job, columns=200))
+        assert "hidden columns" not in plain(on_terminal(*job, columns=200))
 
 
 BAD = {

@@ -25,8 +25,8 @@ def test_sets_reasons_and_other_seeds() -> None:
     rows = ended.out.splitlines()
     assert rows[0] == "6 brokers; 3 racks; 2 pods"
     assert rows[2] == "orders: 20 partitions, replication factor 3"
-    assert "  ordinary                 18         2      3  0,1,2" in rows
-    assert "  * in pod canary           2         2      3  3,4,5" in rows
+    assert "  ordinary                 18      2      3  0,1,2" in rows
+    assert "  * in pod canary           2      2      3  3,4,5" in rows
     reasons = [row for row in rows if "leads: " in row or "follows: " in row]
     assert len(reasons) == 60
     assert sum(row.lstrip().startswith(("9  * ", "19  * ")) for row in reasons) == 6

@@ -53,9 +53,9 @@ strays    none
 
 disks and time: bytes received before any are freed, bytes freed, minimum times
   broker  pod     receives   freed   send time  receive time
-       0  stable    309673  313219              5 min 10 s
+       0  stable    309673  313219                5 min 10 s
        2  stable                    5 min 10 s
-       3  canary     30000  309673                    30 s
+       3  canary     30000  309673                      30 s
        5  canary                          30 s
 """
 
@@ -67,8 +67,11 @@ def test_the_costs_of_a_plan(plan: Path) -> None:
     rows = [row.split() for row in ended.out.splitlines()]
     assert ["fraud", "share", "no", "no", "no", "0", "refunds"] in rows
     assert ["billing", "consumer", "yes", "yes", "no", "up", "to", "3"] in rows
-    assert ["a", "replica", "on", "them", "9", "->", "8", "-1", "1877767", "->", "1568094"] in rows
-    assert "\nisolation: non-canary partitions with a replica in the pod, after the plan\n  partition\n  orders-0\n" in ended.out
+    assert ["hosted", "9", "->", "8", "-1", "1877767", "->", "1568094"] in rows
+    assert (
+        "\nisolation: non-canary partitions with a replica in the pod, after the plan\n  partition\n  orders-0\n"
+        in ended.out
+    )
     assert "partial local logs: " in ended.out and ["orders-4", "3", "950"] in rows
     assert not any(command in ended.out for command in COMMANDS)
 
@@ -116,7 +119,10 @@ def test_a_throttle_that_is_too_low(plan: Path, tmp_path: Path) -> None:
     logs = tmp_path / "logs.json"
     logs.write_text('[{"topic": "orders", "partition": 1, "localBytes": 5000, "writeRate": 1000}]')
     ended = podstripe("impact", plan, *CLUSTER, "--logs", logs, "--throttle", 1000)
-    assert "time     never completes: at 1000 bytes per second, producers write faster than replicas are copied\n" in ended.out
+    assert (
+        "time     never completes: at 1000 bytes per second, producers write faster than replicas are copied\n"
+        in ended.out
+    )
     assert "2 replicas of 2 partitions, 5000 bytes; 1 partition of unknown size not counted\n" in ended.out
 
 
@@ -125,7 +131,7 @@ def test_replicas_of_offline_brokers_are_left(tmp_path: Path) -> None:
     ended = podstripe("impact", moved, "--brokers", FENCED, "--current", DESCRIBE, "--log-dirs", LOG_DIRS)
     assert ended.code == 0
     assert "\nstrays   2 replicas left on offline brokers, 628642 bytes\n" in ended.out
-    assert "that alone frees no bytes." in ended.out
+    assert "This frees no disk space." in ended.out
     assert not any(command in ended.out for command in COMMANDS)
 
 
@@ -155,7 +161,7 @@ class TestOnATerminal:
         rule = ("--pods", COSTS / "pods.json", "--canary-name", "canary", "--canary-interval", 1)
         job = ("impact", plan, "--brokers", BROKERS, "--current", current, *rule)
         assert "265 of 300 partitions hidden; use --all to show them" in plain(on_terminal(*job))
-        assert "left out" not in plain(on_terminal(*job, "--all"))
+        assert "hidden" not in plain(on_terminal(*job, "--all"))
 
 
 def test_help_names_the_row_of_logs() -> None:
@@ -206,7 +212,7 @@ def test_a_broker_without_room_is_named(plan: Path, tmp_path: Path) -> None:
     assert ended.code == 0
     assert "disks     broker 0 would receive more bytes than it has free\n" in ended.out
     assert "  broker  pod     receives  free space   freed   send time  receive time\n" in ended.out
-    assert "       0  stable    309673       1000  313219              5 min 10 s\n" in ended.out
+    assert "       0  stable    309673        1000  313219                5 min 10 s\n" in ended.out
     found = json.loads(podstripe("impact", plan, *EVERYTHING, "--usable-bytes", usable, "--json").out)
     assert found["disk"]["over"] == [{"broker": 0, "extra": "309673", "usable": "1000"}]
 

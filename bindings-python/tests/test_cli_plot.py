@@ -84,7 +84,10 @@ class TestBlastRadius:
         plan = podstripe("place", "--brokers", FLEET, *topic, "--reassignment-json").out
         job = ("blast-radius", "--brokers", FLEET, "--current", "-", "--intervals", "5,10,20,50", "--pod-sizes")
         drawn = Drawn(path, *job, "2,3,6,9", stdin=plan)
-        assert drawn.texts[:2] == ["Exposure by canary interval and pod size", "30 brokers, 200 partitions, 600 replicas"]
+        assert drawn.texts[:2] == [
+            "Exposure by canary interval and pod size",
+            "30 brokers, 200 partitions, 600 replicas",
+        ]
         # For each of four sizes.
         assert [drawn.texts.count(share) for share in ("20%", "10%", "5%", "2%")] == [4, 4, 4, 4]
         # The two that are the most even, 10 with 3 brokers and 5 with 6.

@@ -17,7 +17,7 @@ SHOWN = {
     "describe-brokers-down.txt": "  orders                0    none  3,4,5     -      4,5  4         x offline\n",
     "describe-reassigning.txt": "  orders          0       4  0,1,2,3,4,5  0,3,4,5  0,1,2   3,4,5     > reassigning\n",
     "describe-under-min-isr.txt": "          1       0  0,4,5     0    4              ! under-replicated\n",
-    "describe.txt": "           6              3        2  cleanup.policy=compact,delete,retention.ms=100000\n",
+    "describe.txt": "           6   3        2  cleanup.policy=compact,delete,retention.ms=100000\n",
     "execute-running.txt": "the assignment before the plan ran: 1 topic, 3 partitions\n",
     "execute.txt": "  pay-ments.v1          3  3,4,5     /var/lib/kafka/b3,/var/lib/kafka/b4,/var/lib/kafka/b5\n",
     "generate.txt": "        0  4,5,0    ->  3,4,5     /var/lib/kafka/b4,/var/lib/kafka/b5,/var/lib/kafka/b0\n",
@@ -28,7 +28,7 @@ SHOWN = {
     "list-running.txt": "  orders          1  1,2,3,4,0    3,4     0         > reassigning\n",
     "list.txt": "nothing is being reassigned\n",
     "log-dirs-reassigning.txt": "       0  /var/lib/kafka/b0         6  1253291\n",
-    "log-dirs.txt": "  orders                 6        18  5633301                  3     316666\n",
+    "log-dirs.txt": "  orders                 6        18  5633301                  3           316666\n",
 }
 
 OTHERS = {
@@ -185,7 +185,7 @@ class TestOnATerminal:
         assert "  ⋮\n" in shown
         assert "  964 of 1000 partitions hidden; use --all to show them\n" in shown
         whole = plain(on_terminal("show", text, "--all"))
-        assert len(whole.splitlines()) > 1000 and "left out" not in whole
+        assert len(whole.splitlines()) > 1000 and "hidden" not in whole
 
     def test_names_cannot_drive_it(self, tmp_path: Path) -> None:
         brokers = tmp_path / "brokers.json"

@@ -87,7 +87,7 @@ def test_tables_stay_within_the_width(columns: int, factor: int) -> None:
     tables = [line for line in shown.splitlines() if line.startswith("  ") and "use1-" in line]
     # The load of a broker needs 53 columns here.
     assert max(map(len, tables)) <= max(columns, 53)
-    assert shown[: shown.index("load of")].count("use1-") == 24 * factor
+    assert shown[: shown.index("load per")].count("use1-") == 24 * factor
 
 
 def test_warnings_are_wrapped_and_in_their_colour() -> None:
@@ -102,7 +102,7 @@ class TestLongTopics:
 
     def test_show_head_canary_partitions_and_tail(self) -> None:
         shown = plain(on_terminal(*self.JOB))
-        ids = [int(id) for id in re.findall(r"^ +(\d+) [ ◆] ", shown[: shown.index("load of")], re.MULTILINE)]
+        ids = [int(id) for id in re.findall(r"^ +(\d+) [ ◆] ", shown[: shown.index("load per")], re.MULTILINE)]
         assert ids == [*range(30), *range(39, 130, 10), *range(4995, 5000)]
         assert shown.count("          ⋮\n") == 11
         assert "  4955 of 5000 partitions hidden, 486 of them marked ◆; use --all to show them\n" in shown
@@ -110,8 +110,8 @@ class TestLongTopics:
 
     def test_are_shown_whole_if_asked_for(self) -> None:
         shown = plain(on_terminal(*self.JOB, "--all"))
-        assert len(re.findall(r"^ +\d+ [ ◆]  ", shown[: shown.index("load of")], re.MULTILINE)) == 5000
-        assert "left out" not in shown
+        assert len(re.findall(r"^ +\d+ [ ◆]  ", shown[: shown.index("load per")], re.MULTILINE)) == 5000
+        assert "hidden" not in shown
 
 
 def test_many_brokers_are_summed_up_by_pod_and_rack(tmp_path: Path) -> None:
@@ -120,7 +120,7 @@ def test_many_brokers_are_summed_up_by_pod_and_rack(tmp_path: Path) -> None:
     brokers.write_text(json.dumps([{"id": id, "rack": f"r{id % 3}", "pod": pods[id % 10 == 0]} for id in range(90)]))
     job = ("place", "--brokers", brokers, "--topic", "t", "--partitions", 100, "--replication-factor", 3, *CANARY)
     shown, whole = plain(on_terminal(*job)), plain(on_terminal(*job, "--all"))
-    assert "  pod     rack  brokers  leaders/broker  replicas/broker\n" in shown
+    assert "  pod     rack  brokers  leaders each  replicas each\n" in shown
     assert "  canary  r0          3  " in shown
     assert "  90 brokers by pod and rack; --all shows every broker\n" in shown
     assert "  canary  r0         0  " in whole

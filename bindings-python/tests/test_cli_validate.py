@@ -114,7 +114,7 @@ class TestOnATerminal:
         shown = plain(on_terminal("validate", text, "--brokers", BROKERS, code=1))
         assert "findings hidden; use --all to show them\n" in shown
         assert "broker 9 is not registered: 200 partitions" in shown
-        assert "left out" not in plain(on_terminal("validate", text, "--brokers", BROKERS, "--all", code=1))
+        assert "hidden" not in plain(on_terminal("validate", text, "--brokers", BROKERS, "--all", code=1))
 
 
 BAD = {

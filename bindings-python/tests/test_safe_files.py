@@ -97,7 +97,7 @@ OVERSIZED = {
         "--rules",
         "r",
         lambda: b"{%s}" % b",".join(b'"%d":1' % min(n, 200_000) for n in range(200_002)),
-        "twice",
+        "duplicate key",
     ),
     "aliases": ("--pods", "p.yaml", BOMB.encode, "aliases"),
     "nested YAML": ("--pods", "p.yaml", lambda: b"- " * 5000, "nested too deeply"),

@@ -70,7 +70,7 @@ def _extents(noun: str, rows: Sequence[SetBalance], of: Callable[[SetBalance], E
     """The least and the most loaded broker."""
     extents = [of(row) for row in rows]
     return [
-        Column(f"{noun}/broker", [Span(extent(one.min, one.max) if one else "") for one in extents], right=True),
+        Column(f"{noun} each", [Span(extent(one.min, one.max) if one else "") for one in extents], right=True),
         Column(
             f"fewest {noun} on",
             [_broker(one.min_broker if one else None) for one in extents],

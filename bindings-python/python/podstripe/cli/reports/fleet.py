@@ -56,7 +56,7 @@ def _choices(page: Page, rows: Sequence[ChoiceView]) -> list[Column]:
         Column("fits", [_fitting(row.fitting, row.clusters) for row in rows], right=True),
         Column("% now", [_percent(row.reached_now, row.partitions) for row in rows], right=True),
         Column("% after", [_percent(row.reached, row.partitions) for row in rows], right=True),
-        Column("replicas to copy", [_count(row.replicas_moved if row.fitting else None) for row in rows], right=True),
+        Column("replica moves", [_count(row.replicas_moved if row.fitting else None) for row in rows], right=True),
         Column(
             "bytes", [_bytes(page, row.bytes_moved if row.fitting else None) for row in rows], right=True, optional=True
         ),
@@ -71,7 +71,7 @@ def _clusters(page: Page, rows: Sequence[ClusterView]) -> list[Column]:
         Column("fits", [_fitting(row.fitting, row.choices) for row in rows], right=True),
         Column("% now", [_percent(row.reached_now, row.partitions) for row in rows], right=True),
         Column("% after", [_percent(row.reached, row.partitions) for row in rows], right=True),
-        Column("replicas to copy", [_count(row.replicas_moved) for row in rows], right=True),
+        Column("replica moves", [_count(row.replicas_moved) for row in rows], right=True),
         Column("bytes", [_bytes(page, row.bytes_moved) for row in rows], right=True, optional=True),
     ]
 

@@ -113,7 +113,7 @@ def _load(rows: Sequence[PodLoad], ruled: set[str | None]) -> list[Column]:
         Column("partitions", numbers(row.partitions for row in rows), right=True),
         Column("replicas", numbers(row.replicas for row in rows), right=True),
         Column(
-            "replicas/broker",
+            "replicas each",
             [Span(extent(least, most)) for least, most in extents],
             right=True,
         ),

@@ -10,6 +10,7 @@ from ...layout.grid import Column, bar, counted, width_of, write_table
 from ...layout.page import Page, Span, Tone
 from ...layout.summary import write_title
 from .brokers import Roster, state
+from .shares import extent
 
 NARROWEST_BAR, WIDEST_BAR = 4, 16
 
@@ -81,8 +82,8 @@ def _write_by_rack(page: Page, roster: Roster, loads: Sequence[BrokerLoad]) -> N
     columns = [
         *_places(page, roster, [rack[0] for rack in shown]),
         Column("brokers", [Span(str(len(rack))) for rack in shown], right=True),
-        Column("leaders/broker", [_extent([load.leaders for load in rack]) for rack in shown], right=True),
-        Column("replicas/broker", [_extent([load.replicas for load in rack]) for rack in shown], right=True),
+        Column("leaders each", [_extent([load.leaders for load in rack]) for rack in shown], right=True),
+        Column("replicas each", [_extent([load.replicas for load in rack]) for rack in shown], right=True),
     ]
     write_table(page, columns)
     hidden = len(racks) - len(shown)
@@ -91,8 +92,7 @@ def _write_by_rack(page: Page, roster: Roster, loads: Sequence[BrokerLoad]) -> N
 
 
 def _extent(values: Sequence[int]) -> Span:
-    least, most = min(values), max(values)
-    return Span(str(least) if least == most else f"{least} to {most}")
+    return Span(extent(min(values), max(values)))
 
 
 def _places(page: Page, roster: Roster, loads: Sequence[BrokerLoad]) -> list[Column]:
