@@ -35,29 +35,29 @@ use crate::{
     value::brief,
 };
 
-/// The least and the most that brokers carry. Of brokers that carry the same, the lowest id stands.
+/// The minimum and maximum load per broker. Ties go to the lowest broker id.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Extent {
-    /// The least.
+    /// The minimum.
     pub min: u64,
-    /// The broker that carries it.
+    /// The broker with the minimum load.
     pub min_broker: BrokerId,
-    /// The most.
+    /// The maximum.
     pub max: u64,
-    /// The broker that carries it.
+    /// The broker with the maximum load.
     pub max_broker: BrokerId,
-    /// What all brokers carry together.
+    /// The total across all brokers.
     pub total: u64,
-    /// How many brokers were looked at.
+    /// Number of brokers counted.
     #[serde(skip)]
     pub brokers: u64,
 }
 
 impl Extent {
-    /// What brokers carry.
+    /// Computes the extent of the given broker loads.
     #[must_use]
     pub fn of(carried: impl IntoIterator<Item = (BrokerId, u64)>) -> Self {
         let mut found = Self::default();
@@ -75,22 +75,22 @@ impl Extent {
     }
 }
 
-/// What the brokers of one set carry of the partitions that may use it.
+/// The load balance within one set of eligible brokers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct SetBalance {
-    /// The pod of the rule; none for the partitions that no rule matches.
+    /// The pod that the partitions are confined to, or `None` for partitions without a rule.
     pub pod: Option<String>,
-    /// The brokers of the set.
+    /// Number of brokers in the set.
     pub brokers: usize,
-    /// The partitions that may use it.
+    /// Number of partitions that may use the set.
     pub partitions: u64,
-    /// Partitions whose first replica a broker is.
+    /// Preferred leaders per broker.
     #[serde(rename = "leaders")]
     pub preferred_leaders: Extent,
-    /// Partitions of which a broker has a replica.
+    /// Replicas per broker.
     pub replicas: Extent,
 }
 
@@ -203,13 +203,13 @@ impl<'j> SetCount<'j> {
 }
 
 impl Extent {
-    /// What each broker would carry if all carried the same, rounded up.
+    /// Returns the mean load per broker, rounded up.
     #[must_use]
     pub fn even(&self) -> u64 {
         self.total.div_ceil(self.brokers.max(1))
     }
 
-    /// Whether the most is so much more that somebody should know; see the module.
+    /// Returns whether the maximum is far enough above an even share to be reported.
     #[must_use]
     pub fn is_skewed(&self) -> bool {
         let (even, most, least) = (self.even(), self.max, self.min);

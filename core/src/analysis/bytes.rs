@@ -4,7 +4,7 @@ use serde::{Serialize, Serializer};
 
 use crate::value::Decimal;
 
-/// A sum; none of nothing. As JSON it is text, or null.
+/// A byte total, serialized as a decimal string, or as null if no size is known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Bytes(Option<i128>);
 
@@ -17,7 +17,7 @@ impl Bytes {
         self.0 = Some(self.get() + i128::from(bytes));
     }
 
-    /// The sum; 0 of nothing.
+    /// Returns the total, or 0 if nothing was added.
     #[must_use]
     pub fn get(&self) -> i128 {
         self.0.unwrap_or_default()

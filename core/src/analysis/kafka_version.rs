@@ -21,13 +21,13 @@ const METADATA_VERSIONS: [(i64, KafkaVersion); 12] = [
 /// The level of 3.3, the first release that is meant to run without `ZooKeeper`.
 const OLDEST_METADATA_VERSION: i64 = 7;
 
-/// A release of Kafka: its controller decides when a reassignment completes.
+/// A Kafka version, which determines when a reassignment completes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub struct KafkaVersion {
-    /// 4 of 4.3.1.
+    /// The major version: 4 in 4.3.1.
     pub major: u16,
-    /// 3 of 4.3.1.
+    /// The minor version: 3 in 4.3.1.
     pub minor: u16,
 }
 
@@ -35,13 +35,13 @@ impl KafkaVersion {
     /// The newest release that this library is checked against.
     pub const NEWEST: Self = Self::new(4, 4);
 
-    /// A release.
+    /// Creates a version.
     #[must_use]
     pub const fn new(major: u16, minor: u16) -> Self {
         Self { major, minor }
     }
 
-    /// Reads `4.3` or `4.3.1`. Nothing else is a release: what a vendor appends may stand for other rules.
+    /// Parses `4.3` or `4.3.1`. Vendor suffixes are rejected, because such builds may behave differently.
     #[must_use]
     pub fn parse(text: &str) -> Option<Self> {
         let is_number = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
@@ -52,16 +52,16 @@ impl KafkaVersion {
         Some(Self::new(parts.next()?.parse().ok()?, parts.next()?.parse().ok()?))
     }
 
-    /// The release whose brokers know no newer `metadata.version` than this level. A level between two releases belongs to
-    /// the later one, which was being made.
+    /// Returns the release whose highest `metadata.version` is `level`. A level between two releases maps to the later
+    /// one.
     #[must_use]
     pub fn of_metadata_version(level: i64) -> Option<Self> {
         let (_, version) = METADATA_VERSIONS.iter().find(|(newest, _)| level <= *newest)?;
         (level >= OLDEST_METADATA_VERSION).then_some(*version)
     }
 
-    /// Whether every replica of the target must be in sync before a reassignment completes. From 4.3 on (KAFKA-19975) the
-    /// added ones are enough, if no fewer are added than removed.
+    /// Returns whether all target replicas must be in sync for a reassignment to complete. Since 4.3 (KAFKA-19975), the
+    /// added replicas suffice if at least as many are added as removed.
     #[must_use]
     pub fn waits_for_all_targets(self) -> bool {
         self < Self::new(4, 3)

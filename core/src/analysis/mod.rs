@@ -1,4 +1,4 @@
-//! What finished assignments say: counts, never random numbers.
+//! Deterministic analysis of assignments and plans.
 
 mod audit;
 mod balance;

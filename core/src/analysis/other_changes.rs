@@ -9,7 +9,7 @@ use alloc::{string::String, vec::Vec};
 
 use super::{Group, GroupType};
 
-/// What happens to topics and to the cluster besides a plan.
+/// Topic and cluster changes outside a plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct OtherChanges {
@@ -24,8 +24,8 @@ pub struct OtherChanges {
 }
 
 impl OtherChanges {
-    /// The most bumps that these changes cost a group: changes between two heartbeats count once. None for a classic group,
-    /// which has no epoch.
+    /// Returns the maximum number of epoch bumps that these changes cause, or `None` for a classic group. Changes
+    /// between two heartbeats count once.
     #[must_use]
     pub fn most_bumps(&self, group: &Group) -> Option<u64> {
         let initialised = match group.group_type {

@@ -4,7 +4,7 @@ use alloc::{format, string::String};
 
 use serde::{Serialize, Serializer};
 
-/// `part` of `whole`. Exact: the percentage is made from the counts, in integers.
+/// An exact ratio of `part` to `whole`. The percentage is computed with integer arithmetic.
 ///
 /// ```
 /// use podstripe::analysis::Share;
@@ -17,14 +17,14 @@ use serde::{Serialize, Serializer};
 /// ```
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Share {
-    /// How many.
+    /// The numerator.
     pub part: u64,
-    /// Of how many.
+    /// The denominator.
     pub whole: u64,
 }
 
 impl Share {
-    /// The percentage, rounded to a tenth; a whole number has no decimal.
+    /// Returns the percentage rounded to one decimal place, without a trailing `.0`.
     #[must_use]
     pub fn percent(&self) -> String {
         let whole = self.whole.max(1);

@@ -23,19 +23,19 @@ use crate::state::{PartitionState, TopicState};
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct WhatIf {
-    /// Every how many partitions one is a canary.
+    /// The canary interval: every Nth partition is a canary.
     pub interval: u64,
-    /// Brokers of the pod.
+    /// Number of brokers in the pod.
     pub pod_size: u64,
-    /// The canary partitions of all partitions.
+    /// Share of partitions that are canaries.
     pub isolated: Share,
-    /// The topics without a canary partition, of all topics: they have fewer partitions than the interval.
+    /// Share of topics with fewer partitions than the interval, and therefore no canary.
     pub topics_without: Share,
-    /// Their replicas, over the pod's brokers.
+    /// The ratio of canary replicas to brokers in the pod.
     pub isolated_replicas_per_broker: Share,
-    /// The other partitions' replicas, over the other brokers.
+    /// The ratio of ordinary replicas to brokers outside the pod.
     pub other_replicas_per_broker: Share,
-    /// Whether both sides have enough brokers for the largest replication factor that they get.
+    /// Whether there are enough brokers inside and outside the pod for the largest replication factor on each side.
     pub fits: bool,
     /// Whether this row fits and, among those that do, loads brokers inside and outside the pod most evenly.
     pub most_even: bool,
@@ -56,12 +56,12 @@ impl WhatIf {
     }
 }
 
-/// The choices to show.
+/// Alternative intervals and pod sizes to evaluate.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WhatIfChoices {
-    /// Every how many partitions one is to be a canary, 1 or more each; if not given 2, 5, 10, 20, 50 and 100.
+    /// The canary intervals, each at least 1. `None` means 2, 5, 10, 20, 50 and 100.
     pub intervals: Option<Vec<u64>>,
-    /// How many brokers the pod is to have; if not given up to eight multiples of the largest replication factor.
+    /// The pod sizes in brokers. `None` means up to eight multiples of the largest replication factor.
     pub pod_sizes: Option<Vec<u64>>,
 }
 

@@ -15,36 +15,36 @@ use serde::Serialize;
 use super::{PartitionSet, Traffic};
 use crate::{analysis::Share, placement::CanarySpec, value::Note};
 
-/// What growth of a topic does to keys.
+/// The effect of adding partitions on the mapping of keys to partitions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct KeyGrowth {
-    /// If the producers know of no canary.
+    /// The effect without a canary rule.
     pub without_rule: SetGrowth,
-    /// For canary traffic.
+    /// The effect on canary traffic.
     pub canary: SetGrowth,
-    /// For all other traffic.
+    /// The effect on non-canary traffic.
     pub other: SetGrowth,
-    /// Where the rule does not cut the topic.
+    /// Notes about partition counts at which the rule does not split the topic.
     pub notes: Vec<Note>,
 }
 
-/// What growth does to the keys of one kind of traffic.
+/// The effect of adding partitions on the keys of one kind of traffic.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct SetGrowth {
-    /// How many partitions the traffic uses before.
+    /// Number of partitions used before the topic grows.
     pub before: u32,
-    /// How many it uses after.
+    /// Number of partitions used after the topic grows.
     pub after: u32,
-    /// The keys that change their partition, in the lowest terms: 1 of 2 for every second key.
+    /// Share of keys that change partition, as a reduced fraction.
     pub moved: Share,
 }
 
-/// Says how many keys change their partition when a topic grows from so many partitions to so many.
+/// Returns the share of keys that change partition when a topic grows from `from` to `to` partitions.
 ///
 /// ```
 /// use podstripe::{analysis::Share, client::key_growth, placement::CanarySpec};

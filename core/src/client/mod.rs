@@ -1,15 +1,14 @@
-//! The clients' side of a canary: who produces to canary partitions, and who reads them.
+//! Canary isolation for producers and consumers.
 //!
-//! # Why
-//! Isolated brokers keep a bad broker build from most partitions. A bad *client* build reaches whatever its records and
-//! subscriptions reach, which is every partition, unless the clients keep to the same split (KIP-1095, future work).
+//! # Purpose
+//! Broker isolation protects most partitions from a faulty broker build. A faulty *client* build can still affect every
+//! partition, unless clients follow the same split (KIP-1095, future work).
 //!
 //! # Rules
-//! 1. Canary traffic uses the canary partitions of a topic, all other traffic the others. Which these are, the rule of the
-//!    placement says: every Nth partition.
-//! 2. Within its partitions each client does exactly what Kafka does within a topic. In key-preserving mode a key
-//!    instead keeps the partition that the stock partitioner gives it, unless that belongs to the other traffic.
-//! 3. Where one kind of traffic would have no partition at all, it uses the whole topic, and the answer says so.
+//! 1. Canary traffic uses a topic's canary partitions (every Nth, as in placement). Other traffic uses the rest.
+//! 2. Within its partitions, each client behaves as Kafka does within a topic. In key-preserving mode, a key
+//!    instead keeps its default partition, unless that belongs to the other kind of traffic.
+//! 3. Traffic that would have no partitions uses the whole topic, and the result includes a note.
 //!
 //! ```text
 //! interval 4         0 1 2 [3] 4 5 6 [7] 8 9

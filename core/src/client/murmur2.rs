@@ -1,6 +1,6 @@
 //! The hash by which Kafka's producers spread keys over partitions.
 
-/// Murmur 2 with the seed of Kafka's `Utils.murmur2`.
+/// Returns the Murmur2 hash of a key, with the seed of Kafka's `Utils.murmur2`.
 ///
 /// ```
 /// use podstripe::client::murmur2;

@@ -5,21 +5,21 @@ use crate::{
     value::{Note, NoteCode},
 };
 
-/// Whose records and readers are meant.
+/// The kind of client traffic.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Traffic {
-    /// `"canary"`: of the clients that run a new build first.
+    /// `"canary"`: clients that run a new build first.
     Canary,
-    /// `"other"`: of all other clients.
+    /// `"other"`: all other clients.
     #[default]
     Other,
 }
 
 impl Traffic {
-    /// The names in requests and answers.
+    /// The names used in requests and results.
     pub const NAMES: [(&'static str, Self); 2] = [("canary", Self::Canary), ("other", Self::Other)];
 
-    /// The name in requests and answers.
+    /// Returns the name used in requests and results.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -29,7 +29,7 @@ impl Traffic {
     }
 }
 
-/// The partitions of a topic that one kind of traffic uses, numbered from 0 on.
+/// The partitions of a topic that one kind of traffic uses, indexed from 0.
 ///
 /// ```
 /// use podstripe::{client::{PartitionSet, Traffic}, placement::CanarySpec};
@@ -52,7 +52,7 @@ pub struct PartitionSet {
 }
 
 impl PartitionSet {
-    /// The partitions of a topic of this size that this traffic uses.
+    /// Creates the set that `traffic` uses in a topic of the given size.
     #[must_use]
     pub fn new(partitions: u32, canary: &CanarySpec, traffic: Traffic) -> Self {
         let matcher = canary.rule().map(|rule| rule.matcher);
@@ -67,25 +67,25 @@ impl PartitionSet {
         Self { traffic, partitions, cut, len }
     }
 
-    /// How many there are.
+    /// Returns the number of partitions in the set.
     #[must_use]
     pub const fn len(&self) -> u32 {
         self.len
     }
 
-    /// Whether there is none, which only a topic without partitions has.
+    /// Returns whether the set is empty, which happens only if the topic has no partitions.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// How many partitions the topic has.
+    /// Returns the number of partitions in the topic.
     #[must_use]
     pub const fn partitions(&self) -> u32 {
         self.partitions
     }
 
-    /// The id of the partition that has this place in the set.
+    /// Returns the partition id at an index in the set.
     #[must_use]
     pub fn at(&self, place: u32) -> u32 {
         let at = match (&self.cut, self.traffic) {
@@ -96,19 +96,19 @@ impl PartitionSet {
         at.unwrap_or(place)
     }
 
-    /// Whether a partition is in the set.
+    /// Returns whether a partition is in the set.
     #[must_use]
     pub fn contains(&self, partition: u32) -> bool {
         let is_canary = self.traffic == Traffic::Canary;
         partition < self.partitions && self.cut.as_ref().is_none_or(|cut| cut.matches(partition) == is_canary)
     }
 
-    /// The ids, ascending.
+    /// Returns the ids in ascending order.
     pub fn iter(&self) -> impl Iterator<Item = u32> {
         (0..self.len).map(|place| self.at(place))
     }
 
-    /// What there is to say if the rule does not cut this topic, so that all clients share it.
+    /// Returns a note if the rule does not split the topic, so that all clients share it.
     #[must_use]
     pub fn note(&self, canary: &CanarySpec) -> Option<Note> {
         if self.cut.is_some() {

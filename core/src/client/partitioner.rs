@@ -3,7 +3,7 @@
 use super::{Draw, KeyHash, PartitionSet, Sticky, Traffic, key_growth::moved};
 use crate::{analysis::Share, placement::CanarySpec};
 
-/// A producer's partitioner for one topic: Kafka's own, within the partitions that its traffic uses.
+/// Kafka's default partitioner for one topic, restricted to the partitions of one kind of traffic.
 ///
 /// ```
 /// use podstripe::{client::{PartitionSet, Partitioner, Traffic}, placement::CanarySpec};
@@ -21,7 +21,7 @@ pub struct Partitioner {
 }
 
 impl Partitioner {
-    /// One that has sent nothing yet. Records without a key stay with a partition for so many bytes.
+    /// Creates a partitioner that switches partition after `batch_size` bytes of unkeyed records.
     #[must_use]
     pub const fn new(set: PartitionSet, batch_size: u32) -> Self {
         Self { set, sticky: Sticky::new(batch_size), hash: KeyHash::Murmur2, preserve_keys: false }
@@ -55,13 +55,13 @@ impl Partitioner {
         moved(&PartitionSet::new(partitions, &CanarySpec::default(), Traffic::Other), &self.set)
     }
 
-    /// The partitions that it uses.
+    /// Returns the partitions in use.
     #[must_use]
     pub const fn set(&self) -> &PartitionSet {
         &self.set
     }
 
-    /// The partition of all records with this key, whether it has a leader or not.
+    /// Returns the partition for a key, whether or not that partition has a leader.
     #[must_use]
     pub fn for_key(&self, key: &[u8]) -> u32 {
         let mut hash = self.hash.of(key);
@@ -76,10 +76,10 @@ impl Partitioner {
         self.set.at(hash % self.set.len().max(1))
     }
 
-    /// The partition of the next record, which may have no key; see [`Sticky::next`].
+    /// Returns the partition for the next record. For unkeyed records, see [`Sticky::next`].
     ///
     /// # Errors
-    /// Those of `draw`, which is called for some records without a key.
+    /// Returns any error from `draw`, which is called for some unkeyed records.
     pub fn next<E>(
         &mut self,
         key: Option<&[u8]>,

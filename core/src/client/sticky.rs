@@ -7,19 +7,19 @@ use alloc::vec::Vec;
 
 use super::{PartitionSet, murmur2::positive};
 
-/// `batch.size` where a producer does not set it.
+/// The default `batch.size` in bytes.
 pub const DEFAULT_BATCH_SIZE: u32 = 16_384;
 
-/// What the next partition is picked by. Nothing is drawn in this crate.
+/// The input for choosing the next partition. The caller supplies the randomness.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Draw {
-    /// A random number. Its lowest 31 bits count, as in Kafka.
+    /// A random number. Only the lowest 31 bits are used, as in Kafka.
     pub random: i32,
-    /// The partitions that have a leader, in the client's order. `None` if that is not known: then all may be picked.
+    /// The partitions that have a leader, in the client's order. If `None`, any partition may be chosen.
     pub available: Option<Vec<i32>>,
 }
 
-/// Where the records without a key go that one producer sends to one topic.
+/// The sticky partitioner for one producer's unkeyed records in one topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sticky {
     batch_size: u32,
@@ -28,16 +28,16 @@ pub struct Sticky {
 }
 
 impl Sticky {
-    /// Nothing was produced yet.
+    /// Creates a partitioner that switches partition after `batch_size` bytes of unkeyed records.
     #[must_use]
     pub const fn new(batch_size: u32) -> Self {
         Self { batch_size, current: None }
     }
 
-    /// The partition of the next record, which has so many bytes. Only if that is another one, `draw` is called.
+    /// Returns the partition for the next record, given its size in bytes. Calls `draw` only when switching partitions.
     ///
     /// # Errors
-    /// Those of `draw`. The next record then asks again.
+    /// Returns any error from `draw`. The next call retries it.
     pub fn next<E>(
         &mut self,
         set: &PartitionSet,

@@ -11,9 +11,9 @@ use crate::{
     setter::setter,
 };
 
-/// Brokers, the isolation rules over them, and whether racks count.
+/// A cluster with its isolation rules and rack awareness setting.
 ///
-/// As plain data these are the fields `brokers`, `canary`, `rules` and `rackAware` of a request.
+/// Corresponds to the request fields `brokers`, `canary`, `rules` and `rackAware`.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct RuledCluster {
@@ -21,12 +21,12 @@ pub struct RuledCluster {
     pub cluster: Cluster,
     /// The rules.
     pub rules: IsolationRules,
-    /// Whether racks are looked at.
+    /// Whether rack awareness is enabled.
     pub rack_aware: bool,
 }
 
 impl RuledCluster {
-    /// A cluster without rules, whose racks are looked at.
+    /// Creates a rack-aware cluster without rules.
     #[must_use]
     pub fn new(cluster: Cluster) -> Self {
         Self { cluster, rules: IsolationRules::default(), rack_aware: true }

@@ -9,19 +9,19 @@ use crate::{
     value::Note,
 };
 
-/// Partitions that cannot reach the goal.
+/// Partitions with too few eligible brokers to reach the goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Unreachable {
-    /// The pod that a rule confines them to; none for partitions without a rule.
+    /// The pod that the partitions are confined to, or `None` for partitions without a rule.
     pub pod: Option<String>,
-    /// How many replicas they need.
+    /// The required replication factor.
     pub replication_factor: u64,
-    /// The brokers that could take them.
+    /// Number of eligible brokers.
     pub brokers: u64,
-    /// How many partitions there are.
+    /// Number of affected partitions.
     pub partitions: u64,
 }
 
@@ -40,24 +40,24 @@ pub struct Unreachable {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Reassigned {
-    /// Fine if nothing but info was found.
+    /// The overall result: fine if there are no warnings or errors.
     pub verdict: Verdict,
-    /// How many findings there are of each severity.
+    /// The number of findings of each severity.
     pub counts: Counts,
-    /// What cannot be reached, and what was left alone.
+    /// Findings about unreachable goals and skipped partitions.
     pub findings: Vec<Finding>,
     /// The partitions that change, by topic and partition.
     pub plan: Plan,
-    /// The same partitions as they are.
+    /// The plan that restores the current assignment of these partitions.
     pub rollback: Plan,
-    /// What changes, counted over the partitions of the plan.
+    /// Change counts for the partitions in the plan.
     pub summary: DiffSummary,
-    /// What each broker carries of all topics, before and after.
+    /// The load on each broker across all topics, before and after the plan.
     pub brokers: Vec<BrokerChange>,
-    /// Partitions that a limit left for another plan.
+    /// Number of partitions deferred to a later plan because of a limit.
     pub remaining: u64,
-    /// What cannot be reached.
+    /// Partitions with too few eligible brokers to reach the goal.
     pub unreachable: Vec<Unreachable>,
-    /// What the readers of the inputs had to say.
+    /// Notes about the input.
     pub notes: Vec<Note>,
 }

@@ -27,28 +27,28 @@ use crate::{
     value::{Decimal, Note, NoteCode, brief},
 };
 
-/// When the partitions that a rule confines to a pod are moved.
+/// When to move the partitions that a rule confines to a pod.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Turn {
     /// Before all others.
     First,
-    /// After them.
+    /// After all others.
     Last,
 }
 
-/// How much one batch may do.
+/// Limits for each batch.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct BatchLimits {
-    /// The most partitions.
+    /// Maximum number of partitions.
     pub max_partitions: Option<u32>,
-    /// The most new replicas that a broker may receive, and as many that it may send.
+    /// Maximum number of replicas that a broker receives, and separately that it sends.
     pub max_moves_per_broker: Option<u32>,
-    /// The most bytes to copy.
+    /// Maximum number of bytes to copy.
     pub max_bytes: Option<u64>,
-    /// Bytes a second, for each broker as a leader and as a follower.
+    /// The leader and follower throttle of each broker, in bytes per second.
     pub throttle: Option<u64>,
-    /// When isolated partitions are moved; with the others if not given.
+    /// When to move isolated partitions. `None` moves them with the others.
     pub isolated: Option<Turn>,
 }
 
@@ -58,15 +58,15 @@ pub struct BatchLimits {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Batch {
-    /// The partitions.
+    /// The plan for this batch.
     pub plan: Plan,
-    /// The same partitions as they are.
+    /// The plan that restores the current assignment of these partitions.
     pub rollback: Plan,
-    /// New replicas.
+    /// Number of new replicas to copy.
     pub replicas_added: u64,
-    /// Bytes to copy; none if a size is not known.
+    /// Bytes to copy, or `None` if a size is unknown.
     pub bytes: Option<Decimal>,
-    /// How long that takes at the least; none without a throttle or without sizes.
+    /// The minimum copy time in seconds, or `None` without a throttle or sizes.
     pub seconds: Option<Decimal>,
 }
 
@@ -90,10 +90,10 @@ struct Room<'a> {
     sent: BTreeMap<BrokerId, u32>,
 }
 
-/// Parts a plan. `is_isolated` says whether a rule confines a partition to a pod.
+/// Splits a plan into batches. `is_isolated` returns whether a rule confines a partition to a pod.
 ///
 /// # Errors
-/// `UNKNOWN_TOPIC_OR_PARTITION` for a partition that the listing does not show.
+/// Returns `UNKNOWN_TOPIC_OR_PARTITION` if a partition is not in the current assignment.
 pub fn batches(
     current: &ClusterState,
     plan: &Plan,

@@ -27,7 +27,7 @@ pub struct Elected {
     pub partition: i32,
 }
 
-/// What `kafka-leader-election --path-to-json-file` takes.
+/// The input for `kafka-leader-election --path-to-json-file`.
 ///
 /// ```json
 /// {"partitions": [{"topic": "orders", "partition": 0}], "notes": []}
@@ -39,12 +39,12 @@ pub struct Elected {
 pub struct Election {
     /// The partitions, by topic and partition.
     pub partitions: Vec<Elected>,
-    /// What to know.
+    /// Notes about the result.
     pub notes: Vec<Note>,
 }
 
-/// The partitions that another broker than their preferred leader leads, once a plan has been executed; only those of the
-/// plan if one is given. `status` tells what is known of a broker.
+/// Returns the partitions not led by their preferred leader. If a plan is given, considers only its partitions, after
+/// execution. `status` returns the status of a broker.
 #[must_use]
 pub fn election(
     current: &ClusterState,

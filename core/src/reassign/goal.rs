@@ -4,39 +4,38 @@ use alloc::{string::String, vec::Vec};
 
 use crate::{cluster::BrokerId, state::TopicState};
 
-/// What a plan is for.
+/// The goal of a plan.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Goal {
-    /// Every partition is on the brokers that its rule allows.
+    /// Move every partition to the brokers that its rule allows.
     Isolate,
-    /// These brokers have no replica. They are sorted.
+    /// Move all replicas off these brokers. The ids must be sorted.
     Drain(Vec<BrokerId>),
-    /// Every partition has so many replicas.
+    /// Set the replication factor of every partition.
     ReplicationFactor(usize),
-    /// No replica is on an unregistered broker, none is a second one on its broker, and partitions use as many racks as
-    /// they can.
+    /// Replace duplicate replicas and those on unregistered brokers, and maximize rack spread.
     Fix,
-    /// These brokers have as many replicas as the others. They are sorted.
+    /// Give these brokers as many replicas as the others. The ids must be sorted.
     Fill(Vec<BrokerId>),
-    /// Brokers are the preferred leaders of as many partitions as others, by the order of replicas alone.
+    /// Balance preferred leaders by reordering replicas.
     BalanceLeaders,
 }
 
-/// How much a plan may move, and of which topics.
+/// Limits on the size and scope of a plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Limits {
-    /// The most new replicas in all.
+    /// Maximum number of replica moves.
     pub max_moves: Option<u64>,
-    /// The most new replicas on one broker.
+    /// Maximum number of new replicas per broker.
     pub max_moves_per_broker: Option<u32>,
-    /// The most bytes to copy; partitions of unknown size are then left for another plan.
+    /// Maximum number of bytes to copy. If set, partitions of unknown size are deferred to a later plan.
     pub max_bytes: Option<u64>,
-    /// The topics to change, sorted; all but Kafka's internal ones if not given.
+    /// The topics to change, sorted. `None` means all except internal topics.
     pub topics: Option<Vec<String>>,
-    /// Topics to leave as they are, sorted.
+    /// The topics to skip, sorted.
     pub exclude_topics: Vec<String>,
-    /// Whether to change Kafka's internal topics too, where `topics` is not given.
+    /// Whether to include internal topics when `topics` is `None`.
     pub internal_topics: bool,
     /// Whether to plan for the partitions that can reach the goal if others cannot.
     pub partial: bool,

@@ -1,47 +1,47 @@
 //! Plans that change an existing assignment with the fewest moves.
 //!
-//! `generate` places topics anew, as Kafka's tool does, whatever is there already. Here every replica that may stay does,
-//! at its place in the list, and only what a goal asks for is replaced:
+//! Like Kafka's tool, `generate` ignores the current assignment. This module replaces only the replicas that the goal
+//! requires, and keeps the others at their index in the replica list:
 //!
-//! | goal | replaced |
+//! | Goal | Replicas replaced |
 //! |---|---|
-//! | isolate | replicas that a rule keeps out of the broker's pod |
-//! | drain | replicas on some brokers |
-//! | replication factor | nothing; replicas are added or removed |
-//! | fix | replicas on unregistered brokers, second ones on one broker, and as many as it takes to spread over all racks |
-//! | fill | as many as it takes to give some brokers their share |
-//! | balance leaders | nothing; another replica comes first |
+//! | isolate | those that violate a rule |
+//! | drain | those on the given brokers |
+//! | replication factor | none; replicas are added or removed |
+//! | fix | duplicates, those on unregistered brokers, and enough to span all racks |
+//! | fill | enough to give the given brokers an even share |
+//! | balance leaders | none; replicas are reordered |
 //!
 //! # Fewest moves
-//! How many replicas of a partition must be replaced depends on that partition alone, so the sum over partitions is the
-//! least there can be. What is left to choose is where the new replicas go: into the racks that the partition uses least,
-//! then to the broker with the fewest replicas, then to that with the fewest preferred leaders. Partitions with the least
-//! choice come first. In the end, chains of moves make brokers more alike where one step alone could not.
+//! The number of replicas to replace is independent for each partition, so the total is minimal. A new replica goes to
+//! the partition's least used rack, then to the broker with the fewest replicas, then to the one with the fewest
+//! preferred leaders. The most constrained partitions are placed first. Finally, chains of moves improve the balance
+//! where a single move cannot.
 //!
-//! # How good that is
-//! `test_reassign.py` of the Python package sets these plans beside those of integer programs, on 2,400 random clusters:
+//! # Plan quality
+//! The Python package's `test_reassign.py` compares these plans with integer programming solutions on 2,400 random
+//! clusters:
 //!
-//! | | equal to the best | at most |
+//! | Metric | Optimal | Worst case |
 //! |---|---|---|
 //! | new replicas | always | |
 //! | replicas on the fullest broker | always | |
-//! | preferred leaders on the fullest broker | at least 95 % | 1 more |
-//! | balanced leaders: how even they are | always | |
-//! | balanced leaders: partitions that change their order | at least 90 % | 2 more |
+//! | preferred leaders on the fullest broker | at least 95% | 1 more |
+//! | leader balancing: evenness | always | |
+//! | leader balancing: reordered partitions | at least 90% | 2 more |
 //!
-//! The best are sought among plans that spread as well over racks. Pods that share brokers without a pod count as one: each
-//! by itself could have less on its fullest broker, at the cost of the other. The best plan for leaders may give some broker
-//! more replicas; here replicas come first. In clusters with very many partitions the search for chains ends after some steps
-//! a partition, so that the time grows with their number.
+//! The optimum is taken over plans with equally good rack spread. Pods that share podless brokers count as one, because
+//! either could lower its maximum load at the other's expense. Replica balance takes priority over leader balance. In
+//! very large clusters, the search for chains is limited to a few steps per partition to keep the running time linear.
 //!
 //! ```text
 //! canary pod {4 5 6}, partition 9 is its    [1 5 3] -> [4 5 6]      two moves; 5 stays where it is
 //! ```
 //!
-//! # What is left alone
-//! A partition that is being reassigned, that has observers or whose topic is being deleted, and one whose reassignment
-//! [could not finish](crate::analysis::Feasibility). Each is named with its reason. There are no random numbers: ties go to
-//! the lowest broker id, and the order of the input does not matter.
+//! # Skipped partitions
+//! A partition is skipped if it is being reassigned, has observers, belongs to a topic being deleted, or its
+//! reassignment [could not finish](crate::analysis::Feasibility). Each is reported with the reason. Planning is
+//! deterministic: ties go to the lowest broker id, and input order does not matter.
 
 mod answer;
 mod batches;

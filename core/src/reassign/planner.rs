@@ -23,27 +23,27 @@ use crate::{
     state::{ClusterState, LogDirs, PartitionState, Plan, Row, TopicState, is_internal, repeated},
 };
 
-/// What a plan is asked for.
+/// The input for planning a reassignment.
 #[derive(Clone, Copy, Debug)]
 pub struct PlanFor<'a> {
-    /// The topics as they stand.
+    /// The current topics.
     pub current: &'a ClusterState,
-    /// The cluster under its rules.
+    /// The cluster and its rules.
     pub judge: &'a Judge<'a>,
-    /// What the plan is for.
+    /// The goal of a plan.
     pub goal: &'a Goal,
-    /// How much it may move.
+    /// Limits on the size and scope of a plan.
     pub limits: &'a Limits,
-    /// How large replicas are: to fill brokers, the smallest ones move.
+    /// The replica sizes. Brokers are filled with the smallest replicas first.
     pub log_dirs: Option<&'a LogDirs>,
-    /// The release of Kafka that runs it.
+    /// The Kafka version that executes the plan.
     pub kafka_version: KafkaVersion,
 }
 
-/// Makes the plan with the fewest moves.
+/// Returns the plan with the fewest moves.
 ///
 /// # Errors
-/// `CONFLICTING_POD_RULES`.
+/// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
 pub fn reassign(asked: &PlanFor<'_>) -> Result<Reassigned, Error> {
     let PlanFor { current, judge, goal, limits, log_dirs, kafka_version } = *asked;
     let topics = by_name(&current.topics);

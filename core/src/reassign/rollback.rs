@@ -10,15 +10,15 @@ use crate::{
     value::{Note, NoteCode, brief},
 };
 
-/// The partitions of a plan as they are now.
+/// The rollback of a plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Rollback {
-    /// The plan that restores them, with their log directories if these are known.
+    /// The plan that restores the current assignment, including log directories if known.
     pub plan: Plan,
-    /// What to know before it is used.
+    /// Notes about the result.
     pub notes: Vec<Note>,
 }
 
@@ -50,10 +50,10 @@ pub(super) fn way_back(topic: &TopicState, now: &PartitionState) -> PlanEntry {
     PlanEntry { topic: topic.name.clone(), partition: now.partition, replicas, log_dirs: None }
 }
 
-/// The plan that undoes another one. Partitions in reassignment go back to where they were before it.
+/// Returns the rollback of a plan. Partitions being reassigned revert to their original replicas.
 ///
 /// # Errors
-/// `UNKNOWN_TOPIC_OR_PARTITION` for a partition that the listing does not show.
+/// Returns `UNKNOWN_TOPIC_OR_PARTITION` if a partition is not in the current assignment.
 pub fn rollback(current: &ClusterState, plan: &Plan) -> Result<Rollback, Error> {
     let rows = plan.rows();
     let mut back = Rollback::default();

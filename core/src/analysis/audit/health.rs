@@ -4,28 +4,28 @@ use serde::Serialize;
 
 use crate::analysis::Condition;
 
-/// Counts of partitions. What the source does not show is not counted: none, not 0.
+/// Partition counts by state. A count is `None` if the input lacks the data for it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Health {
-    /// All of them.
+    /// Total number of partitions.
     pub partitions: u64,
-    /// Those that are offline.
+    /// Number of offline partitions, or `None` if unknown.
     pub offline: Option<u64>,
-    /// Those with a replica missing, the offline ones among them.
+    /// Number of under-replicated partitions, including offline ones, or `None` if unknown.
     pub under_replicated: Option<u64>,
-    /// Those with fewer in sync than a write with `acks=all` needs, the offline ones among them.
+    /// Number of partitions that reject `acks=all` writes, including offline ones, or `None` if unknown.
     pub under_min_isr: Option<u64>,
-    /// Those with fewer in sync than `min.insync.replicas` says, as `kafka-topics --under-min-isr-partitions` lists them.
-    /// It is more where a topic has fewer replicas than that: a write then needs no more than there are.
+    /// Number of partitions that `kafka-topics --under-min-isr-partitions` lists, or `None` if unknown. Includes
+    /// partitions whose replication factor is below `min.insync.replicas`, even if they accept writes.
     pub under_min_isr_setting: Option<u64>,
-    /// Those with just as many as a write needs.
+    /// Number of partitions exactly at min ISR, or `None` if unknown.
     pub at_min_isr: Option<u64>,
-    /// Those whose leader is not the preferred one, and which are not being reassigned.
+    /// Number of partitions not led by their preferred leader, excluding those being reassigned. `None` if unknown.
     pub leader_not_preferred: Option<u64>,
-    /// Those that are being reassigned.
+    /// Number of partitions being reassigned.
     pub moving: u64,
 }
 

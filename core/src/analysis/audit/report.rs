@@ -39,46 +39,46 @@ use crate::{
     value::{Note, brief},
 };
 
-/// What a cluster is held against besides its rules.
+/// Options for an audit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct AuditOptions {
-    /// The cluster's `min.insync.replicas`, for topics that do not show their own.
+    /// The `min.insync.replicas` for topics without their own setting. `None` means 1.
     pub min_isr: Option<u32>,
-    /// How many replicas every partition is to have.
+    /// The expected replication factor of every partition, if any.
     pub replication_factor: Option<usize>,
-    /// The release of Kafka that completes reassignments.
+    /// The Kafka version, which determines when reassignments complete.
     pub kafka_version: KafkaVersion,
 }
 
-/// How well the rules hold.
+/// Compliance with the isolation rules.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Isolation {
-    /// Partitions that a rule confines to a pod, of all.
+    /// Share of partitions that a rule confines to a pod.
     pub partitions: Share,
-    /// Brokers in pods with a rule, of all.
+    /// Share of brokers that are in a pod with a rule.
     pub brokers: Share,
-    /// Partitions that break the isolation rules.
+    /// Number of partitions that violate the isolation rules.
     pub violations: u64,
-    /// Brokers without a pod, ascending, if a rule counts.
+    /// Brokers without a pod, sorted by id. Empty if no rule is in effect.
     pub podless: Vec<BrokerId>,
 }
 
-/// How widely partitions are spread over racks.
+/// The spread of partitions across racks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct RackSpread {
-    /// Partitions whose spread was judged: none where no rack is known.
+    /// Number of partitions checked, or 0 if no rack is known.
     pub partitions: u64,
-    /// Those of them in fewer racks than they could be; none where none was judged.
+    /// Number of partitions that span fewer racks than they could, or `None` if none was checked.
     pub narrow: Option<u64>,
 }
 
-/// What an audit found.
+/// The result of an audit.
 ///
 /// ```json
 /// {"verdict": "findings", "counts": {"error": 1, "warning": 0, "info": 0},
@@ -103,35 +103,35 @@ pub struct RackSpread {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Audit {
-    /// Fine if nothing but info was found.
+    /// The overall result: fine if there are no warnings or errors.
     pub verdict: Verdict,
-    /// How many findings there are of each severity.
+    /// The number of findings of each severity.
     pub counts: Counts,
-    /// The findings, the most severe first; else those of the rules, of partitions and topics by name, of brokers by id, of
+    /// The findings, most severe first. Within a severity: rules, partitions and topics by name, brokers by id, broker
     /// sets.
     pub findings: Vec<Finding>,
-    /// What they come from, the most harmful first.
+    /// The causes of the findings, most harmful first.
     pub causes: Vec<Cause>,
-    /// How well the rules hold.
+    /// Compliance with the isolation rules.
     pub isolation: Isolation,
-    /// In what state partitions are.
+    /// Partition counts by state.
     pub health: Health,
-    /// How widely they are spread over racks.
+    /// The spread of partitions across racks.
     pub racks: RackSpread,
-    /// How even each set of brokers is: first that of partitions without a rule, then in the order of the rules.
+    /// The balance of each set of eligible brokers: first for partitions without a rule, then in rule order.
     pub balance: Vec<SetBalance>,
-    /// What every broker carries, of the cluster and of the partitions, ascending by id.
+    /// The load on each broker in the cluster or the assignment, sorted by id.
     pub load: Vec<BrokerLoad>,
-    /// What could not be checked.
+    /// Checks that were skipped because of missing input.
     pub not_checked: Vec<NotChecked>,
-    /// What the readers of the inputs had to say.
+    /// Notes about the input.
     pub notes: Vec<Note>,
 }
 
 /// Audits a cluster.
 ///
 /// # Errors
-/// `CONFLICTING_POD_RULES`.
+/// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
 pub fn audit(state: &ClusterState, judge: &Judge<'_>, options: AuditOptions) -> Result<Audit, Error> {
     let mut audit = Audit::default();
     let mut walk = Walk::new(judge, &mut audit);

@@ -8,92 +8,91 @@ use crate::{
     cluster::BrokerId,
 };
 
-/// What a set of brokers reaches. Each share is of all partitions unless it says otherwise.
+/// The blast radius of a set of brokers. Shares are relative to all partitions unless stated otherwise.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Radius {
-    /// All partitions of the cluster.
+    /// Total number of partitions.
     pub partitions: u64,
-    /// Those with a replica in the set.
+    /// Partitions with a replica in the set.
     pub hosted: Share,
-    /// Those that a broker of the set leads.
+    /// Partitions currently led by a broker in the set.
     pub led: Share,
-    /// Those whose preferred leader, the first replica, is in the set.
+    /// Partitions whose preferred leader is in the set.
     pub preferred: Share,
-    /// Those with no replica outside it.
+    /// Partitions with all replicas in the set.
     pub inside: Share,
-    /// Those that take no write with `acks=all` without the set, and do now.
+    /// Partitions that stop accepting `acks=all` writes if the set fails.
     pub below_min_isr: Share,
-    /// Those that lose an in-sync replica with the set, and have just as many left as a write needs.
+    /// Partitions that drop to exactly min ISR if the set fails.
     pub at_min_isr: Share,
-    /// Those that go offline without the set.
+    /// Partitions that go offline if the set fails.
     pub offline: Share,
-    /// Those with a replica in the set that take no write with `acks=all` even now.
+    /// Partitions with a replica in the set that already reject `acks=all` writes.
     pub already_below_min_isr: Share,
-    /// Topics of which it has a replica, of all topics with a partition.
+    /// Share of non-empty topics that have a replica in the set.
     pub topics: Share,
-    /// Partitions that it leads of `__consumer_offsets`: so many group coordinators run on it.
+    /// Share of `__consumer_offsets` partitions (group coordinators) led by the set.
     pub group_coordinators: Share,
-    /// Partitions that it leads of `__transaction_state`: so many transaction coordinators run on it.
+    /// Share of `__transaction_state` partitions (transaction coordinators) led by the set.
     pub transaction_coordinators: Share,
-    /// Partitions that it leads of `__share_group_state`: so many share coordinators run on it.
+    /// Share of `__share_group_state` partitions (share coordinators) led by the set.
     pub share_coordinators: Share,
-    /// Bytes of all its replicas, if sizes are given; copies that are being made for a move between directories do not
-    /// count.
+    /// Size in bytes of the set's replicas, excluding future logs, or `None` if no sizes are given.
     pub bytes_hosted: Bytes,
-    /// Bytes of those that lead, if sizes are given.
+    /// Size in bytes of the set's leader replicas, or `None` if no sizes are given.
     pub bytes_led: Bytes,
-    /// Bytes of all replicas of the cluster, if sizes are given.
+    /// Size in bytes of all replicas in the cluster, or `None` if no sizes are given.
     pub bytes_total: Bytes,
 }
 
-/// The [`Radius`] of a pod or a rack, with its name and its brokers.
+/// The blast radius of a pod or rack. Shares are relative to all partitions unless stated otherwise.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct SetRadius {
-    /// The name; none for the brokers that have none.
+    /// The pod or rack name, or `None` for brokers without one.
     pub name: Option<String>,
-    /// The brokers, ascending.
+    /// The brokers, sorted by id.
     pub brokers: Vec<BrokerId>,
-    /// As in [`Radius`], and so all that follow.
+    /// Total number of partitions.
     pub partitions: u64,
     /// Partitions with a replica in the set.
     pub hosted: Share,
-    /// Partitions that it leads.
+    /// Partitions currently led by a broker in the set.
     pub led: Share,
-    /// Partitions whose preferred leader is in it.
+    /// Partitions whose preferred leader is in the set.
     pub preferred: Share,
-    /// Partitions with no replica outside it.
+    /// Partitions with all replicas in the set.
     pub inside: Share,
-    /// Partitions that take no write with `acks=all` without it.
+    /// Partitions that stop accepting `acks=all` writes if the set fails.
     pub below_min_isr: Share,
-    /// Partitions with just as many in sync left as a write needs.
+    /// Partitions that drop to exactly min ISR if the set fails.
     pub at_min_isr: Share,
-    /// Partitions that go offline.
+    /// Partitions that go offline if the set fails.
     pub offline: Share,
-    /// Partitions of it that take no write even now.
+    /// Partitions with a replica in the set that already reject `acks=all` writes.
     pub already_below_min_isr: Share,
-    /// Topics of which it has a replica.
+    /// Share of non-empty topics that have a replica in the set.
     pub topics: Share,
-    /// Group coordinators that run on it.
+    /// Share of `__consumer_offsets` partitions (group coordinators) led by the set.
     pub group_coordinators: Share,
-    /// Transaction coordinators that run on it.
+    /// Share of `__transaction_state` partitions (transaction coordinators) led by the set.
     pub transaction_coordinators: Share,
-    /// Share coordinators that run on it.
+    /// Share of `__share_group_state` partitions (share coordinators) led by the set.
     pub share_coordinators: Share,
-    /// Bytes of its replicas.
+    /// Size in bytes of the set's replicas, excluding future logs, or `None` if no sizes are given.
     pub bytes_hosted: Bytes,
-    /// Bytes of those that lead.
+    /// Size in bytes of the set's leader replicas, or `None` if no sizes are given.
     pub bytes_led: Bytes,
-    /// Bytes of all replicas.
+    /// Size in bytes of all replicas in the cluster, or `None` if no sizes are given.
     pub bytes_total: Bytes,
 }
 
-/// A topic of which a set has a replica.
+/// A topic with a replica on the failing brokers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -101,11 +100,11 @@ pub struct SetRadius {
 pub struct TouchedTopic {
     /// The topic.
     pub topic: Arc<str>,
-    /// Its partitions with a replica in the set.
+    /// Number of partitions with a replica in the broker set.
     pub hosted: u64,
-    /// Those that the set leads.
+    /// Number of partitions led by the broker set.
     pub led: u64,
-    /// All its partitions.
+    /// Number of partitions in the topic.
     pub partitions: u64,
 }
 

@@ -26,19 +26,19 @@ use crate::{
 pub struct GroupCoordinator {
     /// The group's id.
     pub group: String,
-    /// Its partition of `__consumer_offsets`.
+    /// The group's `__consumer_offsets` partition.
     pub partition: i32,
     /// The broker that leads the partition; `None` if none does.
     pub coordinator: Option<BrokerId>,
-    /// The pod of that broker, if it has one and the brokers are known.
+    /// The coordinator's pod, or `None` if it has none or is unknown.
     pub pod: Option<String>,
 }
 
-/// The coordinator of each group, in the order given.
+/// Returns the coordinator of each group, in the order given.
 ///
 /// # Errors
-/// `UNKNOWN_TOPIC_OR_PARTITION` if the listing has no `__consumer_offsets`, `PARTITION_IDS_NOT_CONTIGUOUS` if it does not
-/// show all of its partitions: their number decides.
+/// Returns `UNKNOWN_TOPIC_OR_PARTITION` if `__consumer_offsets` is missing, or `PARTITION_IDS_NOT_CONTIGUOUS` if some
+/// of its partitions are, because the coordinator depends on the partition count.
 pub fn group_coordinators(
     current: &ClusterState,
     brokers: &[Broker],

@@ -36,53 +36,53 @@ use crate::{
     value::{Note, NoteCode},
 };
 
-/// What the brokers that are asked about have in common.
+/// How the failing brokers were selected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum SetKind {
-    /// They declare one pod.
+    /// By pod.
     Pod,
-    /// They declare one rack.
+    /// By rack.
     Rack,
-    /// They were listed.
+    /// By broker id.
     Brokers,
 }
 
-/// The brokers that are asked about.
+/// The brokers assumed to fail.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct FailingSet {
-    /// What they have in common.
+    /// How the failing brokers were selected.
     pub kind: SetKind,
-    /// The name of the pod or rack.
+    /// The pod or rack name, or `None` if the brokers were selected by id.
     pub name: Option<String>,
-    /// The brokers, ascending.
+    /// The brokers, sorted by id.
     pub brokers: Vec<BrokerId>,
 }
 
 impl FailingSet {
-    /// These brokers. `name` is that of their pod or rack.
+    /// Creates a set of brokers. `name` is their pod or rack.
     #[must_use]
     pub const fn new(kind: SetKind, name: Option<String>, brokers: Vec<BrokerId>) -> Self {
         Self { kind, name, brokers }
     }
 }
 
-/// What sizes and minimums are known, and which other choices to show.
+/// Options for a blast radius report.
 #[derive(Clone, Copy, Debug)]
 pub struct BlastOptions<'a> {
-    /// The minimum in sync of topics whose source does not show `min.insync.replicas`; without it, Kafka's default of 1.
+    /// The `min.insync.replicas` for topics without their own setting. `None` means 1.
     pub min_isr: Option<u32>,
-    /// What the brokers' log directories hold.
+    /// The contents of the brokers' log directories.
     pub log_dirs: Option<&'a LogDirs>,
-    /// Other intervals and pod sizes.
+    /// Alternative intervals and pod sizes to evaluate.
     pub what_if: &'a WhatIfChoices,
 }
 
-/// What a set of brokers reaches, and every pod and every rack beside it.
+/// The blast radius of the selected brokers, and of every pod and rack.
 ///
 /// ```json
 /// {"set": {"kind": "pod", "name": "canary", "brokers": [4, 5, 6]},
@@ -102,30 +102,29 @@ pub struct BlastOptions<'a> {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct BlastRadius {
-    /// The brokers that were asked about.
+    /// The selected brokers, or `None` if none were selected.
     pub set: Option<FailingSet>,
-    /// What they reach.
+    /// The blast radius of the selected brokers, or `None` if none were selected.
     pub radius: Option<Radius>,
-    /// What each pod reaches, by name; last, the brokers without one. Empty where no broker has a pod.
+    /// The blast radius of each pod, sorted by name, with podless brokers last. Empty if no broker has a pod.
     pub pods: Vec<SetRadius>,
-    /// The same of racks.
+    /// The blast radius of each rack, sorted by name, with rackless brokers last. Empty if no broker has a rack.
     pub racks: Vec<SetRadius>,
-    /// The brokers without a pod where others have one: they are in no pod's set, and hold replicas of every pod's
-    /// partitions.
+    /// Brokers without a pod, if others have one. They count towards no pod, but host partitions of every pod.
     pub podless: Vec<BrokerId>,
-    /// Other intervals and pod sizes; empty unless brokers are known, whose number is needed.
+    /// Alternative intervals and pod sizes. Empty if the brokers are unknown.
     pub what_if: Vec<WhatIf>,
-    /// The topics that the set that was asked about touches, by name.
+    /// The topics with a replica on the selected brokers, sorted by name.
     pub topics: Vec<TouchedTopic>,
-    /// The condition of every partition with and without the set; empty unless asked for.
+    /// The health of every partition with and without the selected brokers. Empty unless requested.
     pub partitions: Vec<TopicConditions>,
-    /// Who coordinates each group that was asked about.
+    /// The coordinator of each requested group.
     pub groups: Vec<GroupCoordinator>,
-    /// What the readers of the inputs had to say.
+    /// Notes about the input.
     pub notes: Vec<Note>,
 }
 
-/// Counts what brokers reach.
+/// Computes the blast radius of a set of brokers.
 #[must_use]
 pub fn blast_radius(
     current: &ClusterState,

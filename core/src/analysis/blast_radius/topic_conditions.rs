@@ -20,7 +20,7 @@ use crate::{
     state::ClusterState,
 };
 
-/// The partitions of one topic, column by column.
+/// The health of a topic's partitions, as parallel lists with one entry per partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -28,22 +28,22 @@ use crate::{
 pub struct TopicConditions {
     /// The topic.
     pub topic: String,
-    /// The ids of its partitions, ascending.
+    /// The partition ids, in ascending order.
     pub partitions: Vec<i32>,
-    /// The pod that a rule confines each to.
+    /// The pod that each partition is confined to, or `None` if no rule matches it.
     pub pods: Vec<Option<String>>,
-    /// The condition of each as it stands; none where the source shows no ISR, and nothing is known to be missing.
+    /// The current health of each partition, or `None` if its ISR is unknown and no replica is known to be down.
     pub now: Vec<Option<PartitionHealth>>,
-    /// Its condition without the brokers that were asked about.
+    /// The health of each partition if the selected brokers fail.
     pub without: Vec<PartitionHealth>,
-    /// Whether one of these brokers leads it.
+    /// Whether a selected broker leads each partition.
     pub led: Vec<bool>,
 }
 
-/// The condition of every partition, with and without the brokers of `failing`, which are sorted. Topics stand by name.
+/// Returns the health of every partition with and without `failing`, ordered by topic name. `failing` must be sorted.
 ///
 /// # Errors
-/// `CONFLICTING_POD_RULES`.
+/// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
 pub fn topic_conditions(
     current: &ClusterState,
     judge: &Judge<'_>,

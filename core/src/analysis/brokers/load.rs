@@ -8,7 +8,7 @@ use crate::{
     state::Plan,
 };
 
-/// What one broker carries.
+/// The load on one broker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -16,22 +16,22 @@ use crate::{
 pub struct BrokerLoad {
     /// The broker.
     pub broker: BrokerId,
-    /// Its rack.
+    /// The broker's rack, or `None` if it has none or the rack is unknown.
     pub rack: Option<String>,
-    /// Its pod.
+    /// The broker's pod, or `None` if it has none.
     pub pod: Option<String>,
-    /// Partitions whose preferred leader, the first replica, it is.
+    /// Number of partitions with this broker as preferred leader.
     #[serde(rename = "leaders")]
     pub preferred_leaders: u64,
-    /// Partitions that it leads now; none where the source does not show who leads.
+    /// Number of partitions that the broker currently leads, or `None` if leaders are unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub current_leaders: Option<u64>,
-    /// Partitions of which it has a replica, those it leads included.
+    /// Number of replicas on the broker, including leaders.
     pub replicas: u64,
 }
 
 impl BrokerLoad {
-    /// What the partitions of a plan put on each broker of the plan or the cluster, ascending by id.
+    /// Returns the load that a plan puts on each broker in the plan or cluster, sorted by id.
     #[must_use]
     pub fn of_plan(plan: &Plan, cluster: &Cluster) -> Vec<Self> {
         let registered = BrokerIndex::of_brokers(cluster.brokers());
@@ -54,7 +54,7 @@ impl BrokerLoad {
         loads
     }
 
-    /// No load yet.
+    /// Creates an empty load for a broker.
     #[must_use]
     pub fn new(broker: &Broker) -> Self {
         Self {
@@ -68,10 +68,9 @@ impl BrokerLoad {
     }
 }
 
-/// From a broker's id to its place in an ascending list, quickly: asked once for each replica.
+/// A fast map from broker id to index in a sorted list.
 ///
-/// Ids that lie close together get a table; ids made from addresses, say, are searched for. So memory grows with the
-/// number of brokers, never with their ids.
+/// Dense ids use a lookup table and sparse ids a search, so memory use depends only on the number of brokers.
 #[derive(Clone, Debug)]
 pub struct BrokerIndex {
     ids: Vec<BrokerId>,
@@ -80,7 +79,7 @@ pub struct BrokerIndex {
 }
 
 impl BrokerIndex {
-    /// An index of these ids, in any order.
+    /// Creates an index from ids in any order.
     #[must_use]
     pub fn new(ids: impl IntoIterator<Item = BrokerId>) -> Self {
         Self::of(ids.into_iter().collect())
@@ -108,13 +107,13 @@ impl BrokerIndex {
         Self::new(brokers.iter().map(|broker| broker.id))
     }
 
-    /// The ids, ascending.
+    /// Returns the ids in ascending order.
     #[must_use]
     pub fn ids(&self) -> &[BrokerId] {
         &self.ids
     }
 
-    /// The place of an id among them.
+    /// Returns the index of `id`, or `None` if it is absent.
     #[inline]
     #[must_use]
     pub fn place(&self, id: BrokerId) -> Option<usize> {

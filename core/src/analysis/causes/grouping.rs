@@ -41,7 +41,7 @@ use crate::{
     error::{are, count_of, named},
 };
 
-/// One thing that findings come from.
+/// A common cause of findings.
 ///
 /// ```json
 /// {"code": "BROKER_FENCED", "severity": "error",
@@ -56,23 +56,23 @@ use crate::{
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Cause {
-    /// The code to branch on; no other cause of the answer has it.
+    /// The machine-readable code, unique among the causes of a result.
     pub code: FindingCode,
-    /// That of its worst finding.
+    /// The highest severity among the findings.
     pub severity: Severity,
-    /// The sentence, with numbers.
+    /// A human-readable description.
     pub message: String,
-    /// The brokers that are at fault, the one with the most findings first; empty if none is.
+    /// The brokers at fault, if any, ordered from most to fewest findings.
     pub brokers: Vec<BrokerId>,
-    /// How many topics its findings name.
+    /// Number of affected topics.
     pub topics: u64,
-    /// How many partitions they name.
+    /// Number of affected partitions.
     pub partitions: u64,
-    /// How many findings it has of each code.
+    /// Number of findings by code.
     pub findings: BTreeMap<FindingCode, u64>,
-    /// What to do about it; none if there is nothing to do.
+    /// The recommended action, or `None` if there is none.
     pub advice: Option<&'static str>,
-    /// The call that plans it; none if no plan helps.
+    /// The call that plans the fix, or `None` if no plan helps.
     pub remedy: Option<Remedy>,
 }
 

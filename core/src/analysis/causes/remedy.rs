@@ -12,7 +12,7 @@ use crate::{analysis::FindingCode, cluster::BrokerId, state::is_internal};
 /// Topics that are named in a remedy. It has to fit a command line that a person reads.
 const MOST_TOPICS: usize = 20;
 
-/// A call that makes a plan, and what it takes besides the brokers, the topics as they stand and the rules.
+/// A suggested fix: a planning call and its arguments other than the brokers, current topics and rules.
 ///
 /// ```json
 /// {"call": "drain", "brokerIds": [3], "internalTopics": true}
@@ -25,16 +25,16 @@ pub struct Remedy {
     /// The call: `drain`, `fill`, `fix`, `isolate`, `changeReplicationFactor`, `balanceLeaders` or `elect`.
     #[cfg_attr(feature = "schema", schemars(with = "RemedyCall"))]
     pub call: &'static str,
-    /// The brokers to drain or to fill, ascending.
+    /// The brokers to drain or fill, sorted by id.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub broker_ids: Vec<BrokerId>,
-    /// How many replicas partitions are to have.
+    /// The target replication factor, or `None` if the call takes none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replication_factor: Option<u64>,
-    /// The topics to change; all if there are none.
+    /// The topics to change. Empty means all topics.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub topics: Vec<String>,
-    /// Whether Kafka's internal topics are among those to change.
+    /// Whether to include internal topics. `None` uses the call's default.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub internal_topics: Option<bool>,
 }

@@ -3,13 +3,13 @@
 use crate::{analysis::Severity, codes::codes};
 
 codes! {
-    /// What a finding is about, or what findings come from. Ordered as the names are.
+    /// The code of a finding or cause. Codes sort by name.
     #[derive(PartialOrd, Ord)]
     #[non_exhaustive]
     pub enum FindingCode {
-        /// A broker that is to get or keep replicas has all its log directories cordoned.
+        /// All log directories are cordoned on a broker that would receive or keep replicas.
         BrokerCordoned = "BROKER_CORDONED",
-        /// A broker with replicas is fenced: it is down, or the controller does not hear from it.
+        /// A broker with replicas is fenced: it is down or cannot reach the controller.
         BrokerFenced = "BROKER_FENCED",
         /// A broker with replicas is not registered with the cluster.
         BrokerNotRegistered = "BROKER_NOT_REGISTERED",
@@ -19,97 +19,97 @@ codes! {
         CanaryNotDeployed = "CANARY_NOT_DEPLOYED",
         /// A partition that a rule confines to a pod has replicas outside it.
         CanaryOutsidePod = "CANARY_OUTSIDE_POD",
-        /// A reassignment in flight has to be cancelled first: it keeps the plan from completing, or from keeping all its replicas.
+        /// A reassignment in progress must be cancelled first, or the plan will stall or lose replicas.
         CancelFirst = "CANCEL_FIRST",
         /// The rules of two pods match one partition.
         ConflictingPodRules = "CONFLICTING_POD_RULES",
-        /// The plan names log directories, and whether replicas would move between them is not known.
+        /// The plan names log directories, but the current directories of the replicas are unknown.
         DirectoriesUnknown = "DIRECTORIES_UNKNOWN",
         /// A replica moves to another log directory of its broker.
         DirectoryMove = "DIRECTORY_MOVE",
-        /// A broker appears twice in a replica list; Kafka refuses a plan with one.
+        /// A broker appears twice in a replica list, which Kafka rejects in a plan.
         DuplicateReplica = "DUPLICATE_REPLICA",
-        /// Topics have a smaller part of their partitions in the canary pod than the interval says.
+        /// Topics have a smaller share of partitions in the canary pod than the interval implies.
         ExposureBelowIntended = "EXPOSURE_BELOW_INTENDED",
-        /// A pod has enough brokers for new topics only because fenced ones count.
+        /// A pod has enough brokers for new topics only if fenced brokers are counted.
         FencedBrokersNeeded = "FENCED_BROKERS_NEEDED",
-        /// What happens to new topics when all of a pod is fenced, or shutting down.
+        /// New topics are affected if every broker in a pod is fenced or shutting down.
         Fragile = "FRAGILE",
-        /// Partitions of Kafka's internal topics miss the goal, and the plan leaves them as they are.
+        /// Partitions of internal topics do not meet the goal, and the plan skips them.
         InternalTopics = "INTERNAL_TOPICS",
-        /// Partitions of Kafka's internal topics are confined to a pod, and the coordinators of groups with them.
+        /// Partitions of internal topics, and therefore their coordinators, are confined to a pod.
         InternalTopicsIsolated = "INTERNAL_TOPICS_ISOLATED",
-        /// A partition has replicas outside the pod that a rule confines it to, or inside a pod that it must keep out of.
+        /// A partition has replicas outside its pod, or inside a pod that it is excluded from.
         IsolationBroken = "ISOLATION_BROKEN",
-        /// A broker that is not live keeps its replica, and this release of Kafka waits for it, so the reassignment cannot finish.
+        /// A reassignment cannot finish because this Kafka version waits for a retained replica that is down.
         KeptReplicaUnavailable = "KEPT_REPLICA_UNAVAILABLE",
-        /// Partitions are led by another broker, though their preferred leader is in sync.
+        /// Partitions are not led by their preferred leader, although it is in sync.
         LeadersNotPreferred = "LEADERS_NOT_PREFERRED",
         /// A broker has far more preferred leaders than an even share.
         LeaderSkew = "LEADER_SKEW",
-        /// No rule is given, and partitions leave the pod that they are in.
+        /// Partitions move out of their current pod, and no rule is given.
         LeavesPod = "LEAVES_POD",
-        /// Partitions are left as they are because their topic is being deleted.
+        /// Partitions are skipped because their topic is being deleted.
         MarkedForDeletion = "MARKED_FOR_DELETION",
-        /// Writes with acks=all need every replica of the topic's partitions: any broker that is down stops them.
+        /// Writes with acks=all require every replica, so a single broker failure blocks them.
         MinIsrNeedsAllReplicas = "MIN_ISR_NEEDS_ALL_REPLICAS",
-        /// A broker that is not among those given keeps the replica it has; a listing may leave out one that is down.
+        /// A broker that is missing from the input, possibly because it is down, keeps its replica.
         MissingBrokerKept = "MISSING_BROKER_KEPT",
-        /// Partitions of one topic have different numbers of replicas.
+        /// Partitions of one topic have different replication factors.
         MixedReplicationFactors = "MIXED_REPLICATION_FACTORS",
         /// A reassignment cannot finish because it would remove every replica that is in sync.
         NothingLeftInSync = "NOTHING_LEFT_IN_SYNC",
-        /// A reassignment cannot finish because no replica in sync is on a live broker.
+        /// A reassignment cannot finish because no in-sync replica is on a live broker.
         NothingToCopyFrom = "NOTHING_TO_COPY_FROM",
         /// The reassignment finishes with replicas that are not in sync.
         NotAllInSync = "NOT_ALL_IN_SYNC",
-        /// No partition of these topics matches a rule, so a canary pod has nothing of them.
+        /// No partition of these topics matches a rule, so the canary pod does not cover them.
         NoIsolatedPartition = "NO_ISOLATED_PARTITION",
-        /// A partition of the plan stays as it is.
+        /// The plan lists a partition without changing it.
         NoOp = "NO_OP",
-        /// A pod has just as many brokers as partitions have replicas: while one shuts down, topics cannot be created.
+        /// A pod's size equals the replication factor, so topic creation fails while any of its brokers shuts down.
         NoSpareBroker = "NO_SPARE_BROKER",
-        /// While a whole rack is away, topics cannot be created.
+        /// Topic creation fails while a whole rack is unavailable.
         NoSpareRack = "NO_SPARE_RACK",
-        /// Partitions are left as they are because a plan would make their observers ordinary replicas.
+        /// Partitions are skipped because a plan would turn their observers into ordinary replicas.
         Observers = "OBSERVERS",
-        /// A partition of the plan has observers, which the plan makes ordinary replicas.
+        /// The plan turns a partition's observers into ordinary replicas.
         ObserversLost = "OBSERVERS_LOST",
         /// A broker with replicas is fenced, perhaps because it is shutting down.
         OfflineBroker = "OFFLINE_BROKER",
-        /// A partition has no leader, or none that is live: nobody can write to it or read from it.
+        /// A partition has no live leader, so reads and writes fail.
         OfflinePartition = "OFFLINE_PARTITION",
         /// A partition that no rule matches has replicas in an isolated pod.
         OrdinaryInsidePod = "ORDINARY_INSIDE_POD",
         /// Topics or their settings may be missing from the input, so the result does not cover the whole cluster.
         PartialView = "PARTIAL_VIEW",
-        /// Every partition of the plan stays as it is: perhaps it is the saved current assignment.
+        /// The plan changes no partition. It may be a saved copy of the current assignment.
         PlanChangesNothing = "PLAN_CHANGES_NOTHING",
         /// The plan file has text before its JSON, so kafka-reassign-partitions rejects it.
         PlanNotJson = "PLAN_NOT_JSON",
-        /// No plan is given because it would not reach the goal; a partial one can be asked for.
+        /// No plan is returned because the goal is unreachable. A partial plan can be requested.
         PlanWithheld = "PLAN_WITHHELD",
         /// A broker with replicas has no pod, so it belongs to every pod.
         PodlessBroker = "PODLESS_BROKER",
-        /// Brokers have no pod, so they take partitions of every pod.
+        /// Brokers have no pod, so they host partitions of every pod.
         PodlessBrokers = "PODLESS_BROKERS",
         /// All brokers of a pod are fenced, so topics cannot be created.
         PodAllFenced = "POD_ALL_FENCED",
-        /// The brokers of a pod carry less than half of what others do.
+        /// The brokers in a pod have less than half the load of other brokers.
         PodIdle = "POD_IDLE",
-        /// The brokers of a pod carry more than twice of what others do.
+        /// The brokers in a pod have more than twice the load of other brokers.
         PodOverloaded = "POD_OVERLOADED",
-        /// The brokers of a pod are in fewer racks than replicas could be spread over.
+        /// A pod spans too few racks to spread replicas fully.
         PodRacksNarrow = "POD_RACKS_NARROW",
-        /// A pod has fewer brokers than partitions are to have replicas, so topics cannot be created.
+        /// A pod has fewer brokers than the replication factor, so topics cannot be created.
         PodTooSmall = "POD_TOO_SMALL",
-        /// The reassignment would make a broker the preferred leader that is not in sync and cannot lead.
+        /// The new preferred leader is out of sync and cannot lead.
         PreferredLeaderUnavailable = "PREFERRED_LEADER_UNAVAILABLE",
         /// Restarting a voter would leave the controller quorum without a majority.
         QuorumAtRisk = "QUORUM_AT_RISK",
-        /// The replicas of a partition are in fewer racks than they could be.
+        /// The replicas of a partition span fewer racks than they could.
         RacksNarrow = "RACKS_NARROW",
-        /// The source of the brokers cannot show racks, so the spread over them is not judged.
+        /// The input has no rack information, so rack spread is not checked.
         RacksUnknown = "RACKS_UNKNOWN",
         /// A partition is being reassigned.
         ReassignmentInFlight = "REASSIGNMENT_IN_FLIGHT",
@@ -117,9 +117,9 @@ codes! {
         ReassignmentStuck = "REASSIGNMENT_STUCK",
         /// Replicas on live brokers are not in sync.
         ReplicasLagging = "REPLICAS_LAGGING",
-        /// Partitions of a topic have another number of replicas than they should.
+        /// Partitions of a topic have the wrong replication factor.
         ReplicationFactor = "REPLICATION_FACTOR",
-        /// The plan gives a partition more or fewer replicas than it has.
+        /// The plan changes a partition's replication factor.
         ReplicationFactorChange = "REPLICATION_FACTOR_CHANGE",
         /// A broker has far more replicas than an even share.
         ReplicaSkew = "REPLICA_SKEW",
@@ -127,35 +127,35 @@ codes! {
         RestartBlocked = "RESTART_BLOCKED",
         /// Partitions have no spare replica even when all are in sync, so waiting does not make a restart safe.
         RestartNeedsDowntime = "RESTART_NEEDS_DOWNTIME",
-        /// A rule does nothing, as no broker that can take replicas declares its pod.
+        /// A rule has no effect because no usable broker declares its pod.
         RuleIgnored = "RULE_IGNORED",
         /// Names of pods or racks are blank or look alike, but count as separate pods or racks.
         SimilarLabels = "SIMILAR_LABELS",
-        /// Too few brokers can take the replicas of partitions: these cannot reach the goal, or never keep their rule.
+        /// Partitions have too few eligible brokers to reach the goal or satisfy their rule.
         TooFewBrokers = "TOO_FEW_BROKERS",
-        /// A topic of the plan is marked for deletion.
+        /// A topic in the plan is marked for deletion.
         TopicMarkedForDeletion = "TOPIC_MARKED_FOR_DELETION",
-        /// A fenced or stopping broker is to get a replica, or a cordoned one to get or keep one.
+        /// The plan adds a replica to a fenced or stopping broker, or lists one on a cordoned broker.
         UnavailableBroker = "UNAVAILABLE_BROKER",
         /// A fenced or stopping broker keeps the replica it has.
         UnavailableBrokerKept = "UNAVAILABLE_BROKER_KEPT",
-        /// A partition takes no writes with acks=all, as fewer replicas are in sync than min.insync.replicas wants.
+        /// A partition is below min.insync.replicas and rejects writes with acks=all.
         UnderMinIsr = "UNDER_MIN_ISR",
-        /// A partition has replicas that are not in sync, and enough that are to take writes.
+        /// A partition has out-of-sync replicas but still accepts writes.
         UnderReplicated = "UNDER_REPLICATED",
-        /// A broker that has or is to get replicas is not registered; Kafka refuses to give it new ones.
+        /// A current or planned replica is on an unregistered broker. Kafka rejects new replicas there.
         UnknownBroker = "UNKNOWN_BROKER",
-        /// The plan has a partition that the current assignment does not have.
+        /// A partition in the plan is not in the current assignment.
         UnknownPartition = "UNKNOWN_PARTITION",
         /// No broker declares the pod of a rule.
         UnknownPod = "UNKNOWN_POD",
-        /// Every broker is in an isolated pod, so partitions that no rule matches go anywhere.
+        /// Every broker is in an isolated pod, so partitions without a rule may use any broker.
         VacuousIsolation = "VACUOUS_ISOLATION",
     }
 }
 
 impl FindingCode {
-    /// How bad findings with this code can be. None for a code that only causes have.
+    /// Returns the possible severities of this code. Empty for codes used only by causes.
     #[must_use]
     pub const fn severities(self) -> &'static [Severity] {
         use Severity::{Error, Info, Warning};

@@ -9,34 +9,34 @@ use serde::Serialize;
 
 use crate::{analysis::FindingCode, analysis::Severity, cluster::BrokerId, setter::setter};
 
-/// One finding.
+/// A problem or observation reported by a check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Finding {
-    /// The code to branch on.
+    /// The machine-readable code.
     pub code: FindingCode,
-    /// How bad it is.
+    /// The severity.
     pub severity: Severity,
-    /// The sentence.
+    /// A human-readable description.
     pub message: String,
-    /// The topic it is about.
+    /// The affected topic, or `None` if the finding is not specific to one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub topic: Option<String>,
-    /// The partition it is about.
+    /// The affected partition, or `None` if the finding is not specific to one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub partition: Option<i32>,
-    /// The brokers it is about.
+    /// The affected brokers.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub brokers: Vec<BrokerId>,
-    /// The code of its cause, if the answer has causes.
+    /// The code of the finding's cause, or `None` if the result has no causes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cause: Option<FindingCode>,
 }
 
 impl Finding {
-    /// A finding about no topic and no broker.
+    /// Creates a finding without a topic or brokers.
     #[must_use]
     pub fn new(code: FindingCode, severity: Severity, message: impl fmt::Display) -> Self {
         let message = message.to_string();
@@ -48,29 +48,29 @@ impl Finding {
     setter!(const fn with_partition, partition: Some(i32));
 }
 
-/// Whether a check found something, in one word.
+/// The overall result of a check.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum Verdict {
-    /// Nothing, or nothing but what is worth knowing.
+    /// No errors or warnings.
     #[default]
     Fine,
     /// Errors or warnings.
     Findings,
 }
 
-/// How many findings there are of each severity.
+/// The number of findings of each severity.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Counts {
-    /// Errors.
+    /// Number of errors.
     pub error: u64,
-    /// Warnings.
+    /// Number of warnings.
     pub warning: u64,
-    /// What is worth knowing.
+    /// Number of informational findings.
     pub info: u64,
 }
 
@@ -89,7 +89,7 @@ impl Counts {
         counts
     }
 
-    /// The verdict on them.
+    /// Returns the verdict for these counts.
     #[must_use]
     pub const fn verdict(&self) -> Verdict {
         match self {

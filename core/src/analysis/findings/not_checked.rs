@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-/// A check that was left out.
+/// A check that was skipped because of missing input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -10,7 +10,7 @@ use serde::Serialize;
 pub struct NotChecked {
     /// What was not checked.
     pub what: &'static str,
-    /// The input that would tell.
+    /// The input that the check requires.
     pub needs: &'static str,
 }
 

@@ -2,15 +2,15 @@
 
 use serde::Serialize;
 
-/// How bad a finding is.
+/// The severity of a finding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum Severity {
-    /// Worth knowing; nothing is wrong.
+    /// Informational only.
     Info,
-    /// Allowed by Kafka, and most likely not meant.
+    /// Allowed by Kafka, but probably unintended.
     Warning,
-    /// Kafka refuses it, or it breaks a rule.
+    /// Rejected by Kafka, or in violation of a rule.
     Error,
 }

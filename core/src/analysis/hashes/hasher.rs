@@ -29,10 +29,10 @@ use crate::{
     state::{TopicId, TopicState},
 };
 
-/// A hash is over all partitions of a topic.
+/// Checks that all partitions of a topic are present, as hashing requires.
 ///
 /// # Errors
-/// `PARTITION_IDS_NOT_CONTIGUOUS` if one of them is not shown: between others, or by the number that the source gives.
+/// Returns `PARTITION_IDS_NOT_CONTIGUOUS` if the ids have a gap or fall short of the partition count.
 pub fn check_whole(topic: &TopicState) -> Result<(), Error> {
     let shown = i32::try_from(topic.partitions.len()).unwrap_or(i32::MAX);
     let count = topic.partition_count.unwrap_or(shown).max(shown);
@@ -58,7 +58,7 @@ pub fn check_whole(topic: &TopicState) -> Result<(), Error> {
     .with_number("partition", next))
 }
 
-/// The hash of a topic: `racks` are those of each partition's replicas, partitions in the order of their ids.
+/// Returns the hash of a topic. `racks` lists the replica racks of each partition, in partition order.
 ///
 /// ```
 /// use podstripe::{analysis::topic_hash, state::TopicId};
@@ -82,7 +82,7 @@ pub fn topic_hash(id: TopicId, name: &str, racks: &[Vec<&str>]) -> i64 {
     hasher.hash()
 }
 
-/// The hash of a group: of the topics that it is subscribed to and that are there, in any order.
+/// Returns the hash of a group from the hashes of its existing subscribed topics, in any order.
 ///
 /// ```
 /// use podstripe::analysis::group_hash;

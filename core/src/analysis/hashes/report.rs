@@ -18,7 +18,7 @@ use crate::{
     value::{Decimal, Note},
 };
 
-/// What Kafka 4.1 and later compute of a topic.
+/// A topic's hash, as computed by Kafka 4.1 and later.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -26,17 +26,17 @@ use crate::{
 pub struct TopicHash {
     /// The topic.
     pub topic: String,
-    /// Its id, as the source shows it.
+    /// The topic id from the input, or `None` if unknown.
     pub topic_id: Option<String>,
-    /// How many partitions are shown.
+    /// Number of partitions in the input.
     pub partitions: u64,
-    /// The hash, a signed number of 64 bits; none if the id is not known.
+    /// The signed 64-bit hash, or `None` if the topic id is unknown.
     pub hash: Option<Decimal>,
-    /// The same in hexadecimal.
+    /// The hash as 16 hexadecimal digits, or `None` if the topic id is unknown.
     pub hex: Option<String>,
 }
 
-/// What Kafka stores as the metadata hash of a group.
+/// The metadata hash that Kafka stores for a group.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -44,9 +44,9 @@ pub struct TopicHash {
 pub struct GroupHash {
     /// The group's id.
     pub group: String,
-    /// The hash; none if that of one of its topics is not known.
+    /// The hash, or `None` if the hash of a subscribed topic is unknown.
     pub hash: Option<Decimal>,
-    /// Its topics that are not there, by name: Kafka leaves them out.
+    /// Subscribed topics that do not exist, sorted by name. Kafka omits them from the hash.
     pub missing_topics: Vec<String>,
 }
 
@@ -65,7 +65,7 @@ pub struct TopicHashes {
     pub topics: Vec<TopicHash>,
     /// The groups, in the order given.
     pub groups: Vec<GroupHash>,
-    /// What the readers of the inputs had to say.
+    /// Notes about the input.
     pub notes: Vec<Note>,
 }
 
@@ -74,11 +74,11 @@ pub(crate) fn hex(hash: i64) -> String {
     format!("{hash:016x}")
 }
 
-/// Hashes topics, and groups over them. Of a group only its id and its topics count.
+/// Computes topic and group hashes. Only the id and topics of each group are used.
 ///
 /// # Errors
-/// `PARTITION_IDS_NOT_CONTIGUOUS` for a topic of which partitions are not shown; `LIMIT_EXCEEDED` if racks are too long
-/// to be hashed for each replica.
+/// Returns `PARTITION_IDS_NOT_CONTIGUOUS` if a topic has missing partitions, or `LIMIT_EXCEEDED` if the rack names are
+/// too long to hash for every replica.
 pub fn topic_hashes(cluster: &Cluster, state: &ClusterState, groups: &[Group]) -> Result<TopicHashes, Error> {
     let racks = Racks::new(cluster);
     let mut hashed = 0;

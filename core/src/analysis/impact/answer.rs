@@ -18,7 +18,7 @@ use crate::{
     value::Note,
 };
 
-/// What a plan costs once it runs. Bytes that are not known are none, and left out of sums.
+/// The cost of executing a plan. Unknown sizes are `None` and are excluded from totals.
 ///
 /// ```json
 /// {"verdict": "fine", "counts": {"error": 0, "warning": 0, "info": 0}, "findings": [], "unfinished": 0,
@@ -47,40 +47,40 @@ use crate::{
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Impact {
-    /// Fine if nothing but info was found.
+    /// The overall result: fine if there are no warnings or errors.
     pub verdict: Verdict,
-    /// How many findings there are of each severity.
+    /// The number of findings of each severity.
     pub counts: Counts,
-    /// Rules that count nowhere, and what keeps partitions from finishing.
+    /// Ignored rules, and problems that block reassignments.
     pub findings: Vec<Finding>,
-    /// Partitions whose reassignment does not finish.
+    /// Number of partitions whose reassignment cannot finish. The findings give the reasons.
     pub unfinished: u64,
-    /// What moves.
+    /// The replica movements in a plan.
     pub moves: Moves,
-    /// Leaders that change.
+    /// The leader changes that a plan causes.
     pub leaders: LeaderChanges,
-    /// What new replicas copy.
+    /// The data copied to new replicas.
     pub bytes: CopiedBytes,
-    /// How long that takes at the least; none without a throttle.
+    /// The minimum copy time, or `None` without a throttle.
     pub time: Option<PlanTime>,
     /// The topics whose hash changes, by name.
     pub hashes: Vec<HashChange>,
     /// The groups, in the order given.
     pub groups: Vec<GroupImpact>,
-    /// What a set of brokers can hurt; none if no set is given and there are no rules.
+    /// The blast radius before and after the plan, or `None` if neither a broker set nor rules are given.
     pub exposure: Option<ExposureChange>,
-    /// How the rules are kept; none without rules.
+    /// Compliance with the isolation rules, or `None` without rules.
     pub canary: Option<CanaryChange>,
     /// Replicas that move between log directories of their broker.
     pub directory_moves: Vec<DirectoryMove>,
-    /// What these moves cost together; none if there are none.
+    /// The total cost of moves between log directories, or `None` if there are none.
     pub directories: Option<DirectoryCost>,
-    /// What happens to disks.
+    /// The change in disk usage.
     pub disk: DiskChange,
-    /// Replicas that stay on disks though the plan removes them.
+    /// Replicas that remain on disk although the plan removes them.
     pub strays_left: Vec<StrayLeft>,
-    /// What could not be computed.
+    /// Checks that were skipped because of missing input.
     pub not_checked: Vec<NotChecked>,
-    /// What the readers of the inputs had to say.
+    /// Notes about the input.
     pub notes: Vec<Note>,
 }

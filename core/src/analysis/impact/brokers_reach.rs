@@ -5,58 +5,57 @@ use serde::Serialize;
 
 use crate::{cluster::BrokerId, value::Decimal};
 
-/// Bytes on leaders' disks, of the partitions whose size is known.
+/// The blast radius in bytes on the leaders' disks, for partitions of known size.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct BytesReach {
-    /// How many partitions it is of.
+    /// Number of partitions of known size.
     pub known: u64,
-    /// Of all of them.
+    /// Bytes in all partitions of known size.
     pub total: Decimal,
-    /// Of those with a replica in the set.
+    /// Bytes in partitions with a replica in the broker set.
     pub any_replica: Decimal,
-    /// Of those that it leads.
+    /// Bytes in partitions led by the broker set.
     pub leader: Decimal,
-    /// Of those with all replicas in it.
+    /// Bytes in partitions with all replicas in the broker set.
     pub all_replicas: Decimal,
-    /// Of those that it takes below the minimum in sync.
+    /// Bytes in partitions that fall below min ISR if the broker set fails.
     pub below_min_isr: Decimal,
 }
 
-/// How many of all partitions a set of brokers can hurt. All replicas count as in sync: nobody knows who will be when
-/// the plan ends.
+/// The blast radius of a broker set. All replicas are assumed to be in sync, because the future ISR is unknown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct BrokersReach {
-    /// All partitions.
+    /// Total number of partitions.
     pub partitions: u64,
-    /// Those with a replica in the set.
+    /// Number of partitions with a replica in the broker set.
     pub any_replica: u64,
-    /// Those that it leads.
+    /// Number of partitions led by the broker set.
     pub leader: u64,
-    /// Those with all replicas in it.
+    /// Number of partitions with all replicas in the broker set.
     pub all_replicas: u64,
-    /// Those that it takes below the minimum in sync.
+    /// Number of partitions that fall below min ISR if the broker set fails.
     pub below_min_isr: u64,
-    /// The same in bytes; none if no size is known.
+    /// The blast radius in bytes, or `None` if no size is known.
     pub bytes: Option<BytesReach>,
 }
 
-/// What a set of brokers can hurt, before the plan and after it.
+/// The blast radius of a broker set before and after a plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ExposureChange {
-    /// The set, ascending.
+    /// The brokers, sorted by id.
     pub brokers: Vec<BrokerId>,
-    /// Before.
+    /// The blast radius before the plan.
     pub before: BrokersReach,
-    /// After.
+    /// The blast radius after the plan.
     pub after: BrokersReach,
 }
 

@@ -7,31 +7,31 @@ use serde::Serialize;
 use super::partition_at::PartitionAt;
 use crate::cluster::BrokerId;
 
-/// How the rules are kept.
+/// Compliance with the isolation rules.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct CanaryCheck {
-    /// Partitions that a rule confines to a pod.
+    /// Number of partitions that a rule confines to a pod.
     pub canary_partitions: u64,
-    /// Those of them with a replica outside their pod.
+    /// Confined partitions with a replica outside their pod.
     pub canary_outside: Vec<PartitionAt>,
-    /// The others with a replica inside a pod that has a rule.
+    /// Ordinary partitions with a replica in an isolated pod.
     pub ordinary_inside: Vec<PartitionAt>,
 }
 
-/// How the rules are kept before the plan and after it.
+/// Compliance with the isolation rules before and after a plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct CanaryChange {
-    /// Before.
+    /// Compliance before the plan.
     pub before: CanaryCheck,
-    /// After.
+    /// Compliance after the plan.
     pub after: CanaryCheck,
-    /// Brokers without a pod, ascending.
+    /// Brokers without a pod, sorted by id.
     pub podless_brokers: Vec<BrokerId>,
 }
 

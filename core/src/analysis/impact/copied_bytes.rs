@@ -32,31 +32,31 @@ pub struct ThinReplica {
     pub partition: i32,
     /// The broker.
     pub broker: BrokerId,
-    /// Whether it is to be the preferred leader.
+    /// Whether the replica becomes the preferred leader.
     pub preferred_leader: bool,
-    /// The first offset on its disk.
+    /// The replica's first local offset.
     pub local_from: Decimal,
 }
 
-/// What new replicas copy: sums of what is known, and lists of what is not.
+/// The data copied to new replicas. Totals cover known sizes only.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct CopiedBytes {
-    /// Bytes as Kafka has always copied; none if nothing is known.
+    /// Bytes to copy when fetching the full local log, or `None` if unknown.
     pub full_local: Option<Decimal>,
-    /// Bytes from the last tiered offset on; none if nothing is known.
+    /// Bytes to copy when fetching from the last tiered offset, or `None` if the size or offset is unknown.
     pub last_tiered: Option<Decimal>,
-    /// The difference; none unless both are known of the same replicas.
+    /// Bytes saved by fetching from the last tiered offset, or `None` unless both totals cover the same replicas.
     pub saved: Option<Decimal>,
-    /// Replicas that from the last tiered offset on wait until their leader knows what is tiered.
+    /// Replicas that cannot fetch from the last tiered offset until their leader knows it.
     pub retry_first: Vec<ReplicaAt>,
-    /// Replicas that hold less than their leader.
+    /// Replicas that start without their leader's older local data.
     pub thin_replicas: Vec<ThinReplica>,
-    /// How many of them are to be preferred leaders.
+    /// Number of thin replicas that become preferred leaders.
     pub thin_preferred_leaders: u64,
-    /// Partitions of which a replica is copied or goes away, and whose bytes are not known.
+    /// Partitions of unknown size that gain or lose a replica.
     pub unknown: Vec<PartitionAt>,
 }
 

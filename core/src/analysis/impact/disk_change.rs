@@ -10,7 +10,7 @@ use serde::Serialize;
 use super::{copied::Copied, course::Course, facts::Facts};
 use crate::{cluster::BrokerId, value::Decimal};
 
-/// A broker to which more bytes come than it has free.
+/// A broker without enough free space for its incoming replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -18,29 +18,29 @@ use crate::{cluster::BrokerId, value::Decimal};
 pub struct DiskOver {
     /// The broker.
     pub broker: BrokerId,
-    /// Bytes that come.
+    /// Incoming data in bytes.
     pub extra: Decimal,
-    /// Bytes that are free.
+    /// Free space in bytes.
     pub usable: Decimal,
 }
 
-/// Bytes by broker, as far as they are known: brokers of which nothing is known are left out.
+/// The change in disk usage by broker. Brokers with no known sizes are omitted.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct DiskChange {
-    /// What arrives before anything goes away.
+    /// Bytes added to each broker before any replica is removed.
     pub peak_extra_by_broker: BTreeMap<BrokerId, Decimal>,
-    /// What is freed.
+    /// Bytes freed on each broker.
     pub freed_by_broker: BTreeMap<BrokerId, Decimal>,
-    /// What stays behind as stray.
+    /// Bytes left in stray logs on each broker.
     pub left_as_stray_by_broker: BTreeMap<BrokerId, Decimal>,
-    /// The brokers to which more comes than they have free.
+    /// Brokers without enough free space.
     pub over: Vec<DiskOver>,
 }
 
-/// A replica that stays on a disk though the plan removes it.
+/// A replica that remains on disk although the plan removes it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -52,7 +52,7 @@ pub struct StrayLeft {
     pub partition: i32,
     /// The broker.
     pub broker: BrokerId,
-    /// Its bytes, if they are known.
+    /// The size in bytes, or `None` if unknown.
     pub size: Option<Decimal>,
 }
 

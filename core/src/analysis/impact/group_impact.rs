@@ -16,7 +16,7 @@ use super::{
 };
 use crate::analysis::{Group, GroupType};
 
-/// Whether a plan wakes a group.
+/// Whether a plan triggers a group rebalance.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -24,25 +24,25 @@ use crate::analysis::{Group, GroupType};
 pub struct GroupImpact {
     /// The group's id.
     pub group: String,
-    /// How it coordinates.
+    /// The group type.
     #[serde(rename = "type")]
     pub group_type: GroupType,
-    /// Whether it notices the start.
+    /// Whether the group sees a metadata change when the reassignment starts.
     pub on_start: bool,
-    /// Whether it notices the finish.
+    /// Whether the group sees a metadata change when the reassignment finishes.
     pub on_finish: bool,
-    /// Whether there is a difference in the end.
+    /// Whether the group's final metadata differs from its initial metadata.
     pub net: bool,
-    /// The fewest bumps of its epoch; a classic group has none.
+    /// Minimum number of group epoch bumps, or `None` for a classic group.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub min_bumps: Option<u64>,
-    /// The most.
+    /// Maximum number of group epoch bumps, or `None` for a classic group.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub max_bumps: Option<u64>,
-    /// The most bumps by changes beside the plan, if there are any.
+    /// Maximum number of epoch bumps from changes outside the plan. `None` without such changes or for a classic group.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub other_bumps: Option<u64>,
-    /// Its topics that the cluster does not have, by name.
+    /// Subscribed topics that do not exist, sorted by name.
     pub missing_topics: Vec<String>,
 }
 

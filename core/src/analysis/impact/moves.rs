@@ -16,55 +16,55 @@ pub struct ReplicaCopy {
     pub topic: Arc<str>,
     /// The partition's id.
     pub partition: i32,
-    /// The broker that gets it.
+    /// The destination broker.
     pub to: BrokerId,
-    /// Whether no current replica is in that broker's rack.
+    /// Whether the destination rack has no current replica of the partition.
     pub new_rack: bool,
-    /// Bytes as Kafka has always copied; none if the size is unknown.
+    /// Bytes to copy when fetching the full local log, or `None` if unknown.
     pub bytes_full_local: Option<Decimal>,
-    /// Bytes from the last tiered offset on; none if the size, or what is tiered, is unknown.
+    /// Bytes to copy when fetching from the last tiered offset, or `None` if the size or offset is unknown.
     pub bytes_last_tiered: Option<Decimal>,
 }
 
-/// What moves.
+/// The replica movements in a plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Moves {
-    /// Replicas that are added.
+    /// Number of new replicas to copy.
     pub replica_adds: u64,
-    /// Replicas that are removed. Nothing is until a partition's reassignment finishes.
+    /// Number of replicas removed. Removal happens when a partition's reassignment finishes.
     pub replica_removes: u64,
-    /// Replicas that a reassignment in flight is copying already, and the plan does not stop.
+    /// Number of replicas already being copied by a reassignment in progress that the plan keeps.
     pub replica_continues: u64,
-    /// Partitions whose replicas only change places.
+    /// Number of partitions whose replicas are only reordered.
     pub order_only: u64,
-    /// Partitions whose racks, counted with repetitions, change.
+    /// Number of partitions whose replica count per rack changes.
     pub rack_multiset_changed: u64,
-    /// Partitions with a replica added.
+    /// Number of partitions that gain a replica.
     pub partitions_with_adds: u64,
-    /// Replicas that are added in a rack where the partition had none.
+    /// Number of replicas added in a rack that is new to their partition.
     pub new_rack_adds: u64,
     /// Every replica that is added.
     pub detail: Vec<ReplicaCopy>,
 }
 
-/// Leaders that change.
+/// The leader changes that a plan causes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct LeaderChanges {
-    /// Partitions whose first replica changes: the leader follows only when a preferred election runs.
+    /// Number of partitions whose preferred leader changes. Leadership moves only after a preferred election.
     pub preferred_changed: u64,
-    /// Partitions whose leader loses its replica, so that an election is certain.
+    /// Number of partitions whose leader is removed, which forces an election.
     pub forced_changes: u64,
-    /// Those of them that are of `__consumer_offsets`: so many group coordinators move.
+    /// Number of forced leader changes in `__consumer_offsets`. Each moves a group coordinator.
     pub group_coordinators: u64,
-    /// Those of `__transaction_state`: so many transaction coordinators move.
+    /// Number of forced leader changes in `__transaction_state`. Each moves a transaction coordinator.
     pub transaction_coordinators: u64,
-    /// Those of `__share_group_state`: so many share coordinators move.
+    /// Number of forced leader changes in `__share_group_state`. Each moves a share coordinator.
     pub share_coordinators: u64,
 }
 

@@ -4,10 +4,9 @@ use alloc::string::String;
 
 use crate::{analysis::KnownLog, setter::setter};
 
-/// A partition's log as its leader holds it.
+/// A partition's log on its leader.
 ///
-/// Its bytes are, where they are not given, those that log directories show; whether it is tiered or compacted is, where
-/// it is not given, what the topic's configs show.
+/// The size defaults to the one in the log directories. Tiering and compaction default to the topic's configs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PartitionLog {
@@ -15,9 +14,9 @@ pub struct PartitionLog {
     pub topic: String,
     /// The partition's id.
     pub partition: i32,
-    /// Its offsets and bytes, as far as they are known.
+    /// The known offsets and sizes.
     pub log: KnownLog,
-    /// Bytes a second that producers write.
+    /// The partition's produce rate in bytes per second.
     pub write_rate: u64,
     /// Whether it is tiered (`remote.storage.enable`).
     pub remote: Option<bool>,
@@ -26,7 +25,7 @@ pub struct PartitionLog {
 }
 
 impl PartitionLog {
-    /// What is known of the log of this partition.
+    /// Creates a log description for a partition.
     #[must_use]
     pub fn new(topic: impl Into<String>, partition: i32, log: KnownLog) -> Self {
         Self { topic: topic.into(), partition, log, write_rate: 0, remote: None, compact: None }

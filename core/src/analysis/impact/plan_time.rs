@@ -8,15 +8,15 @@ use crate::{
     value::Decimal,
 };
 
-/// How long a plan's copying takes at the least.
+/// The minimum time needed to copy replicas.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct PlanTime {
-    /// Each broker that sends or receives, ascending by broker, out before in.
+    /// The time for each throttled broker, sorted by id, outbound before inbound.
     pub per_broker: Vec<BrokerTime>,
-    /// The longest of them; none if one never ends.
+    /// The longest time of any broker in seconds, or `None` if a copy never finishes.
     pub seconds: Option<Decimal>,
 }
 

@@ -23,7 +23,7 @@ use crate::{
     value::Decimal,
 };
 
-/// A topic whose hash (KIP-1101) differs before, during or after the plan. No hashes if its id is not known.
+/// A topic whose hash (KIP-1101) changes during or after a plan.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -31,11 +31,11 @@ use crate::{
 pub struct HashChange {
     /// The topic.
     pub topic: Arc<str>,
-    /// Before the plan starts.
+    /// The hash before the plan, or `None` if the topic id is unknown.
     pub before: Option<Decimal>,
-    /// While old and new replicas count together.
+    /// The hash while old and new replicas coexist, or `None` if the topic id is unknown.
     pub during: Option<Decimal>,
-    /// When it has finished.
+    /// The hash after the plan, or `None` if the topic id is unknown.
     pub after: Option<Decimal>,
 }
 

@@ -25,22 +25,22 @@ use crate::{
     state::{Leader, PartitionState, missing},
 };
 
-/// How many replicas of a partition are in sync, in one word; the worst that applies.
+/// The health of a partition: the worst state that applies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub enum PartitionHealth {
-    /// All of them.
+    /// All replicas are in sync.
     InSync,
-    /// One is missing, and writes with `acks=all` go on.
+    /// A replica is out of sync, but `acks=all` writes succeed.
     UnderReplicated,
-    /// Nobody can write with `acks=all`.
+    /// Writes with `acks=all` fail.
     UnderMinIsr,
-    /// Nobody can read or write.
+    /// Reads and writes fail.
     Offline,
 }
 
-/// What there is to know of a partition's state.
+/// The replication state of a partition.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a fact of its own")]
 #[non_exhaustive]
@@ -51,18 +51,18 @@ pub struct Condition {
     pub in_sync: usize,
     /// `min.insync.replicas`.
     pub min_isr: usize,
-    /// Whether the source shows the ISR.
+    /// Whether the input includes the ISR.
     pub shows_isr: bool,
-    /// Whether the source says that nobody leads it.
+    /// Whether the input reports no leader.
     pub leaderless: bool,
-    /// Whether a reassignment is in flight.
+    /// Whether a reassignment is in progress.
     pub reassigning: bool,
-    /// Whether none is, and its leader is not its first replica.
+    /// Whether the leader is not the preferred leader. Always `false` during a reassignment.
     pub leader_not_preferred: bool,
 }
 
 impl Condition {
-    /// The condition of a partition, whose topic has this [minimum in sync](crate::analysis::min_isr()).
+    /// Returns the condition of a partition, given its topic's [min ISR](crate::analysis::min_isr()).
     #[must_use]
     pub fn of(now: &PartitionState, min_isr: u32, is_live: impl Fn(BrokerId) -> bool) -> Self {
         let missing_by_design = now.adding.len() + now.observers.len();
@@ -83,7 +83,7 @@ impl Condition {
         }
     }
 
-    /// The condition of a partition all of whose replicas are in sync, but for those on brokers that are not live.
+    /// Returns the condition of a partition, assuming that all replicas on live brokers are in sync.
     #[must_use]
     pub fn of_replicas(replicas: &[BrokerId], min_isr: u32, is_live: impl Fn(BrokerId) -> bool) -> Self {
         Self {
@@ -94,49 +94,49 @@ impl Condition {
         }
     }
 
-    /// The same partition when so many more of its in-sync replicas are gone.
+    /// Returns the condition after losing `lost` more in-sync replicas.
     #[must_use]
     pub const fn without(self, lost: usize) -> Self {
         Self { in_sync: self.in_sync.saturating_sub(lost), ..self }
     }
 
-    /// How many must be in sync for a write with `acks=all`: the setting, or all replicas if there are fewer.
+    /// Returns the ISR size that an `acks=all` write requires: min ISR, capped at the replication factor.
     #[must_use]
     pub const fn needed(&self) -> usize {
         if self.min_isr < self.assigned { self.min_isr } else { self.assigned }
     }
 
-    /// Nobody can read or write.
+    /// Returns whether the partition is offline.
     #[must_use]
     pub const fn offline(&self) -> bool {
         self.leaderless || self.in_sync == 0
     }
 
-    /// Nobody can write with `acks=all`.
+    /// Returns whether `acks=all` writes fail.
     #[must_use]
     pub const fn under_min_isr(&self) -> bool {
         self.offline() || self.in_sync < self.needed()
     }
 
-    /// Fewer are in sync than the setting says, whether or not a write needs them.
+    /// Returns whether the ISR is smaller than `min.insync.replicas`, even if writes succeed.
     #[must_use]
     pub const fn under_min_isr_setting(&self) -> bool {
         self.offline() || self.in_sync < self.min_isr
     }
 
-    /// One more lost replica, and nobody can write with `acks=all`.
+    /// Returns whether losing one more replica would block `acks=all` writes.
     #[must_use]
     pub const fn at_min_isr(&self) -> bool {
         !self.offline() && self.in_sync == self.needed()
     }
 
-    /// A replica is missing.
+    /// Returns whether a replica is out of sync.
     #[must_use]
     pub const fn under_replicated(&self) -> bool {
         self.in_sync < self.assigned
     }
 
-    /// The worst that is known of its replicas.
+    /// Returns the worst state known to apply.
     #[must_use]
     pub const fn health(&self) -> PartitionHealth {
         if self.offline() {
@@ -175,7 +175,7 @@ pub(crate) fn in_sync(now: &PartitionState) -> Cow<'_, [BrokerId]> {
     }
 }
 
-/// The replicas that should be in sync and are not, in their order.
+/// Returns the replicas that should be in sync but are not, in assignment order.
 #[must_use]
 pub fn lagging(now: &PartitionState, is_live: impl Fn(BrokerId) -> bool) -> Vec<BrokerId> {
     let mut live = in_sync(now).into_owned();

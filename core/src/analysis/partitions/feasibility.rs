@@ -28,14 +28,14 @@ use crate::{
     state::{Leader, PartitionState, missing},
 };
 
-/// What is known of a broker that a plan names.
+/// The status of a broker in a plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BrokerStatus {
     /// Not registered.
     NotRegistered,
     /// Registered.
     Registered {
-        /// Whether it is not fenced.
+        /// Whether the broker is unfenced.
         live: bool,
         /// Whether all its log directories are cordoned.
         cordoned: bool,
@@ -43,10 +43,10 @@ pub enum BrokerStatus {
 }
 
 impl BrokerStatus {
-    /// That of a broker that can take replicas.
+    /// The status of a broker that can accept replicas.
     pub const LIVE: Self = Self::Registered { live: true, cordoned: false };
 
-    /// That of a broker, if it is registered.
+    /// Returns the status of a broker. Pass `None` for an unregistered broker.
     #[must_use]
     pub fn of(broker: Option<&Broker>) -> Self {
         broker.map_or(Self::NotRegistered, |broker| Self::Registered {
@@ -61,66 +61,66 @@ impl BrokerStatus {
         move |id| if by_id.is_empty() { Self::LIVE } else { Self::of(by_id.get(&id).copied()) }
     }
 
-    /// Whether it is registered and not fenced.
+    /// Returns whether the broker is registered and unfenced.
     #[must_use]
     pub const fn is_live(self) -> bool {
         matches!(self, Self::Registered { live: true, .. })
     }
 }
 
-/// What keeps a reassignment from finishing.
+/// The reason that a reassignment cannot finish.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum BlockKind {
-    /// The plan puts a new replica on a broker that is not registered: Kafka refuses it.
+    /// Kafka rejects the plan because it adds a replica to an unregistered broker.
     NotRegistered,
-    /// All log directories of a broker of the plan are cordoned: Kafka refuses it, even for a replica that stays. Source:
-    /// `ReplicationControlManager.validateManualPartitionAssignment`.
+    /// Kafka rejects the plan because all log directories of a broker are cordoned, even if that broker only keeps a
+    /// replica. Source: `ReplicationControlManager.validateManualPartitionAssignment`.
     Cordoned,
     /// No in-sync replica is on a live broker.
     NothingToCopyFrom,
     /// A new replica is on a broker that is not live.
     NewReplicaUnavailable,
-    /// A replica that stays is on a broker that is not live, and this release waits for it.
+    /// A retained replica is on a broker that is not live, and this Kafka version waits for it.
     KeptReplicaUnavailable,
-    /// The plan is put over a reassignment in flight, and contradicts it.
+    /// The plan conflicts with a reassignment in progress.
     CancelFirst,
-    /// The plan keeps replicas that the reassignment in flight removes, and removes none itself: Kafka goes on to remove
-    /// them, and finishes without.
+    /// The plan removes no replicas, but keeps some that the reassignment in progress removes. Kafka still removes
+    /// them.
     StillRemoved,
-    /// Nothing in sync would be left.
+    /// No in-sync replica would remain.
     NothingLeft,
 }
 
-/// One thing that keeps a reassignment from finishing.
+/// A problem that blocks a reassignment.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Block {
-    /// What it is.
+    /// The kind of problem.
     pub kind: BlockKind,
-    /// The brokers it is about.
+    /// The affected brokers.
     pub brokers: Vec<BrokerId>,
 }
 
-/// What becomes of a partition when a plan is submitted.
+/// The predicted outcome of reassigning a partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Feasibility {
-    /// The lists that the controller keeps from then on.
+    /// The controller's replica lists after the plan is submitted.
     pub submitted: Reassignment,
     /// Whether the controller changes anything.
     pub changes: bool,
-    /// The replicas and the ISR in the end; none if it does not finish.
+    /// The final replicas and ISR, or `None` if the reassignment cannot finish.
     pub completed: Option<Completed>,
-    /// Why it does not finish, or not with the replicas of the target; empty if it does.
+    /// The problems that prevent the reassignment from reaching its target, if any.
     pub blocks: Vec<Block>,
 }
 
 impl Feasibility {
-    /// Judges a target for a partition.
+    /// Evaluates a target assignment for a partition.
     #[must_use]
     pub fn new(
         now: &PartitionState,
@@ -156,7 +156,7 @@ impl Feasibility {
         judged
     }
 
-    /// Judges the reassignment that is in flight.
+    /// Evaluates the reassignment in progress.
     #[must_use]
     pub fn in_flight(
         now: &PartitionState,
@@ -223,7 +223,7 @@ impl Feasibility {
         Self { submitted, changes: false, completed, blocks }
     }
 
-    /// Whether the reassignment finishes.
+    /// Returns whether the reassignment finishes.
     #[must_use]
     pub const fn finishes(&self) -> bool {
         self.completed.is_some()
@@ -231,7 +231,7 @@ impl Feasibility {
 }
 
 impl Block {
-    /// The code of a finding about it.
+    /// Returns the corresponding finding code.
     #[must_use]
     pub const fn code(&self) -> FindingCode {
         match self.kind {
@@ -244,7 +244,7 @@ impl Block {
         }
     }
 
-    /// The sentence, for the release that was asked about.
+    /// Returns a description of the problem for the given Kafka version.
     #[must_use]
     pub fn message(&self, version: KafkaVersion) -> String {
         let brokers = named(&self.brokers);

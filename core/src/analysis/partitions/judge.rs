@@ -19,7 +19,7 @@ use crate::{
 /// Up to so many replicas are compared with each other, more are sorted.
 const FEW: usize = 16;
 
-/// A cluster and its rules, ready to judge assignments.
+/// Checks assignments against a cluster and its rules.
 #[derive(Debug)]
 pub struct Judge<'a> {
     cluster: &'a Cluster,
@@ -54,7 +54,7 @@ struct Set {
 }
 
 impl<'a> Judge<'a> {
-    /// Makes the sets ready.
+    /// Creates a judge and indexes the sets of eligible brokers.
     #[must_use]
     pub fn new(cluster: &'a Cluster, eligibility: &'a Eligibility<'a>, rack_aware: bool) -> Self {
         let brokers = cluster.brokers();
@@ -87,49 +87,49 @@ impl<'a> Judge<'a> {
         judge
     }
 
-    /// The cluster.
+    /// Returns the cluster.
     #[must_use]
     pub const fn cluster(&self) -> &'a Cluster {
         self.cluster
     }
 
-    /// The rules over the cluster.
+    /// Returns the rules as applied to the cluster.
     #[must_use]
     pub const fn eligibility(&self) -> &'a Eligibility<'a> {
         self.eligibility
     }
 
-    /// Whether racks are looked at at all.
+    /// Returns whether rack awareness is enabled.
     #[must_use]
     pub const fn looks_at_racks(&self) -> bool {
         self.rack_aware
     }
 
-    /// Whether they are, and some broker has one.
+    /// Returns whether rack awareness is enabled and any broker has a rack.
     #[must_use]
     pub const fn knows_racks(&self) -> bool {
         self.racks_known
     }
 
-    /// The cluster's brokers by id.
+    /// Returns the index of the cluster's brokers.
     #[must_use]
     pub const fn index(&self) -> &BrokerIndex {
         &self.index
     }
 
-    /// A broker of the cluster.
+    /// Returns the broker with this id, if registered.
     #[must_use]
     pub fn broker(&self, id: BrokerId) -> Option<&'a Broker> {
         self.cluster.brokers().get(self.member(id)?.place)
     }
 
-    /// Whether a broker is registered and not fenced.
+    /// Returns whether the broker is registered and unfenced.
     #[must_use]
     pub fn is_up(&self, id: BrokerId) -> bool {
         self.member(id).is_some_and(|member| !member.fenced)
     }
 
-    /// What a broker can do for a reassignment.
+    /// Returns the status of a broker.
     #[must_use]
     pub fn status(&self, id: BrokerId) -> BrokerStatus {
         BrokerStatus::of(self.broker(id))
@@ -148,7 +148,7 @@ impl<'a> Judge<'a> {
         lacks.into_iter().filter(|(lacks, _)| *lacks).map(|(_, check)| check).collect()
     }
 
-    /// Whether a rule that counts confines the partitions of a set to a pod.
+    /// Returns whether an active rule confines the partitions of a set to a pod.
     #[must_use]
     pub fn confines(&self, set: usize) -> bool {
         self.set(set).is_some_and(|set| set.pod.is_some())
@@ -176,15 +176,15 @@ impl<'a> Judge<'a> {
         self.members.get(self.index.place(id)?)
     }
 
-    /// The set of a partition, as a place in the eligibility's sets.
+    /// Returns the index of a partition's set of eligible brokers.
     ///
     /// # Errors
-    /// `CONFLICTING_POD_RULES`.
+    /// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
     pub fn set_of(&self, partition: i32) -> Result<usize, Error> {
         Ok(self.eligibility.set_of(partition.unsigned_abs())?)
     }
 
-    /// A set.
+    /// Returns the set at an index.
     #[must_use]
     pub fn set(&self, at: usize) -> Option<&'a EligibleSet> {
         self.eligibility.sets().get(at)
@@ -195,13 +195,13 @@ impl<'a> Judge<'a> {
         self.sets.iter().map(|set| &set.brokers)
     }
 
-    /// The brokers of a set.
+    /// Returns the brokers in a set.
     #[must_use]
     pub fn members(&self, set: usize) -> Option<&BrokerIndex> {
         Some(&self.sets.get(set)?.brokers)
     }
 
-    /// The replicas that are on brokers of the cluster which the set does not have.
+    /// Returns the replicas on registered brokers outside the set.
     #[must_use]
     pub fn misplaced(&self, set: usize, replicas: &[BrokerId]) -> Vec<BrokerId> {
         let mut misplaced = Vec::new();
@@ -215,7 +215,7 @@ impl<'a> Judge<'a> {
         misplaced
     }
 
-    /// Over how many racks the replicas are spread, and over how many they could be: if that is more.
+    /// Returns the actual and possible rack counts if the replicas could span more racks.
     #[must_use]
     pub fn narrow(&self, set: usize, replicas: &[BrokerId]) -> Option<(usize, usize)> {
         let racks = self.sets.get(set).filter(|_| self.racks_known)?.racks;

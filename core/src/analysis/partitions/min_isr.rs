@@ -4,7 +4,7 @@ use crate::state::TopicState;
 
 const CONFIG: &str = "min.insync.replicas";
 
-/// The topic's own setting if its source shows one, else the cluster's as it was given, else Kafka's default of 1.
+/// Returns the topic's `min.insync.replicas`, falling back to `given` and then to Kafka's default of 1.
 #[must_use]
 pub fn min_isr(topic: &TopicState, given: Option<u32>) -> u32 {
     known_min_isr(topic, given).unwrap_or(1)

@@ -26,7 +26,7 @@ use crate::{
     state::{PartitionState, missing},
 };
 
-/// What the controller keeps of a partition that may be in reassignment.
+/// The controller's reassignment state for a partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Reassignment {
@@ -38,30 +38,30 @@ pub struct Reassignment {
     pub removing: Vec<BrokerId>,
 }
 
-/// What a partition is left with.
+/// The state of a partition after a reassignment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Completed {
     /// The replicas.
     pub replicas: Vec<BrokerId>,
-    /// Those of them that are in sync.
+    /// The in-sync replicas.
     pub isr: Vec<BrokerId>,
 }
 
 impl Reassignment {
-    /// These lists.
+    /// Creates a state from its replica lists.
     #[must_use]
     pub const fn new(replicas: Vec<BrokerId>, adding: Vec<BrokerId>, removing: Vec<BrokerId>) -> Self {
         Self { replicas, adding, removing }
     }
 
-    /// The lists of a partition as it stands.
+    /// Returns the current state of a partition.
     #[must_use]
     pub fn of(now: &PartitionState) -> Self {
         Self::new(now.replicas.clone(), now.adding.clone(), now.removing.clone())
     }
 
-    /// What a new target makes of them.
+    /// Returns the state after a new target is submitted.
     #[must_use]
     pub fn retargeted(&self, target: &[BrokerId]) -> Self {
         let ascending = |mut ids: Vec<BrokerId>| {
@@ -77,26 +77,26 @@ impl Reassignment {
         Self { replicas, adding: written(adding, &self.adding), removing: written(removing, &self.removing) }
     }
 
-    /// The replicas that a cancellation goes back to (`--cancel`).
+    /// Returns the replicas that `--cancel` restores.
     #[must_use]
     pub fn cancelled(&self) -> Vec<BrokerId> {
         let adding: BTreeSet<&BrokerId> = self.adding.iter().collect();
         self.replicas.iter().filter(|id| !adding.contains(id)).copied().collect()
     }
 
-    /// Whether it is in flight.
+    /// Returns whether a reassignment is in progress.
     #[must_use]
     pub fn is_in_flight(&self) -> bool {
         !self.adding.is_empty() || !self.removing.is_empty()
     }
 
-    /// Whether a replica is both added and removed, so that from 4.3 on it cannot complete.
+    /// Returns whether a replica is both added and removed, which blocks completion since Kafka 4.3.
     #[must_use]
     pub fn contradicts_itself(&self) -> bool {
         self.adding.iter().any(|id| self.removing.contains(id))
     }
 
-    /// What the partition is left with if these replicas are in sync; none if the reassignment waits.
+    /// Returns the final state for the given ISR, or `None` if the reassignment cannot complete yet.
     #[must_use]
     pub fn completed(&self, isr: &[BrokerId], version: KafkaVersion) -> Option<Completed> {
         if !self.is_in_flight() {

@@ -8,24 +8,24 @@ use crate::{
     state::ClusterState,
 };
 
-/// What can be the matter with a partition, the worst first.
+/// An abnormal partition state, ordered from most to least severe.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub enum Trouble {
-    /// Nobody can read or write.
+    /// Reads and writes fail.
     Offline,
-    /// Nobody can write with `acks=all`.
+    /// Writes with `acks=all` fail.
     UnderMinIsr,
-    /// A replica is missing.
+    /// A replica is out of sync.
     UnderReplicated,
-    /// It is being reassigned.
+    /// A reassignment is in progress.
     Reassigning,
-    /// Its leader is not its first replica.
+    /// The leader is not the preferred leader.
     LeaderNotPreferred,
 }
 
-/// A partition that is not as it should be.
+/// A partition in an abnormal state.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -35,7 +35,7 @@ pub struct PartitionCondition {
     pub topic: String,
     /// The partition's id.
     pub partition: i32,
-    /// What is the matter: the worst of its health, then whether it is being reassigned.
+    /// The states that apply: the worst health problem first, then any reassignment.
     pub conditions: Vec<Trouble>,
 }
 

@@ -27,24 +27,24 @@ use crate::{
     value::{Note, brief},
 };
 
-/// What becomes of a partition.
+/// The kind of change to a partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum ChangeKind {
-    /// The same brokers in another order: no data moves.
+    /// The replicas are reordered, and no data moves.
     Reordered,
-    /// The same brokers in the same order, and another log directory on one of them.
+    /// Only log directories change.
     Directories,
-    /// Other brokers.
+    /// The set of brokers changes.
     Moved,
-    /// It is on the second side alone.
+    /// The partition is only in the second assignment.
     Added,
-    /// It is on the first side alone.
+    /// The partition is only in the first assignment.
     Removed,
 }
 
-/// What two assignments have in common, and what not.
+/// The differences between two assignments.
 ///
 /// ```json
 /// {"summary": {"partitions": 3, "unchanged": 0, "partitionsWithDataMove": 2, "partitionsOrderOnly": 1,
@@ -60,47 +60,47 @@ pub enum ChangeKind {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Diff {
-    /// The counts.
+    /// Change counts across all partitions.
     pub summary: DiffSummary,
     /// The partitions that differ, by topic and partition.
     pub partitions: Vec<PartitionChange>,
-    /// What each broker carries, ascending by id.
+    /// The load on each broker before and after, sorted by id.
     pub brokers: Vec<BrokerChange>,
-    /// What keeps the second side from being reached; empty unless brokers were given.
+    /// Problems that prevent reaching the second assignment. Empty unless brokers are given.
     pub findings: Vec<Finding>,
-    /// What the readers of the inputs had to say.
+    /// Notes about the input.
     pub notes: Vec<Note>,
 }
 
-/// Counts over all partitions.
+/// Change counts across all partitions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct DiffSummary {
-    /// Partitions on both sides.
+    /// Number of partitions in both assignments.
     pub partitions: u64,
-    /// Partitions of those that are the same.
+    /// Number of unchanged partitions.
     pub unchanged: u64,
-    /// Partitions that get a broker which has to copy data, or lose one.
+    /// Number of partitions that gain or lose a broker.
     pub partitions_with_data_move: u64,
-    /// Partitions whose brokers only change places.
+    /// Number of partitions whose replicas are only reordered.
     pub partitions_order_only: u64,
-    /// Replicas that have to be copied.
+    /// Number of new replicas to copy.
     pub replicas_added: u64,
-    /// Replicas that go away.
+    /// Number of replicas removed.
     pub replicas_removed: u64,
-    /// Partitions whose first replica changes.
+    /// Number of partitions whose preferred leader changes.
     pub preferred_leader_changes: u64,
-    /// Partitions whose number of replicas changes.
+    /// Number of partitions whose replication factor changes.
     pub replication_factor_changes: u64,
-    /// Replicas that change their log directory and keep their broker.
+    /// Number of replicas that move to another log directory on the same broker.
     pub directory_moves: u64,
-    /// Replicas that are to be in a directory, where the first side does not say which they are in.
+    /// Number of replicas with a target log directory whose current directory is unknown.
     pub directories_unknown: u64,
-    /// Partitions of the first side alone. For a plan, those that it leaves as they are.
+    /// Number of partitions only in the first assignment. A plan leaves these unchanged.
     pub only_before: u64,
-    /// Partitions of the second side alone.
+    /// Number of partitions only in the second assignment.
     pub only_after: u64,
 }
 
@@ -114,25 +114,25 @@ pub struct PartitionChange {
     pub topic: Arc<str>,
     /// The partition's id.
     pub partition: i32,
-    /// What becomes of it.
+    /// The kind of change to a partition.
     pub change: ChangeKind,
-    /// Its replicas on the first side, if it is there.
+    /// The replicas in the first assignment, or `None` if it lacks the partition.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub before: Option<Vec<BrokerId>>,
-    /// Its replicas on the second side, if it is there.
+    /// The replicas in the second assignment, or `None` if it lacks the partition.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<Vec<BrokerId>>,
-    /// The brokers that get a replica, in the order of the second side, if it is on both.
+    /// The brokers that gain a replica, in the new order. `None` unless both assignments have the partition.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub adds: Option<Vec<BrokerId>>,
-    /// The brokers that lose one, in the order of the first side, if it is on both.
+    /// The brokers that lose a replica, in the old order. `None` unless both assignments have the partition.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub removes: Option<Vec<BrokerId>>,
-    /// Why the partition is listed, in words.
+    /// A human-readable description of the change.
     pub reason: String,
 }
 
-/// What a broker carries on both sides.
+/// The load on a broker before and after a change.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -140,21 +140,21 @@ pub struct PartitionChange {
 pub struct BrokerChange {
     /// The broker.
     pub broker: BrokerId,
-    /// Partitions whose first replica it is on the first side.
+    /// Number of preferred leaders before the change.
     #[serde(rename = "leadersBefore")]
     pub preferred_leaders_before: u64,
-    /// Partitions whose first replica it is on the second side.
+    /// Number of preferred leaders after the change.
     #[serde(rename = "leadersAfter")]
     pub preferred_leaders_after: u64,
-    /// Partitions of which it has a replica on the first side.
+    /// Number of replicas before the change.
     pub replicas_before: u64,
-    /// Partitions of which it has a replica on the second side.
+    /// Number of replicas after the change.
     pub replicas_after: u64,
 }
 
-/// Compares two assignments, whose rows may come in any order; no partition appears twice in one of them.
+/// Compares two assignments. Rows may be in any order, but each assignment must list a partition at most once.
 ///
-/// If the second is a plan, partitions that it does not name stay as they are and are not listed.
+/// If the second is a plan, partitions that it omits are unchanged and are not listed.
 #[must_use]
 pub fn diff(before: &[Row<'_>], after: &[Row<'_>], after_is_plan: bool) -> Diff {
     diff_with_recreated(before, after, after_is_plan, &BTreeSet::new())

@@ -9,8 +9,8 @@ use crate::{cluster::BrokerId, state::Row, value::Decimal};
 /// What a plan says where any directory will do.
 const ANY: &str = "any";
 
-/// A replica that changes its log directory. Neither leaders nor consumer groups notice; the copy has a throttle of its
-/// own, `--replica-alter-log-dirs-throttle`.
+/// A replica move between log directories, throttled by `--replica-alter-log-dirs-throttle`. It does not affect leaders
+/// or consumer groups.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -22,15 +22,15 @@ pub struct DirectoryMove {
     pub partition: i32,
     /// The broker.
     pub broker: BrokerId,
-    /// The directory it is in.
+    /// The source directory.
     pub from_dir: String,
-    /// The directory it is to be in.
+    /// The destination directory.
     pub to_dir: String,
-    /// Bytes to copy; none if the size is not known.
+    /// Bytes to copy, or `None` if a size is unknown.
     pub bytes: Option<Decimal>,
 }
 
-/// What comes to one log directory before anything goes away from the others.
+/// The data added to a log directory before any source log is removed.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -40,19 +40,20 @@ pub struct DirectoryPeak {
     pub broker: BrokerId,
     /// The directory.
     pub log_dir: String,
-    /// Bytes; none if a size is not known.
+    /// Bytes added, or `None` if a size is unknown.
     pub extra: Option<Decimal>,
 }
 
-/// What moves between the directories of a broker cost together.
+/// The total cost of moves between log directories.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct DirectoryCost {
-    /// The directories that get replicas, by broker and name.
+    /// The destination directories, sorted by broker and name.
     pub peaks: Vec<DirectoryPeak>,
-    /// How long copying takes at the least: brokers copy side by side. None without a throttle, or if a size is not known.
+    /// The minimum time in seconds, with brokers copying in parallel. `None` without a throttle or if a size is
+    /// unknown.
     pub seconds: Option<Decimal>,
 }
 

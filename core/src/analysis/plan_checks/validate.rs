@@ -32,19 +32,19 @@ use crate::{
     value::brief,
 };
 
-/// What a plan is held against besides its cluster.
+/// Options for checking a plan.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PlanOptions {
-    /// The cluster's `min.insync.replicas`, for topics that do not show their own.
+    /// The `min.insync.replicas` for topics without their own setting. `None` means 1.
     pub min_isr: Option<u32>,
-    /// The release of Kafka that runs the plan.
+    /// The Kafka version that executes the plan.
     pub kafka_version: KafkaVersion,
 }
 
-/// Checks a plan. What is not given is not looked at.
+/// Checks a plan, skipping checks whose input is missing.
 ///
 /// # Errors
-/// `CONFLICTING_POD_RULES`.
+/// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
 pub fn check_plan(
     plan: &[Row<'_>],
     judge: Option<&Judge<'_>>,

@@ -210,7 +210,7 @@ pub(super) fn fails_from(partitions: u64, lowest: Option<u64>) -> String {
     format!("creating a topic with at least {partitions} partitions fails{smaller}")
 }
 
-/// Whether partitions with a replication factor fit where a rule sends them.
+/// Whether a set of eligible brokers supports a replication factor.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -218,19 +218,19 @@ pub(super) fn fails_from(partitions: u64, lowest: Option<u64>) -> String {
 pub struct FactorFit {
     /// The replication factor.
     pub replication_factor: u32,
-    /// The pod of the rule; none for partitions without a rule.
+    /// The pod that the partitions are confined to, or `None` for partitions without a rule.
     pub pod: Option<String>,
-    /// Brokers that may take a replica.
+    /// Number of eligible brokers.
     pub eligible: u64,
-    /// Those of them that may lead.
+    /// Number of eligible brokers that are unfenced and can lead.
     pub unfenced: u64,
-    /// Their racks; no rack is one more.
+    /// Number of racks with eligible brokers. Brokers without a rack count as one rack.
     pub racks: u64,
-    /// Whether a partition can be placed there.
+    /// Whether a partition can be placed on the eligible brokers.
     pub fits: bool,
-    /// Brokers that can be away before a partition cannot be placed there; none if it cannot even now.
+    /// Number of brokers that can be lost without making placement fail, or `None` if it already fails.
     pub spare: Option<u64>,
-    /// Topics of so many partitions or more cannot be created because of it; none if all can.
+    /// The smallest partition count at which topic creation fails, or `None` if it never fails.
     pub fails_from_partitions: Option<u64>,
 }
 

@@ -15,33 +15,33 @@ use crate::{
     value::brief,
 };
 
-/// The least and the most.
+/// An inclusive range.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Range {
-    /// The least.
+    /// The minimum.
     pub min: u64,
-    /// The most.
+    /// The maximum.
     pub max: u64,
 }
 
-/// What the brokers carry that some partitions may use.
+/// The expected load on a set of eligible brokers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct PodLoad {
-    /// The pod of the rule; none for partitions without a rule.
+    /// The pod that the partitions are confined to, or `None` for partitions without a rule.
     pub pod: Option<String>,
-    /// The brokers that share the load.
+    /// Number of brokers that share the load.
     pub brokers: u64,
-    /// The topics' partitions that go there.
+    /// Number of partitions placed on these brokers.
     pub partitions: u64,
-    /// Their replicas.
+    /// Number of replicas placed on these brokers.
     pub replicas: u64,
-    /// The whole numbers that an even share of the replicas lies between.
+    /// The mean number of replicas per broker, rounded down and up.
     pub replicas_per_broker: Range,
 }
 

@@ -9,31 +9,32 @@ use serde::Serialize;
 
 use super::{super::Share, exposure::PlannedTopic};
 
-/// Loads on both sides at one interval.
+/// The load inside and outside the pod for one interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct IntervalLoad {
-    /// The interval.
+    /// The canary interval: every Nth partition is a canary.
     pub interval: u32,
-    /// Canary replicas over the pod's brokers.
+    /// The ratio of canary replicas to brokers in the pod.
     pub isolated_replicas_per_broker: Share,
-    /// The others over the other brokers.
+    /// The ratio of ordinary replicas to brokers outside the pod.
     pub other_replicas_per_broker: Share,
 }
 
-/// What would make the loads even.
+/// The interval or pod size that would balance load inside and outside the pod.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Even {
-    /// The interval there is, and those around the best.
+    /// The load at the current interval and at intervals near the best one.
     pub intervals: Vec<IntervalLoad>,
-    /// The least interval at which a broker of the pod carries no more than another one.
+    /// The smallest interval at which load per broker is no higher in the pod than outside, or `None` if none is found.
     pub best_interval: Option<u32>,
-    /// The least pod, of brokers of this cluster, of which the same holds at the interval there is.
+    /// The smallest pod size at which load per broker is no higher in the pod than outside, for the current interval
+    /// and cluster size. `None` if there is none.
     pub best_pod_size: Option<u64>,
 }
 

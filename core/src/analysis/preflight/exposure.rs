@@ -8,28 +8,28 @@ use serde::Serialize;
 
 use super::super::Share;
 
-/// A topic that there is or will be.
+/// An existing or planned topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PlannedTopic {
     /// The name.
     pub name: String,
-    /// How many partitions.
+    /// Number of partitions in the topic.
     pub partitions: u32,
-    /// Replicas of each.
+    /// The replication factor.
     pub replication_factor: u32,
-    /// Whether the request does not name it, and it is as Kafka makes it by default.
+    /// Whether the topic is absent from the request and assumed to have Kafka's defaults.
     pub assumed: bool,
 }
 
 impl PlannedTopic {
-    /// A topic that the request names.
+    /// Creates a topic named in the request.
     #[must_use]
     pub fn new(name: impl Into<String>, partitions: u32, replication_factor: u32) -> Self {
         Self { name: name.into(), partitions, replication_factor, assumed: false }
     }
 
-    /// A topic as Kafka makes it by itself.
+    /// Creates a topic that Kafka is assumed to create automatically.
     #[must_use]
     pub fn assumed(name: impl Into<String>, partitions: u32, replication_factor: u32) -> Self {
         Self { assumed: true, ..Self::new(name, partitions, replication_factor) }
@@ -44,12 +44,12 @@ impl PlannedTopic {
 pub struct TopicExposure {
     /// The topic.
     pub topic: String,
-    /// Its partitions.
+    /// Number of partitions in the topic.
     pub partitions: u64,
-    /// Those that a rule matches, of all.
+    /// Share of the topic's partitions that a rule matches.
     pub isolated: Share,
-    /// One of so many, where one interval is the only rule.
+    /// The share that the interval implies, or `None` unless a single interval is the only rule.
     pub intended: Option<Share>,
-    /// Whether it is a topic of Kafka's own.
+    /// Whether the topic is internal.
     pub internal: bool,
 }

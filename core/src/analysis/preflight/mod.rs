@@ -53,7 +53,7 @@ use crate::{
     value::{Note, brief},
 };
 
-/// All that is known beforehand.
+/// The result of a preflight check.
 ///
 /// ```json
 /// {"verdict": "findings", "counts": {"error": 1, "warning": 0, "info": 1},
@@ -78,34 +78,35 @@ use crate::{
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Preflight {
-    /// Fine if nothing but info was found.
+    /// The overall result: fine if there are no warnings or errors.
     pub verdict: Verdict,
-    /// How many findings there are of each severity.
+    /// The number of findings of each severity.
     pub counts: Counts,
-    /// What will go wrong.
+    /// The predicted problems.
     pub findings: Vec<Finding>,
-    /// The pods by name; last, the brokers without one.
+    /// The pods, sorted by name, with podless brokers last.
     pub pods: Vec<PodReadiness>,
-    /// Each replication factor on the brokers that partitions without a rule may use, and on those of each rule.
+    /// Whether each set of eligible brokers supports each replication factor.
     pub replication_factors: Vec<FactorFit>,
-    /// What becomes of each pod with a rule.
+    /// The outcome of topic creation for each isolated pod: now, when fenced, and when shutting down.
     pub scenarios: Vec<Scenario>,
     /// How much of each topic is isolated, by name.
     pub exposure: Vec<TopicExposure>,
-    /// What the topics put on brokers: first that of the partitions without a rule, then each rule's.
+    /// The expected load: first for partitions without a rule, then for each rule.
     pub load: Vec<PodLoad>,
-    /// What would make the load even: for one interval as the only rule, topics, and brokers on both sides.
+    /// The settings that would balance load. `None` unless a single interval is the only rule, topics are given, and
+    /// there are brokers inside and outside the pod.
     pub even: Option<Even>,
-    /// Other intervals and pod sizes, over the topics that were given; empty unless asked for.
+    /// Alternative intervals and pod sizes for the given topics. Empty unless requested.
     pub what_if: Vec<WhatIf>,
-    /// What could not be checked.
+    /// Checks that were skipped because of missing input.
     pub not_checked: Vec<NotChecked>,
-    /// What the readers of the inputs had to say.
+    /// Notes about the input.
     pub notes: Vec<Note>,
 }
 
-/// Looks ahead. `topics` are those that there are or will be; `factors`, ascending, the replication factors to check.
-/// The scenarios are for the largest of them. `what_if` are other intervals and pod sizes to show.
+/// Predicts problems with existing or planned `topics`. `factors` lists the replication factors to check in ascending
+/// order, and scenarios use the largest. `what_if` lists alternative intervals and pod sizes.
 #[must_use]
 pub fn preflight(
     cluster: &Cluster,

@@ -9,25 +9,25 @@ use super::{
 };
 use crate::{cluster::Cluster, placement::IsolationRules};
 
-/// A pod, or the brokers without one.
+/// Broker counts for a pod, or for the brokers without one.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct PodReadiness {
-    /// The name; none for the brokers without a pod.
+    /// The pod, or `None` for brokers without one.
     pub pod: Option<String>,
-    /// Whether a rule names it.
+    /// Whether the pod has a rule.
     pub has_rule: bool,
-    /// Registered brokers.
+    /// Number of registered brokers.
     pub brokers: u64,
-    /// Those that take new replicas: neither shutting down nor cordoned.
+    /// Number of brokers that accept new replicas: neither shutting down nor cordoned.
     pub usable: u64,
-    /// Those of them that may lead.
+    /// Number of usable brokers that are unfenced and can lead.
     pub unfenced: u64,
-    /// The racks of the usable ones; no rack is one more.
+    /// Number of racks with usable brokers. Brokers without a rack count as one rack.
     pub racks: u64,
-    /// The brokers of all brokers.
+    /// The pod's share of all brokers.
     pub share_of_brokers: Share,
 }
 

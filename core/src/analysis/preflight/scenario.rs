@@ -9,33 +9,33 @@ use super::{
 };
 use crate::{error::count_of, value::brief};
 
-/// The state of a pod's brokers that is looked at.
+/// The assumed state of a pod's brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub enum PodState {
-    /// As they are.
+    /// The current state.
     Now,
-    /// All are fenced: a build that does not come up.
+    /// All brokers are fenced, as when a build fails to start.
     AllFenced,
-    /// All are shutting down: a build that is rolled out everywhere at once.
+    /// All brokers are shutting down, as when they are redeployed at once.
     AllShuttingDown,
 }
 
-/// What becomes of new partitions.
+/// The outcome of placing new partitions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum Outcome {
-    /// They go to their pod.
+    /// The partitions are placed in their pod.
     Confined,
-    /// They cannot be placed, and their topics not created.
+    /// Placement fails, and the topic is not created.
     Fails,
-    /// They go anywhere else: the rule is ignored.
+    /// The rule is ignored, and the partitions are placed outside the pod.
     Spills,
 }
 
-/// What becomes of new partitions if a pod's brokers are in some state.
+/// The outcome of placing new partitions for one state of a pod's brokers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -43,13 +43,13 @@ pub enum Outcome {
 pub struct Scenario {
     /// The pod.
     pub pod: String,
-    /// The state of its brokers.
+    /// The assumed state of a pod's brokers.
     pub state: PodState,
-    /// What becomes of the partitions that the pod's rule matches, or of all.
+    /// The outcome for the partitions that the pod's rule matches, or for all partitions.
     pub outcome: Outcome,
-    /// Topics of so many partitions or more cannot be created; none if all can.
+    /// The smallest partition count at which topic creation fails, or `None` if it never fails.
     pub fails_from_partitions: Option<u64>,
-    /// The sentence.
+    /// A human-readable description.
     pub message: String,
 }
 

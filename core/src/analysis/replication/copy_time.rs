@@ -19,37 +19,37 @@ use crate::{analysis::BrokerIndex, cluster::BrokerId, value::Decimal};
 /// One replica that is copied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CopyMove {
-    /// Who sends: the partition's leader.
+    /// The source broker, which leads the partition.
     pub leader: BrokerId,
-    /// Who receives.
+    /// The destination broker.
     pub dest: BrokerId,
     /// Bytes to copy.
     pub bytes: u64,
-    /// Bytes a second that producers write to the partition meanwhile.
+    /// The partition's produce rate in bytes per second.
     pub write_rate: u64,
 }
 
-/// The bounds of each broker, in bytes a second; no bound if not given.
+/// Per-broker throttles in bytes per second. `None` means unlimited.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct CopyRates {
-    /// Of what it sends: `leader.replication.throttled.rate`.
+    /// The outbound limit, `leader.replication.throttled.rate`.
     pub leader: Option<u64>,
-    /// Of what it receives: `follower.replication.throttled.rate`.
+    /// The inbound limit, `follower.replication.throttled.rate`.
     pub follower: Option<u64>,
 }
 
-/// Which way bytes go, seen from a broker.
+/// The direction of replication traffic, relative to the broker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum Direction {
-    /// It sends them, as a leader.
+    /// The broker sends as a leader.
     Out,
-    /// It receives them, as a follower.
+    /// The broker receives as a follower.
     In,
 }
 
-/// How long one broker sends or receives at the least.
+/// The minimum time that a broker spends sending or receiving.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -57,13 +57,13 @@ pub enum Direction {
 pub struct BrokerTime {
     /// The broker.
     pub broker: BrokerId,
-    /// Whether it sends or receives.
+    /// The direction of replication traffic, relative to the broker.
     pub direction: Direction,
-    /// Seconds, rounded up; none if it never ends, as producers write as much as the throttle lets through.
+    /// The time in seconds, rounded up. `None` if the copy never finishes because new writes use the whole throttle.
     pub seconds: Option<Decimal>,
 }
 
-/// The time of copies.
+/// The minimum time needed to copy replicas.
 ///
 /// ```json
 /// {"perBroker": [{"broker": 1, "direction": "out", "seconds": "10"},
@@ -75,9 +75,9 @@ pub struct BrokerTime {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct CopyTime {
-    /// Each broker whose rate is bounded, ascending by broker, out before in.
+    /// The time for each throttled broker, sorted by id, outbound before inbound.
     pub per_broker: Vec<BrokerTime>,
-    /// The longest of them; 0 if nothing is bounded, none if one never ends.
+    /// The longest time of any broker in seconds: 0 without throttles, or `None` if a copy never finishes.
     pub seconds: Option<Decimal>,
 }
 
@@ -112,7 +112,7 @@ struct Flows {
     received: Option<Flow>,
 }
 
-/// How long these copies take.
+/// Returns the minimum time needed for the given copies.
 ///
 /// ```
 /// use podstripe::analysis::{CopyMove, CopyRates, Direction, copy_time};

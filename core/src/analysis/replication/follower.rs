@@ -32,22 +32,22 @@ use crate::{
 /// A segment on a leader's disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Segment {
-    /// Its first offset.
+    /// The first offset in the segment.
     pub base_offset: i64,
-    /// Its size.
+    /// The size in bytes.
     pub bytes: i64,
 }
 
-/// The log of a partition's leader. Offsets, but for `local_bytes`.
+/// The offsets and size of a partition leader's log.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LeaderLog {
-    /// The first offset there is, local or remote.
+    /// The earliest offset, local or remote.
     pub log_start: i64,
     /// The first offset on the leader's disk.
     pub local_log_start: i64,
-    /// One more than the last.
+    /// The log end offset (exclusive).
     pub log_end: i64,
-    /// The last offset that is in remote storage; -1 for none, or if the leader does not know.
+    /// The highest offset in remote storage, or -1 if there is none or the leader does not know it.
     pub highest_remote: i64,
     /// Bytes on the leader's disk.
     pub local_bytes: i64,
@@ -55,20 +55,20 @@ pub struct LeaderLog {
     pub segments: Option<Vec<Segment>>,
 }
 
-/// What is known of a leader's log; nothing by default.
+/// A partial description of a leader's log. All fields default to unknown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KnownLog {
-    /// The first offset there is, local or remote; 0 unless known.
+    /// The earliest offset, local or remote. `None` means 0.
     pub log_start: Option<i64>,
-    /// The first offset on the leader's disk; the log's start unless known.
+    /// The first offset on the leader's disk. `None` means the log start offset.
     pub local_log_start: Option<i64>,
-    /// One more than the last.
+    /// The log end offset (exclusive), or `None` if unknown.
     pub log_end: Option<i64>,
-    /// The last offset that is in remote storage; -1, none, unless known.
+    /// The highest offset in remote storage. `None` or -1 means that none is known.
     pub highest_remote: Option<i64>,
     /// Bytes on the leader's disk.
     pub local_bytes: Option<i64>,
-    /// The segments on the leader's disk, ascending. With them the bytes that are copied are exact.
+    /// The leader's local segments in offset order. If `None`, the bytes to copy are estimated.
     pub segments: Option<Vec<Segment>>,
 }
 
@@ -101,44 +101,44 @@ pub struct FollowerCase<'l> {
     pub leader: &'l LeaderLog,
 }
 
-/// By which rule a follower came to its first offset.
+/// The rule that determines a follower's start offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum StartRule {
-    /// Its own log ends within the leader's local one.
+    /// The follower's log ends within the leader's local log.
     InLocalRange,
     /// The leader's whole log is local.
     LogStart,
-    /// The leader's local log starts later than the log.
+    /// The leader's local log starts after the log start offset.
     LocalLogStart,
     /// The first offset that is not tiered yet.
     EarliestPendingUpload,
-    /// Its own log is longer than the leader's.
+    /// The follower's log is longer than the leader's.
     TruncateToLeaderEnd,
-    /// It has to try again.
+    /// The follower must retry until the leader knows the last tiered offset.
     RetryLeaderDoesNotKnowYet,
 }
 
-/// Where a follower starts.
+/// The position from which a follower starts fetching.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Start {
-    /// The offset; none while it has to try again.
+    /// The start offset, or `None` if the follower must retry.
     pub start: Option<Decimal>,
-    /// How it came to it.
+    /// The rule that determines a follower's start offset.
     pub via: StartRule,
     /// Whether leader epochs and producer state are built from remote storage first.
     pub aux_state: bool,
-    /// Bytes that it copies from there; none while it has to try again.
+    /// Bytes to copy, or `None` if the follower must retry.
     pub bytes: Option<Decimal>,
-    /// Whether the bytes are a proportion of all local ones.
+    /// Whether the byte count is estimated from offsets because no segments were given.
     pub estimated: bool,
 }
 
-/// Where it starts, and where it would if it were set otherwise.
+/// A follower's start position with and without fetching from the last tiered offset.
 ///
 /// ```json
 /// {"chosen": {"start": "150", "via": "earliest_pending_upload", "auxState": true, "bytes": "264", "estimated": true},
@@ -150,22 +150,24 @@ pub struct Start {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct FollowerStart {
-    /// As it is set.
+    /// The start position with the given configuration.
     pub chosen: Start,
-    /// With the last tiered offset disabled.
+    /// The start position when fetching the full local log.
     pub full_local: Start,
-    /// With it enabled.
+    /// The start position when fetching from the last tiered offset.
     pub last_tiered: Start,
-    /// Bytes that enabling it saves; none while that is not known.
+    /// Bytes saved by fetching from the last tiered offset, or `None` if unknown.
     pub saved_bytes: Option<Decimal>,
 }
 
-/// Where a follower starts to copy.
+/// Returns the position from which a follower starts fetching.
 ///
 /// # Errors
-/// `NEGATIVE_OFFSET`, `NEGATIVE_SIZE`; `OFFSETS_OUT_OF_ORDER` unless log start, local log start and log end, and the
-/// segments, ascend; `LOCAL_START_WITHOUT_TIERING` if they differ though the topic is not tiered;
-/// `REMOTE_BEYOND_LOG_END`; `LIMIT_EXCEEDED` for segments that are larger together than 64 bits can say.
+/// - `NEGATIVE_OFFSET` or `NEGATIVE_SIZE` for a negative value.
+/// - `OFFSETS_OUT_OF_ORDER` if log start, local log start and log end, or the segments, are out of order.
+/// - `LOCAL_START_WITHOUT_TIERING` if the two start offsets differ for an untiered topic.
+/// - `REMOTE_BEYOND_LOG_END` if the highest remote offset is not below the log end.
+/// - `LIMIT_EXCEEDED` if the total segment size overflows 64 bits.
 pub fn follower_start(case: &FollowerCase<'_>) -> Result<FollowerStart, Error> {
     check(case)?;
     let full_local = case.start(false)?;

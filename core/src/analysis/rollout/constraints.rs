@@ -24,7 +24,7 @@ use crate::{
 /// How many partitions are named for a broker that waits.
 const NAMED: usize = 10;
 
-/// A broker that cannot be restarted as the cluster is.
+/// A broker that cannot be restarted yet.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -32,10 +32,10 @@ const NAMED: usize = 10;
 pub struct WaitingBroker {
     /// The broker.
     pub broker: BrokerId,
-    /// How many partitions its restart would take below their minimum in sync. Zero if it waits for the
-    /// quorum or the canary pod.
+    /// Number of partitions that a restart would take below min ISR. Zero if the broker waits for the quorum or the
+    /// canary pod.
     pub count: u64,
-    /// The first of them, by topic and partition.
+    /// The first few affected partitions, sorted by topic and partition.
     pub partitions: Vec<PartitionAt>,
 }
 

@@ -17,11 +17,11 @@ use crate::{
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct BlockedCreation {
-    /// The pod that a rule confines them to; none for partitions without a rule.
+    /// The pod that the partitions are confined to, or `None` for partitions without a rule.
     pub pod: Option<String>,
-    /// The highest replication factor that is in use there, and does not fit then.
+    /// The highest replication factor in use that the remaining brokers cannot support.
     pub replication_factor: u64,
-    /// The brokers that are left for them.
+    /// Number of remaining eligible brokers.
     pub brokers: u64,
 }
 

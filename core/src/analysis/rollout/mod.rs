@@ -59,31 +59,31 @@ use crate::{
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct RolloutStep {
-    /// The pod; none for brokers without one.
+    /// The pod, or `None` for brokers without one.
     pub pod: Option<String>,
-    /// The brokers, ascending.
+    /// The brokers, sorted by id.
     pub brokers: Vec<BrokerId>,
-    /// Partitions with a replica on them.
+    /// Share of partitions with a replica on these brokers.
     pub hosted: Share,
-    /// Partitions that they lead: so many leaders move, and move back.
+    /// Share of partitions led by these brokers. Their leadership moves away and back.
     pub led: Share,
-    /// Partitions with a replica on them that a rule confines to their pod.
+    /// Number of partitions on these brokers that a rule confines to the pod.
     pub confined: u64,
-    /// Partitions that have no replica to spare while they are down: one more failure stops their writes.
+    /// Number of partitions at min ISR during this step. One more failure blocks their writes.
     pub at_min_isr: u64,
-    /// Group coordinators that run on them.
+    /// Number of group coordinators on these brokers.
     pub group_coordinators: u64,
-    /// Transaction coordinators that run on them.
+    /// Number of transaction coordinators on these brokers.
     pub transaction_coordinators: u64,
-    /// Share coordinators that run on them.
+    /// Number of share coordinators on these brokers.
     pub share_coordinators: u64,
-    /// What cannot be created while they shut down.
+    /// Partitions that cannot be created during this step because too few brokers remain.
     pub cannot_create: Vec<BlockedCreation>,
-    /// Whether it ends a wave: a good moment to look at the new build before it goes on.
+    /// Whether this is the last step of a pod, and so a good time to check the new build.
     pub ends_wave: bool,
 }
 
-/// The order of a deployment.
+/// The restart order for a deployment.
 ///
 /// ```json
 /// {"waiting": [{"broker": 3, "count": 1, "partitions": [{"topic": "orders", "partition": 0}]}],
@@ -97,21 +97,21 @@ pub struct RolloutStep {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Rollout {
-    /// Brokers that must wait, ascending.
+    /// Brokers that cannot be restarted yet, sorted by id.
     pub waiting: Vec<WaitingBroker>,
-    /// The steps, in their order.
+    /// The steps, in order.
     pub steps: Vec<RolloutStep>,
-    /// Brokers that are fenced already, ascending: restarting them changes nothing for any partition.
+    /// Brokers that are already fenced, sorted by id. Restarting them affects no partition.
     pub down: Vec<BrokerId>,
-    /// Which brokers may be down together.
+    /// The rule for grouping brokers into a restart step.
     pub rule: GroupRule,
-    /// How many more than the minimum stay in sync.
+    /// Number of replicas above min ISR that must stay in sync.
     pub margin: u32,
-    /// What could not be checked.
+    /// Checks that were skipped because of missing input.
     pub not_checked: Vec<NotChecked>,
-    /// What the readers of the inputs had to say.
+    /// Notes about the input.
     pub notes: Vec<Note>,
-    /// Fine if there are no warnings or errors.
+    /// The overall result: fine if there are no warnings or errors.
     pub verdict: Verdict,
     /// The number of findings of each severity.
     pub counts: Counts,
@@ -119,10 +119,10 @@ pub struct Rollout {
     pub findings: Vec<Finding>,
 }
 
-/// Puts the brokers of a cluster in order.
+/// Computes the restart order for a cluster.
 ///
 /// # Errors
-/// `CONFLICTING_POD_RULES`.
+/// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
 pub fn rollout(
     current: &ClusterState,
     judge: &Judge<'_>,

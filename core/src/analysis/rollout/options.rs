@@ -5,32 +5,32 @@ use serde::Serialize;
 
 use crate::{cluster::BrokerId, state::Quorum};
 
-/// Which brokers may be down together.
+/// The rule for grouping brokers into a restart step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum GroupRule {
-    /// Those that leave every partition its minimum in sync.
+    /// Every partition stays at or above min ISR.
     #[default]
     Exact,
-    /// Those that share no partition.
+    /// No two brokers in a step share a partition.
     Strict,
 }
 
-/// What is asked of the order.
+/// Options for a rollout.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RolloutOptions {
-    /// The cluster's `min.insync.replicas`, for topics that do not show their own.
+    /// The `min.insync.replicas` for topics without their own setting. `None` means 1.
     pub min_isr: Option<u32>,
-    /// Which brokers may be down together.
+    /// The rule for grouping brokers into a restart step.
     pub rule: GroupRule,
-    /// How many more than the minimum must stay in sync.
+    /// Number of replicas above min ISR that must stay in sync.
     pub margin: u32,
-    /// How many brokers may be down at once.
+    /// Maximum number of brokers down at once, or `None` for no limit.
     pub at_once: Option<u32>,
-    /// The pods in their order; those that are not named come after them.
+    /// The pods to restart first, in order. Unlisted pods follow.
     pub pods: Option<Vec<String>>,
-    /// The broker that is the active controller, which comes last.
+    /// The active controller, which is restarted last.
     pub controller: Option<BrokerId>,
 }
 

@@ -12,7 +12,7 @@ use crate::{
     value::brief,
 };
 
-/// A replica of the metadata of which no log was found.
+/// An assigned replica with no log on disk.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]

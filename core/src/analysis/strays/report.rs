@@ -41,7 +41,7 @@ use crate::{
 /// The controllers' own log, which no metadata of brokers lists.
 const CLUSTER_METADATA: &str = "__cluster_metadata";
 
-/// Why a log should not be there.
+/// The reason that a log is stray.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
@@ -52,9 +52,9 @@ pub enum StrayReason {
     UnknownPartition,
     /// The broker is not among the partition's replicas.
     NotAReplica,
-    /// The topic of its name has another id.
+    /// The topic with this name has a different id.
     TopicIdMismatch,
-    /// It has no topic id.
+    /// The log has no topic id.
     NoTopicId,
 }
 
@@ -66,26 +66,26 @@ pub enum StrayReason {
 pub struct FoundLog {
     /// The broker.
     pub broker: BrokerId,
-    /// The log directory that it lies in.
+    /// The log directory.
     pub log_dir: Arc<str>,
-    /// The topic that it is called after.
+    /// The topic in the log's name.
     pub topic: Arc<str>,
     /// The partition's id.
     pub partition: i32,
-    /// Whether it is a copy being made for a move between directories.
+    /// Whether this is a future log, created by a move between directories.
     pub future: bool,
-    /// Bytes.
+    /// The size in bytes.
     pub size: Decimal,
-    /// Why it is stray, if it is.
+    /// The reason that the log is stray, or `None` if it is not classified as stray.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reason: Option<StrayReason>,
-    /// What became of it, if the broker renamed it already.
+    /// The state of a log that the broker has renamed, or `None` if it is not renamed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub state: Option<MovedState>,
 }
 
-/// The logs that brokers hold and the metadata does not have. Logs are listed by broker, directory, topic, partition,
-/// current before future.
+/// Logs on disk that are absent from the metadata. Logs are sorted by broker, directory, topic and partition, with
+/// current logs before future logs.
 ///
 /// ```json
 /// {"strays": [{"broker": 3, "logDir": "/d1", "topic": "orders", "partition": 0, "future": false, "size": "700",
@@ -99,41 +99,41 @@ pub struct FoundLog {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Strays {
-    /// Logs that should not be there.
+    /// The stray logs.
     pub strays: Vec<FoundLog>,
-    /// Logs that the broker renamed already: still on disk, and not counted among the strays' bytes.
+    /// Logs that the broker has already renamed. They remain on disk but do not count as stray bytes.
     pub already_moved: Vec<FoundLog>,
-    /// Logs of which the metadata says nothing, as its topics are not all.
+    /// Logs that cannot be classified because the topic metadata is incomplete.
     pub unknown: Vec<FoundLog>,
     /// Directories that could not be read.
     pub unscanned: Vec<UnscannedDir>,
-    /// Replicas without a log, on brokers all of whose directories were read; none if the topics are not all.
+    /// Replicas without a log, on fully scanned brokers. Empty if the topic metadata is incomplete.
     pub missing: Vec<MissingReplica>,
-    /// The bytes of all strays.
+    /// Total size of stray logs in bytes.
     pub stray_bytes: Decimal,
-    /// The bytes of the strays of each broker that has some.
+    /// Size of stray logs in bytes, for each broker that has any.
     pub stray_bytes_by_broker: BTreeMap<BrokerId, Decimal>,
-    /// What the readers of the inputs had to say.
+    /// Notes about the input.
     pub notes: Vec<Note>,
 }
 
 /// Whether the metadata shows every topic of the cluster.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Completeness {
-    /// It does.
+    /// All topics are included.
     AllTopics,
-    /// It shows some of them.
+    /// Only some topics are included.
     SomeTopics,
-    /// Its internal topics tell.
+    /// Completeness is inferred from the presence of internal topics.
     #[default]
     Unstated,
 }
 
-/// Compares logs on disk with the metadata. A log of a broker that did not answer is passed over.
+/// Compares logs on disk with the metadata, skipping brokers that did not respond.
 ///
 /// # Errors
-/// `DUPLICATE_TOPIC_ID`; `DUPLICATE_LOG` if a broker has two logs of one partition that both should be there;
-/// `INVALID_REQUEST` for a topic's id that is none.
+/// Returns `DUPLICATE_TOPIC_ID` if topics share an id, `DUPLICATE_LOG` if a broker has two valid logs for one
+/// partition, or `INVALID_REQUEST` for a malformed topic id.
 pub fn find_strays(state: &ClusterState, disks: &Disks, completeness: Completeness) -> Result<Strays, Error> {
     let metadata = Metadata::new(state)?;
     let mut hosted = Hosted::new(state);

@@ -22,11 +22,11 @@ use crate::{
 pub struct Assigned {
     /// The members, in the order given.
     pub members: Vec<AssignedMember>,
-    /// The partitions that go to another member, of those that a member holds now.
+    /// Share of currently assigned partitions that move to another member.
     pub moved: Share,
-    /// What a bad build of the canary clients reaches.
+    /// The blast radius of a faulty canary client build, for producers and consumers.
     pub radius: ClientRadius,
-    /// What to know of it.
+    /// Notes about the result.
     pub notes: Vec<Note>,
 }
 
@@ -38,13 +38,13 @@ pub struct Assigned {
 pub struct AssignedMember {
     /// The member id.
     pub id: String,
-    /// Whether it counts as a canary: never without a canary rule.
+    /// Whether the member is a canary. Always false without a canary rule.
     pub canary: bool,
-    /// How many partitions it gets.
+    /// Number of partitions assigned to the member.
     pub count: u32,
-    /// How many of them it does not hold now.
+    /// Number of partitions that the member gains.
     pub added: u32,
-    /// How many it holds now and loses.
+    /// Number of partitions that the member loses.
     pub removed: u32,
     /// The partitions, by topic.
     pub partitions: BTreeMap<String, Vec<u32>>,

@@ -32,13 +32,13 @@ use crate::{
     value::{Note, NoteCode, brief},
 };
 
-/// Which of the group coordinator's assignors assigns.
+/// A server-side partition assignor.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Assignor {
-    /// `"uniform"`: evenly over all topics, and who has a partition keeps it if it can. The coordinator's default.
+    /// `"uniform"`: balances across all topics and keeps existing assignments where possible. The default.
     #[default]
     Uniform,
-    /// `"range"`: runs of partitions, topic by topic.
+    /// `"range"`: assigns consecutive partitions of each topic.
     Range,
 }
 
@@ -57,7 +57,7 @@ impl Assignor {
 
 /// Assigns the partitions of the topics to the members of a group.
 ///
-/// Each name of a topic stands once, and each partition is held by one member at most.
+/// Topic names must be unique, and each partition must have at most one owner.
 #[must_use]
 pub fn assign(
     members: &[Member],

@@ -9,28 +9,28 @@ use crate::{
     placement::CanarySpec,
 };
 
-/// How far a bad build of canary clients reaches, by what the clients do.
+/// The blast radius of a faulty canary client build, for producers and consumers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
 pub struct ClientRadius {
-    /// Producers of canary traffic that write bad records.
+    /// The impact if canary producers write bad records.
     pub producers: ClientReach,
-    /// Canary members that do not process what they read.
+    /// The impact if canary consumers fail to process records.
     pub consumers: ClientReach,
 }
 
-/// The partitions, the keys and the members that are touched.
+/// The partitions, keys and members affected by faulty clients.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ClientReach {
-    /// Of all partitions of the topics that the group reads.
+    /// Share of the group's subscribed partitions that are affected.
     pub partitions: Share,
-    /// Of the keys of all other traffic, each partition that this uses standing for as many keys.
+    /// Share of non-canary keys that are affected, assuming an even distribution across their partitions.
     pub other_keys: Share,
-    /// The members that read such a partition.
+    /// The members that consume an affected partition.
     pub members: Vec<String>,
 }
 

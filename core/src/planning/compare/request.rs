@@ -11,7 +11,7 @@ use crate::{
     value::Note,
 };
 
-/// What [`compare`](crate::api::compare()) is asked.
+/// Request for [`compare`](crate::api::compare()).
 ///
 /// ```
 /// use podstripe::{
@@ -34,48 +34,48 @@ use crate::{
 pub struct CompareRequest {
     /// The brokers.
     pub cluster: Cluster,
-    /// The topics as they stand.
+    /// The current topics.
     pub current: ClusterState,
-    /// What to compare.
+    /// The choices to compare.
     pub choices: Vec<Choice>,
     /// The name of the canary pod.
     pub pod: String,
-    /// Whether racks are looked at.
+    /// Whether rack awareness is enabled.
     pub rack_aware: bool,
-    /// Whether Kafka's internal topics are moved too.
+    /// Whether to move internal topics too.
     pub internal_topics: bool,
-    /// The cluster's `min.insync.replicas`, for topics that do not show their own; 1 if not given.
+    /// The `min.insync.replicas` for topics without their own setting. `None` means 1.
     pub min_insync_replicas: Option<u32>,
-    /// How large replicas are.
+    /// The replica sizes.
     pub log_dirs: LogDirs,
-    /// The release of Kafka that would run the plans.
+    /// The Kafka version that executes the plan.
     pub kafka_version: KafkaVersion,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes about the input, copied to the result.
     pub notes: Vec<Note>,
 }
 
-/// A canary rule, the size of its pod, and how the topics get there: with the fewest moves, if nothing else is said.
+/// A canary interval, pod size and migration method. The default method uses the fewest moves.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Choice {
-    /// Every how many partitions one is a canary: 1 or more.
+    /// The canary interval, at least 1: every Nth partition is a canary.
     pub interval: i32,
-    /// How many brokers are to be in the pod; if not given, those that declare it.
+    /// Number of brokers in the pod. `None` uses the brokers that declare the pod.
     pub pod_size: Option<usize>,
-    /// The replication factor that topics are to have, in place of their own.
+    /// The replication factor for all topics. `None` keeps the current ones.
     pub replication_factor: Option<i16>,
-    /// Places the topics anew from this seed, as `generate` does.
+    /// If set, places the topics from scratch with this seed, as `generate` does.
     pub seed: Option<i64>,
-    /// How many seeds to try, from that one on: the most even placement counts.
+    /// Number of consecutive seeds to try, starting at `seed`. The most balanced placement and its seed are used.
     pub best_of: u32,
-    /// What is placed together where topics are placed anew.
+    /// How partitions are grouped when topics are placed from scratch.
     pub spread: Spread,
-    /// This plan, in place of one that is made.
+    /// An existing plan to evaluate. If `None`, a plan is generated.
     pub plan: Option<Plan>,
 }
 
 impl Choice {
-    /// This interval, for the pod that brokers declare.
+    /// Creates a choice with this interval, using the brokers that declare the pod.
     #[must_use]
     pub fn new(interval: i32) -> Self {
         Self {
@@ -93,7 +93,7 @@ impl Choice {
 }
 
 impl CompareRequest {
-    /// A request about these choices.
+    /// Creates a request to compare `choices`.
     #[must_use]
     pub fn new(cluster: Cluster, current: ClusterState, choices: Vec<Choice>) -> Self {
         Self {

@@ -10,7 +10,7 @@ use crate::{
     value::{Decimal, Note},
 };
 
-/// A cluster, and what each choice would make of it.
+/// A cluster summary and the outcome of each choice.
 ///
 /// ```json
 /// {"brokers": 9, "racks": 3, "topics": 2, "partitions": 30, "replicas": 90, "pod": "canary-broker",
@@ -22,86 +22,86 @@ use crate::{
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Comparison {
-    /// Brokers of the cluster.
+    /// Number of brokers in the cluster.
     pub brokers: u64,
-    /// The racks that they are in; none if the source cannot show racks.
+    /// Number of racks, or `None` if the input has no rack information.
     pub racks: Option<u64>,
-    /// Topics.
+    /// Number of topics.
     pub topics: u64,
-    /// Partitions of all topics.
+    /// Total number of partitions.
     pub partitions: u64,
-    /// Replicas of all partitions.
+    /// Total number of replicas.
     pub replicas: u64,
     /// The name of the canary pod.
     pub pod: String,
     /// The choices, in the order given.
     pub choices: Vec<ComparedChoice>,
-    /// What the readers of the inputs had to say.
+    /// Notes about the input.
     pub notes: Vec<Note>,
 }
 
-/// A choice, and what it leads to.
+/// A choice and its outcome.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ComparedChoice {
-    /// Every how many partitions one is a canary.
+    /// The canary interval: every Nth partition is a canary.
     pub interval: i32,
-    /// How many brokers the pod has; none where the brokers' own pods count and none of them is the canary pod.
+    /// Number of brokers in the pod, or `None` if no size is given and no broker declares the pod.
     pub pod_size: Option<u64>,
-    /// Whether the cluster can have such a pod; none if another error kept it from being seen.
+    /// Whether the cluster has enough brokers for the pod, or `None` if another error prevented the check.
     pub fits: Option<bool>,
-    /// Why there is no outcome.
+    /// The error that prevented an outcome, or `None` on success.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub error: Option<Error>,
-    /// The brokers of the pod, ascending.
+    /// The brokers in the pod, sorted by id.
     pub pod_brokers: Vec<BrokerId>,
-    /// The racks that they are in; none if the source cannot show racks.
+    /// Number of racks in the pod, or `None` if racks are unknown.
     pub pod_racks: Option<u64>,
-    /// The seed of the placement, if topics are placed anew.
+    /// The placement seed, or `None` unless topics are placed from scratch.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub seed: Option<Decimal>,
-    /// What it reaches and what it takes to get there.
+    /// The blast radius and migration cost, or `None` on error.
     pub outcome: Option<ChoiceOutcome>,
 }
 
-/// What a canary deployment reaches once the plan of a choice has run, and what that plan costs.
+/// The blast radius of a canary deployment after a choice's plan, and the cost of that plan.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct ChoiceOutcome {
-    /// Fine if nothing but info was found.
+    /// The overall result: fine if there are no warnings or errors.
     pub verdict: Verdict,
-    /// What was found, each code once.
+    /// The distinct finding codes.
     pub findings: Vec<FindingCode>,
-    /// Partitions that are canaries.
+    /// Number of canary partitions.
     pub canary_partitions: u64,
-    /// Topics without one, as they have fewer partitions than the interval.
+    /// Number of topics with fewer partitions than the interval, and therefore no canary.
     pub topics_without: u64,
-    /// Partitions with a replica on the pod's brokers as things stand.
+    /// Number of partitions that currently have a replica in the pod.
     pub reached_now: u64,
-    /// Partitions with a replica there after the plan: what a bad build on the pod can hurt.
+    /// Number of partitions with a replica in the pod after the plan, which a faulty build can affect.
     pub reached: u64,
-    /// Those of them that the pod leads.
+    /// Number of partitions led by the pod after the plan.
     pub led: u64,
-    /// Those that take no write with `acks=all` while the whole pod is down.
+    /// Number of partitions that reject `acks=all` writes while the whole pod is down.
     pub below_min_isr: u64,
-    /// Partitions that break the rule after the plan too.
+    /// Number of partitions that still violate the rule after the plan.
     pub misplaced: u64,
-    /// Partitions whose replicas change.
+    /// Number of partitions whose replicas change.
     pub partitions_moved: u64,
-    /// Replicas that are copied.
+    /// Number of new replicas to copy.
     pub replicas_moved: u64,
-    /// Bytes that they copy; none if nothing is known of them.
+    /// Bytes to copy, or `None` if no size is known.
     pub bytes_moved: Option<Decimal>,
-    /// Partitions that move and whose bytes are not known: the sum leaves them out.
+    /// Number of moved partitions of unknown size, which the byte total excludes.
     pub sizes_unknown: u64,
-    /// Partitions whose preferred leader changes.
+    /// Number of partitions whose preferred leader changes.
     pub preferred_leader_changes: u64,
-    /// Replicas on the fullest broker of the pod, after the plan.
+    /// The highest replica count of any broker in the pod after the plan.
     pub most_replicas_in_pod: u64,
-    /// Replicas on the fullest other broker, after the plan.
+    /// The highest replica count of any broker outside the pod after the plan.
     pub most_replicas_outside: u64,
 }

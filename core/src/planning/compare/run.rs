@@ -41,8 +41,8 @@ use crate::{
 /// Compares choices of canary rule, pod and plan on one cluster.
 ///
 /// # Errors
-/// `INVALID_REQUEST` without brokers or partitions, `LIMIT_EXCEEDED` for seeds that would take minutes. What is wrong with one
-/// choice stands in its row.
+/// Returns `INVALID_REQUEST` if there are no brokers or partitions, or `LIMIT_EXCEEDED` if trying the seeds would take
+/// minutes. An error in a single choice is reported in its row.
 pub fn compare(request: &CompareRequest) -> Result<Comparison, Error> {
     let CompareRequest { cluster, current, choices, .. } = request;
     if cluster.brokers().is_empty() {

@@ -28,7 +28,7 @@ use crate::{
     value::Decimal,
 };
 
-/// A placement with its reasons.
+/// A placement with the reason for each replica.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -36,21 +36,21 @@ use crate::{
 pub struct Explanation {
     /// The seed of the random stream.
     pub seed: Decimal,
-    /// What placed.
+    /// The placement algorithm.
     pub algorithm: Algorithm,
-    /// What was placed together.
+    /// How partitions were grouped for placement.
     #[serde(serialize_with = "spread_name")]
     #[cfg_attr(feature = "schema", schemars(with = "crate::planning::place::request::SpreadName"))]
     pub spread: Spread,
-    /// The brokers, ascending by id.
+    /// The brokers, sorted by id.
     pub brokers: Vec<ExplainedBroker>,
     /// The topics, in the order of the request.
     pub topics: Vec<TopicExplanation>,
-    /// What to know before the placement is used.
+    /// Warnings to review before using the placement.
     pub warnings: Vec<PlacementWarning>,
 }
 
-/// A broker, as the placement saw it.
+/// A broker as seen by the placer.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -58,26 +58,26 @@ pub struct Explanation {
 pub struct ExplainedBroker {
     /// The id.
     pub id: BrokerId,
-    /// Its rack.
+    /// The broker's rack, or `None` if it has none or the rack is unknown.
     pub rack: Option<Arc<str>>,
-    /// Its pod.
+    /// The broker's pod, or `None` if it has none.
     pub pod: Option<Arc<str>>,
-    /// Whether it is fenced.
+    /// Whether the broker is fenced.
     pub fenced: bool,
 }
 
-/// A topic that was placed, or why it was not.
+/// A topic's explanation or placement error.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(untagged)]
 pub enum TopicExplanation {
-    /// It was placed.
+    /// The topic was placed.
     Placed(ExplainedTopic),
-    /// It could not be placed, under `errors: "report"`.
+    /// The topic could not be placed. Occurs only with `errors: "report"`.
     Failed(UnplacedTopic),
 }
 
-/// A topic that could not be placed, and why. Other languages have it as an `ExplainedTopic` of which no more is known.
+/// A topic that could not be placed, and its error.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -87,11 +87,11 @@ pub enum TopicExplanation {
 pub struct UnplacedTopic {
     /// The topic.
     pub name: String,
-    /// Why it has no placement.
+    /// The placement error.
     pub error: Error,
 }
 
-/// A topic and the reasons of its placement.
+/// A topic and the reasons for its placement.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -99,13 +99,13 @@ pub struct UnplacedTopic {
 pub struct ExplainedTopic {
     /// The topic.
     pub name: String,
-    /// Replicas of each partition.
+    /// The replication factor.
     pub replication_factor: i16,
-    /// The specs, ascending.
+    /// The runs of partitions that were placed together, in partition order.
     pub specs: Vec<ExplainedSpec>,
-    /// The new partitions, ascending.
+    /// The new partitions, sorted by id.
     pub partitions: Vec<ExplainedPartition>,
-    /// How even other seeds would be: one for each set of eligible brokers, none if it was not asked for.
+    /// The balance across seeds for each set of eligible brokers. Empty unless requested.
     pub resonance: Vec<Resonance>,
 }
 
@@ -117,13 +117,13 @@ pub struct ExplainedTopic {
 pub struct ExplainedSpec {
     /// The id of the first partition.
     pub start: u32,
-    /// How many partitions.
+    /// Number of partitions.
     pub count: u32,
-    /// The pod they are confined to.
+    /// The pod that the partitions are confined to, or `None` for partitions without a rule.
     pub pod: Option<Arc<str>>,
-    /// The brokers they may use, ascending.
+    /// The eligible brokers, sorted by id.
     pub eligible: Vec<BrokerId>,
-    /// In how many racks these are.
+    /// Number of racks with eligible brokers.
     pub racks: usize,
 }
 
@@ -135,15 +135,15 @@ pub struct ExplainedSpec {
 pub struct ExplainedPartition {
     /// The id.
     pub partition: u32,
-    /// The pod it is confined to.
+    /// The pod that the partition is confined to, or `None` if no rule matches it.
     pub pod: Option<Arc<str>>,
-    /// The place of its spec among those of the topic.
+    /// The index of the partition's spec in the topic's `specs`.
     pub spec: usize,
     /// The replicas, the preferred leader first.
     pub replicas: Vec<ExplainedReplica>,
 }
 
-/// A replica, and why it is there.
+/// A replica and the reason for its placement.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -151,9 +151,9 @@ pub struct ExplainedPartition {
 pub struct ExplainedReplica {
     /// The broker.
     pub broker: BrokerId,
-    /// Its rack.
+    /// The broker's rack, or `None` if it has none or the rack is unknown.
     pub rack: Option<Arc<str>>,
-    /// The sentence.
+    /// The reason that this broker was chosen.
     pub why: String,
 }
 
@@ -163,37 +163,37 @@ pub struct ExplainedReplica {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Resonance {
-    /// The pod whose rule the partitions match.
+    /// The pod that the partitions are confined to, or `None` for partitions without a rule.
     pub pod: Option<Arc<str>>,
-    /// How many brokers the set has.
+    /// Number of brokers in the set.
     pub brokers: usize,
-    /// How many partitions of the topic are on it.
+    /// Number of the topic's partitions placed on the set.
     pub partitions: u32,
-    /// How many of the brokers lead in one cycle: as many partitions as there are unfenced brokers.
+    /// Number of brokers that lead in one striping cycle, which has one partition per unfenced broker.
     pub can_lead: usize,
-    /// How many partitions a broker leads, over all brokers that can lead and all seeds.
+    /// Leaders per broker, across all seeds and all brokers that can lead.
     pub leaders: Distribution,
-    /// How many replicas a broker has, over all brokers and seeds.
+    /// Replicas per broker, across all seeds and brokers.
     pub replicas: Distribution,
     /// The seeds.
     pub seeds: Seeds,
-    /// The sentence.
+    /// A human-readable description.
     pub message: String,
 }
 
-/// What brokers carry over many seeds.
+/// The distribution of broker load across seeds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Distribution {
-    /// The least.
+    /// The minimum.
     pub min: usize,
-    /// The middle.
+    /// The median.
     pub median: usize,
-    /// What 95 of 100 do not pass.
+    /// The 95th percentile.
     pub p95: usize,
-    /// The most.
+    /// The maximum.
     pub max: usize,
 }
 
@@ -203,8 +203,8 @@ pub struct Distribution {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Seeds {
-    /// The first.
+    /// The first seed.
     pub from: Decimal,
-    /// How many.
+    /// Number of seeds.
     pub count: u32,
 }

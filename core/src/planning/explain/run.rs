@@ -39,18 +39,18 @@ use crate::{
 /// Over how many seeds the evenness is counted if the request does not say.
 const SEEDS: u32 = 100;
 
-/// What [`explain()`] is asked.
+/// Request for [`explain()`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ExplainRequest {
     /// The placement.
     pub place: PlaceRequest,
-    /// Over how many seeds the evenness is counted, the request's own the first; 0 for none.
+    /// Number of seeds used to measure balance, starting at the request's seed. 0 disables the measurement.
     pub seeds: u32,
 }
 
 impl ExplainRequest {
-    /// A request to explain a placement, and to count the evenness over 100 seeds.
+    /// Creates a request that explains a placement and measures balance across 100 seeds.
     #[must_use]
     pub const fn new(place: PlaceRequest) -> Self {
         Self { place, seeds: SEEDS }
@@ -59,11 +59,11 @@ impl ExplainRequest {
     setter!(const fn with_seeds, seeds: u32);
 }
 
-/// Places, and explains each replica.
+/// Places topics and explains each replica.
 ///
 /// # Errors
-/// Those of [`place`](crate::api::place()); `LIMIT_EXCEEDED` for more than [`MAX_EXPLAINED`] replicas, more than
-/// [`MAX_LISTED`] ids in all specs, or more seeds than could be placed in some seconds.
+/// Returns the errors of [`place`](crate::api::place()), or `LIMIT_EXCEEDED` for more than [`MAX_EXPLAINED`] replicas,
+/// more than [`MAX_LISTED`] ids across all specs, or more seeds than can be tried in a few seconds.
 pub fn explain(request: &ExplainRequest) -> Result<Explanation, Error> {
     let ExplainRequest { place: request, seeds } = request;
     over("topics", check_topics(request)?, MAX_EXPLAINED, "replicas to explain")?;

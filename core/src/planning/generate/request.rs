@@ -7,28 +7,28 @@ use crate::{
     state::ClusterState, value::Note,
 };
 
-/// What [`generate`](crate::api::generate()) is asked.
+/// Request for [`generate`](crate::api::generate()).
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct GenerateRequest {
-    /// Brokers, rules, seed and the like; its topics are not looked at.
+    /// The brokers, rules, seed and other placement options. Its topics are ignored.
     pub place: PlaceRequest,
-    /// The topics as they stand.
+    /// The current topics.
     pub current: ClusterState,
-    /// Which of them to place anew; all of them if none are named.
+    /// The topics to reassign, or `None` for all topics.
     pub topics: Option<Vec<String>>,
-    /// Over which brokers; if none are listed, over all that are neither fenced, shutting down nor cordoned.
+    /// The target brokers, or `None` for all that are not fenced, shutting down or cordoned.
     pub broker_ids: Option<Vec<BrokerId>>,
-    /// The replication factor of every topic, in place of the one that it has.
+    /// The replication factor for all topics. `None` keeps the current ones.
     pub replication_factor: Option<i16>,
-    /// The release of Kafka that runs the plan; the newest that is known if not given.
+    /// The Kafka version that executes the plan. Defaults to the newest known version.
     pub kafka_version: KafkaVersion,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes about the input, copied to the result.
     pub notes: Vec<Note>,
 }
 
 impl GenerateRequest {
-    /// A request to place all topics anew, over all brokers that are available.
+    /// Creates a request to reassign all topics across all available brokers.
     #[must_use]
     pub const fn new(place: PlaceRequest, current: ClusterState) -> Self {
         Self {

@@ -42,9 +42,9 @@ use crate::{
     value::{Decimal, Note, brief, quoted},
 };
 
-/// The assignment as it stands and the one that is proposed.
+/// The current and proposed assignments.
 ///
-/// It serialises with both as plans, as Kafka's tool prints them:
+/// Both are serialized as plans, in the format of Kafka's tool:
 ///
 /// ```json
 /// {"seed": "42", "algorithm": "striped", "spread": "controller",
@@ -55,25 +55,27 @@ use crate::{
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Generated {
-    /// The topics as they stand, sorted by name.
+    /// The current topics, sorted by name.
     pub current: ClusterState,
-    /// The placement that is proposed, with its seed.
+    /// The proposed placement and its seed.
     pub proposed: Placement,
-    /// The partitions of it that are no part of the plan, as their reassignment could not finish: topic and id, ascending.
+    /// Partitions omitted from the plan because their reassignment could not finish, as sorted (topic, id) pairs.
     pub left_out: Vec<(String, i32)>,
-    /// What to know before it is used.
+    /// Warnings to review before using the placement.
     pub warnings: Vec<PlacementWarning>,
-    /// What the readers of the inputs had to say.
+    /// Notes about the input.
     pub notes: Vec<Note>,
 }
 
 /// Proposes an assignment.
 ///
 /// # Errors
-/// `UNKNOWN_TOPIC_OR_PARTITION` for a topic that is not there; `BROKER_ID_NOT_REGISTERED` for a listed broker that is
-/// not; `RACKS_INCOMPLETE` if some of the listed brokers have a rack and some do not; `INVALID_REPLICATION_FACTOR` if
-/// a topic's partitions differ in theirs and none is given; `INVALID_REQUEST` if no partition's reassignment could
-/// finish; and those of [`place`](crate::api::place()).
+/// - `UNKNOWN_TOPIC_OR_PARTITION` for an unknown topic.
+/// - `BROKER_ID_NOT_REGISTERED` for an unknown broker in the list.
+/// - `RACKS_INCOMPLETE` if only some listed brokers have a rack.
+/// - `INVALID_REPLICATION_FACTOR` if a topic has mixed replication factors and none is given.
+/// - `INVALID_REQUEST` if no partition's reassignment could finish.
+/// - Any error from [`place`](crate::api::place()).
 pub fn generate(mut request: GenerateRequest) -> Result<Generated, Error> {
     let current = mem::take(&mut request.current);
     let current = ClusterState { topics: topics_to_move(current, request.topics.as_deref())? };
@@ -147,7 +149,7 @@ pub fn generate(mut request: GenerateRequest) -> Result<Generated, Error> {
 }
 
 impl Generated {
-    /// Both, byte for byte as the tool prints them.
+    /// Returns both assignments exactly as Kafka's tool prints them.
     #[must_use]
     pub fn to_text(&self) -> String {
         formats::generate_text(self.current.rows(), self.planned())

@@ -10,7 +10,7 @@ use crate::{
     placement::EligibleSet,
 };
 
-/// How much of a topic a pod can hurt.
+/// A topic's exposure to a pod.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -18,12 +18,13 @@ use crate::{
 pub struct Exposure<'a> {
     /// The pod.
     pub pod: &'a str,
-    /// The partitions that a rule confines to it.
+    /// Share of the new partitions that a rule confines to the pod.
     pub confined: Share,
-    /// The same of the whole topic, where partitions are added to others.
+    /// Share of the whole topic that a rule confines to the pod. `None` unless partitions are added to an existing
+    /// topic.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub confined_of_all: Option<Share>,
-    /// The partitions that have a replica on one of its brokers.
+    /// Share of the new partitions with a replica in the pod.
     pub exposed: Share,
     /// The confined partitions that have a replica on a broker without a pod, which belongs to every pod.
     pub outside: Share,

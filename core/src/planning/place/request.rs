@@ -10,15 +10,15 @@ use crate::{
     placement::{CanarySpec, IsolationRule, Spread},
 };
 
-/// Which of Kafka's algorithms places.
+/// A Kafka placement algorithm.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum Algorithm {
-    /// `"striped"`: the controller's, and that of `--generate` from Kafka 4.1 on.
+    /// `"striped"`: used by the controller, and by `--generate` since Kafka 4.1.
     #[default]
     Striped,
-    /// `"classic"`: `AdminUtils`, that of `--generate` up to Kafka 4.0. It takes every broker, fenced or not.
+    /// `"classic"`: `AdminUtils`, used by `--generate` up to Kafka 4.0. It also uses fenced brokers.
     Classic,
 }
 
@@ -26,7 +26,7 @@ impl Algorithm {
     pub(crate) const NAMES: [(&'static str, Self); 2] =
         [("striped", Self::Striped), ("classic", Self::Classic)];
 
-    /// The name in requests and answers.
+    /// Returns the name used in requests and results.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -48,23 +48,23 @@ crate::schema::named_schema!(struct SpreadName, "Spread", {
     "enum": Spread::NAMES.map(|(name, _)| name),
 });
 
-/// What becomes of the call if one topic cannot be placed.
+/// How to handle a topic that cannot be placed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum OnError {
     /// `"fail"`: the call fails with the first topic's error.
     #[default]
     Fail,
-    /// `"report"`: the error stands in the topic's place and the next topic is placed, as the controller does for
-    /// several topics in one request. What the failing topic drew from the random stream stays drawn.
+    /// `"report"`: records the topic's error and continues with the next topic, as the controller does. The random
+    /// stream is not rewound.
     Report,
 }
 
-/// How many partitions a topic is to have.
+/// The requested partition count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Partitions {
-    /// This many new ones, from the start partition on.
+    /// Number of new partitions, beginning at the start partition.
     New(i32),
-    /// This many in the end, the existing ones (those before the start partition) included.
+    /// The final count, including the existing partitions before the start partition.
     Total(i32),
 }
 
@@ -81,18 +81,18 @@ impl Partitions {
 /// A topic to place, or to add partitions to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TopicRequest {
-    /// The name, as Kafka allows it.
+    /// A valid Kafka topic name.
     pub name: String,
-    /// How many partitions.
+    /// The requested partition count.
     pub partitions: Partitions,
-    /// Replicas of each partition.
+    /// The replication factor.
     pub replication_factor: i16,
-    /// The id of the first new partition: the number of partitions that the topic has already.
+    /// The id of the first new partition, which equals the current partition count.
     pub start_partition: i32,
 }
 
 impl TopicRequest {
-    /// A new topic.
+    /// Creates a request for a new topic.
     #[must_use]
     pub fn new(name: impl Into<String>, partitions: i32, replication_factor: i16) -> Self {
         Self {
@@ -104,7 +104,7 @@ impl TopicRequest {
     }
 }
 
-/// What [`place`](crate::api::place()) is asked. As JSON:
+/// Request for [`place`](crate::api::place()). As JSON:
 ///
 /// ```json
 /// {"brokers": [{"id": 1, "rack": "a", "pod": "stable", "fenced": false}],
@@ -126,28 +126,28 @@ pub struct PlaceRequest {
     pub canary: Option<CanarySpec>,
     /// Further isolation rules.
     pub rules: Vec<IsolationRule>,
-    /// The seed of `java.util.Random`; 48 bits of it count.
+    /// The seed for `java.util.Random`. Only the lowest 48 bits are used.
     pub seed: i64,
-    /// How many seeds to try, from this one on: the answer is the most even placement, with its seed.
+    /// Number of consecutive seeds to try, starting at `seed`. The most balanced placement and its seed are used.
     pub best_of: u32,
-    /// Which of Kafka's algorithms places.
+    /// The placement algorithm.
     pub algorithm: Algorithm,
-    /// What is placed together: each run of partitions, as Kafka's controller does, or all of one set of brokers.
+    /// How partitions are grouped: by consecutive run, as Kafka's controller does, or by set of eligible brokers.
     pub spread: Spread,
-    /// In which order the brokers reach the placer.
+    /// The order in which brokers are passed to the placer.
     pub broker_order: BrokerOrder,
-    /// What becomes of the call if one topic cannot be placed.
+    /// How to handle a topic that cannot be placed.
     pub errors: OnError,
-    /// Whether racks are looked at. Pods always are.
+    /// Whether rack awareness is enabled. Pods apply regardless.
     pub rack_aware: bool,
-    /// Whether it is an error that the racks are unknown. A caller who has a person before it says yes.
+    /// Whether unknown racks are an error. Recommended for interactive use.
     pub require_racks: bool,
-    /// The classic algorithm's fixed start, in place of its two draws.
+    /// A fixed start index that replaces the classic algorithm's two random draws.
     pub fixed_start_index: Option<u32>,
 }
 
 impl PlaceRequest {
-    /// A request with nothing out of the ordinary.
+    /// Creates a request with default options.
     #[must_use]
     pub fn new(brokers: Vec<Broker>, topics: Vec<TopicRequest>, seed: i64) -> Self {
         Self {

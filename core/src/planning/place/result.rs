@@ -18,9 +18,9 @@ use crate::{
     state::Row,
 };
 
-/// An assignment a topic, the seed that gives it again, and what to know about it.
+/// The assignment of each topic, the seed that reproduces it, and any warnings.
 ///
-/// It serialises with the lists of all its topics, and with what its brokers carry:
+/// The serialized form includes the replica lists and broker load:
 ///
 /// ```json
 /// {"seed": "42", "algorithm": "striped", "spread": "controller",
@@ -34,24 +34,24 @@ use crate::{
 ///  "warnings": [{"code": "NO_ISOLATED_PARTITION", "message": "...", "topics": ["orders"]}]}
 /// ```
 ///
-/// A topic that failed under `errors: "report"` has `name` and `error` alone. `eligible` of a spec is a place in
-/// `eligible` of the answer: a set of a thousand brokers is written once, not once for each spec.
+/// A topic that failed with `errors: "report"` has only `name` and `error`. A spec's `eligible` is an index into the
+/// result's `eligible`, so each broker set is written only once.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Placement {
-    /// The seed; none if the random bits came from another source.
+    /// The seed, or `None` if another source of randomness was used.
     pub seed: Option<i64>,
-    /// What placed.
+    /// The placement algorithm.
     pub algorithm: Algorithm,
-    /// What was placed together.
+    /// How partitions were grouped for placement.
     pub spread: Spread,
-    /// The sets of brokers that the specs speak of; the first is for the partitions that no rule matches.
+    /// The broker sets that the specs refer to. The first is for partitions without a rule.
     pub eligible: Vec<EligibleSet>,
-    /// The pods whose rules count.
+    /// The pods whose rules are in effect.
     pub isolated_pods: Vec<String>,
     /// The topics, in the order of the request.
     pub topics: Vec<TopicAnswer>,
-    /// What to know before this is used.
+    /// Warnings to review before using the placement.
     pub warnings: Vec<PlacementWarning>,
     pub(crate) brokers: Cluster,
 }
@@ -64,36 +64,36 @@ pub struct Placement {
 pub struct Spec<'a> {
     /// The id of the first partition.
     pub start: u32,
-    /// How many partitions.
+    /// Number of partitions.
     pub count: u32,
-    /// The pod they are confined to.
+    /// The pod that the partitions are confined to, or `None` for partitions without a rule.
     pub pod: Option<&'a str>,
-    /// The brokers they may use. They are not serialised: `eligible` says which they are.
+    /// The eligible brokers. Only their index, `eligible`, is serialized.
     #[serde(skip)]
     pub eligible_brokers: &'a [BrokerId],
-    /// The place of these brokers in [`Placement::eligible`].
+    /// The index of the broker set in [`Placement::eligible`].
     pub eligible: usize,
 }
 
 impl Placement {
-    /// A topic's placement, if it has one.
+    /// Returns a topic's placement, if it has one.
     #[must_use]
     pub fn topic(&self, name: &str) -> Option<&TopicPlacement> {
         self.topics.iter().find(|topic| topic.name == name)?.outcome.as_ref().ok()
     }
 
-    /// The topics that were placed, by the order of the request.
+    /// Returns the placed topics in request order.
     pub fn placed(&self) -> impl Iterator<Item = (&str, &TopicPlacement)> {
         self.topics.iter().filter_map(|topic| Some((topic.name.as_str(), topic.outcome.as_ref().ok()?)))
     }
 
-    /// The brokers of the request.
+    /// Returns the brokers in the request.
     #[must_use]
     pub const fn brokers(&self) -> &Cluster {
         &self.brokers
     }
 
-    /// A topic's specs, with their pods and brokers.
+    /// Returns a topic's specs with their pods and brokers.
     #[must_use]
     pub fn specs<'a>(&'a self, topic: &'a TopicPlacement) -> impl ExactSizeIterator<Item = Spec<'a>> {
         topic.specs.iter().map(|spec| {
@@ -108,7 +108,7 @@ impl Placement {
         })
     }
 
-    /// What the brokers carry of this placement, ascending by id. Brokers without a replica are there too.
+    /// Returns the load on each broker, sorted by id, including brokers without replicas.
     #[must_use]
     pub fn load(&self) -> Vec<BrokerLoad> {
         let brokers = self.brokers.brokers();
@@ -128,7 +128,7 @@ impl Placement {
         loads
     }
 
-    /// How much of a topic each isolated pod can hurt.
+    /// Returns a topic's exposure to each isolated pod.
     #[must_use]
     pub fn exposure<'a>(&'a self, topic: &TopicPlacement) -> Vec<Exposure<'a>> {
         self.pod_index().exposure(&self.isolated_pods, topic)
@@ -139,14 +139,14 @@ impl Placement {
         PodIndex::new(self.brokers.brokers(), &self.isolated_pods, &self.eligible)
     }
 
-    /// All placed topics as a reassignment plan, byte for byte as Kafka's tool prints one: see
+    /// Returns the placed topics as a reassignment plan, exactly as Kafka's tool prints it. See
     /// [`formats::reassignment_json`].
     #[must_use]
     pub fn to_reassignment_json(&self) -> String {
         formats::reassignment_json(self.rows())
     }
 
-    /// Passes the same plan to `write` in pieces, so that it need not fit in memory.
+    /// Passes the reassignment plan to `write` in chunks, so that it need not fit in memory.
     ///
     /// # Errors
     /// Returns the first error of `write`.
@@ -156,18 +156,18 @@ impl Placement {
         formats::write_reassignment(topics.into_iter().flat_map(rows_of), write)
     }
 
-    /// All placed partitions, in the order of the request.
+    /// Returns all placed partitions in request order.
     #[must_use]
     pub fn rows(&self) -> Vec<Row<'_>> {
         self.placed().flat_map(rows_of).collect()
     }
 
-    /// One topic as the `--replica-assignment` argument of `kafka-topics`: see [`formats::replica_assignment`]. It need
-    /// not be named if it is the only one.
+    /// Returns one topic as the `--replica-assignment` argument of `kafka-topics`. `topic` may be `None` if there is
+    /// only one. See [`formats::replica_assignment`].
     ///
     /// # Errors
-    /// `INVALID_REQUEST` if the topic is not there, if it is not named and not the only one, or if the placement adds
-    /// partitions to it: the argument has no ids, and would number them from 0. The topic's own error if it was not placed.
+    /// Returns `INVALID_REQUEST` if the topic is unknown or ambiguous, or if the placement extends an existing topic,
+    /// because the argument numbers partitions from 0. Returns the topic's error if it was not placed.
     pub fn to_replica_assignment(&self, topic: Option<&str>) -> Result<String, Error> {
         let name = one_topic("topic", self.topics.iter().map(|topic| topic.name.as_str()), topic)?;
         let failed = self.topics.iter().find(|topic| topic.name == name);
@@ -179,10 +179,10 @@ impl Placement {
         Ok(formats::replica_assignment(rows))
     }
 
-    /// The argument of a client's call for all placed topics: see [`formats::client_call`].
+    /// Returns the placed topics as the argument of a client call. See [`formats::client_call`].
     ///
     /// # Errors
-    /// `INVALID_REQUEST` for a client or call that is not there, or cannot take these topics.
+    /// Returns `INVALID_REQUEST` if the client or call is unknown or does not support these topics.
     pub fn to_client_call(&self, client: &str, call: &str) -> Result<String, Error> {
         formats::client_call(client, call, &self.rows())
     }

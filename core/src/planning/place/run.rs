@@ -28,9 +28,9 @@ use crate::{
 /// Places topics from the request's seed.
 ///
 /// # Errors
-/// Before anything is placed: `INVALID_REQUEST` and its kin for a request that cannot stand, `LIMIT_EXCEEDED`,
-/// `RACKS_UNKNOWN` if racks are required. A topic's own error (`INVALID_REPLICATION_FACTOR`, `INVALID_PARTITIONS`,
-/// `CONFLICTING_POD_RULES`) fails the call, or stands in the topic's place if [`OnError::Report`] is asked for.
+/// Validation returns `INVALID_REQUEST` or a related code, `LIMIT_EXCEEDED`, or `RACKS_UNKNOWN` if racks are required.
+/// A topic error (`INVALID_REPLICATION_FACTOR`, `INVALID_PARTITIONS`, `CONFLICTING_POD_RULES`) fails the call, unless
+/// [`OnError::Report`] is set to record it in the result.
 pub fn place(request: &PlaceRequest) -> Result<Placement, Error> {
     if request.best_of > 1 { most_even(request) } else { place_once(request) }
 }
@@ -76,10 +76,10 @@ pub(crate) fn unevenness(placement: &Placement) -> (u128, u128) {
     (leaders, load.iter().map(|load| square(load.replicas)).sum())
 }
 
-/// Places topics from any source of random bits; the request's seed is not looked at and the answer has none.
+/// Places topics using a custom source of randomness. The request's seed is ignored, and the result has no seed.
 ///
 /// # Errors
-/// As [`place`].
+/// Returns the same errors as [`place`].
 pub fn place_with(request: &PlaceRequest, random: &mut dyn RandomBits) -> Result<Placement, Error> {
     place_as(Program::Controller, request, Source::Other(random))
 }

@@ -7,28 +7,28 @@ use crate::{
     placement::{Assignment, PlacementSpec},
 };
 
-/// A topic's placement, or why it has none.
+/// The placement result for one topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct TopicAnswer {
     /// The topic.
     pub name: String,
-    /// Its placement.
+    /// The placement or error.
     pub outcome: Result<TopicPlacement, Error>,
 }
 
-/// The replicas of a topic's new partitions, and how they came about.
+/// The replicas and specs of a topic's new partitions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct TopicPlacement {
-    /// Replicas of each partition.
+    /// The replication factor.
     pub replication_factor: i16,
     /// The replicas.
     pub assignment: Assignment,
-    /// The specs of partitions that were placed together.
+    /// The runs of partitions that were placed together, in partition order.
     pub specs: Vec<PlacementSpec>,
     /// How many partitions each pod's rule matches, in the order of [`Placement::isolated_pods`](crate::api::Placement::isolated_pods).
     pub confined: Vec<u32>,
-    /// The same of the whole topic, where these partitions are added to others.
+    /// The confined partition counts for the whole topic. `None` unless partitions are added to an existing topic.
     pub confined_of_all: Option<Vec<u32>>,
 }

@@ -6,60 +6,60 @@ use serde::Serialize;
 use crate::{cluster::BrokerId, codes::codes, error::named};
 
 codes! {
-    /// What kind of thing a warning is about.
+    /// The code of a placement warning.
     pub enum WarningCode {
-        /// No broker says anything about its rack: replicas of one partition may share one.
+        /// No broker has rack information, so replicas of a partition may share a rack.
         RacksUnknown = "RACKS_UNKNOWN",
-        /// Some brokers have a rack and some do not: those count as one more rack.
+        /// Only some brokers have a rack. The others count as one additional rack.
         RacksIncomplete = "RACKS_INCOMPLETE",
-        /// Brokers that are shutting down or cordoned take no replica.
+        /// Brokers that are shutting down or cordoned receive no replicas.
         UnusableBrokers = "UNUSABLE_BROKERS",
         /// Brokers without a pod are in every pod: isolation is partial.
         PodlessBrokers = "PODLESS_BROKERS",
-        /// A rule's pod is declared by no usable broker: the rule does nothing.
+        /// A rule has no effect because no usable broker declares its pod.
         RuleIgnored = "RULE_IGNORED",
-        /// All brokers are in isolated pods: partitions that no rule matches use them all the same.
+        /// Every broker is in an isolated pod, so partitions without a rule may use any broker.
         VacuousIsolation = "VACUOUS_ISOLATION",
-        /// Topics of which no partition matches a rule: a canary build meets nothing of them.
+        /// No partition of these topics matches a rule, so the canary pod does not cover them.
         NoIsolatedPartition = "NO_ISOLATED_PARTITION",
-        /// Topics of no partition at all, which Kafka refuses to create.
+        /// Topics have no partitions, which Kafka rejects.
         EmptyTopic = "EMPTY_TOPIC",
-        /// Racks whose sizes differ by a quarter or more: brokers of the smaller ones carry more.
+        /// Rack sizes differ by 25% or more, so brokers in smaller racks have more load.
         UnevenRacks = "UNEVEN_RACKS",
-        /// Brokers that are fenced, shutting down or cordoned are listed for a plan, which takes them for live ones.
+        /// The broker list includes fenced, stopping or cordoned brokers, which the plan treats as live.
         UnavailableBrokersListed = "UNAVAILABLE_BROKERS_LISTED",
-        /// Topics that are being reassigned now.
+        /// Topics have a reassignment in progress.
         ReassignmentInFlight = "REASSIGNMENT_IN_FLIGHT",
-        /// Topics whose partitions are to get another number of replicas.
+        /// The plan changes the replication factor of topics.
         ReplicationFactorChange = "REPLICATION_FACTOR_CHANGE",
         /// Partitions whose reassignment could not finish are left out of the plan.
         CannotFinish = "CANNOT_FINISH",
-        /// Partitions have observers, which a plan makes ordinary replicas.
+        /// The plan turns a partition's observers into ordinary replicas.
         ObserversLost = "OBSERVERS_LOST",
-        /// Topics that are about to be deleted are in the plan.
+        /// A topic in the plan is marked for deletion.
         TopicMarkedForDeletion = "TOPIC_MARKED_FOR_DELETION",
         /// Brokers are in pods and no rule is given, so the plan moves partitions out of and into every pod.
         PodsWithoutRule = "PODS_WITHOUT_RULE",
     }
 }
 
-/// A warning: a code to branch on, a sentence to read, and what it is about.
+/// A warning about a placement.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct PlacementWarning {
-    /// The kind.
+    /// The machine-readable code.
     pub code: WarningCode,
-    /// The sentence.
+    /// A human-readable description.
     pub message: String,
-    /// The pod it is about.
+    /// The affected pod, or `None` if the warning is not specific to one.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub pod: Option<String>,
-    /// The topics it is about.
+    /// The affected topics.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub topics: Vec<String>,
-    /// The brokers it is about.
+    /// The affected brokers.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub brokers: Vec<BrokerId>,
 }
