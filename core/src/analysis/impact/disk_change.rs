@@ -40,7 +40,7 @@ pub struct DiskChange {
     pub over: Vec<DiskOver>,
 }
 
-/// A replica that remains on disk although the plan removes it.
+/// A removed replica that remains on disk because its broker is offline.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
