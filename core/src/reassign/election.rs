@@ -77,7 +77,7 @@ pub fn election(
     }
     if unknown > 0 {
         let message =
-            format!("left out, as the source does not say who leads: {}", count_of("partition", unknown));
+            format!("skipped because the input does not show the leader: {}", count_of("partition", unknown));
         found.notes.push(Note::new(NoteCode::LeadersUnknown, message));
     }
     found

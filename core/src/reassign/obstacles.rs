@@ -28,7 +28,7 @@ impl fmt::Display for LeftAlone {
     fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self { count: 1, first } => to.write_str(first),
-            Self { count, first } => write!(to, "{count} partitions, {first} the first"),
+            Self { count, first } => write!(to, "{count} partitions, starting with {first}"),
         }
     }
 }
@@ -58,7 +58,7 @@ impl Obstacles {
         } else if now.is_moving() {
             (FindingCode::ReassignmentInFlight, "it is being reassigned")
         } else if !now.observers.is_empty() {
-            (FindingCode::Observers, "a plan would make its observers ordinary replicas")
+            (FindingCode::Observers, "a plan would turn its observers into ordinary replicas")
         } else {
             return true;
         };
@@ -123,7 +123,7 @@ impl Obstacles {
         findings.extend(unreachable.iter().map(lacks));
         for ((set, factor), partitions) in &self.outgrown {
             let message = format!(
-                "{} can never keep the rule: {} has {}, RF {factor}",
+                "{} can never satisfy the rule: {} has {}, RF {factor}",
                 count_of("partition", *partitions),
                 whose(judge.set(*set).and_then(|set| set.pod.as_deref()), has_rules),
                 count_of("broker", judge.members(*set).map_or(0, |set| set.ids().len()))
@@ -131,16 +131,16 @@ impl Obstacles {
             findings.push(Finding::new(FindingCode::TooFewBrokers, Severity::Warning, message));
         }
         for ((code, why), whose) in &self.left_alone {
-            findings.push(Finding::new(*code, Severity::Warning, format!("left alone: {whose}: {why}")));
+            findings.push(Finding::new(*code, Severity::Warning, format!("skipped: {whose}: {why}")));
         }
         if let Some(whose) = &self.narrow {
-            let message = format!("too few racks: {whose}: no broker of another rack can take a replica");
+            let message = format!("too few racks: {whose}: no broker in another rack can accept a replica");
             findings.push(Finding::new(FindingCode::RacksNarrow, Severity::Warning, message));
         }
         if self.internal > 0 {
             let message = format!(
-                "left as they are, though they miss the goal too: {} of Kafka's internal topics. Name the topics, or \
-                 include internal topics",
+                "skipped {} of internal topics, where the goal is not met. Name the topics, or include internal \
+                 topics",
                 count_of("partition", self.internal)
             );
             findings.push(Finding::new(FindingCode::InternalTopics, Severity::Warning, message));

@@ -287,7 +287,7 @@ impl<'a> Planner<'a> {
         if !unreachable.is_empty() && !partial {
             if !self.changes.is_empty() {
                 let message = format!(
-                    "no plan is given because it would not reach the goal; partial gives one for {} that can",
+                    "no plan is returned because it would not reach the goal; set partial to plan for {} that can",
                     count_of("partition", self.changes.len())
                 );
                 findings.push(Finding::new(FindingCode::PlanWithheld, Severity::Info, message));

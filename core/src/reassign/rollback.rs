@@ -34,7 +34,8 @@ pub(super) fn current_of<'a>(
     let found = |row: &Row<'_>| {
         located(&topics, row).ok_or_else(|| {
             let name = format!("{}-{}", brief(row.topic), row.partition);
-            let message = format!("plan: the listing does not show {name}, so its replicas are not known");
+            let message =
+                format!("plan: {name} is not in the current assignment, so its replicas are unknown");
             Error::new(ErrorCode::UnknownTopicOrPartition, message).with_field("plan").with_value(&name)
         })
     };
@@ -66,8 +67,8 @@ pub fn rollback(current: &ClusterState, plan: &Plan) -> Result<Rollback, Error> 
     }
     if !in_flight.is_empty() {
         let message = format!(
-            "being reassigned: {}; run kafka-reassign-partitions --cancel before this plan, which Kafka 4.3 and later might \
-             never complete otherwise",
+            "being reassigned: {}; run kafka-reassign-partitions --cancel before this plan, or Kafka 4.3 and \
+             later may never complete it",
             listed(&in_flight)
         );
         back.notes.push(Note::new(NoteCode::CancelFirst, message));

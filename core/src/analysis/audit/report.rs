@@ -274,7 +274,7 @@ impl<'a> Walk<'a> {
             about.add(
                 FindingCode::ReassignmentInFlight,
                 Severity::Info,
-                "being reassigned; checked as it will be afterwards",
+                "being reassigned; the target assignment was checked",
                 &now.adding,
             );
             about.blocks(&Feasibility::in_flight(now, version, |id| self.judge.status(id)), version);
@@ -342,7 +342,7 @@ fn add_host(host: &Host<'_>, has_rules: bool, findings: &mut Vec<Finding>) {
     let BrokerLoad { broker: id, replicas, .. } = host.load;
     let mut say = |code, severity, what: &str| {
         let message = format!(
-            "broker {id} {what}; it has {}, the first of {topic}-{partition}",
+            "broker {id} {what}; it has {}, starting with {topic}-{partition}",
             count_of("replica", replicas)
         );
         findings.push(Finding::new(code, severity, message).with_brokers([id].into()));

@@ -51,8 +51,8 @@ pub fn group_coordinators(
     let Some(topic) = current.topics.iter().find(|topic| is_offsets(&topic.name)) else {
         let field = Name("groupIds");
         let message = format_args!(
-            "{field}: the listing has no __consumer_offsets, whose leaders coordinate groups; kafka-topics \
-                       --describe shows it without --exclude-internal and --topic"
+            "{field}: the input lacks __consumer_offsets, whose leaders coordinate groups; run kafka-topics \
+             --describe without --exclude-internal and --topic"
         );
         return Err(Error::new(ErrorCode::UnknownTopicOrPartition, message)
             .with_field(field)

@@ -190,8 +190,9 @@ pub fn blast_radius(
 fn unknown_brokers(strangers: &BTreeSet<BrokerId>) -> Note {
     let strangers: Vec<BrokerId> = strangers.iter().copied().collect();
     let (brokers, are) = (named(&strangers), are(strangers.len()));
-    let message =
-        format!("{brokers} {are} not registered, so in no pod and no rack here, though with replicas");
+    let message = format!(
+        "{brokers} {are} assigned replicas but not registered, and so not counted in any pod or rack"
+    );
     Note::new(NoteCode::UnknownBrokers, message)
 }
 

@@ -14,25 +14,23 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::ReassignmentStuck => ("partition", "are in a reassignment that cannot finish"),
         FindingCode::OfflinePartition => ("partition", "are offline, though no broker is known to be down"),
         FindingCode::MinIsrNeedsAllReplicas => {
-            ("topic", "take no writes with acks=all while any broker of a partition is down")
+            ("topic", "reject writes with acks=all while any replica is down")
         }
-        FindingCode::ReplicationFactor => {
-            ("topic", "have partitions with another number of replicas than they should")
-        }
+        FindingCode::ReplicationFactor => ("topic", "have partitions with the wrong replication factor"),
         FindingCode::PodlessBroker => ("broker", "have no pod, so they belong to every pod"),
-        FindingCode::PodRacksNarrow => {
-            ("pod", "are in fewer racks than their partitions could be spread over")
-        }
+        FindingCode::PodRacksNarrow => ("pod", "span too few racks to spread replicas fully"),
         FindingCode::LeaderSkew => ("broker", "have far more preferred leaders than an even share"),
         FindingCode::ReplicaSkew => ("broker", "have far more replicas than an even share"),
-        FindingCode::UnknownPartition => ("partition", "of the plan are not in the current assignment"),
-        FindingCode::LeavesPod => ("pod", "are left by partitions, and no rule is given"),
-        FindingCode::ReplicationFactorChange => ("partition", "get another number of replicas"),
-        FindingCode::ObserversLost => ("partition", "have observers, which the plan makes ordinary replicas"),
-        FindingCode::TopicMarkedForDeletion => ("topic", "of the plan are marked for deletion"),
+        FindingCode::UnknownPartition => ("partition", "in the plan are not in the current assignment"),
+        FindingCode::LeavesPod => ("pod", "lose partitions, and no rule is given"),
+        FindingCode::ReplicationFactorChange => ("partition", "change replication factor"),
+        FindingCode::ObserversLost => {
+            ("partition", "have observers, which the plan turns into ordinary replicas")
+        }
+        FindingCode::TopicMarkedForDeletion => ("topic", "in the plan are marked for deletion"),
         FindingCode::DirectoryMove => ("partition", "have replicas that move to another log directory"),
         FindingCode::SimilarLabels => ("name", "of pods or racks are blank or look like another name"),
-        FindingCode::NoOp => ("partition", "of the plan stay as they are"),
+        FindingCode::NoOp => ("partition", "in the plan are unchanged"),
         _ => return None,
     })
 }
@@ -41,28 +39,28 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
 pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
     Some(match code {
         FindingCode::BrokerNotRegistered | FindingCode::BrokerFenced => {
-            "start the broker, or give its replicas to other brokers"
+            "start the broker, or move its replicas to other brokers"
         }
         FindingCode::BrokerShuttingDown => "wait until the broker is back",
         FindingCode::BrokerCordoned => "uncordon a log directory of the broker, or use another broker",
-        FindingCode::ReplicasLagging => "look at the broker's disks, network and replication throttle",
-        FindingCode::OfflinePartition => "look at the controller's log for why no leader is elected",
+        FindingCode::ReplicasLagging => "check the broker's disks, network and replication throttle",
+        FindingCode::OfflinePartition => "check the controller log to see why no leader is elected",
         FindingCode::RuleIgnored => "correct the pod's name in the rule, or set the pod of its brokers",
         FindingCode::VacuousIsolation => "leave at least one pod without a rule",
-        FindingCode::RacksUnknown => "give the brokers with their racks",
-        FindingCode::DuplicateReplica => "replace the second replica",
+        FindingCode::RacksUnknown => "specify the rack of each broker",
+        FindingCode::DuplicateReplica => "replace the duplicate replica",
         FindingCode::IsolationBroken => "move the replicas to brokers that the rules allow",
         FindingCode::RacksNarrow => "move replicas to racks that their partitions do not use yet",
         FindingCode::ReassignmentStuck => "cancel the reassignment with kafka-reassign-partitions --cancel",
         FindingCode::MinIsrNeedsAllReplicas => "raise the replication factor, or lower min.insync.replicas",
-        FindingCode::ReplicationFactor => "give all partitions the same number of replicas",
+        FindingCode::ReplicationFactor => "use the same replication factor for all partitions",
         FindingCode::PodlessBroker => "set the pod of the broker",
         FindingCode::PodRacksNarrow => "add brokers in other racks to the pod",
-        FindingCode::LeaderSkew => "change the order of replicas, so that others come first",
+        FindingCode::LeaderSkew => "reorder replicas to balance preferred leaders",
         FindingCode::ReplicaSkew => "move replicas to the brokers that have the fewest",
         FindingCode::LeadersNotPreferred => "elect the preferred leaders",
-        FindingCode::UnknownPartition => "make the plan from the current assignment",
-        FindingCode::LeavesPod => "give the canary pod and its interval, or other rules",
+        FindingCode::UnknownPartition => "regenerate the plan from the current assignment",
+        FindingCode::LeavesPod => "specify the canary pod and interval, or other rules",
         FindingCode::TopicMarkedForDeletion | FindingCode::NoOp => "leave them out of the plan",
         _ => return None,
     })

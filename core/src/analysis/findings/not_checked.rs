@@ -36,15 +36,14 @@ impl NotChecked {
     };
     /// Whether a plan changes what there is, and can finish.
     pub(crate) const CURRENT: Self =
-        Self { what: "what the plan changes, and whether it can finish", needs: "the topics as they stand" };
+        Self { what: "what the plan changes, and whether it can finish", needs: "the current assignment" };
     /// Whether replicas change their log directory.
     pub(crate) const DIRECTORIES: Self = Self {
         what: "moves between log directories",
         needs: "the directories of replicas, as kafka-log-dirs shows them",
     };
     /// How large the topics' load is.
-    pub(crate) const TOPICS: Self =
-        Self { what: "what pods carry", needs: "topics, as they stand or as planned" };
+    pub(crate) const TOPICS: Self = Self { what: "the load on pods", needs: "current or planned topics" };
     /// Minimums that no topic shows.
     pub(crate) const MIN_ISR: Self =
         Self { what: "min.insync.replicas", needs: "the cluster's setting, or topics with their configs" };

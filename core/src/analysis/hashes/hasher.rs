@@ -49,7 +49,7 @@ pub fn check_whole(topic: &TopicState) -> Result<(), Error> {
     Err(Error::new(
         ErrorCode::PartitionIdsNotContiguous,
         format_args!(
-            "partition {next} of {count} is not shown; expected all, numbered from 0, as a hash is over them"
+            "partition {next} of {count} is missing; the hash requires all partitions, numbered from 0"
         ),
     )
     .with_field("current")

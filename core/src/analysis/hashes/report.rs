@@ -129,7 +129,7 @@ fn check_bytes(topic: &TopicState, racks: &Racks<'_>, hashed: &mut u64) -> Resul
     Err(Error::new(
         ErrorCode::LimitExceeded,
         format_args!(
-            "its racks, one for each replica, have {bytes} bytes; the limit is {MAX_TEXT_BYTES}, and \
+            "the rack names of its replicas total {bytes} bytes; the limit is {MAX_TEXT_BYTES} per topic and \
              {MAX_STEPS} for all topics"
         ),
     )

@@ -51,7 +51,7 @@ impl Logs {
             let copied =
                 copied_of(log, shown, &found).map_err(|error| error.within(format_args!("logs[{at}]")))?;
             if of.replace(found.place, at).is_some() {
-                let what = "is given twice; expected one log for a partition";
+                let what = "is given twice; expected one log per partition";
                 return Err(fault(ErrorCode::InvalidRequest, what));
             }
             rows.push(copied);
@@ -74,7 +74,8 @@ fn copied_of(log: &PartitionLog, shown: Option<i64>, found: &Found<'_>) -> Resul
     let has_offsets = offsets.iter().any(Option::is_some) || known.segments.is_some();
     if known.log_end.is_none() && has_offsets {
         let end = Name("logEnd");
-        let what = format_args!("{end}: missing; expected the offset after the last, as others are given");
+        let what =
+            format_args!("{end}: missing; expected the log end offset, because other offsets are given");
         return Err(Error::new(ErrorCode::InvalidRequest, what).with_field(end).with_value(&"null"));
     }
     let segments = known.segments.as_ref();

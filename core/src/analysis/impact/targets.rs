@@ -75,12 +75,13 @@ fn joined(
     // One that has a replica may be missing only because it is down.
     let is_unknown = |id: &&BrokerId| facts.get(**id).is_none() && !replicas.contains(id);
     if let Some(unknown) = entry.replicas.iter().find(is_unknown) {
-        let what =
-            format_args!("is to go to broker {unknown}, which is not registered: Kafka refuses the plan");
+        let what = format_args!(
+            "is assigned to broker {unknown}, which is not registered, so Kafka rejects the plan"
+        );
         return Err(about(fault(ErrorCode::BrokerIdNotRegistered, what), *unknown));
     }
     if !adding.is_empty() && !replicas.is_empty() && missing(replicas, adding).is_empty() {
-        let what = format_args!("is being reassigned, and no replica that it had before is shown");
+        let what = format_args!("is being reassigned, and the input shows none of its original replicas");
         return Err(fault(ErrorCode::ReassignmentInProgress, what));
     }
     Ok(found.place)

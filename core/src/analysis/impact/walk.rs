@@ -283,15 +283,15 @@ impl Walk<'_> {
         let mut notes = Vec::new();
         if !self.in_flight.is_empty() {
             let message = format!(
-                "{} being reassigned, counted with all replicas that are listed: {}",
+                "{} being reassigned, counted with all listed replicas: {}",
                 count_of("partition", self.in_flight.len()),
                 listed(&self.in_flight)
             );
             notes.push(Note::new(NoteCode::ReassignmentInFlight, message));
         }
         if throttle.is_some_and(|rate| rate.get() < FIRST_FETCH) && !self.copies.sent.is_empty() {
-            let message = "each copy begins with a fetch of about 1 MB, which overruns a throttle below 1 MB a second: copying \
-                           may take less time than this";
+            let message = "each copy starts with a fetch of about 1 MB, which exceeds a throttle below 1 MB/s, so \
+                 copying may be faster than estimated";
             notes.push(Note::new(NoteCode::ThrottleOverrun, message));
         }
         let mut not_checked = judge.not_checked();

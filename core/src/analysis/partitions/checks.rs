@@ -17,8 +17,8 @@ use crate::{
 };
 
 /// Why partitions that no rule matches may be in isolated pods.
-pub(crate) const VACUOUS: &str = "every broker is in an isolated pod, so ordinary partitions may use all of them: \
-     isolation is vacuous";
+pub(crate) const VACUOUS: &str = "every broker is in an isolated pod, so ordinary partitions may use any broker \
+     and isolation has no effect";
 
 /// What is to be said of a broker without a pod where rules count.
 pub(crate) const PODLESS: &str = "has no pod, so it belongs to every pod";
@@ -84,10 +84,8 @@ impl About<'_> {
     /// Replicas that a plan cannot say are observers.
     pub(crate) fn observers(&mut self, observers: &[BrokerId]) {
         if !observers.is_empty() {
-            let what = format!(
-                "{} are observers; a plan cannot say so, and makes them ordinary replicas",
-                named(observers)
-            );
+            let what =
+                format!("{} are observers; the plan turns them into ordinary replicas", named(observers));
             self.add(FindingCode::ObserversLost, Severity::Warning, what, observers);
         }
     }
@@ -112,7 +110,10 @@ impl About<'_> {
             String::new()
         };
         let (in_sync, all) = (completed.isr.len(), completed.replicas.len());
-        let what = format!("it finishes with {in_sync} of {} in sync{needed}", count_of("replica", all));
+        let what = format!(
+            "the reassignment finishes with {in_sync} of {} in sync{needed}",
+            count_of("replica", all)
+        );
         self.add(FindingCode::NotAllInSync, Severity::Warning, what, &lagging);
         let first = completed.replicas.first().filter(|first| lagging.contains(first));
         if let Some(first) = first.filter(|first| now.replicas.first() != Some(first)) {
@@ -127,7 +128,7 @@ impl About<'_> {
         self.add(
             FindingCode::RacksNarrow,
             Severity::Warning,
-            format!("its replicas are in {}, {could} are possible", count_of("rack", has)),
+            format!("its replicas are in {} but could span {could}", count_of("rack", has)),
             self.row.replicas,
         );
         true
@@ -148,8 +149,8 @@ pub(crate) fn needs_all_replicas(topic: &str, min_isr: u32, replicas: usize) -> 
         )
     } else {
         format!(
-            "{topic}: min.insync.replicas is {min_isr}, the replication factor only {replicas}: writes with acks=all need \
-             every replica, and brokers before Kafka 4.0 refuse them all"
+            "{topic}: min.insync.replicas is {min_isr} but the replication factor is only {replicas}: writes \
+             with acks=all need every replica, and always fail before Kafka 4.0"
         )
     };
     Finding::new(FindingCode::MinIsrNeedsAllReplicas, Severity::Warning, message).with_topic(topic)

@@ -250,14 +250,14 @@ impl Block {
         let brokers = named(&self.brokers);
         let are = are(self.brokers.len());
         match self.kind {
-            BlockKind::NotRegistered => format!("{brokers} {are} not registered, so Kafka refuses the plan"),
-            BlockKind::Cordoned => format!("{brokers} {are} cordoned, so Kafka refuses the plan"),
+            BlockKind::NotRegistered => format!("{brokers} {are} not registered, so Kafka rejects the plan"),
+            BlockKind::Cordoned => format!("{brokers} {are} cordoned, so Kafka rejects the plan"),
             BlockKind::NothingToCopyFrom if self.brokers.is_empty() => {
                 "no replica is in sync, so there is nothing to copy from and the reassignment cannot finish"
                     .into()
             }
             BlockKind::NothingToCopyFrom => format!(
-                "the in-sync replica{} on {brokers} {are} on no live broker, so there is nothing to copy from: the \
+                "the in-sync replica{} on {brokers} {are} offline, so there is nothing to copy from: the \
                  reassignment cannot finish until one is back",
                 plural(self.brokers.len())
             ),
@@ -272,16 +272,16 @@ impl Block {
                 if self.brokers.len() == 1 { "s" } else { "" }
             ),
             BlockKind::CancelFirst => format!(
-                "with the reassignment that is in flight, {brokers} would be both added and removed, which Kafka {version} \
-                 never completes; run kafka-reassign-partitions --cancel first"
+                "with the reassignment in progress, {brokers} would be both added and removed, which Kafka \
+                 {version} never completes; run kafka-reassign-partitions --cancel first"
             ),
             BlockKind::StillRemoved => format!(
-                "the reassignment that is in flight goes on to remove the replica{} on {brokers}, which the plan keeps; run \
-                 kafka-reassign-partitions --cancel first",
+                "the reassignment in progress will still remove the replica{} on {brokers}, which the plan \
+                 keeps; run kafka-reassign-partitions --cancel first",
                 plural(self.brokers.len())
             ),
             BlockKind::NothingLeft => format!(
-                "without {} no replica in sync would be left, so the reassignment cannot finish",
+                "without {} no in-sync replica would remain, so the reassignment cannot finish",
                 listed(&self.brokers)
             ),
         }

@@ -312,7 +312,7 @@ fn reason(
     for DirectoryMove { broker, from_dir, to_dir, .. } in moves {
         parts.push(format!("broker {broker}: {} -> {}", brief(from_dir), brief(to_dir)));
     }
-    if parts.is_empty() { "followers in another order".into() } else { parts.join("; ") }
+    if parts.is_empty() { "followers reordered".into() } else { parts.join("; ") }
 }
 
 /// All ids, however many: the reader of a change may act on them.

@@ -103,7 +103,7 @@ pub fn check_plan(
     let is_idle = unchanged == plan.len() && unchanged > 0;
     if !directories.is_empty() {
         let message = format!(
-            "the plan names log directories, and it is not known whether {} would change its own: {}",
+            "the plan names log directories, but the current directory of {} is unknown: {}",
             count_of("replica", directories.len()),
             listed(&directories)
         );
@@ -111,12 +111,14 @@ pub fn check_plan(
         findings.push(Finding::new(FindingCode::DirectoriesUnknown, severity, message));
     }
     if is_idle {
-        let but = if directories.is_empty() { "" } else { ", but perhaps for their log directories" };
+        let but = if directories.is_empty() { "" } else { ", although log directories may differ" };
         let message = if in_flight {
-            format!("every partition of the plan has these replicas already, or is on its way to them{but}")
+            format!(
+                "every partition in the plan already has these replicas or is being reassigned to them{but}"
+            )
         } else {
             format!(
-                "every partition of the plan has these replicas already{but}; is it the saved current assignment?"
+                "every partition in the plan already has these replicas{but}; is it the saved current assignment?"
             )
         };
         findings.push(Finding::new(FindingCode::PlanChangesNothing, Severity::Warning, message));
@@ -148,21 +150,19 @@ fn brokers(
             (None, true) => (
                 FindingCode::MissingBrokerKept,
                 Severity::Warning,
-                "it has the replica already and keeps it, and Kafka refuses the plan unless the broker is only down",
+                "it keeps its existing replica, and Kafka rejects the plan unless the broker is only down",
             ),
             (None, false) => (
                 FindingCode::UnknownBroker,
                 Severity::Error,
-                "Kafka refuses a plan that puts a new replica there",
+                "Kafka rejects a plan that puts a new replica there",
             ),
             (Some(Broker { cordoned: true, .. }), _) => {
-                (FindingCode::UnavailableBroker, Severity::Error, "Kafka refuses a plan with a replica there")
+                (FindingCode::UnavailableBroker, Severity::Error, "Kafka rejects a plan with a replica there")
             }
-            (_, true) => (
-                FindingCode::UnavailableBrokerKept,
-                Severity::Info,
-                "it has the replica already and keeps it",
-            ),
+            (_, true) => {
+                (FindingCode::UnavailableBrokerKept, Severity::Info, "it keeps its existing replica")
+            }
             (_, false) => {
                 (FindingCode::UnavailableBroker, Severity::Error, "a new replica there would never catch up")
             }
@@ -188,7 +188,7 @@ fn changes(
         let dropped = if dropped.is_empty() {
             String::new()
         } else {
-            format!("; what was copied to {} is deleted", named(&dropped))
+            format!("; the data already copied to {} is deleted", named(&dropped))
         };
         about.add(
             FindingCode::ReassignmentInFlight,
@@ -227,9 +227,9 @@ fn changes(
         return true;
     }
     let what = if now.is_moving() {
-        "the same reassignment is in flight already, so Kafka changes nothing"
+        "the same reassignment is already in progress, so Kafka changes nothing"
     } else {
-        "has these replicas already"
+        "already has these replicas"
     };
     about.add(FindingCode::NoOp, Severity::Info, what, &[]);
     false
@@ -293,7 +293,7 @@ fn leaves_pods(plan: &[Row<'_>], judge: &Judge<'_>, topics: &Topics<'_>, finding
     }
     for (pod, partitions) in leaving {
         let message = format!(
-            "pods are known, and no rule is given: {} {} pod {}: {}",
+            "brokers have pods but no rule is given: {} {} pod {}: {}",
             count_of("partition", partitions.len()),
             if partitions.len() == 1 { "leaves" } else { "leave" },
             brief(pod),
@@ -380,7 +380,7 @@ fn new_skew(
         for mut finding in found {
             let is_same = |known: &Finding| known.code == finding.code && known.brokers == finding.brokers;
             if !known.iter().any(is_same) {
-                finding.message.insert_str(0, "when the plan has been executed: ");
+                finding.message.insert_str(0, "after the plan: ");
                 findings.push(finding);
             }
         }

@@ -65,7 +65,7 @@ impl Capacity<'_> {
     pub(super) fn named(&self) -> String {
         match self.pod {
             Some(pod) => format!("pod {}", brief(pod)),
-            None if self.ruled => "the rest of the cluster, outside pods with a rule,".into(),
+            None if self.ruled => "the cluster outside isolated pods".into(),
             None => "the cluster".into(),
         }
     }

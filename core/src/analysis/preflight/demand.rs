@@ -162,7 +162,7 @@ impl<'t> Demand<'t> {
             };
             let one_in = intended.map(|share| format!(", one in {}", share.whole)).unwrap_or_default();
             let message = format!(
-                "{topic}: {part} of {} partitions ({} %) are isolated, and with them {part} {what}{one_in}",
+                "{topic}: {part} of {} partitions ({}%) are isolated, and with them {part} {what}{one_in}",
                 isolated.whole,
                 isolated.percent()
             );
@@ -185,7 +185,7 @@ impl<'t> Demand<'t> {
         }
         let severity = if without.len() == named.len() { Severity::Warning } else { Severity::Info };
         let message = format!(
-            "no rule matches a partition of {} of {}, so isolated pods have nothing of them: {}",
+            "no rule matches any partition in {} of {}, so isolated pods do not cover them: {}",
             without.len(),
             count_of("topic", named.len()),
             listed(&without)
@@ -209,7 +209,7 @@ impl<'t> Demand<'t> {
         let Some((topic, intended)) = least else { return };
         let name = &topic.topic;
         let message = format!(
-            "{} with less exposure than {}; the least is {name}, {}",
+            "{} with less exposure than {}; the lowest is {name}, {}",
             count_of("topic", below),
             share_words(intended),
             share_words(topic.isolated)
@@ -239,7 +239,7 @@ impl<'t> Demand<'t> {
         let nearest = if ways.is_empty() {
             String::new()
         } else {
-            format!("; {} would be most even", ways.join(" or "))
+            format!("; {} would give the best balance", ways.join(" or "))
         };
         let message = format!(
             "pod {}: replicas per broker: {} in the pod, {} elsewhere{nearest}",
@@ -258,7 +258,7 @@ fn quotient(share: Share) -> String {
 
 /// A share as a sentence has it: `1 of 19 (5.3 %)`.
 fn share_words(share: Share) -> String {
-    format!("{} of {} ({} %)", share.part, share.whole, share.percent())
+    format!("{} of {} ({}%)", share.part, share.whole, share.percent())
 }
 
 fn single_interval(rules: &[&IsolationRule]) -> Option<u32> {

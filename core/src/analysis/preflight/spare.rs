@@ -39,13 +39,13 @@ pub(super) fn add_findings(findings: &mut Vec<Finding>, capacity: &Capacity<'_>,
     if spare == 0 {
         let fewer = if factor > 1 { format!(" or RF {}", factor - 1) } else { String::new() };
         let message = format!(
-            "{what} has {has}, RF {factor}: while any one of them shuts down, {fails}; one broker \
-             more{fewer} would leave a spare"
+            "{what} has {has}, RF {factor}: while any one of them shuts down, {fails}; one more broker{fewer} \
+             would leave a spare"
         );
         add(FindingCode::NoSpareBroker, Severity::Warning, message);
     } else if capacity.racks > 1 && brokers - capacity.largest_rack < wanted {
         let message = format!(
-            "{what} has {has}, {} of them in one rack, RF {factor}: while that rack is away, {fails}",
+            "{what} has {has}, {} of them in one rack, RF {factor}: while that rack is unavailable, {fails}",
             capacity.largest_rack
         );
         add(FindingCode::NoSpareRack, Severity::Info, message);

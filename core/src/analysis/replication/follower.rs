@@ -212,7 +212,7 @@ fn check(case: &FollowerCase<'_>) -> Result<(), Error> {
     let mut before = -1;
     for Segment { base_offset: base, .. } in segments {
         if *base <= before || *base > end {
-            let wanted = format!("offsets that ascend, from 0 to {} {end}", Name("logEnd"));
+            let wanted = format!("ascending offsets from 0 to {} {end}", Name("logEnd"));
             return Err(fault(OffsetsOutOfOrder, "segments", *base, wanted));
         }
         before = *base;
@@ -297,7 +297,7 @@ impl LeaderLog {
             }
         }
         let bytes = i64::try_from(sum).map_err(|_| {
-            let what = format_args!("segments: {sum} bytes together, the limit is {}", i64::MAX);
+            let what = format_args!("segments: {sum} bytes in total, the limit is {}", i64::MAX);
             Error::new(ErrorCode::LimitExceeded, what).with_field("segments")
         })?;
         Ok(LocalBytes { bytes, estimated: false })

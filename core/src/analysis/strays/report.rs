@@ -179,8 +179,8 @@ pub fn find_strays(state: &ClusterState, disks: &Disks, completeness: Completene
     unknown.sort_by_key(|log| order(log));
     if completeness == Completeness::Unstated && !has_all_topics && !unknown.is_empty() {
         let message = format!(
-            "the listing does not show the topics or partitions of {}, and it may not show all: internal topics are \
-             missing. If it does, say so: containsAllReplicas (--all-topics)",
+            "the listing lacks the topics or partitions of {}, and may be incomplete because internal topics \
+             are missing. If it is complete, set containsAllReplicas (--all-topics)",
             count_of("log", unknown.len())
         );
         answer.notes.push(Note::new(NoteCode::ListingMayBePartial, message));
@@ -230,7 +230,7 @@ impl<'a> Metadata<'a> {
                 && id == other
             {
                 let first = name(*first);
-                let what = format_args!("has the id of topic {first}; expected ids that differ");
+                let what = format_args!("has the same id as topic {first}; expected unique ids");
                 return Err(Error::new(ErrorCode::DuplicateTopicId, what).with_topic(name(*second)));
             }
         }
@@ -289,7 +289,7 @@ fn id_of(topic: &TopicState) -> Result<Option<TopicId>, Error> {
     let Some(text) = &topic.id else { return Ok(None) };
     let id = TopicId::parse(text).ok_or_else(|| {
         let text = brief(text);
-        Error::new(ErrorCode::InvalidRequest, format_args!("expected an id of 22 letters, got {text}"))
+        Error::new(ErrorCode::InvalidRequest, format_args!("expected an id of 22 characters, got {text}"))
             .with_value(&text)
             .with_topic(&topic.name)
     })?;

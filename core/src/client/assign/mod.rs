@@ -161,15 +161,15 @@ fn notes(
     let without_id: Vec<&str> =
         read().filter(|topic| topic.id.is_none()).map(|topic| topic.name.as_str()).collect();
     let unknown = about(NoteCode::TopicsMissing, &missing, |topics| {
-        format!("members read {topics}, not among the topics given: nothing of it is assigned")
+        format!("members subscribe to {topics}, missing from the given topics and therefore not assigned")
     });
     // Only the uniform assignor looks at more than one topic at a time.
     let has_order = assignor == Assignor::Uniform && read().nth(1).is_some();
     let without_id = if has_order { &without_id[..] } else { &[] };
     let unordered = about(NoteCode::TopicIdUnknown, without_id, |topics| {
         format!(
-            "no id is known of {topics}: the coordinator orders topics by their ids, so it may give the same number of \
-             partitions to other members"
+            "the id is unknown for {topics}: the coordinator orders topics by id, so it may assign the same \
+             number of partitions to different members"
         )
     });
     unknown.into_iter().chain(unordered).collect()

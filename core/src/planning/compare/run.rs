@@ -163,7 +163,7 @@ fn cluster_with_pod(request: &CompareRequest, choice: &Choice) -> Result<Cluster
         return Ok(Cluster::new(brokers)?);
     }
     let message = format!(
-        "{field}: {size} of {} that can take replicas leave none for the other partitions",
+        "{field}: using {size} of {} that can accept replicas leaves none for the other partitions",
         count_of("broker", usable)
     );
     Err(Error::new(ErrorCode::InvalidReplicationFactor, message)

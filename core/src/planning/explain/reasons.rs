@@ -142,7 +142,7 @@ fn striped(reason: &Reason, leads: bool, turn: Option<&RackTurn<'_>>) -> String 
     if let Some(RackTurn { name, earlier }) = turn {
         let _ = match name {
             Some(name) => write!(why, "rack {}", brief(name)),
-            None => why.write_str("no rack, which counts as one,"),
+            None => why.write_str("the group without a rack"),
         };
         why += " is next in turn";
         if *earlier > 0 {
@@ -152,7 +152,7 @@ fn striped(reason: &Reason, leads: bool, turn: Option<&RackTurn<'_>>) -> String 
         why += "next in the list";
     }
     if reason.passed > 0 {
-        let _ = write!(why, ", after {} with none to give", count_of("rack", reason.passed));
+        let _ = write!(why, ", after skipping {} with no available broker", count_of("rack", reason.passed));
     }
     let (list, none_left) =
         if reason.fenced { ("fenced", ", no unfenced broker left") } else { ("unfenced", "") };
@@ -160,7 +160,7 @@ fn striped(reason: &Reason, leads: bool, turn: Option<&RackTurn<'_>>) -> String 
     if reason.of == 1 {
         let _ = write!(why, "; its only {list} broker");
     } else {
-        let _ = write!(why, "; place {} of {} among its {list} brokers", reason.place + 1, reason.of);
+        let _ = write!(why, "; position {} of {} among its {list} brokers", reason.place + 1, reason.of);
         if reason.turns > 0 {
             let _ = write!(why, " after shuffle {}", reason.turns);
         }
@@ -171,14 +171,14 @@ fn striped(reason: &Reason, leads: bool, turn: Option<&RackTurn<'_>>) -> String 
 /// `leader` is the reason of the leader, for a follower.
 fn classic(reason: &Reason, leader: Option<&Reason>) -> String {
     let Reason { place, of, passed, start, turns, .. } = *reason;
-    let at = format!("place {} of {of} in the list", place + 1);
+    let at = format!("position {} of {of} in the list", place + 1);
     let Some(leader) = leader else {
-        return format!("leads: {at}, which leaders go round from place {}", start + 1);
+        return format!("leads: {at}, where leaders rotate from position {}", start + 1);
     };
     let behind = if place < leader.place { place + of } else { place } - leader.place;
-    let mut why = format!("follows: {at}, {behind} behind the leader (shift {turns})");
+    let mut why = format!("follows: {at}, {behind} after the leader (shift {turns})");
     if passed > 0 {
-        let _ = write!(why, ", {passed} passed over: their racks or they have a replica already");
+        let _ = write!(why, ", {passed} skipped: the broker or its rack already has a replica");
     }
     why
 }

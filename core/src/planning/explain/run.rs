@@ -81,7 +81,7 @@ pub fn explain(request: &ExplainRequest) -> Result<Explanation, Error> {
     let placement = run(program, request, &ready, &mut placer, Source::seeded(request))?;
     placer.trace(false);
     if plain.topics.iter().zip(&placement.topics).any(|(plain, watched)| flat(plain) != flat(watched)) {
-        return Err(Error::internal("the placer chose otherwise while it was watched"));
+        return Err(Error::internal("the traced placement differs from the original"));
     }
     let mut resonances = if *seeds == 0 {
         Vec::new()

@@ -119,7 +119,7 @@ pub fn generate(mut request: GenerateRequest) -> Result<Generated, Error> {
         let pod = warning.pod.as_deref().filter(|_| warning.code == WarningCode::RuleIgnored);
         if let Some(pod) = pod.filter(|pod| all.values().any(|broker| broker.pod.as_deref() == Some(pod))) {
             warning.message = format!(
-                "pod {}: the plan places over none of its brokers, so its rule is ignored{}",
+                "pod {}: the plan uses none of its brokers, so its rule is ignored{}",
                 brief(pod),
                 leaving(&current, pod, &all)
             );
@@ -132,14 +132,14 @@ pub fn generate(mut request: GenerateRequest) -> Result<Generated, Error> {
             listed(left_out.iter().map(|(topic, partition)| format!("{topic}-{partition}"))).to_string();
         if left_out.len() == proposed.rows().len() {
             let message = format!(
-                "no partition's reassignment could finish, so there is no plan: {named}; validate says why"
+                "no partition's reassignment could finish, so there is no plan: {named}; run validate for details"
             );
             return Err(Error::new(ErrorCode::InvalidRequest, message)
                 .with_field("current")
                 .with_value(&named));
         }
         let message = format!(
-            "left out of the plan, as their reassignment could not finish: {named}; validate says why"
+            "omitted from the plan because their reassignment could not finish: {named}; run validate for details"
         );
         let mut topics: Vec<String> = left_out.iter().map(|(topic, _)| topic.clone()).collect();
         topics.dedup();
@@ -355,7 +355,7 @@ fn partitions_of(topic: &TopicState) -> Result<i32, Error> {
     let ids = if ids.is_empty() { "no partition".into() } else { format!("partitions {}", listed(&ids)) };
     let expected = match topic.partition_count {
         Some(count) => format!(" of {count}; expected all of them"),
-        None => "; expected all from 0 on".into(),
+        None => "; expected all partitions, starting at 0".into(),
     };
     let message = format!("the current assignment shows {ids}{expected}");
     Err(Error::new(ErrorCode::InvalidRequest, message)
@@ -371,8 +371,7 @@ fn factor_of(topic: &TopicState) -> Result<i16, Error> {
         return Ok(i16::try_from(factor).unwrap_or(i16::MAX));
     }
     let message = format!(
-        "partitions have different numbers of replicas, {counts}; expected one for all: say which with \
-         --replication-factor ({})",
+        "partitions have different numbers of replicas, {counts}; choose one with --replication-factor ({})",
         Name("replicationFactor")
     );
     Err(Error::new(ErrorCode::InvalidReplicationFactor, message)
@@ -386,7 +385,7 @@ fn warnings_of(request: &GenerateRequest, current: &ClusterState) -> Vec<Placeme
     let mut warnings: Vec<PlacementWarning> = PlacementWarning::about_brokers(
         WarningCode::UnavailableBrokersListed,
         ids_where(brokers, |broker| broker.fenced || !broker.is_usable()),
-        "fenced, shutting down or cordoned; the plan takes all listed brokers for live ones",
+        "fenced, shutting down or cordoned; the plan treats all listed brokers as live",
     )
     .into_iter()
     .collect();
@@ -400,13 +399,13 @@ fn warnings_of(request: &GenerateRequest, current: &ClusterState) -> Vec<Placeme
     };
     about(
         WarningCode::ReassignmentInFlight,
-        "partitions are being reassigned now; replicas that are going away do not count, and the plan would replace \
-         that reassignment",
+        "partitions are being reassigned; replicas being removed are ignored, and the plan would replace that \
+         reassignment",
         &PartitionState::is_moving,
     );
     about(
         WarningCode::ObserversLost,
-        "partitions have observers, which a plan makes ordinary replicas",
+        "partitions have observers, which a plan turns into ordinary replicas",
         &|partition| !partition.observers.is_empty(),
     );
     if let Some(factor) = request.replication_factor {
@@ -425,7 +424,7 @@ fn warnings_of(request: &GenerateRequest, current: &ClusterState) -> Vec<Placeme
         .collect();
     if !doomed.is_empty() {
         let message =
-            format!("{}: marked for deletion, and the plan copies what is about to go", listed(&doomed));
+            format!("{}: marked for deletion, so the plan copies data that will be deleted", listed(&doomed));
         warnings
             .push(PlacementWarning::new(WarningCode::TopicMarkedForDeletion, message).with_topics(doomed));
     }
@@ -435,8 +434,8 @@ fn warnings_of(request: &GenerateRequest, current: &ClusterState) -> Vec<Placeme
     if pods.len() > 1 && !ruled && request.place.algorithm == Algorithm::Striped {
         warnings.push(PlacementWarning::new(
             WarningCode::PodsWithoutRule,
-            "the listed brokers are in several pods and no canary or other rule is given, so the plan mixes the pods; \
-             rules hold at creation only",
+            "the listed brokers are in several pods and no canary or other rule is given, so the plan mixes the \
+             pods; rules apply only at topic creation",
         ));
     }
     warnings

@@ -30,8 +30,8 @@ pub(crate) fn check_topics(request: &PlaceRequest) -> Result<u64, Error> {
         partitions += new;
         replicas += new * u64::try_from(topic.replication_factor).unwrap_or(0);
         for (number, limit, what) in [
-            (partitions, MAX_PARTITIONS, "new partitions in all"),
-            (replicas, MAX_REPLICAS, "new replicas in all"),
+            (partitions, MAX_PARTITIONS, "new partitions in total"),
+            (replicas, MAX_REPLICAS, "new replicas in total"),
         ] {
             if number > limit {
                 over(&format!("topics[{index}].{}", topic.partitions.field()), number, limit, what)?;
@@ -64,8 +64,8 @@ pub(crate) fn check_racks(cluster: &Cluster) -> Result<(), Error> {
     if !cluster.racks_unknown() {
         return Ok(());
     }
-    let message = "brokers: this input cannot carry racks, so replicas of one partition might share one; give the racks (a \
-                   rack map), or say that racks do not matter";
+    let message = "brokers: this input has no rack information, so replicas of one partition might share a rack; \
+         provide a rack map, or disable rack awareness";
     Err(Error::new(ErrorCode::RacksUnknown, message).with_field("brokers"))
 }
 

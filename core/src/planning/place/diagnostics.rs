@@ -27,7 +27,7 @@ pub(crate) fn of_cluster(
     if request.rack_aware && cluster.racks_unknown() {
         warnings.push(PlacementWarning::new(
             WarningCode::RacksUnknown,
-            "racks are unknown: this input cannot carry them, so replicas of one partition may share a rack",
+            "racks are unknown: this input does not include them, so replicas of one partition may share a rack",
         ));
     }
     let is_striped = request.algorithm == Algorithm::Striped;
@@ -39,21 +39,21 @@ pub(crate) fn of_cluster(
         about(
             WarningCode::RacksIncomplete,
             &|broker| !has_rack(broker),
-            "no rack; all brokers without one count as one more rack",
+            "no rack; brokers without a rack count as one additional rack",
         );
     }
     if is_striped {
         about(
             WarningCode::UnusableBrokers,
             &|broker| !broker.is_usable(),
-            "shutting down or cordoned, no replica is placed there",
+            "shutting down or cordoned, so no replica is placed there",
         );
     }
     if !rules.as_slice().is_empty() {
         about(
             WarningCode::PodlessBrokers,
             &|broker| broker.pod.is_none() && (broker.is_usable() || !is_striped),
-            "no pod, so in every pod; isolation is partial",
+            "no pod, and therefore part of every pod; isolation is partial",
         );
     }
     warnings
@@ -91,11 +91,11 @@ pub(crate) fn of_placement(
         unmatched.clear();
     }
     for (code, names, what) in [
-        (WarningCode::EmptyTopic, empty, "no partitions; Kafka refuses to create such a topic"),
+        (WarningCode::EmptyTopic, empty, "no partitions; Kafka rejects such a topic"),
         (
             WarningCode::NoIsolatedPartition,
             unmatched,
-            "no partition matches a rule, so an isolated pod holds nothing of it",
+            "no partition matches a rule, so none is placed in an isolated pod",
         ),
     ] {
         if !names.is_empty() {

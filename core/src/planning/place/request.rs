@@ -201,7 +201,7 @@ impl TopicRequest {
         match (number(start), number(new), start.checked_add(new).and_then(number)) {
             (Some(start), Some(_), Some(end)) => Ok(start..end),
             (Some(_), Some(_), None) => invalid(format_args!(
-                "{new} partitions from {start} on would pass the highest id, 2147483647"
+                "{new} partitions starting at {start} would exceed the highest id, 2147483647"
             )),
             _ if algorithm == Algorithm::Classic => {
                 invalid(format_args!("Number of partitions must be larger than 0."))

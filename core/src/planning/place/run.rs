@@ -286,7 +286,7 @@ fn without_rack(error: Error, request: &PlaceRequest, eligible: &[BrokerId]) -> 
     let (brokers, have, racks) =
         if ids.len() == 1 { ("Broker", "has", "its rack") } else { ("Brokers", "have", "their racks") };
     error.followed_by(format_args!(
-        " {brokers} {} {have} none: give {racks}, or place without racks ({}: false).",
+        " {brokers} {} {have} none: specify {racks}, or disable rack awareness ({}: false).",
         listed(&ids),
         Name("rackAware")
     ))

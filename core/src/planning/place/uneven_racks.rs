@@ -60,7 +60,7 @@ pub(crate) fn uneven_racks(
         rack_name(request.brokers.iter().find(|broker| broker.id == id).and_then(|broker| broker.rack.name()))
     };
     let less = match least {
-        0 => format!("broker {least_at} ({}) none", rack_of(*least_at)),
+        0 => format!("while broker {least_at} ({}) has none", rack_of(*least_at)),
         _ => format!(
             "{} times as many as broker {least_at} ({}) with {least}",
             times(*most, *least),
@@ -68,8 +68,8 @@ pub(crate) fn uneven_racks(
         ),
     };
     let message = format!(
-        "{}racks are uneven, {} has {} and {} has {}; broker {most_at} ({}) carries {most} of {partitions} \
-         partition{}, {less}: racks are kept apart first, brokers even second",
+        "{}racks are uneven, {} has {} and {} has {}; broker {most_at} ({}) hosts {most} of {partitions} \
+         partition{}, {less}: rack spread takes priority over broker balance",
         set_words(set, several),
         rack_name(*smallest),
         count_of("broker", few.len()),
