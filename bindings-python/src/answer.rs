@@ -66,7 +66,7 @@ impl Recorded {
     }
 }
 
-/// A list of an answer's whose objects nobody has looked at yet.
+/// A list in a result, whose objects are created on first access.
 #[pyclass(frozen, module = "podstripe._native")]
 pub(crate) struct Rows {
     recorded: Arc<Recorded>,
@@ -91,7 +91,7 @@ impl Rows {
 
 #[pymethods]
 impl Rows {
-    /// The objects: made once, then kept.
+    /// Returns the objects, which are created once and cached.
     fn tuple<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyTuple>> {
         let built = self.built.get_or_try_init(py, || {
             Builder::new(py, &self.recorded, self.start).items(self.end).map(Bound::unbind)
@@ -103,7 +103,7 @@ impl Rows {
         self.places(py).len()
     }
 
-    /// Some of the objects: made for this caller alone.
+    /// Returns a slice of the objects, without caching them.
     fn __getitem__<'py>(&self, slice: &Bound<'py, PySlice>) -> PyResult<Bound<'py, PyTuple>> {
         let places = self.places(slice.py());
         let PySliceIndices { start, stop, step, .. } = slice.indices(places.len().cast_signed())?;
@@ -118,7 +118,7 @@ impl Rows {
         Builder::new(slice.py(), &self.recorded, *at).items(end)
     }
 
-    /// Copies, and other processes, get the objects.
+    /// Copies and pickles the list as its objects.
     fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<(Bound<'py, PyType>, (Bound<'py, PyTuple>,))> {
         Ok((py.get_type::<PyTuple>(), (self.tuple(py)?,)))
     }

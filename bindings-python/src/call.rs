@@ -21,7 +21,7 @@ use crate::{
     tape::Tape,
 };
 
-/// Calls a function of the core by its name: its answer as a dataclass, or the text that it gives.
+/// Calls a core function by name, and returns a dataclass or a string.
 #[pyfunction]
 #[expect(clippy::needless_pass_by_value, reason = "Python hands them over")]
 #[pyo3(signature = (name, *arguments))]
@@ -47,7 +47,7 @@ pub(crate) fn call<'py>(
     Ok(object)
 }
 
-/// A plan as it stands in answers.
+/// Returns a plan as JSON, in the form used in results.
 #[pyfunction]
 pub(crate) fn plan_json(py: Python<'_>, plan: &Bound<'_, PyAny>) -> PyResult<String> {
     let plan = value_of(plan)?;
@@ -93,18 +93,18 @@ impl Receive for Taken {
     }
 }
 
-/// An answer as the core has it: it writes its JSON when it is asked for it.
+/// A core result that is serialized to JSON on demand.
 #[pyclass(frozen, module = "podstripe._native")]
 pub(crate) struct AnswerJson(Box<dyn ToJson + Send + Sync>);
 
 #[pymethods]
 impl AnswerJson {
-    /// The text: the same bytes from every engine.
+    /// Returns the JSON. Every engine produces the same bytes.
     fn text(&self, py: Python<'_>) -> PyResult<String> {
         guarded(py, || Ok(self.0.to_json()))
     }
 
-    /// Copies, and other processes, get the text.
+    /// Copies and pickles the result as its JSON.
     fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<(Bound<'py, PyType>, (String,))> {
         Ok((py.get_type::<PyString>(), (self.text(py)?,)))
     }

@@ -12,29 +12,29 @@ use std::{
 
 use crate::{convert::value_of, errors::guarded};
 
-/// Says for each record that one producer sends to one topic which partition it goes to.
+/// Chooses the partition of each record that one producer sends to one topic.
 #[pyclass(frozen, module = "podstripe")]
 pub(crate) struct Partitioner(Mutex<OfCore>);
 
 #[pymethods]
 impl Partitioner {
-    /// The request is the JSON form as Python objects: see `podstripe.partitioner`.
+    /// Creates a partitioner. The request is the JSON form as Python objects: see `podstripe.partitioner`.
     #[new]
     fn new(py: Python<'_>, request: &Bound<'_, PyAny>) -> PyResult<Self> {
         let request = value_of(request)?;
         guarded(py, || api::partitioner(&request)).map(|own| Self(Mutex::new(own)))
     }
 
-    /// How many partitions the topic has. Once it has more, make another partitioner.
+    /// The topic's partition count. Create a new partitioner when it changes.
     #[getter]
     fn partitions(&self) -> u32 {
         self.own().set().partitions()
     }
 
-    /// The partition of the next record.
+    /// Returns the partition of the next record.
     ///
-    /// A record without a key stays with a partition until `batch.size` bytes went there, `size` of each; then one of the
-    /// `available` partitions is picked, those with a leader, by a `random` number, which is drawn if it is not given.
+    /// Records without a key stick to one partition until their `size` values add up to `batch.size` bytes. `random`
+    /// then selects one of the `available` partitions (those with a leader). It is generated if omitted.
     #[pyo3(signature = (key, *, size=None, available=None, random=None))]
     fn partition(
         &self,

@@ -16,13 +16,13 @@ use crate::{
     replicas::Replicas,
 };
 
-/// A topic of a placement by its place in the request: what a copy of one begins with.
+/// Returns the topic at an index in the request. Used to copy and unpickle topics.
 #[pyfunction]
 pub(crate) fn topic_at(placement: &Placement, at: usize) -> TopicPlacement {
     TopicPlacement::new(&placement.placed, at)
 }
 
-/// The answer of `place`. What it has is made when it is first asked for, then kept.
+/// The result of `place`. Attributes are computed on first access and cached.
 #[pyclass(frozen, module = "podstripe")]
 pub(crate) struct Placement {
     placed: Arc<Placed>,
@@ -63,19 +63,19 @@ impl Kept {
 
 #[pymethods]
 impl Placement {
-    /// The seed of the random stream: the same seed and request give the same placement again.
+    /// The random seed. The same seed and request reproduce the placement.
     #[getter]
     fn seed(&self) -> Option<i64> {
         self.answer().seed
     }
 
-    /// Which of Kafka's algorithms placed: "striped" or "classic".
+    /// The placement algorithm: "striped" or "classic".
     #[getter]
     fn algorithm(&self) -> &'static str {
         self.answer().algorithm.name()
     }
 
-    /// What was placed together: "controller" for each run of partitions, "grouped" for all of one set of brokers.
+    /// How partitions were grouped: "controller" by consecutive run, or "grouped" by set of eligible brokers.
     #[getter]
     fn spread(&self) -> &'static str {
         self.answer().spread.name()
@@ -95,7 +95,7 @@ impl Placement {
         })
     }
 
-    /// The topics that could not be placed, by name, with why. Empty unless `errors="report"`.
+    /// The topics that could not be placed, by name, with their errors. Empty unless `errors="report"`.
     #[getter]
     fn errors<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         self.errors.get(py, || {
@@ -109,24 +109,24 @@ impl Placement {
         })
     }
 
-    /// What to know before this is used.
+    /// Warnings to review before using the placement.
     #[getter]
     fn warnings<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         self.warnings.get(py, || object_of(py, || &self.answer().warnings))
     }
 
-    /// What each broker carries of this placement, ascending by id.
+    /// The load of this placement on each broker, sorted by id.
     #[getter]
     fn load<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         self.load.get(py, || object_of(py, || self.answer().load()))
     }
 
-    /// The whole answer as JSON, the same bytes from every engine.
+    /// Returns the result as JSON. Every engine produces the same bytes.
     pub(crate) fn to_json(&self, py: Python<'_>) -> PyResult<String> {
         guarded(py, || Ok(self.answer().to_json()))
     }
 
-    /// All placed topics as a plan for `kafka-reassign-partitions`, byte for byte as that tool prints one.
+    /// Returns all placed topics as a plan for `kafka-reassign-partitions`, byte for byte as that tool prints one.
     fn to_reassignment_json(&self, py: Python<'_>) -> PyResult<String> {
         guarded(py, || Ok(self.answer().to_reassignment_json()))
     }
@@ -136,9 +136,10 @@ impl Placement {
         self.answer().write_reassignment_json(|piece| write.call1((piece,)).map(drop))
     }
 
-    /// All placed replicas in columns, which every data frame takes: `polars.DataFrame(placed.to_columns())`.
+    /// Returns all placed replicas as columns for a data frame: `polars.DataFrame(placed.to_columns())`.
     ///
-    /// `topic`, `partition`, `position` (0 for the preferred leader) and `broker`, a row for each replica.
+    /// The columns are `topic`, `partition`, `position` (0 for the preferred leader) and `broker`, with one row per
+    /// replica.
     fn to_columns<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyDict>> {
         let columns = ["topic", "partition", "position", "broker"].map(|name| (name, PyList::empty(py)));
         let [(_, topics), (_, partitions), (_, positions), (_, brokers)] = &columns;
@@ -160,25 +161,24 @@ impl Placement {
         columns.into_py_dict(py)
     }
 
-    /// One topic as the `--replica-assignment` argument of `kafka-topics`. The name may be left out if there is one.
+    /// Returns one topic as the `--replica-assignment` argument of `kafka-topics`. The name is optional for a single
+    /// topic.
     #[pyo3(signature = (topic=None))]
     fn to_replica_assignment(&self, py: Python<'_>, topic: Option<&str>) -> PyResult<String> {
         guarded(py, || self.answer().to_replica_assignment(topic))
     }
 
-    /// What a Kafka client's call takes to create, grow or move the placed topics.
+    /// Returns the arguments for a Kafka client call that creates, grows or reassigns the placed topics.
     ///
-    /// `"confluent-kafka"`, `"create_topics"`: a list of arguments of `NewTopic`; `"create_partitions"`: of
-    /// `NewPartitions`.
-    /// `"kafka-python"`: what `"create_topics"`, `"create_partitions"` and `"alter_partition_reassignments"` take.
-    /// `"aiokafka"`, `"create_topics"`: a list of arguments of `NewTopic`; `"create_partitions"`: by topic, of
-    /// `NewPartitions`.
+    /// For `"confluent-kafka"` and `"aiokafka"`, `"create_topics"` returns a list of `NewTopic` arguments, and
+    /// `"create_partitions"` returns `NewPartitions` arguments (a list, or by topic for `"aiokafka"`). `"kafka-python"`
+    /// supports `"create_topics"`, `"create_partitions"` and `"alter_partition_reassignments"`.
     fn to_client_call<'py>(&self, py: Python<'py>, client: &str, call: &str) -> PyResult<Bound<'py, PyAny>> {
         let text = guarded(py, || self.answer().to_client_call(client, call))?;
         py.import("podstripe._clients")?.getattr("shaped")?.call1((text,))
     }
 
-    /// The same seed and request give the same placement.
+    /// Compares placements. The same seed and request give equal placements.
     fn __eq__(&self, other: &Self) -> bool {
         self.answer() == other.answer()
     }
@@ -187,7 +187,7 @@ impl Placement {
         self.answer().seed.unwrap_or_default()
     }
 
-    /// Copies and pickles are placed anew from the request, which has the seed.
+    /// Rebuilds copies and pickles from the request, which includes the seed.
     fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<(Bound<'py, PyAny>, (String,))> {
         let request = guarded(py, || Ok(self.placed.request.to_json()))?;
         Ok((py.import("podstripe._native")?.getattr("place_json")?, (request,)))
@@ -238,13 +238,13 @@ impl TopicPlacement {
         Ok(self.topic()?.1.assignment.start())
     }
 
-    /// How many new partitions there are.
+    /// The number of new partitions.
     #[getter]
     fn partitions(&self) -> PyResult<usize> {
         Ok(self.topic()?.1.assignment.partitions().len())
     }
 
-    /// How many replicas each has.
+    /// The number of replicas per partition.
     #[getter]
     fn replication_factor(&self) -> PyResult<i16> {
         Ok(self.topic()?.1.replication_factor)
@@ -263,7 +263,8 @@ impl TopicPlacement {
         })
     }
 
-    /// The same in one row-major buffer of 32-bit ids, which `memoryview` and `numpy.asarray` share without copying.
+    /// The replicas in one row-major buffer of 32-bit ids, which `memoryview` and `numpy.asarray` share without
+    /// copying.
     #[getter]
     fn flat(&self, py: Python<'_>) -> PyResult<Replicas> {
         let topic = Py::new(py, Self::new(&self.placed, self.at))?.into_any();
@@ -287,7 +288,7 @@ impl TopicPlacement {
         })
     }
 
-    /// How much of the topic each isolated pod can hurt.
+    /// The share of the topic that each isolated pod can affect.
     #[getter]
     fn exposure<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         let placed = self.topic()?.1;

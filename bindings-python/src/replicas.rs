@@ -16,8 +16,8 @@ use crate::placed::Placed;
 
 /// All replicas of a topic's new partitions, row by row, leader first. Read only.
 ///
-/// `memoryview(flat)` and `numpy.asarray(flat)` see the placement's own memory; reshape it to
-/// `(partitions, replication_factor)` for a row a partition.
+/// `memoryview(flat)` and `numpy.asarray(flat)` share the placement's memory; reshape it to
+/// `(partitions, replication_factor)` for one row per partition.
 #[pyclass(frozen, module = "podstripe", sequence)]
 pub(crate) struct Replicas {
     placed: Arc<Placed>,
@@ -53,7 +53,7 @@ impl Replicas {
         self.ids().len()
     }
 
-    /// An id, or for a slice a `memoryview` of that part.
+    /// Returns a broker id, or a `memoryview` for a slice.
     fn __getitem__<'py>(slf: &Bound<'py, Self>, index: &Bound<'py, PyAny>) -> PyResult<Bound<'py, PyAny>> {
         PyMemoryView::from(slf)?.get_item(index)
     }
@@ -62,12 +62,12 @@ impl Replicas {
         self.ids().contains(&id)
     }
 
-    /// How many replicas a broker has.
+    /// Returns the number of replicas on a broker.
     fn count(&self, id: i32) -> usize {
         self.ids().iter().filter(|own| **own == id).count()
     }
 
-    /// The place of the first replica on a broker.
+    /// Returns the index of the first replica on a broker.
     fn index(&self, id: i32) -> PyResult<usize> {
         let place = self.ids().iter().position(|own| *own == id);
         place.ok_or_else(|| PyValueError::new_err(format!("broker {id} has no replica")))

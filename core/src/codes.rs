@@ -20,7 +20,7 @@ macro_rules! codes {
             /// Every code, for tables and tests.
             pub const ALL: &'static [Self] = &[$(Self::$Code),+];
 
-            /// The code as answers have it.
+            /// Returns the code as it appears in results.
             #[must_use]
             pub const fn name(self) -> &'static str {
                 match self {
@@ -28,7 +28,7 @@ macro_rules! codes {
                 }
             }
 
-            /// What it means, in a sentence.
+            /// Returns a one-sentence description of the code.
             #[must_use]
             pub const fn what(self) -> &'static str {
                 match self {

@@ -1,8 +1,7 @@
-//! One error for every call: a code to branch on, a sentence to read, and the numbers involved.
+//! The error type of every call: a code to match on, a message, and the numbers involved.
 //!
-//! Codes are Kafka's protocol error names where Kafka has one; the sentence is then Kafka's too, in the wording of
-//! the newest release, led by what it speaks of. What Kafka cannot say (it never reads a pasted table, say) has a
-//! code of its own and no number.
+//! Where Kafka has an equivalent error, the code is its protocol name, and the message is that of the newest release,
+//! prefixed with its subject. Other errors, such as parse errors, have their own codes and no number.
 //!
 //! Adding a code breaks the build of every binding until it maps it: bindings match on [`ErrorCode`] without a
 //! catch-all arm.
@@ -22,57 +21,57 @@ use serde::ser::{Serialize, SerializeMap as _, Serializer};
 use crate::{codes::codes, spelling::Sentence};
 
 codes! {
-    /// What kind of thing went wrong. The contract: names and numbers do not change within a major version.
+    /// The kind of error. Names and numbers do not change within a major version.
     pub enum ErrorCode {
-        /// The request itself: a field is missing, unknown, given twice, of the wrong type or out of range.
+        /// A request field is missing, unknown, duplicated, of the wrong type or out of range.
         InvalidRequest = "INVALID_REQUEST",
-        /// A topic's name is not one that Kafka accepts.
+        /// A topic name is not valid in Kafka.
         InvalidTopic = "INVALID_TOPIC_EXCEPTION",
-        /// A topic is named that the current assignment does not have.
+        /// A topic is not in the current assignment.
         UnknownTopicOrPartition = "UNKNOWN_TOPIC_OR_PARTITION",
-        /// A number of partitions that no topic can have or grow to.
+        /// The partition count is invalid for creating or growing a topic.
         InvalidPartitions = "INVALID_PARTITIONS",
         /// The replication factor is not positive, or the eligible brokers cannot hold it.
         InvalidReplicationFactor = "INVALID_REPLICATION_FACTOR",
-        /// A rule that cannot be: a negative interval, say.
+        /// A rule is invalid, for example because its interval is negative.
         InvalidConfig = "INVALID_CONFIG",
-        /// A broker is named that the cluster does not have.
+        /// A broker is not in the cluster.
         BrokerIdNotRegistered = "BROKER_ID_NOT_REGISTERED",
         /// One partition matches the rules of two pods.
         ConflictingPodRules = "CONFLICTING_POD_RULES",
-        /// The input cannot carry racks, and the caller required them or a waiver.
+        /// The input has no rack information, but the caller required racks or a waiver.
         RacksUnknown = "RACKS_UNKNOWN",
-        /// Some brokers have a rack and some do not, where Kafka wants all or none.
+        /// Some brokers have a rack and some do not, but Kafka requires all or none.
         RacksIncomplete = "RACKS_INCOMPLETE",
-        /// Text that cannot be read; carries the line, and for JSON the column.
+        /// The input cannot be parsed. The error has the line, and for JSON the column.
         ParseError = "PARSE_ERROR",
-        /// Text that can be read but is another kind of file than the one asked for.
+        /// The input is not in the expected format.
         UnexpectedFormat = "UNEXPECTED_FORMAT",
-        /// Larger than the stated limit. Nothing was allocated.
+        /// A size limit was exceeded. Nothing was allocated.
         LimitExceeded = "LIMIT_EXCEEDED",
-        /// Full metadata without a topic would call every replica stray.
+        /// The metadata is complete but has no topics, so every replica would be a stray.
         EmptyMetadata = "EMPTY_METADATA",
-        /// A log that is not called `topic-partition`.
+        /// A log name is not of the form `topic-partition`.
         BadPartitionName = "BAD_PARTITION_NAME",
-        /// A log's directory whose name Kafka would not load.
+        /// A log's directory has a name that Kafka would not load.
         BadDirName = "BAD_DIR_NAME",
-        /// A size below zero.
+        /// A size is negative.
         NegativeSize = "NEGATIVE_SIZE",
-        /// A topic stands twice.
+        /// A topic is listed twice.
         DuplicateTopic = "DUPLICATE_TOPIC",
-        /// Two topics have one id.
+        /// Two topics have the same id.
         DuplicateTopicId = "DUPLICATE_TOPIC_ID",
-        /// A broker has two logs of one partition, and nothing says which is the right one.
+        /// A broker has two logs of one partition, and it is unknown which is current.
         DuplicateLog = "DUPLICATE_LOG",
-        /// An offset below zero.
+        /// An offset is negative.
         NegativeOffset = "NEGATIVE_OFFSET",
-        /// A log's start, local start and end do not follow one another.
+        /// A log's start, local start and end offsets are out of order.
         OffsetsOutOfOrder = "OFFSETS_OUT_OF_ORDER",
-        /// A local log starts later than the log, though nothing of it is tiered.
+        /// The local start offset is after the log start offset, but nothing is tiered.
         LocalStartWithoutTiering = "LOCAL_START_WITHOUT_TIERING",
         /// The highest tiered offset is not below the log's end.
         RemoteBeyondLogEnd = "REMOTE_BEYOND_LOG_END",
-        /// A partition of the plan is being reassigned already, and what it is to become is not known.
+        /// A partition in the plan is already being reassigned, and its target is unknown.
         ReassignmentInProgress = "REASSIGNMENT_IN_PROGRESS",
         /// A topic's partitions are not numbered 0, 1, 2 and so on.
         PartitionIdsNotContiguous = "PARTITION_IDS_NOT_CONTIGUOUS",
@@ -82,7 +81,8 @@ codes! {
 }
 
 impl ErrorCode {
-    /// The number of this error in Kafka's protocol (`org.apache.kafka.common.protocol.Errors`), where it has one.
+    /// Returns the number of this error in Kafka's protocol (`org.apache.kafka.common.protocol.Errors`), where it has
+    /// one.
     #[must_use]
     pub const fn kafka_number(self) -> Option<i16> {
         match self {
@@ -117,7 +117,7 @@ impl ErrorCode {
     }
 }
 
-/// What a call answers when it cannot do what was asked. Nothing was half done.
+/// The error returned by a failed call. A failed call has no partial effects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Error(Box<Body>);
 
@@ -134,7 +134,7 @@ struct Body {
 }
 
 impl Error {
-    /// An error with a code and a sentence; the rest is added by the `with_` methods.
+    /// Creates an error with a code and a message. Use the `with_` methods to add details.
     #[must_use]
     pub fn new(code: ErrorCode, message: impl fmt::Display) -> Self {
         Self(Box::new(Body {
@@ -149,13 +149,13 @@ impl Error {
         }))
     }
 
-    /// A state that this library holds to be impossible.
+    /// Creates an error for a violated internal invariant.
     #[must_use]
     pub fn internal(message: impl fmt::Display) -> Self {
         Self::new(ErrorCode::Internal, format_args!("a bug in podstripe, please report it: {message}"))
     }
 
-    /// Names the field of the request, as a path: `topics[0].partitions`.
+    /// Sets the path of the request field, such as `topics[0].partitions`.
     #[must_use]
     pub fn with_field(mut self, field: impl fmt::Display) -> Self {
         self.0.field = Some(Sentence::new(field));
@@ -172,8 +172,8 @@ impl Error {
         self.with_field(field).led_by(format_args!("{object}."))
     }
 
-    /// The same error for a language that spells the names of fields otherwise than in camelCase: in the sentence and in
-    /// the path. What the caller wrote stays as it is.
+    /// Converts the camelCase field names in the message and path to another naming convention. Text supplied by the
+    /// caller is unchanged.
     ///
     /// ```
     /// use podstripe::api::PlaceRequest;
@@ -188,7 +188,7 @@ impl Error {
         self
     }
 
-    /// Shows the offending value, as JSON would, cut short if long.
+    /// Sets the invalid value, formatted as JSON and truncated if long.
     #[must_use]
     pub fn with_value(mut self, value: &dyn fmt::Display) -> Self {
         self.0.value = Some(value.to_string());
@@ -202,14 +202,14 @@ impl Error {
         self
     }
 
-    /// Names a pod involved. The sentence is left as it is.
+    /// Adds a pod involved, without changing the message.
     #[must_use]
     pub fn with_pod(mut self, pod: impl Into<String>) -> Self {
         self.0.pods.push(pod.into());
         self
     }
 
-    /// Names the topic that the error is about, and leads the sentence with it.
+    /// Sets the topic and prefixes the message with it.
     #[must_use]
     pub fn with_topic(mut self, topic: &str) -> Self {
         self.0.topic = Some(topic.to_owned());
@@ -253,43 +253,43 @@ impl Error {
         Some(format!("{topic}{}", rest.trim_start().trim_start_matches(&topic)))
     }
 
-    /// The code to branch on.
+    /// Returns the code to match on.
     #[must_use]
     pub const fn code(&self) -> ErrorCode {
         self.0.code
     }
 
-    /// The sentence for a person.
+    /// Returns the human-readable message.
     #[must_use]
     pub fn message(&self) -> &str {
         self.0.message.as_str()
     }
 
-    /// The path of the field of the request, if the error is about one.
+    /// Returns the path of the field of the request, if the error is about one.
     #[must_use]
     pub fn field(&self) -> Option<&str> {
         self.0.field.as_ref().map(Sentence::as_str)
     }
 
-    /// The offending value, if the error is about one.
+    /// Returns the offending value, if the error is about one.
     #[must_use]
     pub fn value(&self) -> Option<&str> {
         self.0.value.as_deref()
     }
 
-    /// The topic, if the error is about one.
+    /// Returns the topic, if the error is about one.
     #[must_use]
     pub fn topic(&self) -> Option<&str> {
         self.0.topic.as_deref()
     }
 
-    /// The pods involved.
+    /// Returns the pods involved.
     #[must_use]
     pub fn pods(&self) -> &[String] {
         &self.0.pods
     }
 
-    /// The numbers involved, by name: `replicationFactor`, `brokers`, `partition`, `line`, ...
+    /// Returns the numbers involved, by name: `replicationFactor`, `brokers`, `partition`, `line`, ...
     #[must_use]
     pub fn numbers(&self) -> &[(&'static str, i64)] {
         &self.0.numbers

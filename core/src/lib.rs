@@ -17,9 +17,9 @@
 //! # Ok::<(), podstripe::Error>(())
 //! ```
 //!
-//! Start with [`api`]: a call takes a request and gives an answer, and every binding calls nothing else. The layers below
-//! it are public too: [`placement`] for the placers themselves, [`java`] for what they inherit from Java. Those are the
-//! crate `podstripe-placement`, which has no dependencies and can be used alone.
+//! Start with [`api`], where each call takes a request and returns a result; the bindings use nothing else. The lower
+//! layers are public too: [`placement`] has the placers, and [`java`] the Java behaviour that they depend on. Both are
+//! from the crate `podstripe-placement`, which has no dependencies and can be used alone.
 //!
 //! The crate is `no_std` with `alloc`. Its only feature, `schema`, derives JSON Schemas and does not change behaviour.
 

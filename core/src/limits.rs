@@ -1,40 +1,39 @@
-//! How large an input may be. Every size is held against these before memory is taken for it.
+//! Input size limits, checked before memory is allocated.
 //!
-//! The bounds lie well above any cluster that Kafka can run, and low enough for a browser's tab.
+//! The limits are well above any cluster that Kafka can run, and low enough for a browser tab.
 
 pub use podstripe_placement::limits::{MAX_BROKERS, MAX_NAME_BYTES};
 
-/// Topics of one call.
+/// Maximum number of topics per call.
 pub const MAX_TOPICS: usize = 100_000;
-/// Members of a consumer group.
+/// Maximum number of members in a consumer group.
 pub const MAX_MEMBERS: usize = 100_000;
-/// Topics that members of a consumer group are subscribed to, over all members.
+/// Maximum number of topic subscriptions across all members of a group.
 pub const MAX_SUBSCRIPTIONS: u64 = 10_000_000;
-/// New partitions of all topics of one call.
+/// Maximum number of new partitions per call.
 pub const MAX_PARTITIONS: u64 = 10_000_000;
-/// New replicas of all topics of one call; each takes four bytes.
+/// Maximum number of new replicas per call. Each takes four bytes.
 pub const MAX_REPLICAS: u64 = 50_000_000;
-/// Replicas of all topics of one call that are explained, each with a sentence.
+/// Maximum number of replicas explained per call.
 pub const MAX_EXPLAINED: u64 = 100_000;
-/// Broker ids in the lists of eligible brokers of an explanation, which has a list for each spec.
+/// Maximum number of eligible broker ids in an explanation, summed over its specs.
 pub const MAX_LISTED: u64 = 5_000_000;
-/// Seeds over which an explanation counts what brokers lead.
+/// Maximum number of seeds that an explanation samples for leader counts.
 pub const MAX_SEEDS: u32 = 1_000;
-/// Isolation rules of one call.
+/// Maximum number of isolation rules per call.
 pub const MAX_RULES: usize = 1_000;
-/// Ranges and explicit partition ids of one rule.
+/// Maximum number of ranges and explicit partition ids per rule.
 pub const MAX_RULE_ITEMS: usize = 1_000_000;
-/// Elementary steps of one call (draws, racks visited, replicas placed): some ten seconds on one core. A request
-/// that hides more work than that behind few partitions, such as an interval of 2 over thousands of racks, is
-/// refused before it starts.
+/// Maximum number of elementary steps per call (random draws, racks visited, replicas placed): about ten seconds on one
+/// core. A request that needs more, such as an interval of 2 over thousands of racks, is rejected up front.
 pub const MAX_STEPS: u64 = 4_000_000_000;
-/// Bytes of a text that is read line by line.
+/// Maximum size in bytes of an input that is read line by line.
 pub const MAX_TEXT_BYTES: usize = 256 << 20;
-/// Bytes of a JSON text, which is read whole: in memory it takes up to eleven times as much.
+/// Maximum size in bytes of a JSON input. Parsing takes up to eleven times as much memory.
 pub const MAX_JSON_BYTES: usize = 64 << 20;
-/// Values (numbers, texts, lists, maps) of one request, however it comes.
+/// Maximum number of values (numbers, strings, lists, maps) per request.
 pub const MAX_VALUES: u32 = 20_000_000;
-/// How deep lists and maps of a request may lie in one another.
+/// Maximum nesting depth of lists and maps in a request.
 pub const MAX_DEPTH: u32 = 32;
-/// The longest text that a host holds which counts it in UTF-16.
+/// Maximum string length in a host that counts UTF-16 code units.
 pub const MAX_UTF16_TEXT: usize = 0x1fff_ffe8;

@@ -1,4 +1,4 @@
-//! Why brokers or rules are refused, or a topic's partitions cannot be placed, with the numbers involved.
+//! Errors for invalid brokers or rules, and for partitions that cannot be placed.
 
 use alloc::{string::String, vec::Vec};
 use core::fmt;
@@ -10,36 +10,36 @@ use crate::{
     placement::PlacerError,
 };
 
-/// Why a call of this crate does nothing.
+/// The error type of this crate.
 ///
-/// Displayed as a sentence, which is Kafka's own where Kafka has one. The crate `podstripe` has Kafka's error codes for
-/// these; [`PlacerError`] has the replica placers' own reasons.
+/// The message is Kafka's where Kafka has one. The crate `podstripe` maps these errors to Kafka's error codes. See
+/// [`PlacerError`] for replica placer failures.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Error {
     /// A cluster has more than [`MAX_BROKERS`].
     TooManyBrokers {
-        /// How many brokers were given.
+        /// The number of brokers given.
         brokers: usize,
     },
-    /// A broker's id is below 0.
+    /// A broker id is negative.
     NegativeBrokerId {
-        /// The broker's place in the list, from 0.
+        /// The broker's index in the list.
         index: usize,
         /// The id.
         id: BrokerId,
     },
-    /// A broker's id was given to an earlier one too.
+    /// Two brokers have the same id.
     RepeatedBrokerId {
-        /// The broker's place in the list, from 0.
+        /// The broker's index in the list.
         index: usize,
         /// The id.
         id: BrokerId,
     },
     /// A rack's or a pod's name has more than [`MAX_NAME_BYTES`].
     NameTooLong {
-        /// The broker's place in the list, from 0.
+        /// The broker's index in the list.
         index: usize,
-        /// Which of its names.
+        /// The name that is too long.
         name: BrokerName,
     },
     /// A pod has more than one isolation rule.
@@ -56,16 +56,16 @@ pub enum Error {
     },
     /// A replica placer cannot place a spec on its brokers.
     Unplaceable {
-        /// Why not.
+        /// The reason.
         cause: PlacerError,
         /// The first partition of the spec.
         partition: u32,
-        /// How many brokers these partitions may use.
+        /// The number of eligible brokers.
         eligible: usize,
-        /// Which rule leaves them those brokers.
+        /// The rule that determines the eligible brokers.
         rule: MatchedRule,
     },
-    /// A state that this crate holds to be impossible: a bug in it.
+    /// An internal invariant was violated. This is a bug.
     Internal(&'static str),
 }
 
@@ -79,7 +79,7 @@ pub enum BrokerName {
 }
 
 impl BrokerName {
-    /// `"rack"` or `"pod"`.
+    /// Returns `"rack"` or `"pod"`.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -92,16 +92,16 @@ impl BrokerName {
 /// The rule that partitions match.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum MatchedRule {
-    /// No rule counts at all.
+    /// No rule is active.
     NoneCounts,
-    /// Rules count, and none matches.
+    /// Rules are active, but none matches.
     Unmatched,
     /// The rule of this pod.
     Pod(String),
 }
 
 impl Error {
-    /// The path of the brokers' field that the error is about: `brokers[3].id`.
+    /// Returns the path of the invalid field, such as `brokers[3].id`.
     #[must_use]
     pub fn field(&self) -> Option<String> {
         match self {

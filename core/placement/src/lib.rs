@@ -2,8 +2,8 @@
 //! Within a set of eligible brokers, the result is identical to that of Kafka's placer for the same seed.
 //! The pod rule is our reading of the KIP, which no Kafka release implements.
 //!
-//! This crate is the placer alone, for whoever embeds it. Requests, answers, Kafka's text formats and reports over
-//! finished assignments are in the crate `podstripe`, which re-exports all of this one.
+//! This crate contains only the placer, for embedding. Requests, results, Kafka's text formats and reports on
+//! assignments are in the crate `podstripe`, which re-exports all of this one.
 //!
 //! ```text
 //! java          what Kafka's placer inherits from Java: the random stream, the order of a hash map, of strings

@@ -1,6 +1,6 @@
-//! How large a cluster may be. Held against these before memory is taken.
+//! Cluster size limits, checked before memory is allocated.
 
-/// Brokers of a cluster: well above any that Kafka can run.
+/// Maximum number of brokers, well above any cluster that Kafka can run.
 pub const MAX_BROKERS: usize = 100_000;
-/// Bytes of a rack's or a pod's name: what Kafka's protocol can carry.
+/// Maximum size in bytes of a rack or pod name, as in Kafka's protocol.
 pub const MAX_NAME_BYTES: usize = 32_767;

@@ -11,7 +11,7 @@ const LONGEST_SHOWN: usize = 60;
 /// Items of a list that are shown.
 const MOST_LISTED: usize = 12;
 
-/// A text cut to the length of a line.
+/// Truncates a string to the length of a line.
 #[must_use]
 pub fn cut(text: &str) -> Cow<'_, str> {
     match text.char_indices().nth(LONGEST_SHOWN) {
@@ -20,7 +20,7 @@ pub fn cut(text: &str) -> Cow<'_, str> {
     }
 }
 
-/// A name cut to the length of a line, its control characters escaped.
+/// Truncates a name to the length of a line and escapes control characters.
 ///
 /// ```
 /// use podstripe_placement::message::brief;
@@ -32,7 +32,7 @@ pub const fn brief(text: &str) -> Brief<'_> {
     Brief(text)
 }
 
-/// What [`brief`] gives.
+/// The return type of [`brief`].
 #[derive(Clone, Copy, Debug)]
 pub struct Brief<'t>(&'t str);
 
@@ -49,7 +49,7 @@ impl fmt::Display for Brief<'_> {
     }
 }
 
-/// A name cut to the length of a line, in quotation marks, escaped as JSON would.
+/// Truncates a name to the length of a line and quotes it as a JSON string.
 ///
 /// ```
 /// use podstripe_placement::message::quoted;
@@ -60,7 +60,7 @@ pub const fn quoted(text: &str) -> Quoted<'_> {
     Quoted(text)
 }
 
-/// What [`quoted`] gives.
+/// The return type of [`quoted`].
 #[derive(Clone, Copy, Debug)]
 pub struct Quoted<'t>(&'t str);
 
@@ -84,7 +84,7 @@ impl fmt::Display for Quoted<'_> {
     }
 }
 
-/// Names or numbers of a sentence: `a, b, c`, and after twelve of them `... (20 in all)`.
+/// Formats a list for a message: `a, b, c`, and after twelve items `... (20 in all)`.
 ///
 /// ```
 /// use podstripe_placement::message::listed;
@@ -95,7 +95,7 @@ pub fn listed<I: IntoIterator>(items: I) -> Listed<I::IntoIter> {
     Listed(items.into_iter())
 }
 
-/// What [`listed`] gives.
+/// The return type of [`listed`].
 #[derive(Clone, Debug)]
 pub struct Listed<I>(I);
 

@@ -19,7 +19,7 @@ impl<'a> Arguments<'a> {
         self.0.get(place).unwrap_or(&Value::Null)
     }
 
-    /// The request of a call that takes nothing else.
+    /// Returns the request of a call that takes nothing else.
     fn request(&self) -> &'a Value {
         self.at(0)
     }
@@ -99,9 +99,9 @@ fn plan(purpose: api::Purpose, arguments: &Arguments<'_>) -> Result<crate::reass
     api::reassign(&api::ReassignRequest::from_value(purpose, arguments.request())?)
 }
 
-/// Calls a function of this façade by its name. Missing arguments are null.
+/// Calls an API function by name. Missing arguments are null.
 ///
-/// Each takes one request, but for these:
+/// Each function takes one request, except for these:
 ///
 /// | name | arguments |
 /// |---|---|
@@ -112,15 +112,15 @@ fn plan(purpose: api::Purpose, arguments: &Arguments<'_>) -> Result<crate::reass
 /// | `toClientCall` | a placement or plan, a client, its call |
 ///
 /// # Errors
-/// Those of the function; `INVALID_REQUEST` for a name that is not there.
+/// Returns the function's errors, or `INVALID_REQUEST` for an unknown name.
 pub fn call(name: &str, arguments: &[Value]) -> Result<Reply, Error> {
     call_with(name, arguments, AsReply)
 }
 
-/// The same for a runtime that takes answers with a serializer of its own.
+/// Like [`call`], but passes the result to a runtime's own serializer.
 ///
 /// # Errors
-/// As [`call`].
+/// Returns the errors of [`call`].
 pub fn call_with<R: Receive>(name: &str, arguments: &[Value], receiver: R) -> Result<R::Received, Error> {
     match Calls::TABLE.iter().find(|(own, _)| *own == name) {
         Some((_, call)) => call(&Arguments(arguments), receiver),
@@ -128,7 +128,7 @@ pub fn call_with<R: Receive>(name: &str, arguments: &[Value], receiver: R) -> Re
     }
 }
 
-/// The names of all calls.
+/// Returns the names of all calls.
 ///
 /// ```
 /// assert!(podstripe::api::calls().any(|name| name == "blastRadius"));

@@ -1,9 +1,9 @@
-//! The one façade that every binding calls: a request goes in, an answer comes out.
+//! The API that every binding calls. Each function takes a request and returns a result.
 //!
-//! | call | request | answer |
+//! | call | request | result |
 //! |---|---|---|
 //! | [`place`] | [`PlaceRequest`] | [`Placement`] |
-//! | [`place_flat`] | the same | [`FlatPlacement`] |
+//! | [`place_flat`] | [`PlaceRequest`] as plain data | [`FlatPlacement`] |
 //! | [`read_brokers`] | [`BrokersRequest`] | [`BrokersText`](crate::formats::BrokersText) |
 //! | [`read_metadata`] | text | [`Metadata`] |
 //! | [`reassignment_json`], [`replica_assignment`], [`client_call`] | a placement or plan as plain data | text |
@@ -27,7 +27,7 @@
 //! | [`rollout`](rollout()) | [`RolloutRequest`] | [`Rollout`](crate::analysis::Rollout) |
 //! | [`partition_for`](partition_for()) | [`PartitionForRequest`] | [`KeyPartitions`] |
 //! | [`partitioner`](partitioner()) | a producer's traffic as plain data | [`Partitioner`](crate::client::Partitioner) |
-//! | [`next_partition`] | that and its next record as plain data | the record's partition |
+//! | [`next_partition`] | a partitioner and its next record as plain data | the record's partition |
 //! | [`assign_partitions`](assign_partitions()) | [`AssignPartitionsRequest`] | [`Assigned`](crate::client::Assigned) |
 //! | [`key_growth`](key_growth()) | [`KeyGrowthRequest`] | [`KeyGrowth`](crate::client::KeyGrowth) |
 //! | [`snapshot`](snapshot()) | [`SnapshotRequest`] | text |
@@ -36,11 +36,11 @@
 //! | [`convert`] | [`ConvertRequest`] | text |
 //! | [`call`](call()) | any of them by name, with plain data | text |
 //!
-//! Requests are plain data with public fields, and are read from any self-describing input by way of a
-//! [`Value`](crate::value::Value): unknown fields are refused, numbers are never coerced, and each error names its
-//! field. Answers serialise; `to_json` gives the same bytes from every engine.
+//! Requests are plain data with public fields, and are read from any self-describing input through a
+//! [`Value`](crate::value::Value): unknown fields are rejected, numbers are never coerced, and each error names its
+//! field. Results are serializable; `to_json` returns the same bytes from every engine.
 //!
-//! Nothing here knows of a runtime: no JavaScript, Python or Node.
+//! This module is independent of any runtime, such as JavaScript or Python.
 
 mod audit;
 mod blast_radius;

@@ -9,16 +9,16 @@ use crate::{
     value::ToJson,
 };
 
-/// An answer of [`call`](super::call()).
+/// The result of [`call`](super::call()).
 pub enum Reply {
-    /// Text that somebody else reads: a plan, a listing, an argument of a tool.
+    /// Text for another tool, such as a plan, a listing or an argument.
     Text(String),
     /// Data, which becomes [JSON text](Self::into_text).
     Data(Box<dyn ToJson + Send + Sync>),
 }
 
 impl Reply {
-    /// The text, or the data as JSON text: the same bytes from every engine.
+    /// Returns the text, or the data as JSON text: the same bytes from every engine.
     #[must_use]
     pub fn into_text(self) -> String {
         match self {
@@ -27,10 +27,10 @@ impl Reply {
         }
     }
 
-    /// The same for a host whose texts have at most `most` characters, counted in UTF-16.
+    /// Like [`into_text`](Self::into_text), for a host that limits strings to `most` UTF-16 code units.
     ///
     /// # Errors
-    /// `LIMIT_EXCEEDED` for a longer one.
+    /// Returns `LIMIT_EXCEEDED` if the text is longer.
     pub fn into_text_within(self, most: usize) -> Result<String, Error> {
         let text = self.into_text();
         // The count takes a while. There are no more of them than bytes.
@@ -57,18 +57,18 @@ impl fmt::Debug for Reply {
     }
 }
 
-/// Takes the answer of a call by its name: for a runtime that makes objects of its own with a serializer of its own.
+/// Receives the result of a call by name, for a runtime that builds objects with its own serializer.
 ///
-/// See [`call_with`](super::call_with). A pointer between answer and serializer would do without this trait, and take three
-/// times as long for large answers.
+/// See [`call_with`](super::call_with). Dynamic dispatch would avoid this trait, but takes three times as long for
+/// large results.
 pub trait Receive: 'static {
-    /// What is made of the answer.
+    /// The converted result.
     type Received: 'static;
 
-    /// Takes text that somebody else reads.
+    /// Receives text for another tool.
     fn text(self, text: String) -> Self::Received;
 
-    /// Takes data.
+    /// Receives serializable data.
     fn data<T: Serialize + Send + Sync + 'static>(self, answer: T) -> Self::Received;
 }
 

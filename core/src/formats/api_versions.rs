@@ -22,11 +22,11 @@ use crate::{
     value::{Note, checked_text},
 };
 
-/// Reads the brokers. `source` names the text in errors.
+/// Reads the brokers. `source` names the input in errors.
 ///
 /// # Errors
-/// `PARSE_ERROR` with the line, for one that cannot be read, for a broker that is there twice and for a controller;
-/// `UNEXPECTED_FORMAT` for a text without a broker; `LIMIT_EXCEEDED`.
+/// Returns `PARSE_ERROR` for a malformed line, for a broker that is listed twice and for a controller;
+/// `UNEXPECTED_FORMAT` for an input without a broker; `LIMIT_EXCEEDED`.
 pub fn parse_api_versions(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<Vec<Broker>, Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let mut brokers = BrokerLines::default();

@@ -16,7 +16,7 @@ use crate::{
     value::checked_text,
 };
 
-/// Reads broker ids, in the text's order.
+/// Reads broker ids, in input order.
 ///
 /// ```
 /// use podstripe::formats::parse_broker_list;
@@ -27,7 +27,7 @@ use crate::{
 /// ```
 ///
 /// # Errors
-/// `PARSE_ERROR` for a piece that is no id; `INVALID_REQUEST`, in Kafka's words, for ids listed twice.
+/// Returns `PARSE_ERROR` for an invalid id, or `INVALID_REQUEST` with Kafka's message for duplicate ids.
 pub fn parse_broker_list(source: &str, text: &str) -> Result<Vec<BrokerId>, Error> {
     let ids = broker_ids(source, checked_text(source, text, MAX_TEXT_BYTES)?.trim(), ',', MAX_BROKERS)?;
     let repeated = repeated(&ids);
@@ -43,7 +43,7 @@ pub fn parse_broker_list(source: &str, text: &str) -> Result<Vec<BrokerId>, Erro
     ))
 }
 
-/// The ids as the argument has them.
+/// Formats ids as a `--broker-list` argument.
 #[must_use]
 pub fn broker_list_text(ids: &[BrokerId]) -> String {
     Joined(ids, ",").to_string()

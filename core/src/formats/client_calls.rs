@@ -140,7 +140,7 @@ const SHAPES: [Shape; 13] = [
     },
 ];
 
-/// The argument of a client's call, as JSON. Rows of one topic stand together, ascending by partition.
+/// Returns the argument of a client's call, as JSON. Rows of one topic must be adjacent and sorted by partition.
 ///
 /// | client | calls |
 /// |---|---|
@@ -159,7 +159,7 @@ const SHAPES: [Shape; 13] = [
 /// ```
 ///
 /// # Errors
-/// `INVALID_REQUEST` for a client or call that is not there, or cannot take these rows.
+/// Returns `INVALID_REQUEST` for a client or call that is unknown or cannot accept these rows.
 pub fn client_call(client: &str, call: &str, rows: &[Row<'_>]) -> Result<String, Error> {
     let refuse = |field: &str, value: &str, what: fmt::Arguments<'_>| {
         Err(refused(field, ErrorCode::InvalidRequest, what, &quoted(value)))

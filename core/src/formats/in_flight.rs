@@ -22,7 +22,7 @@ use crate::{
 const HEADING: &str = "Current partition reassignments:";
 const NONE_FOUND: &str = "No partition reassignments found.";
 
-/// Reads the listing. `source` names the text in errors.
+/// Reads the listing. `source` names the input in errors.
 ///
 /// ```
 /// use podstripe::formats::parse_in_flight;
@@ -34,8 +34,8 @@ const NONE_FOUND: &str = "No partition reassignments found.";
 /// ```
 ///
 /// # Errors
-/// `PARSE_ERROR` with the line, for one that cannot be read, or a partition that is there twice; `UNEXPECTED_FORMAT`
-/// for a text of another kind; `LIMIT_EXCEEDED`.
+/// Returns `PARSE_ERROR` for a malformed line, or a partition that is listed twice; `UNEXPECTED_FORMAT` for another
+/// format; `LIMIT_EXCEEDED`.
 pub fn parse_in_flight(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let mut topics = Topics::new(source);

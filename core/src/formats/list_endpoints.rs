@@ -23,10 +23,10 @@ use crate::{
     value::{Note, NoteCode, checked_text},
 };
 
-/// Reads the table. Lines before its heading, and log lines between, are passed over and counted.
+/// Reads the table. Lines before its heading, and log lines between, are skipped and counted.
 ///
 /// # Errors
-/// `PARSE_ERROR` with the line, for one that cannot be read and for a broker that is there twice; `LIMIT_EXCEEDED`.
+/// Returns `PARSE_ERROR` for a malformed line and for a broker that is listed twice; `LIMIT_EXCEEDED`.
 pub fn parse_list_endpoints(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<Vec<Broker>, Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let mut brokers = BrokerLines::default();

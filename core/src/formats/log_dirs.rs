@@ -34,9 +34,9 @@ const NAME: &str = "the output of kafka-log-dirs --describe";
 /// Reads the output, with or without its two lines of text.
 ///
 /// # Errors
-/// `PARSE_ERROR` with the line, also for the tool's own error; `UNEXPECTED_FORMAT` for a text of another kind;
-/// `INVALID_REQUEST` for a field, and for a broker, a directory or a replica that is listed twice. A broker may have a
-/// replica twice in two directories if one of them is the copy being made.
+/// Returns `PARSE_ERROR` with the line, also for the tool's own error; `UNEXPECTED_FORMAT` for another format;
+/// `INVALID_REQUEST` for an invalid field, and for a broker, a directory or a replica that is listed twice. A broker
+/// may have a replica twice in two directories if one of them is the copy being made.
 pub fn parse_log_dirs(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<LogDirs, Error> {
     check_failed(source, text)?;
     read_as(source, text, &WANTED, notes, log_dirs_from)
@@ -149,7 +149,7 @@ fn twice(read: &LogDirs) -> Option<String> {
     Some(format!("the replica {}-{} of broker {}", twice.topic, twice.partition, twice.broker))
 }
 
-/// The output as the tool prints it: two lines of text, and the JSON in one line with its keys as documented.
+/// Returns the output as the tool prints it: two lines of text, and the JSON in one line with its keys as documented.
 #[must_use]
 pub fn log_dirs_text(log_dirs: &LogDirs) -> String {
     let [querying, received] = HEADINGS;

@@ -3,19 +3,19 @@
 //! | file | format | in | out |
 //! |---|---|---|---|
 //! | `list_endpoints` | the table of `kafka-cluster list-endpoints` | yes | |
-//! | `api_versions` | the brokers in what `kafka-broker-api-versions` prints | yes | |
+//! | `api_versions` | the brokers in the output of `kafka-broker-api-versions` | yes | |
 //! | `rpk_cluster_info`, `tool_brokers` | brokers as `rpk` and other tools list them, as text and in JSON | yes | |
 //! | `inventory`, `msk`, `node_pools` | brokers as CSV or TSV; Amazon MSK's nodes; Strimzi's node pools | yes | |
 //! | `kcat`, `kcat_text` | `kcat -L -J`; the text of `kcat -L` | yes | |
 //! | `describe` | the listing of `kafka-topics --describe` | yes | yes |
 //! | `zookeeper` | `ZooKeeper`'s nodes of brokers and topics | yes | |
 //! | `cruise_control` | Cruise Control's state of all partitions | yes | |
-//! | `in_flight` | what `kafka-reassign-partitions --list` prints | yes | |
+//! | `in_flight` | the output of `kafka-reassign-partitions --list` | yes | |
 //! | `reassignment` | the plan that it takes, and what it prints with `--generate` and `--execute` | yes | yes |
 //! | `topics_to_move` | the topics that it takes with `--topics-to-move-json-file` | yes | yes |
 //! | `broker_list` | the argument `--broker-list` of Kafka's tools | yes | yes |
 //! | `replica_assignment` | the argument `--replica-assignment` of `kafka-topics` | yes | yes |
-//! | `group_members` | the members of a group in what `kafka-consumer-groups` prints | yes | |
+//! | `group_members` | the members of a group in the output of `kafka-consumer-groups` | yes | |
 //! | `log_dirs` | `kafka-log-dirs --describe` | yes | yes |
 //! | `broker_sets` | Cruise Control's `brokerSets.json` | yes | yes |
 //! | `proposals` | Cruise Control's proposals | yes | yes |
@@ -33,11 +33,10 @@
 //! text/      what all of them share about texts: errors, lines, pieces of JSON, which kind a text is
 //! ```
 //!
-//! Each knows only what is below it. To add a format: its file here, its kind in `text::format`, and a line in
+//! Each module depends only on lower layers. A new format needs a file here, its kind in `text::format`, and a line in
 //! `any::document` that reads it or in `any::content` that writes it.
 //!
-//! A text is refused with line and field; nothing is skipped in silence: what was passed over is in the notes. Formats know
-//! text and brokers. They know no placer.
+//! Errors give the line and field, and notes report any skipped input. Formats do not depend on the placers.
 
 mod any;
 mod api_versions;

@@ -14,7 +14,7 @@ use alloc::{format, string::String, vec::Vec};
 use super::text::Joined;
 use crate::state::Row;
 
-/// For `kcl`: a line for each topic. Rows of one topic stand together.
+/// Formats moves for `kcl`, one line per topic. Rows of one topic must be adjacent.
 #[must_use]
 pub fn kcl_text(rows: &[Row<'_>]) -> String {
     let line = |rows: &[Row<'_>]| {
@@ -29,7 +29,7 @@ pub fn kcl_text(rows: &[Row<'_>]) -> String {
     lines.join("\n")
 }
 
-/// For `rpk cluster partitions move`: all in one line.
+/// Formats moves for `rpk cluster partitions move`, on one line.
 #[must_use]
 pub fn rpk_text(rows: &[Row<'_>]) -> String {
     let argument = |Row { topic, partition, replicas, .. }: &Row<'_>| {
@@ -39,7 +39,7 @@ pub fn rpk_text(rows: &[Row<'_>]) -> String {
     arguments.join(" ")
 }
 
-/// For `kafkactl`: a line for each partition.
+/// Formats moves for `kafkactl`, one line per partition.
 #[must_use]
 pub fn kafkactl_text(rows: &[Row<'_>]) -> String {
     let command = |Row { topic, partition, replicas, .. }: &Row<'_>| {

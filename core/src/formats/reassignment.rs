@@ -31,7 +31,7 @@ use crate::{
 /// One of the two plans of an output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Half {
-    /// The assignment as it was when the tool ran: good for a rollback.
+    /// The assignment when the tool ran, usable as a rollback.
     Current,
     /// The plan that `--generate` proposes.
     Proposed,
@@ -40,7 +40,7 @@ pub enum Half {
 /// The plans of an output.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct GenerateOutput {
-    /// The assignment as it was.
+    /// The assignment when the tool ran.
     pub current: Option<Plan>,
     /// The proposed plan; `--execute` prints none.
     pub proposed: Option<Plan>,
@@ -57,8 +57,8 @@ const WANTED: Wanted<'_> = Wanted { key: "partitions", name: "a reassignment pla
 /// Reads the output of `--generate` or `--execute`, both of its plans.
 ///
 /// # Errors
-/// `PARSE_ERROR` with the line of the whole text; `INVALID_REQUEST` for a field of a plan; `UNEXPECTED_FORMAT` for a
-/// text without a heading.
+/// Returns `PARSE_ERROR` with the line number in the whole input; `INVALID_REQUEST` for an invalid field of a plan;
+/// `UNEXPECTED_FORMAT` for an input without a heading.
 pub fn parse_generate(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<GenerateOutput, Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let Some(Halves { current, proposed }) = halves(source, text, notes)? else {
@@ -73,12 +73,11 @@ pub fn parse_generate(source: &str, text: &str, notes: &mut Vec<Note>) -> Result
     Ok(GenerateOutput { current: plan(current, "current")?, proposed: plan(proposed, "proposed")? })
 }
 
-/// Reads a plan: alone, or as a half of an output, which then has to be named. A plan alone is taken whatever half is
-/// named.
+/// Reads a standalone plan, or the selected half of the tool's output. `half` is ignored for a standalone plan.
 ///
 /// # Errors
-/// As `parse_generate`; `UNEXPECTED_FORMAT` also where no half is named and the text is an output, where the half is
-/// not in it, and for a file of another kind, naming it.
+/// Returns the errors of `parse_generate`, or `UNEXPECTED_FORMAT` if a required half is not selected or is missing, or
+/// if the input has another format.
 pub fn parse_reassignment(
     source: &str,
     text: &str,
@@ -172,7 +171,7 @@ fn halves<'t>(source: &str, text: &'t str, notes: &mut Vec<Note>) -> Result<Opti
     Ok(Some(halves))
 }
 
-/// Two plans as `--generate` prints them, byte for byte.
+/// Formats two plans as `--generate` prints them, byte for byte.
 #[must_use]
 pub fn generate_text<'c, 'p>(
     current: impl IntoIterator<Item = Row<'c>>,

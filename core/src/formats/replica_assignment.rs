@@ -12,10 +12,10 @@ use crate::{
     value::{checked_text, quoted},
 };
 
-/// Replicas joined by `:`, partitions by `,`: `1:2:3,2:3:1`. The rows are those of one topic.
+/// Formats one topic's rows, joining replicas with `:` and partitions with `,`: `1:2:3,2:3:1`.
 ///
-/// With `--create` it makes the topic, without `--partitions` and `--replication-factor`. With `--alter` Kafka's tool
-/// wants the groups of all partitions, from 0 on, and skips those of the existing ones.
+/// With `--create`, this replaces `--partitions` and `--replication-factor`. With `--alter`, Kafka's tool requires all
+/// partitions starting at 0, and skips the existing ones.
 #[must_use]
 pub fn replica_assignment<'a>(rows: impl IntoIterator<Item = Row<'a>>) -> String {
     let mut text = String::new();
@@ -27,8 +27,7 @@ pub fn replica_assignment<'a>(rows: impl IntoIterator<Item = Row<'a>>) -> String
     text
 }
 
-/// Reads the replicas of each partition, from partition 0 on. Blanks around an id are taken, as Kafka's tool takes
-/// them.
+/// Reads the replicas of each partition, starting at 0. As in Kafka's tool, spaces around an id are allowed.
 ///
 /// ```
 /// use podstripe::formats::parse_replica_assignment;
@@ -37,7 +36,7 @@ pub fn replica_assignment<'a>(rows: impl IntoIterator<Item = Row<'a>>) -> String
 /// ```
 ///
 /// # Errors
-/// `PARSE_ERROR` for a piece that is no id; `INVALID_REQUEST`, in Kafka's words, for a broker that a partition lists
+/// Returns `PARSE_ERROR` for an invalid id; `INVALID_REQUEST` with Kafka's message for a broker that a partition lists
 /// twice, and for partitions with different numbers of replicas.
 pub fn parse_replica_assignment(source: &str, text: &str) -> Result<Vec<Vec<BrokerId>>, Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?.trim();

@@ -21,11 +21,11 @@ use crate::{
     value::{Note, checked_text},
 };
 
-/// Reads the brokers. `source` names the text in errors.
+/// Reads the brokers. `source` names the input in errors.
 ///
 /// # Errors
-/// `PARSE_ERROR` with the line, for one that cannot be read and for a broker that is there twice; `UNEXPECTED_FORMAT`
-/// for a text without the table; `LIMIT_EXCEEDED`.
+/// Returns `PARSE_ERROR` for a malformed line and for a broker that is listed twice; `UNEXPECTED_FORMAT` for an input
+/// without the table; `LIMIT_EXCEEDED`.
 pub fn parse_rpk_cluster_info(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<Vec<Broker>, Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let mut lines = Line::all(source, text);

@@ -23,11 +23,11 @@ use crate::{
     value::{Field, Note, quoted},
 };
 
-/// Reads a list of partitions: topics in the order of the text, partitions ascending.
+/// Reads a list of partitions: topics in input order, partitions ascending.
 ///
 /// # Errors
-/// `PARSE_ERROR` for what is no JSON; `UNEXPECTED_FORMAT` for a file of another kind; `INVALID_REQUEST` for a field,
-/// and for a partition that is there twice.
+/// Returns `PARSE_ERROR` for invalid JSON; `UNEXPECTED_FORMAT` for another format; `INVALID_REQUEST` for an invalid
+/// field, and for a partition that is listed twice.
 pub fn parse_topicctl_partitions(
     source: &str,
     text: &str,
@@ -90,8 +90,8 @@ fn most() -> usize {
 /// Reads the static assignment of a topic's config, given as JSON.
 ///
 /// # Errors
-/// `PARSE_ERROR` for what is no JSON; `UNEXPECTED_FORMAT` for a file of another kind; `INVALID_REQUEST` for a field,
-/// for another strategy, and where `partitions` or `replicationFactor` say something else than the assignment.
+/// Returns `PARSE_ERROR` for invalid JSON; `UNEXPECTED_FORMAT` for another format; `INVALID_REQUEST` for an invalid
+/// field, for another strategy, and where `partitions` or `replicationFactor` contradicts the assignment.
 pub fn parse_topicctl_topic(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<Plan, Error> {
     read_as(source, text, &CONFIG, notes, topic_from)
 }
@@ -135,12 +135,12 @@ pub(crate) fn topic_from(field: &Field<'_>, _: &mut Vec<Note>) -> Result<Plan, E
     Ok(plan)
 }
 
-/// A topic's config with the static assignment of its rows; of another topic's rows nothing is taken. It has the fields
-/// that the assignment decides: topicctl wants the cluster, region and environment in `meta` too.
+/// Returns a topic config with a static assignment, ignoring rows of other topics. The caller must add the cluster,
+/// region and environment that topicctl requires in `meta`.
 ///
 /// # Errors
-/// `INVALID_REQUEST` for partitions that are not all from 0 on, in order: the assignment names none. And for different
-/// numbers of replicas, which topicctl refuses.
+/// Returns `INVALID_REQUEST` if the partitions are not consecutive from 0, or if their replica counts differ, which
+/// topicctl rejects.
 pub fn topicctl_json(topic: &str, rows: &[Row<'_>]) -> Result<String, Error> {
     let refuse = |what: &str| {
         Err(Error::new(ErrorCode::InvalidRequest, what)

@@ -22,12 +22,12 @@ use crate::{
 
 const NAME: &str = "topics to move";
 
-/// Reads the topics, in the text's order. A missing version is 1, as for Kafka's tool; fields that it does not know are
-/// passed over with a note.
+/// Reads the topics, in input order. A missing version defaults to 1, as in Kafka's tool. Unknown fields are skipped
+/// with a note.
 ///
 /// # Errors
-/// `PARSE_ERROR` for what is no JSON; `UNEXPECTED_FORMAT` for a file of another kind, a plan above all;
-/// `INVALID_REQUEST` for a field, for a topic listed twice, for no topic; `INVALID_TOPIC_EXCEPTION` for a name.
+/// Returns `PARSE_ERROR` for invalid JSON; `UNEXPECTED_FORMAT` for another format, such as a plan; `INVALID_REQUEST`
+/// for an invalid field, for a topic listed twice, or for an empty list; `INVALID_TOPIC_EXCEPTION` for an invalid name.
 pub fn parse_topics_to_move(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<Vec<String>, Error> {
     read_as(source, text, &WANTED, notes, topics_to_move_from)
 }
@@ -68,7 +68,7 @@ pub(crate) fn topics_to_move_from(field: &Field<'_>, notes: &mut Vec<Note>) -> R
     Ok(topics)
 }
 
-/// The same as text, compact. The names must be such as Kafka allows, which need no escape in JSON.
+/// Formats a topics-to-move file as compact JSON. Names must be valid in Kafka, so that they need no escaping.
 #[must_use]
 pub fn topics_to_move_json(topics: &[String]) -> String {
     let mut text = String::from(r#"{"version":1,"topics":["#);

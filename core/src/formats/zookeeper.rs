@@ -53,11 +53,11 @@ const KNOWN_LINES: [&str; 17] = [
     "numChildren",
 ];
 
-/// Reads the brokers and the topics, each in the text's order. `source` names the text in errors.
+/// Reads the brokers and the topics, each in input order. `source` names the input in errors.
 ///
 /// # Errors
-/// `PARSE_ERROR` with the line, for a node without its name, for one that is there twice, and for what is no JSON;
-/// `INVALID_REQUEST` for a field; `UNEXPECTED_FORMAT` for a text without a node.
+/// Returns `PARSE_ERROR` with the line, for a node without its name, for one that is listed twice, and for invalid
+/// JSON; `INVALID_REQUEST` for an invalid field; `UNEXPECTED_FORMAT` for an input without a node.
 pub fn parse_zookeeper(
     source: &str,
     text: &str,

@@ -34,7 +34,7 @@ struct BrokerData<'a> {
     #[serde(skip_serializing_if = "is_unknown", serialize_with = "name")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<&str>", extend("x-absent" = "unknown")))]
     rack: &'a Rack,
-    /// The pod that the broker declares.
+    /// The pod that the broker declares, or `None` if it has no pod.
     pod: Option<&'a str>,
     /// Whether the broker is fenced.
     fenced: bool,

@@ -6,26 +6,26 @@ use serde::Serialize;
 use super::{LogDirs, TopicId};
 use crate::cluster::BrokerId;
 
-/// What a directory says of its topic's id.
+/// The topic id recorded in a log's directory.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum IdOnDisk {
-    /// The source does not show ids: Kafka's API does not.
+    /// The source, such as Kafka's API, does not show ids.
     #[default]
     NotShown,
-    /// There is none: `partition.metadata` is missing.
+    /// There is no id, because `partition.metadata` is missing.
     Missing,
-    /// This one.
+    /// The recorded id.
     Id(TopicId),
 }
 
-/// What became of a log that its broker renamed.
+/// The state of a log that its broker renamed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
 pub enum MovedState {
-    /// It is on its way out.
+    /// The log is being deleted.
     Deleting,
-    /// It is kept as stray, and nothing deletes it.
+    /// The log is marked as stray and is not deleted automatically.
     StrayDir,
 }
 
@@ -34,19 +34,19 @@ pub enum MovedState {
 pub struct DiskLog {
     /// The broker.
     pub broker: BrokerId,
-    /// The log directory that it lies in.
+    /// The log directory.
     pub log_dir: Arc<str>,
-    /// The topic that it is called after.
+    /// The topic in the log's name.
     pub topic: Arc<str>,
     /// The partition's id.
     pub partition: i32,
-    /// Bytes.
+    /// The size in bytes.
     pub size: i64,
-    /// Whether it is a copy being made for a move between directories.
+    /// Whether this is the target of a move between directories.
     pub is_future: bool,
     /// The topic's id.
     pub id: IdOnDisk,
-    /// What became of it, if its broker renamed it already.
+    /// The log's state, if the broker has already renamed it.
     pub moved: Option<MovedState>,
 }
 
@@ -60,26 +60,26 @@ pub struct UnscannedDir {
     pub broker: BrokerId,
     /// The directory.
     pub log_dir: Arc<str>,
-    /// The error, as the broker names it.
+    /// The error reported by the broker.
     pub error: Arc<str>,
 }
 
 impl UnscannedDir {
-    /// A directory of this broker.
+    /// Creates an entry for an unreadable directory.
     #[must_use]
     pub fn new(broker: BrokerId, log_dir: impl Into<Arc<str>>, error: impl Into<Arc<str>>) -> Self {
         Self { broker, log_dir: log_dir.into(), error: error.into() }
     }
 }
 
-/// What brokers have on their disks.
+/// The logs on the brokers' disks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Disks {
-    /// The brokers that answered; one may have no log.
+    /// The brokers that responded, including those without logs.
     pub brokers: Vec<BrokerId>,
     /// The directories that could not be read.
     pub unscanned: Vec<UnscannedDir>,
-    /// The logs, in the order of the source.
+    /// The logs, in input order.
     pub logs: Vec<DiskLog>,
 }
 

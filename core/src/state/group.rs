@@ -5,33 +5,33 @@ use serde::Serialize;
 
 use crate::setter::setter;
 
-/// How a group coordinates.
+/// The protocol that a group uses.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "lowercase")]
 pub enum GroupType {
-    /// By the protocol of KIP-848.
+    /// The consumer protocol of KIP-848.
     #[default]
     Consumer,
-    /// As a share group.
+    /// A share group.
     Share,
-    /// As a streams group.
+    /// A streams group.
     Streams,
-    /// By the protocol before KIP-848: its leader computes the assignment.
+    /// The protocol before KIP-848, in which the group leader computes the assignment.
     Classic,
 }
 
-/// A group and what it is subscribed to. It serialises as what requests take.
+/// A group and its subscriptions, in the form that requests accept.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Group {
-    /// Its id.
+    /// The group id.
     pub id: String,
-    /// The topics, in any order.
+    /// The subscribed topics, in any order.
     pub topics: Vec<String>,
-    /// How it coordinates.
+    /// The protocol that the group uses.
     #[serde(rename = "type")]
     pub group_type: GroupType,
     /// Whether the members of a classic group have a `client.rack`.
@@ -39,7 +39,7 @@ pub struct Group {
 }
 
 impl Group {
-    /// A consumer group that is subscribed to these topics.
+    /// Creates a consumer group that is subscribed to these topics.
     #[must_use]
     pub fn new(id: impl Into<String>, topics: Vec<String>) -> Self {
         Self { id: id.into(), topics, ..Self::default() }

@@ -7,7 +7,7 @@ use crate::cluster::{Broker, BrokerId};
 /// Lists up to this long are compared id by id: a partition's replicas, of which there may be millions of lists.
 const FEW: usize = 16;
 
-/// The ids that stand more than once, each once, in the order in which they are met again.
+/// Returns each duplicated id once, in order of its second occurrence.
 #[must_use]
 pub fn repeated(ids: &[BrokerId]) -> Vec<BrokerId> {
     if ids.len() <= FEW {
@@ -18,7 +18,7 @@ pub fn repeated(ids: &[BrokerId]) -> Vec<BrokerId> {
     ids.iter().copied().filter(|id| !seen.insert(*id) && again.insert(*id)).collect()
 }
 
-/// The ids of the first list that the second does not have, each once, in the first's order.
+/// Returns the distinct ids in `of` that are not in `than`, in their original order.
 #[must_use]
 pub fn missing(of: &[BrokerId], than: &[BrokerId]) -> Vec<BrokerId> {
     if of.len().max(than.len()) <= FEW {

@@ -6,20 +6,20 @@ use serde::Serialize;
 use super::{ClusterState, TopicState};
 use crate::{cluster::BrokerId, value::as_decimal};
 
-/// What brokers say of their log directories.
+/// The log directories reported by brokers, and the replicas in them.
 ///
 /// `dirs` names every directory that occurs in `failed` and `sizes`, and `brokers` every broker that occurs in `dirs`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct LogDirs {
-    /// The brokers that answered, in the order of the source; one may have no replica.
+    /// The brokers that responded, in input order, including those without replicas.
     pub brokers: Vec<BrokerId>,
-    /// All directories, in the order of the source; one may have no replica.
+    /// All directories, in input order, including empty ones.
     pub dirs: Vec<LogDir>,
-    /// The directories that could not be read, in the order of the source.
+    /// The directories that could not be read, in input order.
     pub failed: Vec<FailedLogDir>,
-    /// The replicas, in the order of the source.
+    /// The replicas, in input order.
     pub sizes: Vec<ReplicaSize>,
 }
 
@@ -43,7 +43,7 @@ pub struct FailedLogDir {
     pub broker: BrokerId,
     /// The directory.
     pub log_dir: String,
-    /// The class of the error, as the broker names it.
+    /// The error class reported by the broker.
     pub error: String,
 }
 
@@ -56,24 +56,24 @@ pub struct ReplicaSize {
     pub topic: String,
     /// The partition's id.
     pub partition: i32,
-    /// The broker that has it.
+    /// The broker that hosts the replica.
     pub broker: BrokerId,
     /// The directory.
     pub log_dir: String,
-    /// Bytes.
+    /// The size in bytes.
     #[serde(serialize_with = "as_decimal")]
     #[cfg_attr(feature = "schema", schemars(with = "crate::value::Decimal"))]
     pub size: i64,
-    /// How many messages it lies behind; -1 where the broker does not know.
+    /// The lag in offsets, or -1 if unknown.
     #[serde(serialize_with = "as_decimal")]
     #[cfg_attr(feature = "schema", schemars(with = "crate::value::Decimal"))]
     pub offset_lag: i64,
-    /// Whether it is a copy being made for a move between directories.
+    /// Whether this is the target of a move between directories.
     pub is_future: bool,
 }
 
 impl LogDirs {
-    /// Says in a state in which directory each replica lies, where these brokers say so.
+    /// Records the log directory of each replica in `state`, where known.
     pub fn show_in(&self, state: &mut ClusterState) {
         let mut sizes: Vec<&ReplicaSize> = self.sizes.iter().filter(|size| !size.is_future).collect();
         sizes.sort_by_key(|size| size.key());

@@ -1,11 +1,10 @@
-//! What stands in a cluster and what is planned for it, whatever text it came from.
+//! The current and planned state of a cluster, independent of the input format.
 //!
 //! # Goals
-//! 1. Nothing is guessed. What a source does not show is `None`, which is not the same as "none there": `kcat` shows no
-//!    ELR, a plan shows no leader.
-//! 2. What is unusual is represented, not mended: partitions of one topic with different replica counts, a reassignment
-//!    in flight, a partition without a leader.
-//! 3. One model for all formats, so that a file of any kind can be compared with one of any other.
+//! 1. Nothing is guessed. Data that the source does not show is `None`, not empty: `kcat` shows no ELR, and a plan
+//!    shows no leader.
+//! 2. Anomalies are preserved: mixed replication factors, reassignments in progress, partitions without a leader.
+//! 3. All formats share one model, so any two files can be compared.
 //!
 //! ```text
 //! describe, kcat, clients ──> ClusterState ──┐
@@ -13,12 +12,12 @@
 //! kafka-log-dirs ───────────> LogDirs ───────┘
 //! ```
 //!
-//! Nothing here knows a text, a rule or a placer.
+//! This module does not depend on formats, rules or placers.
 //!
 //! # As JSON
-//! All of these serialise as what the readers of states and plans take. A key whose value the source did not show is
-//! absent; `"leader": null` says that there is none. A plan is what `kafka-reassign-partitions` takes. Sizes are text: JSON
-//! cannot carry 64 bits safely.
+//! These types serialize to the form that the state and plan parsers accept. Unknown values are omitted;
+//! `"leader": null` means no leader. Plans use the format of `kafka-reassign-partitions`. Sizes are strings, because
+//! JSON cannot represent 64-bit integers safely.
 //!
 //! ```json
 //! {"topics": [{"name": "orders", "topicId": "...", "partitionCount": 1, "replicationFactor": 3,

@@ -12,9 +12,9 @@ use crate::{cluster::BrokerId, value::Decimal};
 pub struct Quorum {
     /// The node ids of the voters, ascending.
     pub voters: Vec<BrokerId>,
-    /// The active controller, if known.
+    /// The active controller, or `None` if unknown.
     pub leader: Option<BrokerId>,
-    /// The voters that are down or behind the leader, if known.
+    /// The voters that are down or behind the leader, or `None` if unknown.
     pub lagging: Option<Vec<BrokerId>>,
 }
 
@@ -38,9 +38,9 @@ pub struct DiskCapacity {
     pub broker: BrokerId,
     /// The log directory.
     pub log_dir: String,
-    /// The size of the volume.
+    /// The size of the volume, in bytes.
     pub total_bytes: Decimal,
-    /// The free space on the volume.
+    /// The free space on the volume, in bytes.
     pub usable_bytes: Decimal,
 }
 
@@ -52,10 +52,10 @@ pub struct DiskCapacity {
 pub struct BrokerThrottle {
     /// The broker.
     pub broker: BrokerId,
-    /// `leader.replication.throttled.rate`.
+    /// `leader.replication.throttled.rate` in bytes per second, or `None` if not set.
     pub leader_rate: Option<Decimal>,
-    /// `follower.replication.throttled.rate`.
+    /// `follower.replication.throttled.rate` in bytes per second, or `None` if not set.
     pub follower_rate: Option<Decimal>,
-    /// `replica.alter.log.dirs.io.max.bytes.per.second`.
+    /// `replica.alter.log.dirs.io.max.bytes.per.second` in bytes per second, or `None` if not set.
     pub log_dir_rate: Option<Decimal>,
 }

@@ -5,10 +5,10 @@ use serde::{Serialize, Serializer};
 
 use crate::cluster::BrokerId;
 
-/// The replicas that some partitions are to have, in the order of the source.
+/// The target replicas of a set of partitions, in input order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Plan {
-    /// The partitions; each stands once.
+    /// The partitions, without duplicates.
     pub entries: Vec<PlanEntry>,
 }
 
@@ -42,25 +42,25 @@ pub struct PlanEntry {
     pub topic: String,
     /// The partition's id.
     pub partition: i32,
-    /// Its replicas, the preferred leader first.
+    /// The replicas, preferred leader first.
     pub replicas: Vec<BrokerId>,
-    /// The log directory of each replica, or "any".
+    /// The log directory of each replica, or "any". `None` if the input has no directories.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub log_dirs: Option<Vec<String>>,
 }
 
-/// A partition and its replicas, borrowed from wherever they are: what every printer of plans takes.
+/// A borrowed view of a partition and its replicas, used to write plans.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Row<'a> {
     /// The topic.
     pub topic: &'a str,
     /// The partition's id.
     pub partition: i32,
-    /// Its replicas, the preferred leader first.
+    /// The replicas, preferred leader first.
     pub replicas: &'a [BrokerId],
-    /// The log directory of each replica; "any" each if it is not known.
+    /// The log directory of each replica. `None` means "any" for all of them.
     pub log_dirs: Option<&'a [String]>,
-    /// How many of the replicas a reassignment in flight takes away.
+    /// The number of replicas that a reassignment in progress is removing.
     pub removing: usize,
 }
 
@@ -70,7 +70,7 @@ impl PlanEntry {
         (&self.topic, self.partition)
     }
 
-    /// The same, borrowed.
+    /// Returns a borrowed view of the entry.
     #[must_use]
     pub fn row(&self) -> Row<'_> {
         Row {
@@ -89,7 +89,7 @@ impl Plan {
         self.entries.push(PlanEntry { topic: topic.into(), partition, replicas, log_dirs: None });
     }
 
-    /// A plan of these rows.
+    /// Creates a plan from rows.
     #[must_use]
     pub fn of(rows: &[Row<'_>]) -> Self {
         let entry = |row: &Row<'_>| PlanEntry {
@@ -101,7 +101,7 @@ impl Plan {
         Self { entries: rows.iter().map(entry).collect() }
     }
 
-    /// All partitions.
+    /// Returns all partitions.
     #[must_use]
     pub fn rows(&self) -> Vec<Row<'_>> {
         self.entries.iter().map(PlanEntry::row).collect()
@@ -109,13 +109,13 @@ impl Plan {
 }
 
 impl<'a> Row<'a> {
-    /// How many replicas there are once a reassignment in flight has ended.
+    /// Returns the replication factor after any reassignment in progress completes.
     #[must_use]
     pub const fn factor(&self) -> usize {
         self.replicas.len().saturating_sub(self.removing)
     }
 
-    /// The order of Kafka's tools: by topic, then by partition.
+    /// Returns the sort key of Kafka's tools: topic, then partition.
     #[must_use]
     pub const fn key(&self) -> (&'a str, i32) {
         (self.topic, self.partition)

@@ -43,9 +43,9 @@ impl<'a> Names<'a> {
 }
 
 impl Snapshot {
-    /// The same with other names: those of topics, groups and log directories are numbered, ids of topics replaced, the
-    /// cluster's id and the reasons of what is unknown left out, as they may name hosts. Racks, pods, the ids of brokers
-    /// and Kafka's internal topics keep theirs. Only the configs that reports use are kept, and no error text.
+    /// Returns a redacted copy. Topics, groups and log directories get numbered names, and topic ids are replaced. The
+    /// cluster id and the reasons for unknown facts are removed, because they may name hosts. Racks, pods, broker ids
+    /// and internal topic names are unchanged. Error text and configs that no report uses are dropped.
     #[must_use]
     pub fn redacted(&self) -> Self {
         let state = self.topics.iter().flat_map(|state| &state.topics);

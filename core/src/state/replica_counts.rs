@@ -11,20 +11,20 @@ use crate::{cluster::BrokerId, error::listed};
 pub struct ReplicaCounts(Vec<(usize, i32)>);
 
 impl ReplicaCounts {
-    /// The counts of partitions: how many replicas, and the partition's id.
+    /// Creates the counts from pairs of replica count and partition id.
     #[must_use]
     pub fn new(mut counts: Vec<(usize, i32)>) -> Self {
         counts.sort_unstable();
         Self(counts)
     }
 
-    /// How many different counts there are.
+    /// Returns the number of distinct replica counts.
     #[must_use]
     pub fn groups(&self) -> usize {
         self.0.chunk_by(|left, right| left.0 == right.0).count()
     }
 
-    /// The lowest count, if there is a partition.
+    /// Returns the lowest count, if there is a partition.
     #[must_use]
     pub fn lowest(&self) -> Option<usize> {
         self.0.first().map(|(count, _)| *count)
@@ -44,7 +44,7 @@ impl Display for ReplicaCounts {
 }
 
 impl TopicState {
-    /// The numbers of replicas that its partitions will have when what is in flight has ended.
+    /// Returns the replica counts after any reassignments in progress complete.
     #[must_use]
     pub fn replica_counts(&self) -> ReplicaCounts {
         let counts = self.partitions.iter().map(|partition| (partition.target_count(), partition.partition));
@@ -53,8 +53,7 @@ impl TopicState {
 }
 
 impl PartitionState {
-    /// The replicas that there will be when the reassignment in flight has ended: those of now, without the ones being
-    /// removed.
+    /// Returns the target replicas: the current ones, except those being removed.
     #[must_use]
     pub fn target(&self) -> Cow<'_, [BrokerId]> {
         if self.removing.is_empty() {
@@ -65,7 +64,7 @@ impl PartitionState {
         Cow::Owned(self.replicas.iter().filter(|id| !removing.contains(id)).copied().collect())
     }
 
-    /// The replicas without those that a reassignment is adding. If no other is shown, all of them.
+    /// Returns the replicas except those being added, or all replicas if none would remain.
     #[must_use]
     pub fn settled(&self) -> Cow<'_, [BrokerId]> {
         if self.adding.is_empty() {
@@ -75,7 +74,7 @@ impl PartitionState {
         if settled.is_empty() { Cow::Borrowed(&self.replicas) } else { Cow::Owned(settled) }
     }
 
-    /// How many the target has.
+    /// Returns the number of target replicas.
     #[must_use]
     pub fn target_count(&self) -> usize {
         self.target().len()

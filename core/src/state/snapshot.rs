@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::{BrokerThrottle, ClusterState, DiskCapacity, Group, LogDirs, Quorum};
 use crate::cluster::Broker;
 
-/// What was read of a cluster. A part that was not read is `None`.
+/// The state read from a cluster. A part that was not read is `None`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Snapshot {
@@ -14,15 +14,15 @@ pub struct Snapshot {
     pub cluster_id: Option<String>,
     /// The release of the brokers, such as 4.4.
     pub kafka_version: Option<String>,
-    /// The brokers, ascending by id.
+    /// The brokers, sorted by id.
     pub brokers: Option<Vec<Broker>>,
     /// The topics, by name.
     pub topics: Option<ClusterState>,
-    /// What lies in the brokers' log directories.
+    /// The contents of the brokers' log directories.
     pub log_dirs: Option<LogDirs>,
     /// The groups, by id.
     pub groups: Option<Vec<Group>>,
-    /// What could not be read, or only in part.
+    /// The facts that could not be read completely.
     pub unknown: Vec<Unknown>,
     /// The controller quorum.
     pub quorum: Option<Quorum>,
@@ -32,14 +32,14 @@ pub struct Snapshot {
     pub throttles: Vec<BrokerThrottle>,
 }
 
-/// Something that a snapshot lacks.
+/// A fact that could not be read from the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename = "UnknownFact")]
 pub struct Unknown {
-    /// What it lacks.
+    /// The missing fact.
     pub what: Fact,
-    /// The reason, in words of the client or the broker that refused it.
+    /// The reason reported by the client or broker.
     pub why: String,
 }
 
@@ -56,7 +56,7 @@ pub enum Part {
     Groups,
 }
 
-/// What a snapshot may lack.
+/// A fact that may be missing from a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -68,15 +68,15 @@ pub enum Fact {
     KafkaVersion,
     /// Brokers that are registered but down.
     FencedBrokers,
-    /// Brokers that take no new replica, as all their log directories are cordoned.
+    /// Brokers that accept no new replicas, because all their log directories are cordoned.
     CordonedBrokers,
     /// The topics, or some of them.
     Topics,
-    /// Topics that the user may not describe: Kafka leaves them out without a word.
+    /// Topics that the user may not describe, which Kafka silently omits.
     HiddenTopics,
-    /// Configs of topics.
+    /// Topic configs.
     Configs,
-    /// Reassignments in flight.
+    /// Reassignments in progress.
     Reassignments,
     /// Log directories, or those of some brokers.
     LogDirs,
@@ -85,7 +85,7 @@ pub enum Fact {
 }
 
 impl Part {
-    /// Its key in the document.
+    /// Returns the part's key in the document.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -98,7 +98,7 @@ impl Part {
 }
 
 impl Fact {
-    /// All there are, by their names.
+    /// All facts, with their names.
     pub const ALL: [(&'static str, Self); 10] = [
         ("brokers", Self::Brokers),
         ("kafkaVersion", Self::KafkaVersion),
@@ -112,13 +112,13 @@ impl Fact {
         ("groups", Self::Groups),
     ];
 
-    /// The name.
+    /// Returns the name.
     #[must_use]
     pub fn name(self) -> &'static str {
         Self::ALL.iter().find(|(_, fact)| *fact == self).map_or("", |(name, _)| name)
     }
 
-    /// The part that it belongs to.
+    /// Returns the part that it belongs to.
     #[must_use]
     pub const fn part(self) -> Part {
         match self {
@@ -129,7 +129,7 @@ impl Fact {
         }
     }
 
-    /// What it is called in a sentence.
+    /// Returns a description for use in messages.
     #[must_use]
     pub const fn what(self) -> &'static str {
         match self {

@@ -6,36 +6,36 @@ use serde::{Serialize, Serializer};
 use super::{Plan, PlanEntry, Row};
 use crate::cluster::BrokerId;
 
-/// The topics of a cluster, in the order of their source.
+/// The topics of a cluster, in input order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct ClusterState {
-    /// The topics; each name stands once.
+    /// The topics. Names are unique.
     pub topics: Vec<TopicState>,
 }
 
-/// A topic as it stands.
+/// The current state of a topic.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct TopicState {
     /// The name.
     pub name: String,
-    /// The topic's id, as Kafka prints it.
+    /// The topic id as Kafka prints it, or `None` if unknown.
     #[serde(rename = "topicId", skip_serializing_if = "Option::is_none")]
     pub id: Option<String>,
-    /// How many partitions the source says there are; it may show fewer.
+    /// The partition count stated in the input, which may list fewer partitions. `None` if not stated.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub partition_count: Option<i32>,
-    /// What the source says is the replication factor; while partitions move, or differ, it is but one number of them.
+    /// The replication factor stated in the input, or `None` if not stated. Individual partitions may differ.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub replication_factor: Option<i32>,
-    /// The configs that are set, in the order of the source.
+    /// The configs that are set, in input order, or `None` if unknown.
     #[serde(serialize_with = "as_map", skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "alloc::collections::BTreeMap<String, String>"))]
     pub configs: Option<Vec<(String, String)>>,
-    /// Whether the source may leave out partitions of it: `kafka-topics --under-replicated-partitions` shows no others.
+    /// Whether the input may omit partitions, as `kafka-topics --under-replicated-partitions` does.
     #[serde(skip_serializing_if = "is_false")]
     #[cfg_attr(feature = "schema", schemars(extend("const" = true)))]
     pub partial: bool,
@@ -43,19 +43,19 @@ pub struct TopicState {
     #[serde(skip_serializing_if = "is_false")]
     #[cfg_attr(feature = "schema", schemars(extend("const" = true)))]
     pub marked_for_deletion: bool,
-    /// The partitions that the source shows, ascending by id; each stands once.
+    /// The partitions in the input, sorted by id, without duplicates.
     pub partitions: Vec<PartitionState>,
 }
 
-/// Who leads a partition.
+/// The leader of a partition.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Leader {
-    /// The source does not show it.
+    /// The source does not show the leader.
     #[default]
     Unknown,
-    /// Nobody: the partition is offline.
+    /// The partition has no leader and is offline.
     None,
-    /// This broker.
+    /// The id of the leader.
     Broker(BrokerId),
 }
 
@@ -95,44 +95,44 @@ const fn is_false(flag: &bool) -> bool {
     !*flag
 }
 
-/// A partition as it stands.
+/// The current state of a partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 pub struct PartitionState {
-    /// The id.
+    /// The partition id.
     pub partition: i32,
-    /// Who leads it.
+    /// The leader: `None` if the partition is offline, and absent if it is unknown.
     #[serde(skip_serializing_if = "Leader::is_unknown")]
     #[cfg_attr(feature = "schema", schemars(extend("x-absent" = "unknown")))]
     pub leader: Leader,
-    /// The replicas, the preferred leader first. While the partition moves, old and new ones together.
+    /// The replicas, preferred leader first. Includes both old and new replicas during a reassignment.
     pub replicas: Vec<BrokerId>,
-    /// The replicas in sync, in the order of the source, which is not that of the replicas.
+    /// The in-sync replicas, in input order rather than replica order, or `None` if unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub isr: Option<Vec<BrokerId>>,
-    /// The replicas that may be elected without loss though they are out of sync (KIP-966).
+    /// The eligible leader replicas (KIP-966): out of sync, but electable without data loss. `None` if unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub elr: Option<Vec<BrokerId>>,
-    /// Those of the last leader's time.
+    /// The last known eligible leader replicas, or `None` if unknown.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub last_known_elr: Option<Vec<BrokerId>>,
-    /// The replicas that a reassignment in flight is adding.
+    /// The replicas that a reassignment in progress is adding.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub adding: Vec<BrokerId>,
-    /// The replicas that it will take away.
+    /// The replicas that a reassignment in progress is removing.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub removing: Vec<BrokerId>,
-    /// The replicas that are Confluent's observers: they do not join the ISR by themselves.
+    /// The replicas that are Confluent observers, which do not join the ISR automatically.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub observers: Vec<BrokerId>,
-    /// The log directory of each replica, or "any".
+    /// The log directory of each replica, or "any". `None` if the input has no directories.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub log_dirs: Option<Vec<String>>,
 }
 
 impl ClusterState {
-    /// The partitions of a plan as if they stood, topics by name. Nothing is known of their leaders.
+    /// Creates a state from a plan, with topics sorted by name and leaders unknown.
     #[must_use]
     pub fn from_plan(plan: &Plan) -> Self {
         let mut entries: Vec<&PlanEntry> = plan.entries.iter().collect();
@@ -150,7 +150,7 @@ impl ClusterState {
         Self { topics: topics.collect() }
     }
 
-    /// The replicas that partitions have, or will have when what is in flight has ended, as a plan.
+    /// Returns the assignment as a plan, using the targets of any reassignments in progress.
     #[must_use]
     pub fn to_plan(&self) -> Plan {
         let topics = self.topics.iter();
@@ -159,7 +159,7 @@ impl ClusterState {
         Plan { entries: entries.collect() }
     }
 
-    /// The topics as they will stand when a plan has run: all its replicas are in sync, and nobody knows who leads.
+    /// Returns the state after a plan completes. The plan's replicas are all in sync, and their leaders are unknown.
     #[must_use]
     pub fn after(&self, plan: &Plan) -> Self {
         let planned: BTreeMap<_, &PlanEntry> =
@@ -180,20 +180,20 @@ impl ClusterState {
         after
     }
 
-    /// A topic by its name.
+    /// Returns the topic with this name.
     #[must_use]
     pub fn topic(&self, name: &str) -> Option<&TopicState> {
         self.topics.iter().find(|topic| topic.name == name)
     }
 
-    /// Whether the source shows the ISR of every partition.
+    /// Returns whether the source shows the ISR of every partition.
     #[must_use]
     pub fn shows_isr(&self) -> bool {
         let mut partitions = self.topics.iter().flat_map(|topic| &topic.partitions);
         partitions.all(|partition| partition.isr.is_some())
     }
 
-    /// All partitions with their topics.
+    /// Returns all partitions with their topics.
     #[must_use]
     pub fn rows(&self) -> Vec<Row<'_>> {
         let topics = self.topics.iter();
@@ -217,7 +217,7 @@ impl TopicState {
         Self { name: name.into(), ..Self::default() }
     }
 
-    /// Whether the source shows all partitions of the topic: as many as it counts, with ids from 0 on.
+    /// Returns whether the source shows all partitions of the topic: the stated count, with ids starting at 0.
     #[must_use]
     pub fn shows_all_partitions(&self) -> bool {
         let shown = i32::try_from(self.partitions.len()).unwrap_or(i32::MAX);
@@ -227,7 +227,7 @@ impl TopicState {
 }
 
 impl PartitionState {
-    /// The replicas that it has, or will have when what is in flight has ended, as a part of a plan.
+    /// Returns the partition as a plan entry, using the target of any reassignment in progress.
     #[must_use]
     pub fn planned(&self, topic: &str) -> PlanEntry {
         PlanEntry {
@@ -238,7 +238,7 @@ impl PartitionState {
         }
     }
 
-    /// Whether a reassignment of this partition is in flight.
+    /// Returns whether a reassignment of this partition is in progress.
     #[must_use]
     pub fn is_moving(&self) -> bool {
         !self.adding.is_empty() || !self.removing.is_empty()

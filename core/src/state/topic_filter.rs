@@ -2,13 +2,13 @@
 
 use alloc::{collections::BTreeSet, string::String};
 
-/// Which topics are looked at.
+/// A filter that selects topics.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct TopicFilter {
-    /// Their names; all if not given.
+    /// The topic names, or `None` for all topics.
     pub topics: Option<BTreeSet<String>>,
-    /// Whether Kafka's internal topics are among them.
+    /// Whether to include internal topics.
     pub internal: bool,
 }
 
@@ -16,7 +16,7 @@ impl TopicFilter {
     /// All topics.
     pub const ALL: Self = Self { topics: None, internal: true };
 
-    /// Whether a topic is one of them.
+    /// Returns whether the filter accepts a topic.
     #[must_use]
     pub fn accepts(&self, topic: &str) -> bool {
         (self.internal || !is_internal(topic))

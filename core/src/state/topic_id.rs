@@ -4,7 +4,7 @@ use core::fmt;
 
 const LETTERS: &[u8; 64] = b"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
-/// A topic's id, in the two halves that Kafka keeps it in (`org.apache.kafka.common.Uuid`).
+/// A topic id, stored in two halves like `org.apache.kafka.common.Uuid`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct TopicId {
     /// The most significant half.
@@ -14,7 +14,7 @@ pub struct TopicId {
 }
 
 impl TopicId {
-    /// Reads the 22 letters, or a UUID; none for anything else. The last letter has four bits too many, which must be zero.
+    /// Parses a 22-character id or a UUID, or returns `None`. The four unused bits of the last character must be zero.
     ///
     /// ```
     /// use podstripe::state::TopicId;

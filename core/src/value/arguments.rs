@@ -14,7 +14,7 @@ use super::{
 use crate::error::Error;
 
 impl Value {
-    /// Reads the arguments of a call: a JSON list, written by a binding, with long texts beside it.
+    /// Reads the arguments of a call: a JSON list, written by a binding, with long strings passed separately.
     ///
     /// ```
     /// use podstripe::value::Value;
@@ -27,8 +27,8 @@ impl Value {
     /// ```
     ///
     /// # Errors
-    /// `LIMIT_EXCEEDED` where a [`Budget`](super::Budget) ends, whatever comes behind it, so that who writes something
-    /// endless may stop anywhere beyond; `INTERNAL_ERROR` for what is no such list.
+    /// Returns `LIMIT_EXCEEDED` as soon as the [`Budget`](super::Budget) is exhausted, so a writer may truncate its
+    /// output after that point. Returns `INTERNAL_ERROR` for a malformed list.
     pub fn arguments(text: &str, texts: Vec<String>) -> Result<Vec<Self>, Error> {
         let mut objects = Objects { texts, ..Objects::default() };
         let mut json = serde_json::Deserializer::from_str(text);

@@ -5,8 +5,8 @@ use crate::{
     limits::{MAX_DEPTH, MAX_VALUES},
 };
 
-/// Counts values while a binding converts a runtime's objects, which may be endless: a list can hold itself, or hold
-/// another twice that holds another twice.
+/// Limits the number of values that a binding converts, because a runtime's objects may be cyclic or expand
+/// exponentially.
 ///
 /// ```
 /// use podstripe::value::Budget;
@@ -20,10 +20,10 @@ pub struct Budget {
 }
 
 impl Budget {
-    /// One more value, this deep inside the request.
+    /// Counts one value at the given nesting depth.
     ///
     /// # Errors
-    /// `LIMIT_EXCEEDED`.
+    /// Returns `LIMIT_EXCEEDED`.
     pub fn take(&mut self, depth: u32) -> Result<(), Error> {
         if depth > MAX_DEPTH {
             return Err(Error::new(

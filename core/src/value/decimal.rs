@@ -3,10 +3,10 @@
 use core::{fmt, ops::AddAssign};
 use serde::{Serialize, Serializer};
 
-/// An integer that crosses JSON as decimal text: bytes, offsets, hashes, seeds, sums of them.
+/// An integer that is a decimal string in JSON, such as a size, offset, hash or seed.
 ///
-/// It serialises as a newtype of this name around its text. JSON and JavaScript get the text; a runtime that has such
-/// integers, Python, takes the number from it.
+/// It serializes as a newtype of this name around the string. JSON and JavaScript get the string; Python converts it to
+/// an integer.
 ///
 /// ```
 /// use podstripe::value::{Decimal, ToJson};
@@ -16,7 +16,7 @@ use serde::{Serialize, Serializer};
 pub struct Decimal(i128);
 
 impl Decimal {
-    /// The number.
+    /// Returns the number.
     #[must_use]
     pub const fn get(self) -> i128 {
         self.0

@@ -15,9 +15,9 @@
 use alloc::string::String;
 use serde::Serialize;
 
-/// JSON text of anything that serialises.
+/// Converts a serializable value to JSON.
 pub trait ToJson {
-    /// It as JSON text: the same bytes from every engine.
+    /// Returns the value as JSON. Every engine produces the same bytes.
     ///
     /// ```
     /// use podstripe::{analysis::Share, value::ToJson};

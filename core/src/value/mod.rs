@@ -1,12 +1,10 @@
-//! Input of any origin as one plain tree, and the checked reading of it.
+//! A tree that represents input from any runtime, with validating readers.
 //!
 //! # Goals
-//! 1. One reader for all engines: a wrong input gets the same code and the same words whether it came as JSON text,
-//!    from Python or from JavaScript.
-//! 2. Every error names the field by its path, the value, and what was expected.
-//! 3. Nothing is coerced: what a runtime cannot say exactly (a float, an integer beyond 64 bits) arrives as what it
-//!    is and is refused where an exact number is wanted.
-//! 4. Small code: each request type is read by a few calls, not by generated visitors of its own.
+//! 1. All engines share one reader, so JSON, Python and JavaScript input get the same error codes and messages.
+//! 2. Every error gives the field path, the value, and what was expected.
+//! 3. Nothing is coerced: floats and integers beyond 64 bits are rejected where an exact integer is required.
+//! 4. Each request type is read by a few calls instead of generated visitors, which keeps the code small.
 //!
 //! ```text
 //! JSON text ─ serde_json ─────────────────────┐
@@ -48,33 +46,33 @@ use serde::{Serialize, Serializer};
 
 use crate::error::listed;
 
-/// A piece of input. Maps keep the order of their entries, and entries given twice.
+/// An input value. Maps preserve entry order and duplicate keys.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
-    /// `null`, `None`; also what a runtime calls undefined.
+    /// `null`, `None` or `undefined`.
     Null,
-    /// A truth value. Never a number.
+    /// A boolean. Never treated as a number.
     Bool(bool),
-    /// An integer that fits 64 bits with a sign.
+    /// A signed 64-bit integer.
     Int(i64),
-    /// An integer beyond that: in decimal if it fits 64 bits without a sign, else in words.
+    /// An integer outside the `i64` range: in decimal if it fits `u64`, and otherwise a description.
     Huge(String),
     /// A number that is not an integer, or that its runtime may have rounded.
     Float(f64),
-    /// Text.
+    /// A string.
     Text(String),
     /// A list.
     List(Vec<Self>),
-    /// A set, in no order. Taken where the order of a list would not matter.
+    /// An unordered set. Accepted instead of a list where order does not matter.
     Set(Vec<Self>),
-    /// A map from text. Integer keys are written in decimal.
+    /// A map with string keys. Integer keys are written in decimal.
     Map(Vec<(String, Self)>),
-    /// Something that is none of these; holds the name of its type.
+    /// A value of any other type. Holds the type name.
     Foreign(String),
 }
 
 impl Value {
-    /// A number that may be a float. From 2^64 on every float is an integer, only not one that anyone could use.
+    /// Converts a float. Values of 2^64 and above are treated as out-of-range integers.
     #[must_use]
     pub fn of_float(number: f64) -> Self {
         const BEYOND: f64 = 18_446_744_073_709_551_616.0;
@@ -86,25 +84,25 @@ impl Value {
         }
     }
 
-    /// An integer that needs more than 64 bits, from whatever runtime: JSON and JavaScript no longer have its digits.
+    /// Returns a placeholder for an integer beyond 64 bits, whose digits JSON and JavaScript do not preserve.
     #[must_use]
     pub fn beyond() -> Self {
         Self::Huge("an integer beyond 64 bits".into())
     }
 
-    /// Whether it is this integer.
+    /// Returns whether it is this integer.
     #[must_use]
     pub const fn is_int(&self, number: i64) -> bool {
         matches!(self, Self::Int(own) if *own == number)
     }
 
-    /// Whether it is null.
+    /// Returns whether it is null.
     #[must_use]
     pub const fn is_null(&self) -> bool {
         matches!(self, Self::Null)
     }
 
-    /// The entries of a map; none of anything else.
+    /// Returns the entries of a map, or an empty slice for other values.
     #[must_use]
     pub fn entries(&self) -> &[(String, Self)] {
         match self {
@@ -123,7 +121,7 @@ impl Value {
         self.entries().iter().find(|(key, _)| same_name(name, key)).map(|(_, value)| value)
     }
 
-    /// The value as a sentence shows it: what [`Display`](fmt::Display) writes.
+    /// Returns the value as shown in messages, using [`Display`](fmt::Display).
     #[must_use]
     pub fn shown(&self) -> String {
         format!("{self}")

@@ -14,11 +14,11 @@ use crate::{
 };
 
 impl Value {
-    /// Reads a JSON text. `source` names the text in errors: "brokers", say.
+    /// Parses JSON. `source` names the input in errors, such as "brokers".
     ///
     /// # Errors
-    /// `LIMIT_EXCEEDED` for a text over [`MAX_JSON_BYTES`]; `PARSE_ERROR` with line and column for one that is
-    /// empty or no JSON.
+    /// Returns `LIMIT_EXCEEDED` for an input over [`MAX_JSON_BYTES`]; `PARSE_ERROR` with line and column for empty or
+    /// invalid JSON.
     pub fn from_json(source: &str, text: &str) -> Result<Self, Error> {
         let text = checked_text(source, text, MAX_JSON_BYTES)?;
         let mut json = serde_json::Deserializer::from_str(text);

@@ -5,13 +5,13 @@ use alloc::string::String;
 /// A broker's id, `node.id` in Kafka: 0 to 2^31-1.
 pub type BrokerId = i32;
 
-/// What is known of a broker's rack (`broker.rack`).
+/// A broker's rack (`broker.rack`), which may be unknown.
 ///
-/// "No rack" and "nobody said" are two things: a placement on brokers whose racks an input could not carry may put
-/// all replicas of a partition into one rack, so that case is reported.
+/// An unknown rack is different from no rack. With unknown racks, a placement may put all replicas of a partition in
+/// one rack, so that case is reported.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Rack {
-    /// The input says nothing about this broker's rack.
+    /// The input does not show this broker's rack.
     #[default]
     Unknown,
     /// The broker has no rack.
@@ -21,7 +21,7 @@ pub enum Rack {
 }
 
 impl Rack {
-    /// The rack's name, if there is one.
+    /// Returns the rack's name, if there is one.
     #[must_use]
     pub fn name(&self) -> Option<&str> {
         match self {
@@ -46,36 +46,36 @@ pub struct Broker {
     pub rack: Rack,
     /// The pod (KIP-1095). A broker without one belongs to every pod.
     pub pod: Option<String>,
-    /// Registered but not alive as the controller sees it: takes replicas, but as a follower only.
+    /// Whether the broker is registered but not alive. A fenced broker gets replicas only as a follower.
     pub fenced: bool,
-    /// On its way down: takes no new replica.
+    /// Whether the broker is shutting down, so that it accepts no new replicas.
     pub in_controlled_shutdown: bool,
-    /// All its log directories are cordoned (KIP-1066): takes no new replica.
+    /// Whether all its log directories are cordoned (KIP-1066), so that it accepts no new replicas.
     pub cordoned: bool,
 }
 
 impl Broker {
-    /// A live broker of which nothing else is known.
+    /// Creates a live broker with an unknown rack and no pod.
     #[must_use]
     pub fn new(id: BrokerId) -> Self {
         Self { id, ..Self::default() }
     }
 
-    /// The same broker in a rack.
+    /// Sets the rack.
     #[must_use]
     pub fn with_rack(mut self, rack: impl Into<String>) -> Self {
         self.rack = Rack::Named(rack.into());
         self
     }
 
-    /// The same broker in a pod.
+    /// Sets the pod.
     #[must_use]
     pub fn with_pod(mut self, pod: impl Into<String>) -> Self {
         self.pod = Some(pod.into());
         self
     }
 
-    /// Whether the controller places new replicas on it at all.
+    /// Returns whether the controller places new replicas on this broker.
     #[must_use]
     pub const fn is_usable(&self) -> bool {
         !self.in_controlled_shutdown && !self.cordoned

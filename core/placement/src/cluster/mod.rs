@@ -1,14 +1,14 @@
-//! The brokers: validated once, then trusted.
+//! Brokers and validated clusters.
 //!
-//! [`Cluster`] is what the caller says the brokers are. A placer never sees it; it sees a [`ClusterView`]: the
-//! brokers that may take a replica, as one of Kafka's two programs sees them.
+//! A [`Cluster`] holds the caller's brokers. Placers use a [`ClusterView`] of it: the brokers that can accept replicas,
+//! as seen by Kafka's controller or its tools.
 //!
 //! | view | who | brokers | order | racks |
 //! |---|---|---|---|---|
-//! | [`Cluster::as_controller`] | `ReplicationControlManager` | not shutting down, not cordoned; fenced ones follow only | the controller's hash map | none is one more rack |
+//! | [`Cluster::as_controller`] | `ReplicationControlManager` | not shutting down, not cordoned; fenced ones follow only | the controller's hash map | "no rack" counts as a rack |
 //! | [`Cluster::as_tool`] | `kafka-reassign-partitions --generate` | all given, all unfenced | the same | may be switched off |
 //!
-//! Both keep the pods.
+//! Both views keep the pods.
 
 mod broker;
 mod validated;

@@ -9,17 +9,17 @@ use crate::{
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
 };
 
-/// In which order the brokers reach the placer.
+/// The order in which brokers are passed to the placer.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum BrokerOrder {
-    /// As the controller iterates them, whatever order the caller listed them in.
+    /// The controller's iteration order, regardless of input order.
     #[default]
     Controller,
-    /// As the caller listed them: for comparison with Kafka's classes called directly.
+    /// The input order, for comparison with Kafka's classes called directly.
     Given,
 }
 
-/// The brokers of a cluster, valid: ids unique and not negative, names and numbers within bounds.
+/// A validated set of brokers: ids are unique and non-negative, and names and counts are within limits.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cluster {
     // INVARIANT: at most MAX_BROKERS, ids unique and not negative, names at most MAX_NAME_BYTES long.
@@ -27,10 +27,11 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Checks the brokers.
+    /// Validates the brokers and creates a cluster.
     ///
     /// # Errors
-    /// [`Error::TooManyBrokers`], [`Error::NegativeBrokerId`], [`Error::RepeatedBrokerId`] or [`Error::NameTooLong`].
+    /// Returns [`Error::TooManyBrokers`], [`Error::NegativeBrokerId`], [`Error::RepeatedBrokerId`] or
+    /// [`Error::NameTooLong`].
     pub fn new(brokers: Vec<Broker>) -> Result<Self, Error> {
         if brokers.len() > MAX_BROKERS {
             return Err(Error::TooManyBrokers { brokers: brokers.len() });
@@ -54,22 +55,21 @@ impl Cluster {
         }
     }
 
-    /// All brokers, in the order given.
+    /// Returns all brokers, in the order given.
     #[must_use]
     pub fn brokers(&self) -> &[Broker] {
         &self.brokers
     }
 
-    /// Whether no broker says anything about its rack: the input could not carry racks. This is not the same as
-    /// racks that are known to be none.
+    /// Returns whether every broker's rack is unknown. This is different from brokers that are known to have no rack.
     #[must_use]
     pub fn racks_unknown(&self) -> bool {
         !self.brokers.is_empty() && self.brokers.iter().all(|broker| broker.rack == Rack::Unknown)
     }
 
-    /// The cluster as the controller sees it when it creates a topic or adds partitions.
+    /// Returns the cluster as the controller sees it when it creates a topic or adds partitions.
     ///
-    /// Without `rack_aware` the racks are left out, which the controller itself cannot do; pods stay.
+    /// If `rack_aware` is false, racks are ignored, which the controller itself cannot do. Pods are kept.
     ///
     /// Source: `ReplicationControlManager`, `BrokerHeartbeatManager.UsableBrokerIterator`.
     #[must_use]
@@ -77,9 +77,9 @@ impl Cluster {
         self.seen(order, rack_aware, false)
     }
 
-    /// The cluster as Kafka's command line tools see it: every broker takes any replica, fenced or not.
+    /// Returns the cluster as Kafka's command line tools see it: every broker takes any replica, fenced or not.
     ///
-    /// Without `rack_aware` the racks are left out; pods stay. Source: `ReassignPartitionsCommand`.
+    /// If `rack_aware` is false, racks are ignored but pods are kept. Source: `ReassignPartitionsCommand`.
     #[must_use]
     pub fn as_tool(&self, order: BrokerOrder, rack_aware: bool) -> ClusterView {
         self.seen(order, rack_aware, true)

@@ -17,7 +17,7 @@ use crate::java::{compare_strings, string_hash};
 
 /// The racks of a view in Kafka's order: no rack first, then by `String.compareTo`.
 ///
-/// A rack is known by its place here.
+/// A rack is identified by its index in this table.
 #[derive(Clone, Debug, Default)]
 pub struct RackTable {
     names: Vec<Option<String>>,
@@ -38,25 +38,25 @@ impl RackTable {
         number(self.names.binary_search_by(|known| compare_racks(known.as_deref(), name)))
     }
 
-    /// The name of a rack; `None` for the brokers without one.
+    /// Returns the name of a rack; `None` for the brokers without one.
     #[must_use]
     pub fn name(&self, rack: u32) -> Option<&str> {
         self.names.get(rack as usize).and_then(Option::as_deref)
     }
 
-    /// The Java hash of a rack's name, 0 for none.
+    /// Returns the Java hash of a rack's name, 0 for none.
     #[must_use]
     pub fn hash(&self, rack: u32) -> i32 {
         self.hashes.get(rack as usize).copied().unwrap_or(0)
     }
 
-    /// How many racks there are, no rack being one.
+    /// Returns the number of racks. "No rack" counts as one.
     #[must_use]
     pub fn len(&self) -> usize {
         self.names.len()
     }
 
-    /// Whether there is no broker at all.
+    /// Returns whether the view has no brokers.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.names.is_empty()
@@ -66,24 +66,24 @@ impl RackTable {
 /// A broker of a view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ViewBroker {
-    /// What a placer sees of it.
+    /// The data that a placer uses.
     pub member: Member,
-    /// Its pod, as a place in [`ClusterView::pods`].
+    /// The pod, as an index into [`ClusterView::pods`].
     pub pod: Option<u32>,
 }
 
-/// What a replica placer sees of a broker.
+/// A broker as seen by a replica placer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Member {
     /// The id.
     pub id: BrokerId,
-    /// Its rack, as a place in the [`RackTable`].
+    /// The rack, as an index into the [`RackTable`].
     pub rack: u32,
-    /// Whether it may not lead.
+    /// Whether the broker is fenced, and so cannot lead.
     pub fenced: bool,
 }
 
-/// The brokers that may take a replica, in the order in which a placer walks them.
+/// The brokers that can accept replicas, in the placer's iteration order.
 #[derive(Clone, Debug)]
 pub struct ClusterView {
     brokers: Vec<ViewBroker>,
@@ -111,25 +111,25 @@ impl ClusterView {
         Self { brokers: members.collect(), pods: pods.iter().map(|pod| (*pod).to_owned()).collect(), racks }
     }
 
-    /// The brokers, in order.
+    /// Returns the brokers, in order.
     #[must_use]
     pub fn brokers(&self) -> &[ViewBroker] {
         &self.brokers
     }
 
-    /// The racks.
+    /// Returns the racks.
     #[must_use]
     pub const fn racks(&self) -> &RackTable {
         &self.racks
     }
 
-    /// The pods that the brokers declare, in `String.compareTo` order.
+    /// Returns the pods that the brokers declare, in `String.compareTo` order.
     #[must_use]
     pub fn pods(&self) -> &[String] {
         &self.pods
     }
 
-    /// The brokers whose pod is wanted, in the view's order.
+    /// Returns the brokers whose pod satisfies `wanted`, in the view's order.
     #[must_use]
     pub fn select(&self, wanted: impl Fn(Option<u32>) -> bool) -> BrokerSet<'_> {
         let members = self.brokers.iter().filter(|broker| wanted(broker.pod)).map(|broker| broker.member);
@@ -137,17 +137,17 @@ impl ClusterView {
     }
 }
 
-/// Some brokers of a view, as a replica placer takes them. It says nothing about pods.
+/// A subset of a view's brokers, passed to a replica placer. It has no pod information.
 #[derive(Clone, Debug)]
 pub struct BrokerSet<'v> {
     /// The brokers, in order.
     pub members: Vec<Member>,
-    /// The racks that their numbers speak of.
+    /// The table that the members' rack indexes refer to.
     pub racks: &'v RackTable,
 }
 
 impl BrokerSet<'_> {
-    /// In how many racks the brokers are; no rack is one.
+    /// Returns the number of racks that the brokers span. "No rack" counts as one.
     #[must_use]
     pub fn count_racks(&self) -> usize {
         self.members.iter().map(|member| member.rack).collect::<BTreeSet<_>>().len()

@@ -20,7 +20,7 @@
 //! that nothing branches: the top bits are a quotient by `2^(31-k)`, and what is subtracted is that quotient times -1
 //! from nothing.
 
-/// A positive bound, with all that a draw needs of it worked out.
+/// A positive bound for random numbers, with precomputed constants.
 ///
 /// ```
 /// use podstripe_placement::java::{Bound, JavaRandom, RandomBits};
@@ -41,7 +41,7 @@ pub struct Bound {
 }
 
 impl Bound {
-    /// The bound of a draw. One that is not positive, with which Java would throw, always draws 0.
+    /// Creates a bound. A non-positive bound, for which Java would throw, always yields 0.
     #[must_use]
     pub const fn new(bound: i32) -> Self {
         if bound <= 0 {

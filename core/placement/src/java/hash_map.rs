@@ -34,15 +34,15 @@ const LAST_CAPACITY: u32 = 1 << 30;
 const TREEIFY_THRESHOLD: usize = 8;
 const MIN_TREEIFY_CAPACITY: u32 = 64;
 
-/// The hash of an `Integer` key: the number itself.
+/// Returns the hash of an `Integer` key: the number itself.
 #[must_use]
 pub const fn integer_hash(key: i32) -> i32 {
     key
 }
 
-/// The iteration order of a `HashMap` into which distinct keys with these hashes were put, in this order.
+/// Returns the iteration order of a `HashMap` into which distinct keys with these hashes were put, in this order.
 ///
-/// The answer holds positions in `hashes`.
+/// The result contains indexes into `hashes`.
 ///
 /// ```
 /// use podstripe_placement::java::{iteration_order, string_hash};
@@ -54,7 +54,7 @@ pub fn iteration_order(hashes: &[i32]) -> Vec<usize> {
     order_from(hashes, FIRST_CAPACITY)
 }
 
-/// The iteration order of `new HashSet<>(list)`, whose table has room for the whole list from the start.
+/// Returns the iteration order of `new HashSet<>(list)`, whose table has room for the whole list from the start.
 ///
 /// ```
 /// use podstripe_placement::java::{copy_order, iteration_order};

@@ -1,14 +1,14 @@
-//! What the placer inherits from Java.
+//! The Java behaviour that the placer depends on.
 //!
-//! Kafka's placer is a Java program, and three habits of the Java library decide which broker it picks:
+//! Kafka's placer is a Java program, and three details of the Java library decide which broker it picks:
 //!
-//! | Java | here | why it reaches a placement |
+//! | Java | here | effect on placement |
 //! |---|---|---|
 //! | `java.util.Random` | [`JavaRandom`], behind the trait [`RandomBits`] | the start of every stripe and every reshuffle |
 //! | `java.util.HashMap` iteration | [`iteration_order`], [`copy_order`] | racks draw from the random stream in this order |
 //! | `String.hashCode`, `String.compareTo` | [`string_hash`], [`compare_strings`] | the map's buckets, and the order of racks |
 //!
-//! This module knows integers and UTF-16 code units. It knows no brokers, racks, pods or errors.
+//! This module works only with integers and UTF-16 code units.
 
 mod bound;
 mod hash_map;

@@ -13,10 +13,10 @@ use super::Bound;
 /// assert_eq!([random.next_int(10), random.next_int(10), random.next_int(10)], [0, 3, 8]);
 /// ```
 pub trait RandomBits {
-    /// The next `bits` random bits (1 to 32), in the low end of the answer.
+    /// Returns the next `bits` random bits (1 to 32), in the low bits of the result.
     fn next(&mut self, bits: u32) -> i32;
 
-    /// A number in `0..bound`, as `Random.nextInt(int)` draws it. A bound of 1 still costs a draw.
+    /// Returns a number in `0..bound`, as `Random.nextInt(int)` draws it. A bound of 1 still consumes a draw.
     ///
     /// `bound` must be positive. Java throws for any other; the callers in this crate never pass one, and
     /// here it yields 0 after one draw.
@@ -45,7 +45,7 @@ pub trait RandomBits {
         }
     }
 
-    /// [`next_int`](Self::next_int) with a bound that was worked out before: the same number, without a division.
+    /// Like [`next_int`](Self::next_int), but uses a precomputed bound to avoid a division.
     #[inline]
     fn next_below(&mut self, bound: &Bound) -> u32 {
         bound.reduce(bound.bits(self))
@@ -85,7 +85,7 @@ impl JavaRandom {
     const INCREMENT: u64 = 0xB;
     const MASK: u64 = (1 << 48) - 1;
 
-    /// `new Random(seed)`.
+    /// Creates a generator equivalent to `new Random(seed)`.
     #[must_use]
     pub const fn new(seed: i64) -> Self {
         Self { state: (seed.cast_unsigned() ^ Self::MULTIPLIER) & Self::MASK }
@@ -103,7 +103,7 @@ impl RandomBits for JavaRandom {
     }
 }
 
-/// `Collections.shuffle(list, random)`: from the end down, swap each element with one at or before it.
+/// Shuffles like `Collections.shuffle(list, random)`: from the end, swaps each element with one at or before it.
 ///
 /// A list of `n` costs `n - 1` draws; an empty one or a single element costs none.
 pub fn shuffle<T: Copy>(list: &mut [T], random: &mut (impl RandomBits + ?Sized)) {

@@ -4,10 +4,9 @@ use alloc::vec::Vec;
 
 use super::{Bound, RandomBits};
 
-/// Shuffles lists as [`shuffle`](super::shuffle) does, and keeps the bounds that it draws with.
+/// Shuffles lists as [`shuffle`](super::shuffle) does, and caches the bounds.
 ///
-/// A list of `n` is shuffled by draws with the bounds `n` down to 2. They are worked out once, for the longest list that
-/// comes by.
+/// Shuffling `n` elements uses the bounds `n` down to 2. They are computed once, for the longest list seen.
 ///
 /// ```
 /// use podstripe_placement::java::{JavaRandom, Shuffler, shuffle};
@@ -23,7 +22,7 @@ pub struct Shuffler {
 }
 
 impl Shuffler {
-    /// `Collections.shuffle(list, random)`: from the end down, swap each element with one at or before it.
+    /// Shuffles like `Collections.shuffle(list, random)`: from the end, swaps each element with one at or before it.
     pub fn shuffle<T>(&mut self, items: &mut [T], random: &mut (impl RandomBits + ?Sized)) {
         while self.bounds.len() + 1 < items.len() {
             self.bounds.push(Bound::new(i32::try_from(self.bounds.len() + 2).unwrap_or(i32::MAX)));

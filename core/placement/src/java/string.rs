@@ -2,7 +2,7 @@
 
 use core::cmp::Ordering;
 
-/// `String.hashCode()`: the polynomial in 31 over the UTF-16 code units, in wrapping 32-bit arithmetic.
+/// Computes `String.hashCode()`: the polynomial in 31 over the UTF-16 code units, in wrapping 32-bit arithmetic.
 ///
 /// The empty string hashes to 0, as does the absent rack (`Optional.empty()`).
 #[must_use]
@@ -10,7 +10,7 @@ pub fn string_hash(text: &str) -> i32 {
     text.encode_utf16().fold(0_i32, |hash, unit| hash.wrapping_mul(31).wrapping_add(i32::from(unit)))
 }
 
-/// `String.compareTo`: by UTF-16 code units.
+/// Compares by UTF-16 code units, like `String.compareTo`.
 ///
 /// This differs from Rust's order of `str`, which is by code points, where a character beyond the basic plane
 /// (two surrogates, `D800..DFFF`) meets one in `E000..FFFF`:

@@ -17,8 +17,8 @@ use crate::cluster::BrokerId;
 ///                                    ^ leader      ^ leader
 /// ```
 ///
-/// One list of 32-bit ids is what every engine can hand on without copying; a million partitions of three
-/// replicas take twelve megabytes.
+/// Every engine can share a flat list of 32-bit ids without copying; a million partitions of three replicas take twelve
+/// megabytes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Assignment {
     start: u32,
@@ -28,7 +28,7 @@ pub struct Assignment {
 }
 
 impl Assignment {
-    /// An assignment of partitions from `start` on, whose replicas are all still 0.
+    /// Creates an assignment that begins at partition `start`, with all replicas set to 0.
     #[must_use]
     pub fn zeroed(start: u32, partitions: u32, replication_factor: i16) -> Self {
         let replication_factor = usize::try_from(replication_factor).unwrap_or(0);
@@ -36,44 +36,44 @@ impl Assignment {
         Self { start, replication_factor, replicas, reasons: None }
     }
 
-    /// The same, which also keeps why each replica is where it is.
+    /// Enables recording of the reason for each replica.
     #[must_use]
     pub fn traced(mut self) -> Self {
         self.reasons = Some(Vec::with_capacity(self.replicas.len()));
         self
     }
 
-    /// Why each replica is where it is, row by row; none if it was not to be kept.
+    /// Returns the reason for each replica, row by row, or `None` if tracing is off.
     #[must_use]
     pub fn reasons(&self) -> Option<&[Reason]> {
         self.reasons.as_deref()
     }
 
-    /// The id of the first partition.
+    /// Returns the id of the first partition.
     #[must_use]
     pub const fn start(&self) -> u32 {
         self.start
     }
 
-    /// How many replicas each partition has.
+    /// Returns the replication factor.
     #[must_use]
     pub const fn replication_factor(&self) -> usize {
         self.replication_factor
     }
 
-    /// All replicas, row by row.
+    /// Returns all replicas, row by row.
     #[must_use]
     pub fn flat(&self) -> &[BrokerId] {
         &self.replicas
     }
 
-    /// All replicas, row by row, without a copy.
+    /// Returns all replicas, row by row, without a copy.
     #[must_use]
     pub fn into_flat(self) -> Vec<BrokerId> {
         self.replicas
     }
 
-    /// The replicas of each partition, with the partition's id.
+    /// Returns the replicas of each partition, with the partition's id.
     #[must_use]
     pub fn partitions(&self) -> impl ExactSizeIterator<Item = (u32, &[BrokerId])> {
         self.replicas.chunks_exact(self.replication_factor.max(1)).enumerate().map(|(row, replicas)| {
@@ -81,13 +81,13 @@ impl Assignment {
         })
     }
 
-    /// The rows of these partitions. Empty if they are not all there.
+    /// Returns the rows of these partitions, or no rows if any is out of range.
     pub fn rows(&self, start: u32, count: u32) -> ChunksExact<'_, BrokerId> {
         let range = self.range(start.saturating_sub(self.start), count);
         self.replicas.get(range).unwrap_or_default().chunks_exact(self.replication_factor.max(1))
     }
 
-    /// The rows of these partitions, to be filled. Empty if they are not all there.
+    /// Returns the mutable rows of these partitions, or no rows if any is out of range.
     pub fn rows_mut(&mut self, start: u32, count: u32) -> ChunksExactMut<'_, BrokerId> {
         self.rows_to_fill(start, count).0
     }

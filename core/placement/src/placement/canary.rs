@@ -4,13 +4,13 @@ use alloc::{borrow::ToOwned as _, string::String};
 
 use super::{IsolationRule, Matcher};
 
-/// The canary pod's name where none is given (KIP-1095).
+/// The default name of the canary pod (KIP-1095).
 pub const DEFAULT_CANARY_POD: &str = "canary-broker";
 
 /// Which partitions are canary partitions, and which pod they go to (KIP-1095).
 ///
-/// Partition `i` is one if `i mod interval = interval - 1`: the last of each group of `interval`, never the first,
-/// so that small topics are not drawn in. The id is the absolute one, so adding partitions goes on with the pattern.
+/// Partition `i` is a canary partition if `i mod interval = interval - 1`: the last of each group of `interval`, never
+/// the first, so that small topics are not affected. The id is absolute, so adding partitions continues the pattern.
 ///
 /// ```text
 /// interval 4      0 1 2 [3] 4 5 6 [7] 8 9
@@ -27,7 +27,7 @@ pub const DEFAULT_CANARY_POD: &str = "canary-broker";
 pub struct CanarySpec {
     /// The canary pod.
     pub pod: String,
-    /// Every how many partitions one is a canary. 0: none. 1: all.
+    /// The interval N: every Nth partition is a canary. 0 selects none, and 1 selects all.
     pub interval: i32,
 }
 
@@ -38,7 +38,7 @@ impl Default for CanarySpec {
 }
 
 impl CanarySpec {
-    /// The rule that this stands for, if any.
+    /// Returns the equivalent isolation rule, if any.
     #[must_use]
     pub fn rule(&self) -> Option<IsolationRule> {
         let interval = u32::try_from(self.interval).ok().filter(|interval| *interval > 0)?;

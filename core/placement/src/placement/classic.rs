@@ -26,11 +26,11 @@ use crate::{
 /// Kafka's `AdminUtils.assignReplicasToBrokers`. The spec's start is its `startPartitionId`.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct ClassicPlacer {
-    /// Where to start and how far off the followers stand at first, in place of two draws.
+    /// A fixed start index and initial replica shift, used instead of two random draws.
     pub fixed_start_index: Option<u32>,
 }
 
-/// The list that the leaders go round.
+/// The broker list from which leaders are assigned round-robin.
 #[derive(Clone, Debug)]
 pub struct ClassicList {
     /// Alternating between racks, if there are any.

@@ -14,7 +14,7 @@ pub type Plan = TopicSpecs;
 pub type Run = PlacementSpec;
 
 impl Eligibility<'_> {
-    /// The former name of [`specs`](Self::specs).
+    /// Calls [`specs`](Self::specs), which replaces this method.
     ///
     /// # Errors
     /// Returns the errors of `specs`.

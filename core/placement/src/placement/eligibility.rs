@@ -32,7 +32,7 @@ pub struct EligibleSet {
     pub brokers: Vec<BrokerId>,
 }
 
-/// Isolation rules over one view of a cluster. Made once, used for many topics.
+/// Isolation rules over one view of a cluster. Reusable across topics.
 #[derive(Clone, Debug)]
 pub struct Eligibility<'r> {
     sets: Vec<EligibleSet>,
@@ -44,7 +44,7 @@ pub struct Eligibility<'r> {
 }
 
 impl<'r> Eligibility<'r> {
-    /// Makes the sets ready, and gives them too as a placer takes them.
+    /// Computes the eligible sets, and also returns them in the form that a placer accepts.
     #[must_use]
     pub fn new<'v>(view: &'v ClusterView, rules: &'r IsolationRules) -> (Self, Vec<BrokerSet<'v>>) {
         let number = |rule: &IsolationRule| view.pods().iter().position(|pod| *pod == rule.pod);
@@ -91,34 +91,35 @@ impl<'r> Eligibility<'r> {
         (Self { sets, active, set_of_rule, ignored, vacuous }, brokers)
     }
 
-    /// The sets of brokers; the first is for the partitions that no rule matches.
+    /// Returns the sets of brokers; the first is for the partitions that no rule matches.
     #[must_use]
     pub fn sets(&self) -> &[EligibleSet] {
         &self.sets
     }
 
-    /// The rules whose pod no broker declares.
+    /// Returns the rules whose pod no broker declares.
     #[must_use]
     pub fn ignored_rules(&self) -> &[&'r IsolationRule] {
         &self.ignored
     }
 
-    /// The rules that count.
+    /// Returns the rules in effect.
     #[must_use]
     pub fn active_rules(&self) -> &[&'r IsolationRule] {
         &self.active
     }
 
-    /// Whether the partitions that no rule matches use the whole cluster, because nothing else is left for them.
+    /// Returns whether the partitions that no rule matches use the whole cluster, because no other brokers are left for
+    /// them.
     #[must_use]
     pub const fn is_vacuous(&self) -> bool {
         self.vacuous
     }
 
-    /// The specs that partitions `range` fall into.
+    /// Returns the specs that partitions `range` fall into.
     ///
     /// # Errors
-    /// [`Error::ConflictingRules`].
+    /// Returns [`Error::ConflictingRules`].
     pub fn specs(&self, range: Range<u32>) -> Result<TopicSpecs, Error> {
         let mut topic =
             TopicSpecs { start: range.start, specs: Vec::new(), confined: vec![0; self.active.len()] };
@@ -145,10 +146,10 @@ impl<'r> Eligibility<'r> {
         Ok(topic)
     }
 
-    /// The set of one partition, as a place in [`sets`](Self::sets). Takes no memory: it may be asked a million times.
+    /// Returns the index of a partition's set in [`sets`](Self::sets). Does not allocate.
     ///
     /// # Errors
-    /// [`Error::ConflictingRules`].
+    /// Returns [`Error::ConflictingRules`].
     pub fn set_of(&self, partition: u32) -> Result<usize, Error> {
         let mut matching =
             self.active.iter().zip(&self.set_of_rule).filter(|(rule, _)| rule.matches(partition));

@@ -8,9 +8,9 @@ use crate::{cluster::BrokerSet, java::RandomBits};
 /// One of Kafka's placers; the controller's by default.
 #[derive(Clone, Copy, Debug)]
 pub enum KafkaPlacer {
-    /// The controller's.
+    /// The controller's placer.
     Striped(StripedPlacer),
-    /// That of `AdminUtils`.
+    /// The `AdminUtils` placer.
     Classic(ClassicPlacer),
 }
 
@@ -20,7 +20,7 @@ impl Default for KafkaPlacer {
     }
 }
 
-/// A set of brokers, made ready for one of them.
+/// A set of brokers prepared for a [`KafkaPlacer`].
 #[derive(Debug)]
 #[allow(
     clippy::large_enum_variant,
@@ -29,7 +29,7 @@ impl Default for KafkaPlacer {
 pub enum KafkaBrokers {
     /// For the controller's placer.
     Striped(<StripedPlacer as ReplicaPlacer>::Prepared),
-    /// For that of `AdminUtils`.
+    /// For the `AdminUtils` placer.
     Classic(<ClassicPlacer as ReplicaPlacer>::Prepared),
 }
 

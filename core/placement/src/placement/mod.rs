@@ -1,4 +1,4 @@
-//! From brokers and a wish (partitions, replication factor) to replicas.
+//! Assigns replicas to brokers, given a partition count and a replication factor.
 //!
 //! ```text
 //! CanarySpec ──> IsolationRules ──> PodPlacer ── PlacementSpecs ──> ReplicaPlacer ──> Assignment
@@ -6,8 +6,8 @@
 //!                                                                           ClassicPlacer
 //! ```
 //!
-//! The pod placer knows pods and rules and hands each spec's partitions to any [`ReplicaPlacer`]; it knows nothing
-//! of racks. A replica placer knows racks and fencing and a source of random bits; it knows nothing of pods.
+//! The pod placer applies pods and rules, ignores racks, and passes each spec's partitions to a [`ReplicaPlacer`]. A
+//! replica placer handles racks, fencing and randomness, and ignores pods.
 
 mod assignment;
 mod canary;

@@ -7,24 +7,24 @@ use crate::{cluster::BrokerSet, java::RandomBits};
 
 /// Chooses replicas over a set of brokers. Kafka's `ReplicaPlacer`, in two steps.
 ///
-/// Kafka's placer sorts its brokers anew in every call. With a canary rule there are many calls over the same few
-/// sets, so what depends on the set alone is done once, in [`prepare`](Self::prepare); what Kafka does afresh in
-/// each call, its draws above all, is done in each [`place`](Self::place).
+/// Kafka's placer sorts its brokers on every call. A canary rule causes many calls over the same few sets, so work that
+/// depends only on the set is done once, in [`prepare`](Self::prepare). The rest, including random draws, is done in
+/// [`place`](Self::place).
 pub trait ReplicaPlacer {
-    /// A set of brokers, made ready.
+    /// A prepared set of brokers.
     type Prepared;
 
-    /// Makes a set of brokers ready.
+    /// Prepares a set of brokers for placement.
     fn prepare(&self, brokers: &BrokerSet<'_>) -> Self::Prepared;
 
-    /// An upper bound of the elementary steps that placing this spec takes: draws, racks visited, replicas.
+    /// Returns an upper bound on the elementary steps that placing this spec takes: draws, racks visited, replicas.
     fn steps(&self, brokers: &Self::Prepared, spec: &PlacementSpec, replication_factor: i16) -> u64;
 
     /// Places the partitions of a spec, filling their rows of `out`, leader first.
     ///
     /// # Errors
-    /// What the spec cannot have on these brokers. Draws may have been made, as in Kafka; some rows may be filled, and
-    /// the caller throws them away.
+    /// Fails if the spec cannot be placed on these brokers. As in Kafka, random draws may have been consumed. The
+    /// caller must discard any filled rows.
     fn place<R: RandomBits + ?Sized>(
         &self,
         brokers: &mut Self::Prepared,
@@ -35,40 +35,40 @@ pub trait ReplicaPlacer {
     ) -> Result<(), PlacerError>;
 }
 
-/// Why a replica placer places nothing, with the numbers involved.
+/// The reason that a replica placer failed, with the numbers involved.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PlacerError {
     /// The replication factor is zero or negative.
     NotPositive {
-        /// What was asked for.
+        /// The requested replication factor.
         replication_factor: i16,
     },
-    /// No broker may lead.
+    /// All brokers are fenced.
     AllFenced {
-        /// What was asked for.
+        /// The requested replication factor.
         replication_factor: i16,
-        /// What there is, all of it fenced.
+        /// The number of brokers.
         brokers: u32,
     },
     /// There are fewer brokers than replicas.
     TooFewBrokers {
-        /// What was asked for.
+        /// The requested replication factor.
         replication_factor: i16,
-        /// What there is, fenced brokers included.
+        /// The number of brokers, including fenced ones.
         brokers: u32,
     },
     /// The classic placer: the number of partitions is not positive.
     ClassicNoPartitions,
     /// The classic placer: the replication factor is not positive.
     ClassicNotPositive {
-        /// What was asked for.
+        /// The requested replication factor.
         replication_factor: i16,
     },
     /// The classic placer: there are fewer brokers than replicas.
     ClassicTooFewBrokers {
-        /// What was asked for.
+        /// The requested replication factor.
         replication_factor: i16,
-        /// What there is.
+        /// The number of brokers.
         brokers: u32,
     },
     /// The classic placer: some brokers have a rack and some do not.
@@ -78,7 +78,7 @@ pub enum PlacerError {
 }
 
 impl PlacerError {
-    /// The replication factor that was asked for, if that is at fault, and how many brokers there are.
+    /// Returns the requested replication factor, if it caused the error, and the number of brokers.
     #[must_use]
     pub const fn numbers(self) -> (Option<i16>, Option<u32>) {
         match self {

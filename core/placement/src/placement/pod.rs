@@ -24,7 +24,7 @@ use crate::{
     java::{JavaRandom, RandomBits},
 };
 
-/// A replica placer under isolation rules, over one view of a cluster. Made once, used for many topics.
+/// A replica placer under isolation rules, over one view of a cluster. Reusable across topics.
 #[derive(Debug)]
 pub struct PodPlacer<'r, P: ReplicaPlacer> {
     placer: P,
@@ -35,7 +35,7 @@ pub struct PodPlacer<'r, P: ReplicaPlacer> {
 }
 
 impl<'r, P: ReplicaPlacer> PodPlacer<'r, P> {
-    /// Makes the sets ready.
+    /// Creates a placer and prepares its broker sets.
     #[must_use]
     pub fn new(placer: P, view: &ClusterView, rules: &'r IsolationRules) -> Self {
         let (eligibility, sets) = Eligibility::new(view, rules);
@@ -43,25 +43,25 @@ impl<'r, P: ReplicaPlacer> PodPlacer<'r, P> {
         Self { placer, eligibility, prepared, spread: Spread::default(), traced: false }
     }
 
-    /// The same placer, with another idea of what is placed together.
+    /// Sets which partitions are placed together.
     #[must_use]
     pub fn with_spread(mut self, spread: Spread) -> Self {
         self.spread = spread;
         self
     }
 
-    /// Whether assignments keep why each replica is where it is.
+    /// Sets whether assignments record the reason for each replica.
     pub const fn trace(&mut self, traced: bool) {
         self.traced = traced;
     }
 
-    /// Which brokers each partition may use.
+    /// Returns the eligible brokers of each partition.
     #[must_use]
     pub const fn eligibility(&self) -> &Eligibility<'r> {
         &self.eligibility
     }
 
-    /// An upper bound of the elementary steps that placing these specs takes.
+    /// Returns an upper bound on the elementary steps that placing these specs takes.
     #[must_use]
     pub fn steps(&self, specs: &[PlacementSpec], replication_factor: i16) -> u64 {
         self.together(specs)
@@ -83,7 +83,8 @@ impl<'r, P: ReplicaPlacer> PodPlacer<'r, P> {
     /// Places a topic's partitions, from one random stream.
     ///
     /// # Errors
-    /// [`Error::Unplaceable`] for the first spec (or group) that cannot be placed. The draws up to there are made.
+    /// Returns [`Error::Unplaceable`] for the first spec (or group) that cannot be placed. Earlier random draws stay
+    /// consumed.
     pub fn place<R: RandomBits + ?Sized>(
         &mut self,
         topic: &TopicSpecs,
@@ -146,13 +147,13 @@ impl<'r, P: ReplicaPlacer> PodPlacer<'r, P> {
 }
 
 impl PodPlacer<'_, KafkaPlacer> {
-    /// [`place`](Self::place) from Java's own random stream.
+    /// Calls [`place`](Self::place) with Java's random number generator.
     ///
-    /// Not generic, so its loops are compiled with this crate and as fast as this crate is told to be, however small the
-    /// crate that calls it is to become.
+    /// This method is not generic, so it is compiled at this crate's optimization level even if the caller optimizes
+    /// for size.
     ///
     /// # Errors
-    /// As [`place`](Self::place).
+    /// Returns the errors of [`place`](Self::place).
     pub fn place_seeded(
         &mut self,
         topic: &TopicSpecs,

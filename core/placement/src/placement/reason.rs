@@ -8,26 +8,26 @@
 
 use alloc::vec::Vec;
 
-/// Where a placer stood as it chose a broker.
+/// The state of a placer when it chose a broker.
 ///
 /// | field | striped placer | classic placer |
 /// |---|---|---|
 /// | `place`, `of` | in the list of the rack's unfenced (or fenced) brokers, as shuffled | in the one list |
-/// | `passed` | racks asked in turn that had no broker to give | candidates passed over |
-/// | `start` | 0 | where in the list the leaders' walk began |
-/// | `turns` | shuffles since the spec began | how far off the followers stand, before racks are counted |
+/// | `passed` | racks skipped for lack of a broker | candidates skipped |
+/// | `start` | 0 | the start index for leaders |
+/// | `turns` | shuffles since the spec began | the replica shift, before racks are counted |
 /// | `fenced` | from the list of fenced brokers | never |
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Reason {
-    /// The broker's place in its list, from 0.
+    /// The broker's index in its list.
     pub place: u32,
-    /// How many brokers the list has.
+    /// The length of the list.
     pub of: u32,
-    /// What was asked first and not taken.
+    /// The number of racks or candidates skipped.
     pub passed: u32,
-    /// Where the walk began, if that is one place.
+    /// The start index, if there is a single one.
     pub start: u32,
-    /// The shuffles, or the distance.
+    /// The number of shuffles, or the replica shift.
     pub turns: u64,
     /// Whether the broker is fenced.
     pub fenced: bool,

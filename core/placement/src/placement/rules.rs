@@ -9,7 +9,7 @@ use core::{cmp::Reverse, ops::Range};
 
 use crate::{error::Error, java::compare_strings};
 
-/// Which partitions of a topic a rule speaks of, by their absolute ids.
+/// Selects the partitions that a rule applies to, by absolute id.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Matcher(Kind);
 
@@ -22,13 +22,13 @@ enum Kind {
 }
 
 impl Matcher {
-    /// Every `interval`th partition, the last of each group. An interval of 0 matches nothing.
+    /// Matches every `interval`th partition, the last of each group. An interval of 0 matches nothing.
     #[must_use]
     pub const fn interval(interval: u32) -> Self {
         Self(if interval == 0 { Kind::Ranges(Vec::new()) } else { Kind::Interval(interval) })
     }
 
-    /// The partitions of these ranges. They may come in any order, overlap or be empty.
+    /// Matches the partitions in these ranges, which may be unordered, overlapping or empty.
     #[must_use]
     pub fn ranges(ranges: impl IntoIterator<Item = Range<u32>>) -> Self {
         let mut given: Vec<Range<u32>> = ranges.into_iter().collect();
@@ -44,13 +44,13 @@ impl Matcher {
         Self(Kind::Ranges(ranges))
     }
 
-    /// These partitions.
+    /// Matches the given partitions.
     #[must_use]
     pub fn partitions(partitions: impl IntoIterator<Item = u32>) -> Self {
         Self::ranges(partitions.into_iter().map(|partition| partition..partition.saturating_add(1)))
     }
 
-    /// Whether this partition is one of them.
+    /// Returns whether the partition matches.
     #[must_use]
     pub fn matches(&self, partition: u32) -> bool {
         match &self.0 {
@@ -65,7 +65,7 @@ impl Matcher {
         }
     }
 
-    /// Every how many partitions one is matched, if that is what was said.
+    /// Returns the interval, if this is an interval matcher.
     #[must_use]
     pub const fn every(&self) -> Option<u32> {
         match &self.0 {
@@ -74,13 +74,13 @@ impl Matcher {
         }
     }
 
-    /// The first partitions that match, up to the next that does not; partition ids end at 2^31 - 2.
+    /// Returns the first run of consecutive matching partitions. Partition ids end at 2^31 - 2.
     #[must_use]
     pub fn first_run(&self) -> Option<Range<u32>> {
         self.runs(0..i32::MAX.unsigned_abs()).next()
     }
 
-    /// How many partitions match below each of these ends, which ascend: in topics of so many partitions, that is.
+    /// Returns the number of matching partitions for each partition count in `ends`, which must be ascending.
     #[must_use]
     pub fn counts_below(&self, ends: &[u32]) -> Vec<u32> {
         let mut counts = Vec::with_capacity(ends.len());
@@ -101,7 +101,7 @@ impl Matcher {
         counts
     }
 
-    /// The partition that matches with this many matching ones before it, if there is one.
+    /// Returns the matching partition at this zero-based index, if any.
     ///
     /// ```
     /// use podstripe_placement::placement::Matcher;
@@ -127,7 +127,7 @@ impl Matcher {
         }
     }
 
-    /// The partition that does not match with this many such ones before it, if there is one.
+    /// Returns the non-matching partition at this zero-based index, if any.
     #[must_use]
     pub fn nth_other(&self, place: u32) -> Option<u32> {
         match &self.0 {
@@ -209,17 +209,17 @@ pub struct IsolationRule {
 }
 
 impl IsolationRule {
-    /// Whether this partition is confined to the pod.
+    /// Returns whether this partition is confined to the pod.
     #[must_use]
     pub fn matches(&self, partition: u32) -> bool {
         self.matcher.matches(partition)
     }
 }
 
-/// Rules that can stand together: no pod has two.
+/// A validated set of rules, with at most one per pod.
 ///
-/// Two rules may still match one partition. That is an error only for a topic that has the partition, and only if
-/// both pods are there.
+/// Two rules may still match one partition. That is an error only for a topic that has the partition, and only if both
+/// pods exist.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct IsolationRules(Vec<IsolationRule>);
 
@@ -227,7 +227,7 @@ impl IsolationRules {
     /// Checks the rules.
     ///
     /// # Errors
-    /// [`Error::RepeatedRule`] if a pod has two.
+    /// Returns [`Error::RepeatedRule`] if a pod has two rules.
     pub fn new(rules: Vec<IsolationRule>) -> Result<Self, Error> {
         let mut pods = BTreeSet::new();
         match rules.iter().find(|rule| !pods.insert(rule.pod.as_str())) {
@@ -236,7 +236,7 @@ impl IsolationRules {
         }
     }
 
-    /// The rules, in the order given.
+    /// Returns the rules, in the order given.
     #[must_use]
     pub fn as_slice(&self) -> &[IsolationRule] {
         &self.0

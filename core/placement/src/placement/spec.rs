@@ -15,22 +15,22 @@ use core::ops::Range;
 pub struct PlacementSpec {
     /// The id of the first partition.
     pub start: u32,
-    /// How many partitions.
+    /// The number of partitions.
     pub count: u32,
-    /// The set of brokers, as a place in [`Eligibility::sets`](super::Eligibility::sets). A replica placer is handed the
-    /// set itself and does not look at this.
+    /// The set of brokers, as an index into [`Eligibility::sets`](super::Eligibility::sets). A replica placer receives
+    /// the set itself and ignores this field.
     pub set: usize,
 }
 
 impl PlacementSpec {
-    /// The id after the last partition.
+    /// Returns the id after the last partition.
     #[must_use]
     pub const fn end(&self) -> u32 {
         self.start.saturating_add(self.count)
     }
 }
 
-/// How a topic's partitions are to be placed.
+/// The placement specs of a topic.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TopicSpecs {
     /// The id of the first partition.
@@ -53,7 +53,7 @@ impl TopicSpecs {
         }
     }
 
-    /// How many partitions there are.
+    /// Returns the number of partitions.
     #[must_use]
     pub fn partitions(&self) -> u32 {
         self.specs.iter().map(|spec| spec.count).sum()

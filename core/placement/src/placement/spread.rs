@@ -28,13 +28,13 @@ use alloc::{vec, vec::Vec};
 
 use super::{Assignment, PlacementSpec};
 
-/// What is placed together.
+/// Which partitions are placed together.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Spread {
-    /// `"controller"`: each spec by itself, as a patched controller would.
+    /// `"controller"`: each run of partitions separately, as a patched controller would.
     #[default]
     Controller,
-    /// `"grouped"`: all partitions of one set of brokers, which keeps them even inside each pod.
+    /// `"grouped"`: all partitions of one set of brokers, which keeps them balanced inside each pod.
     Grouped,
 }
 
@@ -43,7 +43,7 @@ impl Spread {
     pub const NAMES: [(&'static str, Self); 2] =
         [("controller", Self::Controller), ("grouped", Self::Grouped)];
 
-    /// The name in requests and answers.
+    /// Returns the name in requests and results.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {

@@ -30,7 +30,7 @@
 use super::{Assignment, PlacementSpec, PlacerError, ReplicaPlacer, rack_list::RackList};
 use crate::{cluster::BrokerSet, java::RandomBits};
 
-/// Kafka's `StripedReplicaPlacer`. It has no state: what it needs is drawn in each call.
+/// Kafka's `StripedReplicaPlacer`. It keeps no state between calls.
 ///
 /// ```
 /// use podstripe_placement::{cluster::{Broker, BrokerOrder, Cluster}, java::JavaRandom};

@@ -17,7 +17,7 @@ use crate::{
     value::{Note, NoteCode, Value},
 };
 
-/// What [`audit()`] is asked.
+/// Request for [`audit()`].
 ///
 /// ```
 /// use podstripe::{
@@ -39,24 +39,24 @@ use crate::{
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct AuditRequest {
-    /// The brokers and the rules over them.
+    /// The brokers and isolation rules.
     pub cluster: RuledCluster,
-    /// The topics as they stand.
+    /// The current topics.
     pub current: ClusterState,
-    /// The cluster's `min.insync.replicas`, for topics that do not show their own; 1 if not given.
+    /// The `min.insync.replicas` for topics that do not show their own. Defaults to 1.
     pub min_insync_replicas: Option<u32>,
-    /// How many replicas every partition is to have; not looked at if not given.
+    /// The expected replication factor of every partition. Not checked if `None`.
     pub replication_factor: Option<usize>,
-    /// The release of Kafka that completes reassignments; the newest that is known if not given.
+    /// The Kafka release that completes reassignments. Defaults to the newest known release.
     pub kafka_version: KafkaVersion,
-    /// Whether there may be no partition, as in the output of `--unavailable-partitions` when all of them are available.
+    /// Whether to accept an input without partitions, such as `--unavailable-partitions` output from a healthy cluster.
     pub allow_empty: bool,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
 }
 
 impl AuditRequest {
-    /// A request for all that can be said without further facts.
+    /// Creates a request with default options.
     #[must_use]
     pub const fn new(cluster: RuledCluster, current: ClusterState) -> Self {
         Self {
@@ -77,11 +77,11 @@ impl AuditRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has `brokers` and `current`, which may be text or plain data, and any of `canary`, `rules`, `rackAware`,
-    /// `minInsyncReplicas`, `replicationFactor`, `kafkaVersion` and `allowEmpty`.
+    /// Requires `brokers` and `current`, which may be text or plain data, and optionally `canary`, `rules`,
+    /// `rackAware`, `minInsyncReplicas`, `replicationFactor`, `kafkaVersion` and `allowEmpty`.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let own =
             ["brokers", "current", "minInsyncReplicas", "replicationFactor", "kafkaVersion", "allowEmpty"];
@@ -118,7 +118,7 @@ impl AuditRequest {
 /// Audits a cluster.
 ///
 /// # Errors
-/// `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
+/// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
 pub fn audit(request: &AuditRequest) -> Result<Audit, Error> {
     let AuditRequest { cluster, current, .. } = request;
     if cluster.cluster.brokers().is_empty() {

@@ -14,7 +14,7 @@ use crate::{
     value::{Note, Object, Value},
 };
 
-/// What [`preflight`] is asked.
+/// Request for [`preflight`].
 ///
 /// ```
 /// use podstripe::{
@@ -35,25 +35,25 @@ use crate::{
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct PreflightRequest {
-    /// The brokers and the rules over them.
+    /// The brokers and isolation rules.
     pub cluster: RuledCluster,
-    /// Topics that there will be.
+    /// The planned topics.
     pub topics: Vec<PlannedTopic>,
-    /// The topics as they stand. One that is among [`topics`](Self::topics) too counts as that has it.
+    /// The current topics. An entry of the same name in [`topics`](Self::topics) takes precedence.
     pub current: Option<ClusterState>,
-    /// The replication factors to check. If there are none, those of the topics; if there are no topics either, 3.
+    /// The replication factors to check. Defaults to those of the topics, or to 3 if there are no topics.
     pub replication_factors: Vec<u32>,
-    /// Whether `__consumer_offsets` and `__transaction_state` are looked at even if the request does not name them, with
-    /// 50 partitions each, as Kafka makes them.
+    /// Whether to check `__consumer_offsets` and `__transaction_state` even if the request omits them, with Kafka's
+    /// default of 50 partitions each.
     pub internal_topics: bool,
-    /// Other intervals and pod sizes to show.
+    /// Alternative intervals and pod sizes to compare.
     pub what_if: Option<WhatIfChoices>,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
 }
 
 impl PreflightRequest {
-    /// A request about a cluster without topics but Kafka's own.
+    /// Creates a request for a cluster that has only internal topics.
     #[must_use]
     pub const fn new(cluster: RuledCluster) -> Self {
         Self {
@@ -75,13 +75,13 @@ impl PreflightRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has `brokers`, and may have `canary`, `rules`, `rackAware`, `topics` (`{"name", "partitions",
-    /// "replicationFactor"}` each), `current` (the topics as they stand), `replicationFactors`, `internalTopics` and
-    /// `whatIf`: `{"intervals": [10], "podSizes": [3]}`.
+    /// Requires `brokers`, and optionally `canary`, `rules`, `rackAware`, `topics`
+    /// (`{"name", "partitions", "replicationFactor"}` each), `current` (the current topics), `replicationFactors`,
+    /// `internalTopics` and `whatIf`: `{"intervals": [10], "podSizes": [3]}`.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and those of the formats, naming the field; `INVALID_PARTITIONS` and
-    /// `INVALID_REPLICATION_FACTOR` for a number that no topic can have; `INVALID_CONFIG` for a negative interval.
+    /// Returns `INVALID_REQUEST` or a format error, with the field path; `INVALID_PARTITIONS` and
+    /// `INVALID_REPLICATION_FACTOR` for an invalid count; `INVALID_CONFIG` for a negative interval.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let own = ["brokers", "topics", "current", "replicationFactors", "internalTopics", "whatIf"];
         requested(request, "a preflight request", &[&own, &RULES], |object| {
@@ -134,10 +134,10 @@ fn factors_from(object: &Object<'_>) -> Result<Vec<u32>, Error> {
     Ok(factors)
 }
 
-/// Looks ahead.
+/// Predicts problems with topic creation and canary deployments.
 ///
 /// # Errors
-/// None yet; it gives a result as every call does.
+/// Currently never fails. Returns a `Result` for consistency with other calls.
 pub fn preflight(request: &PreflightRequest) -> Result<Preflight, Error> {
     let RuledCluster { cluster, rules, rack_aware } = &request.cluster;
     let mut topics = request.topics.clone();

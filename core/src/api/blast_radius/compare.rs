@@ -41,12 +41,12 @@ const MOST_CHOICES: usize = 1_000;
 impl CompareRequest {
     /// Reads a request from plain data.
     ///
-    /// It has `current` and `choices`: `{"interval", "podSize", "replicationFactor", "seed", "bestOf", "spread", "plan"}` each, of
-    /// which only the interval is needed. It may have `brokers` and `logDirs`, which are otherwise taken from `current` if that
-    /// shows them; `pod`, `rackAware`, `internalTopics`, `minInsyncReplicas` and `kafkaVersion`.
+    /// Requires `current` and `choices`: `{"interval", "podSize", "replicationFactor", "seed", "bestOf", "spread",
+    /// "plan"}` each, of which only the interval is needed. Accepts `brokers` and `logDirs`, which are otherwise taken
+    /// from `current` if that shows them; `pod`, `rackAware`, `internalTopics`, `minInsyncReplicas` and `kafkaVersion`.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(request, "a compare request", &[&KNOWN], |object| {
             let mut notes = Vec::new();

@@ -21,7 +21,7 @@ use crate::{
     value::{Field, Note, Value},
 };
 
-/// What [`blast_radius`] is asked.
+/// Request for [`blast_radius`].
 ///
 /// ```
 /// use podstripe::{
@@ -45,29 +45,28 @@ use crate::{
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct BlastRadiusRequest {
-    /// The topics as they stand.
+    /// The current topics.
     pub current: ClusterState,
-    /// The brokers with their pods and racks, without which neither is known, and the rules, which only
-    /// the listed partitions speak of.
+    /// The brokers, which supply pods and racks, and the rules, which affect only the listed partitions.
     pub cluster: RuledCluster,
-    /// The brokers to ask about, besides every pod and every rack.
+    /// The brokers to analyse, in addition to every pod and every rack.
     pub failing: Option<Failing>,
-    /// The cluster's `min.insync.replicas`, for topics that do not show their own; 1 if not given.
+    /// The `min.insync.replicas` for topics that do not show their own. Defaults to 1.
     pub min_insync_replicas: Option<u32>,
-    /// What the brokers' log directories hold.
+    /// The contents of the brokers' log directories.
     pub log_dirs: Option<LogDirs>,
-    /// Other intervals and pod sizes to show.
+    /// Alternative intervals and pod sizes to compare.
     pub what_if: WhatIfChoices,
     /// Whether to list the condition of every partition.
     pub list_partitions: bool,
-    /// Groups whose coordinators to name.
+    /// The groups whose coordinators to report.
     pub group_ids: Vec<String>,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
 }
 
 impl BlastRadiusRequest {
-    /// A request about these topics, on brokers of which nothing is known.
+    /// Creates a request for these topics, without broker information.
     #[must_use]
     pub fn new(current: ClusterState) -> Self {
         Self {
@@ -93,13 +92,13 @@ impl BlastRadiusRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has `current`, and may have `brokers`, one of `pod`, `rack` and `brokerIds`, `minInsyncReplicas`, `logDirs`
-    /// (the output of `kafka-log-dirs`), `groupIds`, `listPartitions` and `whatIf`:
-    /// `{"intervals": [10], "podSizes": [3]}`. What brokers reach depends on where replicas are and on no rule: `canary` and
-    /// `rules` only say which pod each listed partition is confined to.
+    /// Requires `current`, and optionally `brokers`, one of `pod`, `rack` and `brokerIds`, `minInsyncReplicas`,
+    /// `logDirs` (the output of `kafka-log-dirs`), `groupIds`, `listPartitions` and `whatIf`:
+    /// `{"intervals": [10], "podSizes": [3]}`. The blast radius depends only on replica locations: `canary` and `rules`
+    /// only determine which pod each listed partition is confined to.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(request, "a blast radius request", &[&KNOWN, &RULES], |object| {
             let mut notes = Vec::new();
@@ -153,12 +152,12 @@ fn group_id(field: Field<'_>) -> Result<String, Error> {
     field.text("the group's id", MAX_NAME_BYTES).map(Into::into)
 }
 
-/// Counts what brokers reach.
+/// Counts the partitions that a set of brokers can affect.
 ///
 /// # Errors
-/// `INVALID_REQUEST` for a pod or rack that no broker declares, saying which are there; `BROKER_ID_NOT_REGISTERED` for an
-/// id that is neither of the cluster nor has a replica; `CONFLICTING_POD_RULES` for listed partitions; for groups, those of
-/// [`group_coordinators`](analysis::group_coordinators).
+/// Returns `INVALID_REQUEST` for a pod or rack that no broker declares, listing the valid ones;
+/// `BROKER_ID_NOT_REGISTERED` for an id that is not in the cluster and has no replicas; `CONFLICTING_POD_RULES` for
+/// listed partitions; for groups, those of [`group_coordinators`](analysis::group_coordinators).
 pub fn blast_radius(request: &BlastRadiusRequest) -> Result<BlastRadius, Error> {
     let BlastRadiusRequest { current, cluster: ruled, failing, .. } = request;
     let cluster = &ruled.cluster;

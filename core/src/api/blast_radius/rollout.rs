@@ -20,7 +20,7 @@ use crate::{
     value::{Note, NoteCode, Object, Value, quoted},
 };
 
-/// What [`rollout()`] is asked.
+/// Request for [`rollout()`].
 ///
 /// ```
 /// use podstripe::{
@@ -41,13 +41,13 @@ use crate::{
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct RolloutRequest {
-    /// The brokers and the rules over them.
+    /// The brokers and isolation rules.
     pub cluster: RuledCluster,
-    /// The topics as they stand.
+    /// The current topics.
     pub current: ClusterState,
-    /// What is asked of the order.
+    /// Constraints on the restart order.
     pub options: RolloutOptions,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
     /// The controller quorum. It is not checked if this is `None`.
     pub quorum: Option<Quorum>,
@@ -56,7 +56,7 @@ pub struct RolloutRequest {
 }
 
 impl RolloutRequest {
-    /// A request for the order with the fewest steps.
+    /// Creates a request for the order with the fewest steps.
     #[must_use]
     pub fn new(cluster: RuledCluster, current: ClusterState) -> Self {
         Self {
@@ -80,12 +80,12 @@ impl RolloutRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has `brokers` and `current`, which may be text or plain data, and any of `canary`, `rules`, `rackAware`,
-    /// `minInsyncReplicas`, `rule` (`exact` or `strict`), `margin`, `atOnce`, `podOrder`, `controller`, `voters` and
-    /// `allowDowntime`.
+    /// Requires `brokers` and `current`, which may be text or plain data, and optionally `canary`, `rules`,
+    /// `rackAware`, `minInsyncReplicas`, `rule` (`exact` or `strict`), `margin`, `atOnce`, `podOrder`, `controller`,
+    /// `voters` and `allowDowntime`.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let own = [
             "brokers",
@@ -140,10 +140,10 @@ fn pods_from(object: &Object<'_>, cluster: &RuledCluster) -> Result<Option<Vec<S
     field.list("pods", MAX_BROKERS)?.map(name).collect::<Result<_, Error>>().map(Some)
 }
 
-/// Puts the brokers of a cluster in order.
+/// Computes a restart order for the brokers of a cluster.
 ///
 /// # Errors
-/// `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
+/// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
 pub fn rollout(request: &RolloutRequest) -> Result<Rollout, Error> {
     let RolloutRequest { cluster, current, options, notes, quorum, allow_downtime } = request;
     if cluster.cluster.brokers().is_empty() {

@@ -24,7 +24,7 @@ use crate::{
     value::{Field, Note, Object, Top, Value, brief, opens_json},
 };
 
-/// What [`assign_partitions()`] is asked.
+/// Request for [`assign_partitions()`].
 ///
 /// ```
 /// use podstripe::{
@@ -47,18 +47,18 @@ pub struct AssignPartitionsRequest {
     pub members: Vec<Member>,
     /// The topics.
     pub topics: Vec<GroupTopic>,
-    /// Which of the coordinator's assignors assigns.
+    /// The server-side assignor to use.
     pub assignor: Assignor,
-    /// Which partitions are canary partitions. The pod does not matter.
+    /// The rule that selects canary partitions. Its pod is ignored.
     pub canary: CanarySpec,
     /// Which members are canaries.
     pub canary_members: CanaryMembers,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
 }
 
 impl AssignPartitionsRequest {
-    /// A request without a canary.
+    /// Creates a request without a canary.
     #[must_use]
     pub fn new(members: Vec<Member>, topics: Vec<GroupTopic>) -> Self {
         Self { members, topics, ..Self::default() }
@@ -70,12 +70,13 @@ impl AssignPartitionsRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has `members`, a list or what `kafka-consumer-groups --describe --members --verbose` prints, and either `topics`,
-    /// `[{name, partitions, topicId}]`, or `current`, the topics as they stand. It may have `assignor`, `canary`,
-    /// `canaryClientIds`, which are prefixes, and `canaryInstanceIds`.
+    /// Requires `members` (a list, or the output of `kafka-consumer-groups --describe --members --verbose`) and either
+    /// `topics` (`[{name, partitions, topicId}]`) or `current`. Accepts `assignor`, `canary`, `canaryClientIds`
+    /// (prefixes) and `canaryInstanceIds`.
     ///
     /// # Errors
-    /// `INVALID_REQUEST`, `UNKNOWN_TOPIC_OR_PARTITION` for what a member holds, and those of the formats, naming the field.
+    /// Returns `INVALID_REQUEST`, `UNKNOWN_TOPIC_OR_PARTITION` for a member's partitions, or a format error, with the
+    /// field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let known =
             ["members", "topics", "current", "assignor", "canary", "canaryClientIds", "canaryInstanceIds"];
@@ -202,7 +203,7 @@ fn members_from(
     Ok(members)
 }
 
-/// Assigns partitions as the group coordinator would, canary members kept to canary partitions.
+/// Assigns partitions as the group coordinator would, restricting canary members to canary partitions.
 #[must_use]
 pub fn assign_partitions(request: &AssignPartitionsRequest) -> Assigned {
     let AssignPartitionsRequest { members, topics, assignor, canary, canary_members, notes } = request;

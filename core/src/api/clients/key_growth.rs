@@ -10,20 +10,20 @@ use crate::{
     value::Value,
 };
 
-/// What [`key_growth()`] is asked.
+/// Request for [`key_growth()`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct KeyGrowthRequest {
-    /// How many partitions the topic has.
+    /// The current partition count.
     pub partitions: u32,
-    /// How many it is to have.
+    /// The new partition count.
     pub total_partitions: u32,
-    /// Which of them are canary partitions. The pod does not matter.
+    /// The rule that selects canary partitions. Its pod is ignored.
     pub canary: CanarySpec,
 }
 
 impl KeyGrowthRequest {
-    /// A request without a canary.
+    /// Creates a request without a canary.
     #[must_use]
     pub fn new(partitions: u32, total_partitions: u32) -> Self {
         Self { partitions, total_partitions, canary: CanarySpec::default() }
@@ -34,7 +34,7 @@ impl KeyGrowthRequest {
     /// Reads a request from plain data: `{partitions, totalPartitions, canary}`.
     ///
     /// # Errors
-    /// `INVALID_REQUEST`, `INVALID_PARTITIONS`, `INVALID_CONFIG`, naming the field.
+    /// Returns `INVALID_REQUEST`, `INVALID_PARTITIONS`, `INVALID_CONFIG`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let known = ["partitions", "totalPartitions", "canary"];
         requested(request, "a key growth request", &[&known], |object| {
@@ -52,7 +52,7 @@ impl KeyGrowthRequest {
     }
 }
 
-/// Says how many keys change their partition when a topic grows, with the canary rule and without.
+/// Returns the share of keys that change partition when a topic grows, with and without the canary rule.
 #[must_use]
 pub fn key_growth(request: &KeyGrowthRequest) -> KeyGrowth {
     client::key_growth(request.partitions, request.total_partitions, &request.canary)

@@ -14,7 +14,7 @@ use crate::{
     value::{Note, Value},
 };
 
-/// What [`partition_for()`] is asked.
+/// Request for [`partition_for()`].
 ///
 /// ```
 /// use podstripe::{api::{PartitionForRequest, partition_for}, client::{PartitionSet, Partitioner, Traffic}, placement::CanarySpec};
@@ -32,18 +32,18 @@ pub struct PartitionForRequest {
     pub partitioner: Partitioner,
     /// The keys of the records, in order. `None`: a record without a key.
     pub keys: Vec<Option<Vec<u8>>>,
-    /// The bytes of each record, as far as they are known. They count for records without a key.
+    /// The size of each record in bytes, where known. Used for records without a key.
     pub sizes: Vec<u32>,
-    /// Random numbers: each time that records without a key go on to another partition, the next one picks it.
+    /// Random numbers. One is consumed each time records without a key switch partition.
     pub random: Vec<i32>,
-    /// The partitions that have a leader. `None` if that is not known: then all may be picked.
+    /// The partitions that have a leader. If `None`, any partition may be chosen.
     pub available: Option<Vec<i32>>,
-    /// What there is to say of the topic; the answer repeats it.
+    /// Notes about the topic, copied to the result.
     pub notes: Vec<Note>,
 }
 
 impl PartitionForRequest {
-    /// A request about these keys.
+    /// Creates a request for these keys.
     #[must_use]
     pub const fn new(partitioner: Partitioner, keys: Vec<Option<Vec<u8>>>) -> Self {
         Self { partitioner, keys, sizes: Vec::new(), random: Vec::new(), available: None, notes: Vec::new() }
@@ -51,11 +51,11 @@ impl PartitionForRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has `partitions` and `keys`: texts, lists of bytes, and null for a record without a key. It may have `canary`,
-    /// `traffic`, `batchSize`, `hash`, `preserveKeys`, `sizes`, `random` and `available`.
+    /// Requires `partitions` and `keys`: strings, lists of bytes, and null for a record without a key. Accepts
+    /// `canary`, `traffic`, `batchSize`, `hash`, `preserveKeys`, `sizes`, `random` and `available`.
     ///
     /// # Errors
-    /// `INVALID_REQUEST`, `INVALID_PARTITIONS`, `INVALID_CONFIG`, `LIMIT_EXCEEDED`, naming the field.
+    /// Returns `INVALID_REQUEST`, `INVALID_PARTITIONS`, `INVALID_CONFIG`, `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let own = ["keys", "sizes", "random", "available"];
         requested(request, "a partition-for request", &[&PRODUCER, &own], |object| {
@@ -76,25 +76,25 @@ impl PartitionForRequest {
     }
 }
 
-/// Where records go, and where they would go without the canary rule.
+/// The partition of each record, with and without the canary rule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct KeyPartitions {
-    /// The partitions that the traffic uses, of all that the topic has.
+    /// The share of the topic's partitions that the traffic uses.
     pub used: Share,
-    /// The partition of each record. `None` for one without a key if the random number that picks it is not given.
+    /// The partition of each record, or `None` for a record without a key if no random number is left.
     pub partitions: Vec<Option<u32>>,
-    /// The partition of each key if the producer knew of no canary. `None` for a record without a key.
+    /// The partition of each record without the canary rule, or `None` for a record without a key.
     pub without_rule: Vec<Option<u32>>,
-    /// Whether all clients share the topic.
+    /// Notes on whether canary traffic and other traffic share partitions.
     pub notes: Vec<Note>,
-    /// The share of all keys that change partition when a producer with this hash adopts the partitioner.
+    /// The share of all keys that change partition when a producer with the same hash adopts the partitioner.
     pub moved: Share,
 }
 
-/// Says which partitions records go to.
+/// Returns the partition of each record.
 #[must_use]
 pub fn partition_for(request: PartitionForRequest) -> KeyPartitions {
     let PartitionForRequest { mut partitioner, keys, sizes, random, available, notes } = request;

@@ -15,11 +15,11 @@ use crate::{
 pub(crate) const PRODUCER: [&str; 6] =
     ["partitions", "canary", "traffic", "batchSize", "hash", "preserveKeys"];
 
-/// Makes a partitioner for one topic from `{topic, partitions, canary, traffic, batchSize, hash, preserveKeys}`.
+/// Creates a partitioner for one topic from `{topic, partitions, canary, traffic, batchSize, hash, preserveKeys}`.
 /// Errors name the topic, if it is given.
 ///
-/// Plug-ins of Kafka's clients keep it for as long as the topic has so many partitions: plain data for every record would
-/// take longer than all the rest.
+/// Client plug-ins reuse it until the partition count changes, because parsing a request per record would dominate the
+/// cost.
 ///
 /// ```
 /// use podstripe::{api::partitioner, value::Value};
@@ -29,7 +29,7 @@ pub(crate) const PRODUCER: [&str; 6] =
 /// ```
 ///
 /// # Errors
-/// `INVALID_REQUEST`, `INVALID_PARTITIONS`, `INVALID_CONFIG`, naming the field.
+/// Returns `INVALID_REQUEST`, `INVALID_PARTITIONS`, `INVALID_CONFIG`, with the field path.
 pub fn partitioner(request: &Value) -> Result<Partitioner, Error> {
     requested(request, "a partitioner", &[&["topic"], &PRODUCER], |object| {
         let topic = object.optional_text("topic", "the topic's name", MAX_NAME_BYTES)?;
@@ -40,9 +40,9 @@ pub fn partitioner(request: &Value) -> Result<Partitioner, Error> {
     })
 }
 
-/// The partition of a producer's next record, from `{key, size, available, random}`.
+/// Returns the partition of a producer's next record, from `{key, size, available, random}`.
 ///
-/// That is [`Partitioner::next`] for those whose data has yet to be checked. `random` is a number from 0 to 2147483647.
+/// Like [`Partitioner::next`], but validates its input. `random` is a number from 0 to 2147483647.
 ///
 /// ```
 /// use podstripe::{api::{next_partition, partitioner}, value::Value};
@@ -53,7 +53,7 @@ pub fn partitioner(request: &Value) -> Result<Partitioner, Error> {
 /// ```
 ///
 /// # Errors
-/// `INVALID_REQUEST`, `UNKNOWN_TOPIC_OR_PARTITION`, `LIMIT_EXCEEDED`, naming the field.
+/// Returns `INVALID_REQUEST`, `UNKNOWN_TOPIC_OR_PARTITION`, `LIMIT_EXCEEDED`, with the field path.
 pub fn next_partition(partitioner: &mut Partitioner, record: &Value) -> Result<u32, Error> {
     requested(record, "a record", &[&["key", "size", "available", "random"]], |object| {
         let key = object.get("key")?.map(|key| key_from(&key)).transpose()?.flatten();

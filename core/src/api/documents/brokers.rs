@@ -12,20 +12,20 @@ use crate::{
     value::{ToJson as _, Value, quoted},
 };
 
-/// The texts that describe a cluster.
+/// Request for [`read_brokers`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct BrokersRequest<'a> {
     /// The brokers: see [`parse_brokers`].
     pub brokers: Cow<'a, str>,
-    /// Which broker has which rack: see [`parse_name_map`].
+    /// The rack of each broker: see [`parse_name_map`].
     pub racks: Option<Cow<'a, str>>,
-    /// Which broker has which pod.
+    /// The pod of each broker.
     pub pods: Option<Cow<'a, str>>,
 }
 
 impl<'a> BrokersRequest<'a> {
-    /// A request for what one text says.
+    /// Creates a request without rack or pod maps.
     #[must_use]
     pub const fn new(brokers: &'a str) -> Self {
         Self { brokers: Cow::Borrowed(brokers), racks: None, pods: None }
@@ -34,11 +34,11 @@ impl<'a> BrokersRequest<'a> {
     setter!(fn with_racks, racks: impl Into<Option<&'a str>> => racks.into().map(Cow::Borrowed));
     setter!(fn with_pods, pods: impl Into<Option<&'a str>> => pods.into().map(Cow::Borrowed));
 
-    /// Reads a request from plain data: the brokers, and the options `racks` and `pods`, which may be null. Each is text,
-    /// or what its JSON would hold.
+    /// Reads a request from plain data: the brokers, and the options `racks` and `pods`, which may be null. Each is
+    /// text, or the equivalent plain data.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and `LIMIT_EXCEEDED`, naming the field.
+    /// Returns `INVALID_REQUEST` and `LIMIT_EXCEEDED`, with the field path.
     pub fn from_values(brokers: &'a Value, options: &'a Value) -> Result<Self, Error> {
         let brokers = text_or_json("brokers", "the brokers", brokers)?;
         if options.is_null() {
@@ -77,8 +77,8 @@ fn text_or_json<'a>(name: &str, what: &str, argument: &'a Value) -> Result<Cow<'
 /// ```
 ///
 /// # Errors
-/// Those of the formats; `BROKER_ID_NOT_REGISTERED` if a map names a broker that a complete listing lacks; `INVALID_REQUEST` if a map
-/// and the brokers' text give a broker different names.
+/// Returns a format error; `BROKER_ID_NOT_REGISTERED` if a map names a broker that a complete listing lacks;
+/// `INVALID_REQUEST` if a map and the broker input disagree.
 pub fn read_brokers(request: &BrokersRequest<'_>) -> Result<BrokersText, Error> {
     let mut read = parse_brokers("brokers", &request.brokers)?;
     let BrokersText { brokers, notes } = &mut read;

@@ -21,24 +21,24 @@ use crate::{
     value::{Note, Object, Value},
 };
 
-/// What [`parse()`] is asked.
+/// Request for [`parse()`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ParseRequest<'a> {
-    /// The text.
+    /// The input.
     pub text: &'a str,
-    /// What kind of text it is; it is looked at to find out if this is not given.
+    /// The input format. Detected if `None`.
     pub format: Option<Format>,
-    /// Which of two plans is meant; both if none is named.
+    /// Which of two plans to read. Both are read if `None`.
     pub half: Option<Half>,
-    /// The topics that are asked for.
+    /// The topics to read.
     pub topics: TopicFilter,
 }
 
 const KNOWN: [&str; 5] = ["text", "format", "half", "topics", "internalTopics"];
 
 impl<'a> ParseRequest<'a> {
-    /// A request for whatever the text holds.
+    /// Creates a request to read the whole input.
     #[must_use]
     pub const fn new(text: &'a str) -> Self {
         Self { text, format: None, half: None, topics: TopicFilter::ALL }
@@ -48,10 +48,10 @@ impl<'a> ParseRequest<'a> {
     setter!(const fn with_half, half: Some(Half));
     setter!(fn with_topics, topics: TopicFilter);
 
-    /// Reads a request from plain data: `text`, and any of `format`, `half`, `topics` and `internalTopics`.
+    /// Reads a request from plain data: `text`, and optionally `format`, `half`, `topics` and `internalTopics`.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and `LIMIT_EXCEEDED`, naming the field.
+    /// Returns `INVALID_REQUEST` and `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &'a Value) -> Result<Self, Error> {
         requested(request, "a parse request", &[&KNOWN], |object| Self::read(&object, request))
     }
@@ -71,7 +71,7 @@ impl<'a> ParseRequest<'a> {
     }
 }
 
-/// Reads a text.
+/// Parses an input in any supported format.
 ///
 /// ```
 /// use podstripe::{
@@ -85,7 +85,7 @@ impl<'a> ParseRequest<'a> {
 /// ```
 ///
 /// # Errors
-/// Those of [`read_document`].
+/// Returns the errors of [`read_document`].
 pub fn parse(request: &ParseRequest<'_>) -> Result<Document, Error> {
     let mut document = read_document("text", request.text, request.format, request.half)?;
     if request.topics != TopicFilter::ALL {
@@ -95,20 +95,20 @@ pub fn parse(request: &ParseRequest<'_>) -> Result<Document, Error> {
     Ok(document)
 }
 
-/// What [`convert()`] is asked.
+/// Request for [`convert()`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct ConvertRequest<'a> {
-    /// The text, and what is known of it.
+    /// The input and its parse options.
     pub from: ParseRequest<'a>,
     /// The format to write.
     pub to: Format,
-    /// The topic to write, if it is not to be all of them; or the name of the one topic that the text does not name.
+    /// The only topic to write, or the topic name for an input that has none.
     pub topic: Option<&'a str>,
 }
 
 impl<'a> ConvertRequest<'a> {
-    /// A request to write what a text holds in another format.
+    /// Creates a request to convert an input to another format.
     #[must_use]
     pub const fn new(from: ParseRequest<'a>, to: Format) -> Self {
         Self { from, to, topic: None }
@@ -116,10 +116,11 @@ impl<'a> ConvertRequest<'a> {
 
     setter!(const fn with_topic, topic: Some(&'a str));
 
-    /// Reads a request from plain data: `text` and `to`, and any of `format`, `half`, `topics`, `internalTopics` and `topic`.
+    /// Reads a request from plain data: `text` and `to`, and optionally `format`, `half`, `topics`, `internalTopics`
+    /// and `topic`.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and `LIMIT_EXCEEDED`, naming the field.
+    /// Returns `INVALID_REQUEST` and `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &'a Value) -> Result<Self, Error> {
         requested(request, "a convert request", &[&KNOWN, &["to", "topic"]], |object| {
             let writable: Vec<(&str, Format)> = Format::writable().collect();
@@ -130,10 +131,10 @@ impl<'a> ConvertRequest<'a> {
     }
 }
 
-/// Reads a text and writes it in another format.
+/// Converts an input to another format.
 ///
 /// # Errors
-/// Those of [`read_document`], [`Content::of_topics`] and [`Content::write`].
+/// Returns the errors of [`read_document`], [`Content::of_topics`] and [`Content::write`].
 pub fn convert(request: &ConvertRequest<'_>) -> Result<String, Error> {
     let mut content = parse(&request.from)?.content;
     if let Some(topic) = request.topic {

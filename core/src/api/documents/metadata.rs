@@ -11,19 +11,19 @@ use crate::{
     value::Note,
 };
 
-/// What `kcat -L -J` shows of a cluster.
+/// Cluster metadata from `kcat -L -J`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Metadata {
-    /// The brokers, of unknown rack.
+    /// The brokers. Their racks are unknown.
     #[serde(serialize_with = "as_brokers")]
     #[cfg_attr(feature = "schema", schemars(with = "crate::state::BrokerList<'static>"))]
     pub brokers: Vec<Broker>,
-    /// The topics, in the text's order, each with its partitions' leaders, replicas and ISR.
+    /// The topics, in input order, each with its partitions' leaders, replicas and ISR.
     pub topics: Vec<TopicState>,
-    /// What to know about the reading.
+    /// Notes about the input.
     pub notes: Vec<Note>,
 }
 

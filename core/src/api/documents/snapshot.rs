@@ -17,18 +17,18 @@ use crate::{
     value::{Object, Value},
 };
 
-/// What [`snapshot()`] is asked.
+/// Request for [`snapshot()`].
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct SnapshotRequest {
-    /// What was read.
+    /// The cluster state that was read.
     pub read: Snapshot,
-    /// Whether names are replaced.
+    /// Whether to redact names.
     pub redact: bool,
 }
 
 impl SnapshotRequest {
-    /// A request for what was read.
+    /// Creates a request for the given cluster state.
     #[must_use]
     pub const fn new(read: Snapshot) -> Self {
         Self { read, redact: false }
@@ -36,26 +36,27 @@ impl SnapshotRequest {
 
     setter!(const fn with_redact, redact: bool);
 
-    /// Reads a request from plain data: `redact`, and either a `snapshot` as text or any of these, as clients give them.
+    /// Reads a request from plain data: `redact`, and either a `snapshot` as text or any of these, as clients return
+    /// them.
     ///
     /// | field | what |
     /// |---|---|
     /// | `clusterId`, `brokers` | the cluster's id and its brokers |
-    /// | `metadataVersion` | the newest `metadata.version` that a broker supports, which tells its release |
+    /// | `metadataVersion` | the newest `metadata.version` that a broker supports, which identifies its release |
     /// | `kafkaVersion` | the release, for brokers without a `metadata.version` |
     /// | `quorum` | the metadata partition of a `DescribeQuorum` response |
     /// | `disks`, `throttles` | capacities and broker throttles, in the form that a snapshot stores |
     /// | `topics` | topics with their partitions |
-    /// | `topicNames` | the names of all topics, those that may not be described too |
+    /// | `topicNames` | the names of all topics, including those that the user may not describe |
     /// | `configs` | configs by topic and name |
-    /// | `reassignments` | the partitions in reassignment: `{topic, partition, adding, removing}` |
+    /// | `reassignments` | the partitions being reassigned: `{topic, partition, adding, removing}` |
     /// | `logDirs` | the brokers' log directories |
-    /// | `emptyLogDirs` | the same without replicas: only whether they are cordoned |
+    /// | `emptyLogDirs` | log directories without replicas, to detect cordoned brokers |
     /// | `groups` | groups with the topics that they read |
     /// | `unknown` | what could not be read: `{what, why}` |
     ///
     /// # Errors
-    /// `INVALID_REQUEST`, naming the field, and those of a snapshot's reader.
+    /// Returns `INVALID_REQUEST` with the field path, or an error from parsing the snapshot.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let known = [
             "snapshot",
@@ -239,7 +240,7 @@ fn left_out(state: &mut ClusterState, object: &Object<'_>) -> Result<Vec<Unknown
     Ok(missing.iter().map(|(what, names)| Unknown { what: *what, why: why(names) }).collect())
 }
 
-/// Writes what was read as one document: see [`snapshot_json`].
+/// Writes the cluster state as one document: see [`snapshot_json`].
 #[must_use]
 pub fn snapshot(request: &SnapshotRequest) -> String {
     if request.redact { snapshot_json(&request.read.redacted()) } else { snapshot_json(&request.read) }

@@ -15,22 +15,22 @@ use crate::{
     value::{Note, NoteCode, Value},
 };
 
-/// What [`topic_hashes()`] is asked.
+/// Request for [`topic_hashes()`].
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct TopicHashesRequest {
     /// The brokers with their racks.
     pub cluster: Cluster,
-    /// The topics as they stand, with their ids.
+    /// The current topics, with their ids.
     pub current: ClusterState,
     /// The groups that are subscribed to them.
     pub groups: Vec<Group>,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
 }
 
 impl TopicHashesRequest {
-    /// A request without groups.
+    /// Creates a request without groups.
     #[must_use]
     pub const fn new(cluster: Cluster, current: ClusterState) -> Self {
         Self { cluster, current, groups: Vec::new(), notes: Vec::new() }
@@ -40,11 +40,11 @@ impl TopicHashesRequest {
 
     /// Reads a request from plain data.
     ///
-    /// `brokers` give the racks, `current` the topics with their ids, `groups` are `{id, topics}`; what `impact` reads
-    /// besides of a group plays no part.
+    /// `brokers` supplies the racks, and `current` the topics and their ids. `groups` are `{id, topics}`; the other
+    /// group fields of `impact` are ignored.
     ///
     /// # Errors
-    /// Those of the formats, naming the field.
+    /// Returns a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(request, "a topic hashes request", &[&["brokers", "current", "groups"]], |object| {
             let mut notes = Vec::new();
@@ -60,10 +60,10 @@ impl TopicHashesRequest {
 
 /// Hashes topics, and the groups that are subscribed to them.
 ///
-/// One whose id is not known has no hash, nor has a group with such a topic; a note says so.
+/// A topic with an unknown id has no hash, nor does a group subscribed to it. A note reports this.
 ///
 /// # Errors
-/// `PARTITION_IDS_NOT_CONTIGUOUS` for a topic of which partitions are not shown; `LIMIT_EXCEEDED` if racks are too long
+/// Returns `PARTITION_IDS_NOT_CONTIGUOUS` for a topic with missing partitions; `LIMIT_EXCEEDED` if racks are too long
 /// to be hashed for each replica.
 pub fn topic_hashes(request: &TopicHashesRequest) -> Result<TopicHashes, Error> {
     let TopicHashesRequest { cluster, current, groups, notes } = request;

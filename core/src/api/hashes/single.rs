@@ -17,7 +17,7 @@ use crate::{
     value::{Decimal, Field, Value, quoted},
 };
 
-/// A hash alone.
+/// A topic hash or group hash.
 ///
 /// ```json
 /// {"hash": "-1311533173946490848", "hex": "edcc7f86efc76020"}
@@ -27,9 +27,9 @@ use crate::{
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct HashAnswer {
-    /// The number that Kafka has.
+    /// The hash as Kafka stores it: a signed 64-bit integer.
     pub hash: Decimal,
-    /// The same in hexadecimal.
+    /// The hash as 16 hexadecimal digits.
     pub hex: String,
 }
 
@@ -39,7 +39,7 @@ impl From<i64> for HashAnswer {
     }
 }
 
-/// What [`topic_hash()`] is asked.
+/// Request for [`topic_hash()`].
 ///
 /// ```
 /// use podstripe::{api::{TopicHashRequest, topic_hash}, state::TopicId};
@@ -54,15 +54,14 @@ impl From<i64> for HashAnswer {
 pub struct TopicHashRequest {
     /// The topic's id.
     pub topic_id: TopicId,
-    /// Its name.
+    /// The topic name.
     pub name: String,
-    /// The racks of the replicas of each partition, by its id; none is a replica whose broker has no rack or is not
-    /// registered.
+    /// The rack of each replica, indexed by partition id. `None` if the broker has no rack or is not registered.
     pub partition_racks: Vec<Vec<Option<String>>>,
 }
 
 impl TopicHashRequest {
-    /// A request for the hash of this topic.
+    /// Creates a request for the hash of this topic.
     #[must_use]
     pub fn new(
         topic_id: TopicId,
@@ -75,7 +74,7 @@ impl TopicHashRequest {
     /// Reads a request from plain data: `topicId`, `name` and `partitionRacks`, in which null stands for no rack.
     ///
     /// # Errors
-    /// `INVALID_REQUEST`, `INVALID_TOPIC_EXCEPTION`, `LIMIT_EXCEEDED`, naming the field.
+    /// Returns `INVALID_REQUEST`, `INVALID_TOPIC_EXCEPTION`, `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(request, "a topic hash request", &[&["topicId", "name", "partitionRacks"]], |object| {
             let id = topic_id_from(&object.required("topicId", "the topic's id")?)?;
@@ -99,7 +98,7 @@ fn racks_from(field: &Field<'_>) -> Result<Vec<Option<String>>, Error> {
     field.list("racks", i16::MAX.unsigned_abs().into())?.map(rack).collect()
 }
 
-/// The hash of one topic, from the racks of its replicas.
+/// Returns the hash of one topic, from the racks of its replicas.
 #[must_use]
 pub fn topic_hash(request: &TopicHashRequest) -> HashAnswer {
     let partitions = request.partition_racks.iter();
@@ -108,7 +107,7 @@ pub fn topic_hash(request: &TopicHashRequest) -> HashAnswer {
     analysis::topic_hash(request.topic_id, &request.name, &racks).into()
 }
 
-/// What [`group_hash()`] is asked.
+/// Request for [`group_hash()`].
 ///
 /// ```
 /// use podstripe::api::{GroupHashRequest, group_hash};
@@ -119,21 +118,21 @@ pub fn topic_hash(request: &TopicHashRequest) -> HashAnswer {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct GroupHashRequest {
-    /// The hashes of the topics that it is subscribed to, by name. Topics that are not there are left out, as by Kafka.
+    /// The hashes of the subscribed topics, by name. As in Kafka, topics that do not exist are omitted.
     pub topic_hashes: BTreeMap<String, i64>,
 }
 
 impl GroupHashRequest {
-    /// A request for the hash over these.
+    /// Creates a request from topic hashes.
     #[must_use]
     pub const fn new(topic_hashes: BTreeMap<String, i64>) -> Self {
         Self { topic_hashes }
     }
 
-    /// Reads a request from plain data: `topicHashes` by name, and `missingTopics`, which play no part.
+    /// Reads a request from plain data: `topicHashes` by name, and `missingTopics`, which are ignored.
     ///
     /// # Errors
-    /// `INVALID_REQUEST`, `INVALID_TOPIC_EXCEPTION`, `LIMIT_EXCEEDED`, naming the field.
+    /// Returns `INVALID_REQUEST`, `INVALID_TOPIC_EXCEPTION`, `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(request, "a group hash request", &[&["topicHashes", "missingTopics"]], |object| {
             let field = object.required("topicHashes", "the hashes of topics by name")?;
@@ -156,7 +155,7 @@ impl GroupHashRequest {
     }
 }
 
-/// The hash of a group, from those of the topics it is subscribed to.
+/// Returns the hash of a group, from those of the topics it is subscribed to.
 #[must_use]
 pub fn group_hash(request: &GroupHashRequest) -> HashAnswer {
     let hashes = request.topic_hashes.iter().map(|(name, hash)| (name.as_str(), *hash));

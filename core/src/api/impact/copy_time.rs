@@ -10,7 +10,7 @@ use crate::{
     value::{Field, Object, Value},
 };
 
-/// What [`copy_time()`] is asked.
+/// Request for [`copy_time()`].
 ///
 /// ```
 /// use podstripe::{analysis::CopyMove, api::{CopyTimeRequest, copy_time}, value::ToJson};
@@ -22,27 +22,27 @@ use crate::{
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct CopyTimeRequest {
-    /// The copies.
+    /// The replica moves.
     pub moves: Vec<CopyMove>,
-    /// The bounds of each broker, in bytes a second.
+    /// The rate limits of each broker, in bytes per second.
     pub rates: CopyRates,
 }
 
 impl CopyTimeRequest {
-    /// A request without bounds.
+    /// Creates a request without rate limits.
     #[must_use]
     pub const fn new(moves: Vec<CopyMove>) -> Self {
         Self { moves, rates: CopyRates { leader: None, follower: None } }
     }
 
-    /// Bounds the bytes a second that each broker sends.
+    /// Limits the bytes per second that each broker sends.
     #[must_use]
     pub const fn with_leader_rate(mut self, rate: u64) -> Self {
         self.rates.leader = Some(rate);
         self
     }
 
-    /// Bounds the bytes a second that each broker receives.
+    /// Limits the bytes per second that each broker receives.
     #[must_use]
     pub const fn with_follower_rate(mut self, rate: u64) -> Self {
         self.rates.follower = Some(rate);
@@ -51,11 +51,11 @@ impl CopyTimeRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has `moves`, `[{leader, dest, bytes, writeRate}]`, and may have `leaderRate` and `followerRate`, in bytes and
-    /// bytes a second.
+    /// Requires `moves`, `[{leader, dest, bytes, writeRate}]`, and optionally `leaderRate` and `followerRate`, in bytes
+    /// and bytes per second.
     ///
     /// # Errors
-    /// `INVALID_REQUEST`, `NEGATIVE_SIZE`, `LIMIT_EXCEEDED`, naming the field.
+    /// Returns `INVALID_REQUEST`, `NEGATIVE_SIZE`, `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(request, "a copy time request", &[&["moves", "leaderRate", "followerRate"]], |object| {
             let rates = CopyRates {
@@ -92,7 +92,7 @@ fn amount_in(object: &Object<'_>, name: &'static str) -> Result<Option<u64>, Err
     object.get(name)?.map(|field| amount(&field)).transpose()
 }
 
-/// Says how long copies take at the least.
+/// Returns a lower bound on the time to copy replicas.
 #[must_use]
 pub fn copy_time(request: &CopyTimeRequest) -> CopyTime {
     analysis::copy_time(&request.moves, request.rates)

@@ -11,7 +11,7 @@ use crate::{
     value::{Field, Object, Value},
 };
 
-/// What [`follower_start()`] is asked.
+/// Request for [`follower_start()`].
 ///
 /// ```
 /// use podstripe::{analysis::LeaderLog, api::{FollowerStartRequest, follower_start}};
@@ -37,12 +37,12 @@ pub struct FollowerStartRequest {
     pub last_tiered_enabled: bool,
     /// Whether the topic is compacted.
     pub compact: bool,
-    /// The end of the follower's own log; 0 if it is empty.
+    /// The follower's log end offset, or 0 if its log is empty.
     pub follower_log_end: i64,
 }
 
 impl FollowerStartRequest {
-    /// A request for an empty follower of a topic that is neither tiered nor compacted.
+    /// Creates a request for an empty follower of a topic that is neither tiered nor compacted.
     #[must_use]
     pub const fn new(leader: LeaderLog) -> Self {
         Self {
@@ -61,12 +61,12 @@ impl FollowerStartRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has `leader` with `logEnd` and `localBytes`, and where they differ from 0 `logStart`, from that
-    /// `localLogStart`, from -1 (none) `highestRemote`, and `segments` (`[[first offset, bytes], ...]`) if known; beside
-    /// it `remoteLogEnabled`, `lastTieredEnabled`, `compact` (false unless given) and `followerLogEnd` (0).
+    /// Requires `leader` with `logEnd` and `localBytes`, and optionally `logStart` (default 0), `localLogStart`
+    /// (default `logStart`), `highestRemote` (default -1, for none) and `segments` (`[[first offset, bytes], ...]`).
+    /// Accepts `remoteLogEnabled`, `lastTieredEnabled`, `compact` (default false) and `followerLogEnd` (default 0).
     ///
     /// # Errors
-    /// `INVALID_REQUEST`, `LIMIT_EXCEEDED`, naming the field.
+    /// Returns `INVALID_REQUEST`, `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let own = ["remoteLogEnabled", "lastTieredEnabled", "compact", "followerLogEnd", "leader"];
         requested(request, "a follower start request", &[&own], |object| {
@@ -89,11 +89,11 @@ impl FollowerStartRequest {
     }
 }
 
-/// Says where a follower starts to copy and how many bytes that is, as it is set and as it could be.
+/// Returns a follower's start offset and the bytes to copy, for the current and alternative settings.
 ///
 /// # Errors
-/// `NEGATIVE_OFFSET`, `NEGATIVE_SIZE`, `OFFSETS_OUT_OF_ORDER`, `LOCAL_START_WITHOUT_TIERING`, `REMOTE_BEYOND_LOG_END`,
-/// `LIMIT_EXCEEDED`, naming the field.
+/// Returns `NEGATIVE_OFFSET`, `NEGATIVE_SIZE`, `OFFSETS_OUT_OF_ORDER`, `LOCAL_START_WITHOUT_TIERING`,
+/// `REMOTE_BEYOND_LOG_END`, `LIMIT_EXCEEDED`, with the field path.
 pub fn follower_start(request: &FollowerStartRequest) -> Result<FollowerStart, Error> {
     let case = FollowerCase {
         remote_log_enabled: request.remote_log_enabled,

@@ -46,7 +46,7 @@ const KNOWN: &[&str] = &[
     "cancel",
 ];
 
-/// What [`impact()`] is asked.
+/// Request for [`impact()`].
 ///
 /// ```
 /// use podstripe::{
@@ -67,45 +67,45 @@ const KNOWN: &[&str] = &[
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct ImpactRequest {
-    /// The brokers and the rules over them.
+    /// The brokers and isolation rules.
     pub cluster: RuledCluster,
-    /// The topics as they stand.
+    /// The current topics.
     pub current: ClusterState,
     /// The plan.
     pub plan: Plan,
-    /// How large replicas are, and which log directories cannot be read.
+    /// Replica sizes and unreadable log directories.
     pub log_dirs: LogDirs,
-    /// What is known of leaders' logs. Bytes that are not given here are those of `log_dirs`.
+    /// The leaders' logs. Missing sizes are taken from `log_dirs`.
     pub logs: Vec<PartitionLog>,
-    /// The groups that may be woken.
+    /// The groups that may rebalance.
     pub groups: Vec<Group>,
-    /// What else happens that bumps the epochs of groups.
+    /// Other changes that bump group epochs.
     pub other_changes: Option<OtherChanges>,
-    /// The brokers whose exposure is wanted; those of pods with a rule if not given.
+    /// The brokers whose exposure to report. Defaults to those in pods that have a rule.
     pub exposed_brokers: Option<Vec<BrokerId>>,
-    /// The cluster's `min.insync.replicas`, for topics that do not show their own; 1 if not given.
+    /// The `min.insync.replicas` for topics that do not show their own. Defaults to 1.
     pub min_insync_replicas: Option<u32>,
-    /// Bytes a second, for each broker as a leader and as a follower.
+    /// The leader and follower throttle of each broker, in bytes per second.
     pub throttle: Option<NonZeroU64>,
-    /// Bytes a second, for each broker, of copies between its log directories.
+    /// The throttle for moves between a broker's log directories, in bytes per second.
     pub directory_throttle: Option<NonZeroU64>,
-    /// The release of Kafka that runs the plan; the newest that is known if not given.
+    /// The Kafka release that runs the plan. Defaults to the newest known release.
     pub kafka_version: KafkaVersion,
-    /// Whether the plan is given to `kafka-reassign-partitions --cancel`, which ends the reassignments of its partitions
-    /// and does not look at its replicas.
+    /// Whether the plan is given to `kafka-reassign-partitions --cancel`, which ends the reassignments of its
+    /// partitions and ignores its replicas.
     pub cancel: bool,
     /// Whether brokers have `follower.fetch.last.tiered.offset.enable`.
     pub last_tiered_enabled: bool,
-    /// Bytes that are free, by broker; those of other brokers are not known.
+    /// Free bytes by broker, where known.
     pub usable_bytes: BTreeMap<BrokerId, u64>,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
     /// Whether the plan was plain data, so that an error can name its row.
     has_rows: bool,
 }
 
 impl ImpactRequest {
-    /// A request for all that can be said without further facts.
+    /// Creates a request with default options.
     #[must_use]
     pub fn new(cluster: RuledCluster, current: ClusterState, plan: Plan) -> Self {
         Self {
@@ -144,16 +144,16 @@ impl ImpactRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has `brokers`, `current` and `plan`, and any of `logs`, `logDirs`, `groups`, `otherChanges`, `canary`, `rules`,
-    /// `exposedBrokers`, `minInsyncReplicas`, `throttle`, `lastTieredEnabled`, `usableBytes`, `kafkaVersion`, `cancel`. Brokers, topics, the plan
-    /// and `logDirs` may be text. A log is `{topic, partition, logStart, localLogStart, logEnd, highestRemote,
-    /// localBytes, segments: [[base, bytes]], writeRate, remote, compact}` of a partition's leader. A group is
-    /// `{id, type, topics, clientRack}`; other changes are `{partitionsAdded: [topics], topicsCreated, topicsDeleted,
-    /// groupVersionRaised}`. Bytes and offsets are 64-bit numbers, which may be text; rates are bytes a
-    /// second.
+    /// Requires `brokers`, `current` and `plan`, and optionally `logs`, `logDirs`, `groups`, `otherChanges`, `canary`,
+    /// `rules`, `exposedBrokers`, `minInsyncReplicas`, `throttle`, `lastTieredEnabled`, `usableBytes`, `kafkaVersion`,
+    /// `cancel`. Brokers, topics, the plan and `logDirs` may be text. A log is `{topic, partition, logStart,
+    /// localLogStart, logEnd, highestRemote, localBytes, segments: [[base, bytes]], writeRate, remote, compact}` of a
+    /// partition's leader. A group is `{id, type, topics, clientRack}`; other changes are `{partitionsAdded: [topics],
+    /// topicsCreated, topicsDeleted, groupVersionRaised}`. Bytes and offsets are 64-bit numbers, which may be text;
+    /// rates are bytes per second.
     ///
     /// # Errors
-    /// Those of the formats, naming the field.
+    /// Returns a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(request, "an impact request", &[KNOWN, &RULES], |object| {
             let mut notes = Vec::new();
@@ -218,12 +218,12 @@ fn usable_from(object: &Object<'_>) -> Result<BTreeMap<BrokerId, u64>, Error> {
     Ok(usable)
 }
 
-/// Says what a plan costs once it runs. Time is a lower bound.
+/// Estimates the cost of running a plan. The time is a lower bound.
 ///
 /// # Errors
-/// Those of [`follower_start`](crate::api::follower_start()) for a log; `UNKNOWN_TOPIC_OR_PARTITION`,
-/// `BROKER_ID_NOT_REGISTERED`, `REASSIGNMENT_IN_PROGRESS` and `PARTITION_IDS_NOT_CONTIGUOUS` for a plan whose cost cannot
-/// be computed; `INVALID_REQUEST` for a broker twice in a replica list; `CONFLICTING_POD_RULES`.
+/// Returns the errors of [`follower_start`](crate::api::follower_start()) for a log; `UNKNOWN_TOPIC_OR_PARTITION`,
+/// `BROKER_ID_NOT_REGISTERED`, `REASSIGNMENT_IN_PROGRESS` and `PARTITION_IDS_NOT_CONTIGUOUS` for a plan whose cost
+/// cannot be computed; `INVALID_REQUEST` for a duplicate broker in a replica list; `CONFLICTING_POD_RULES`.
 pub fn impact(request: &ImpactRequest) -> Result<Impact, Error> {
     let view = request.cluster.view();
     let rules = &request.cluster.rules;

@@ -12,10 +12,10 @@ use crate::{
 };
 
 impl ExplainRequest {
-    /// Reads a request from plain data: that of [`PlaceRequest`], which may have `resonance: {seeds}` too.
+    /// Reads a request from plain data: the fields of [`PlaceRequest`], and optionally `resonance: {seeds}`.
     ///
     /// # Errors
-    /// As [`PlaceRequest::from_value`].
+    /// Returns the errors of [`PlaceRequest::from_value`].
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(request, "an explain request", &[&PlaceRequest::known(&["resonance"])], |object| {
             let mut request = Self::new(PlaceRequest::from_object(&object, brokers_of_any_kind)?);

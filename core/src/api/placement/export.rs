@@ -13,30 +13,30 @@ use crate::{
     value::{ToJson as _, Top, Value},
 };
 
-/// The topics of a placement, `{"topics": [{"name", "startPartition", "replicas"}]}`, or the partitions of a plan,
-/// `{"partitions": [{"topic", "partition", "replicas"}]}`, as a plan for `kafka-reassign-partitions`: see
-/// [`formats::reassignment_json`]. The replicas of a topic may be one list, as `placeFlat` has them, if the topic has its
-/// `replicationFactor` too. Topics that failed are left out.
+/// Formats the topics of a placement, `{"topics": [{"name", "startPartition", "replicas"}]}`, or the partitions of a
+/// plan, `{"partitions": [{"topic", "partition", "replicas"}]}`, as a plan for `kafka-reassign-partitions`: see
+/// [`formats::reassignment_json`]. The replicas of a topic may be a flat list, as from `placeFlat`, if
+/// `replicationFactor` is set. Topics that failed are left out.
 ///
 /// # Errors
-/// `INVALID_REQUEST`, naming the field.
+/// Returns `INVALID_REQUEST`, with the field path.
 pub fn reassignment_json(placement: &Value) -> Result<String, Error> {
     Ok(formats::reassignment_json(planned(placement)?.rows()))
 }
 
-/// The same as a plan stands in answers: log directories are left out where they are not known.
+/// Formats a placement or plan as plans appear in results, omitting unknown log directories.
 ///
 /// # Errors
-/// `INVALID_REQUEST`, naming the field.
+/// Returns `INVALID_REQUEST`, with the field path.
 pub fn plan_json(placement: &Value) -> Result<String, Error> {
     Ok(planned(placement)?.to_json())
 }
 
-/// One topic of a placement or plan as the `--replica-assignment` argument of `kafka-topics`. It need not be named if it
-/// is the only one.
+/// Formats one topic of a placement or plan as the `--replica-assignment` argument of `kafka-topics`. The name is
+/// optional if there is only one topic.
 ///
 /// # Errors
-/// `INVALID_REQUEST`, naming the field.
+/// Returns `INVALID_REQUEST`, with the field path.
 pub fn replica_assignment(placement: &Value, topic: &Value) -> Result<String, Error> {
     let top = Top::new("topic", topic);
     let topic = match topic {
@@ -49,10 +49,10 @@ pub fn replica_assignment(placement: &Value, topic: &Value) -> Result<String, Er
     Ok(formats::replica_assignment(rows))
 }
 
-/// The argument of a client's call: see [`formats::client_call`].
+/// Returns the argument of a client's call: see [`formats::client_call`].
 ///
 /// # Errors
-/// `INVALID_REQUEST`, naming the field.
+/// Returns `INVALID_REQUEST`, with the field path.
 pub fn client_call(placement: &Value, client: &Value, call: &Value) -> Result<String, Error> {
     let (client, call) = (Top::new("client", client), Top::new("call", call));
     let client = client.field().text("the client's name", MAX_NAME_BYTES)?;

@@ -11,11 +11,10 @@ use crate::{
     value::Value,
 };
 
-/// A placement in two parts: what does not grow with the partitions, which serialises, and two flat lists a topic.
+/// A placement split into a serializable summary and two flat lists per topic.
 ///
-/// It serialises as [`Placement`] does, but without `load`, which is a count over the replicas, and with null for
-/// `replicas` and `specs` of each topic. A binding makes its runtime's objects of that, and then puts the lists of
-/// [`into_topics`](Self::into_topics) into their places.
+/// It serializes like [`Placement`], but without `load` and with null for each topic's `replicas` and `specs`. A
+/// binding converts the summary to objects, then inserts the lists from [`into_topics`](Self::into_topics).
 ///
 /// ```
 /// use podstripe::{api::place_flat, value::{ToJson, Value}};
@@ -31,29 +30,29 @@ use crate::{
 #[derive(Clone, Debug)]
 pub struct FlatPlacement(pub(crate) Placement);
 
-/// The long lists of a topic that was placed.
+/// The flat lists of a placed topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct FlatTopic {
-    /// The topic's place in `topics` of the placement: those that failed have no lists.
+    /// The topic's index in the placement's `topics`. Failed topics have no lists.
     pub place: usize,
     /// The replicas, row by row: `replicationFactor` of them for each partition, the preferred leader first.
     pub replicas: Vec<i32>,
-    /// The specs, row by row: of each the first partition, how many there are, and the place of their brokers in
-    /// `eligible` of the placement. JavaScript takes them as one list of 32-bit integers.
+    /// Three integers per spec: the first partition, the partition count, and an index into the placement's `eligible`.
+    /// JavaScript receives them as one list of 32-bit integers.
     pub specs: Vec<i32>,
 }
 
-/// Reads a request from plain data and places.
+/// Reads a request from plain data and places its topics.
 ///
 /// # Errors
-/// As [`PlaceRequest::from_value`] and [`place`](place()).
+/// Returns the errors of [`PlaceRequest::from_value`] and [`place`](place()).
 pub fn place_flat(request: &Value) -> Result<FlatPlacement, Error> {
     place(&PlaceRequest::from_value(request)?).map(FlatPlacement)
 }
 
 impl FlatPlacement {
-    /// The lists of the topics that were placed, in the order of the request. Nothing is copied but the specs.
+    /// Returns the lists of the placed topics, in request order. Only the specs are copied.
     #[must_use]
     pub fn into_topics(self) -> Vec<FlatTopic> {
         let topics = self.0.topics.into_iter().enumerate();

@@ -23,13 +23,13 @@ use crate::{
 impl GenerateRequest {
     /// Reads a request from plain data.
     ///
-    /// It has `brokers`, `current` and `seed`, and may have `topicsToMove`, `brokerIds`, `replicationFactor`, `logDirs`, `kafkaVersion`
-    /// and what [`PlaceRequest`] has but topics. `brokers`, `current`, `topicsToMove`, `brokerIds` and `logDirs` may be
-    /// text. With the log directories, the current assignment shows where each replica lies, as Kafka's tool shows it.
-    /// `brokerList` is a deprecated alias of `brokerIds`.
+    /// Requires `brokers`, `current` and `seed`, and optionally `topicsToMove`, `brokerIds`, `replicationFactor`,
+    /// `logDirs`, `kafkaVersion` and the fields of [`PlaceRequest`] except `topics`. `brokers`, `current`,
+    /// `topicsToMove`, `brokerIds` and `logDirs` may be text. With the log directories, the current assignment shows
+    /// each replica's directory, as in Kafka's tool. `brokerList` is a deprecated alias of `brokerIds`.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let own = [
             "brokers",

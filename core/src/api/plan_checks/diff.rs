@@ -16,7 +16,7 @@ use crate::{
     value::{Note, NoteCode, Value},
 };
 
-/// What [`diff()`] is asked.
+/// Request for [`diff()`].
 ///
 /// ```
 /// use podstripe::{
@@ -36,20 +36,20 @@ use crate::{
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct DiffRequest {
-    /// The first side.
+    /// The assignment before the change.
     pub before: StateOrPlan,
-    /// The second side. A plan beside topics as they stand leaves the partitions that it does not name as they are.
+    /// The assignment after the change. A plan compared with the current topics leaves unlisted partitions unchanged.
     pub after: StateOrPlan,
-    /// The brokers, to say whether the second side can be reached; not judged without them.
+    /// The brokers, used to check that `after` is reachable. Not checked if empty.
     pub brokers: Vec<Broker>,
-    /// The release of Kafka that runs a plan; the newest that is known if not given.
+    /// The Kafka release that runs the plan. Defaults to the newest known release.
     pub kafka_version: KafkaVersion,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
 }
 
 impl DiffRequest {
-    /// A request to compare these two.
+    /// Creates a request to compare two assignments.
     #[must_use]
     pub const fn new(before: StateOrPlan, after: StateOrPlan) -> Self {
         Self { before, after, brokers: Vec::new(), kafka_version: KafkaVersion::NEWEST, notes: Vec::new() }
@@ -59,12 +59,12 @@ impl DiffRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has `before` and `after`, each text or plain data that holds an assignment, and may have `half`: which half of
-    /// an output of `kafka-reassign-partitions --generate` the second side is; `brokers` and `kafkaVersion` to judge whether the
-    /// second side can be reached.
+    /// Requires the assignments `before` and `after`, as text or plain data. `half` selects the plan if `after` is the
+    /// output of `kafka-reassign-partitions --generate`. `brokers` and `kafkaVersion` are used to check that `after` is
+    /// reachable.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(
             request,
@@ -90,7 +90,7 @@ impl DiffRequest {
 /// Compares two assignments.
 ///
 /// # Errors
-/// None yet; it gives a result as every call does.
+/// Currently never fails. Returns a `Result` for consistency with other calls.
 pub fn diff(request: &DiffRequest) -> Result<Diff, Error> {
     let DiffRequest { before, after, brokers, kafka_version, notes } = request;
     let after_is_plan = matches!((before, after), (StateOrPlan::State(_), StateOrPlan::Plan(_)));

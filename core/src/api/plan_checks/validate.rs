@@ -22,7 +22,7 @@ use crate::{
     value::{Note, NoteCode, Object, Value},
 };
 
-/// What [`validate`] is asked. What is not given is not looked at.
+/// Request for [`validate`]. Checks that need a missing input are skipped.
 ///
 /// ```
 /// use podstripe::{
@@ -44,20 +44,20 @@ use crate::{
 pub struct ValidateRequest {
     /// The plan.
     pub plan: Plan,
-    /// The brokers and the rules over them. A cluster without brokers counts as none.
+    /// The brokers and isolation rules. A cluster without brokers is treated as `None`.
     pub cluster: Option<RuledCluster>,
-    /// The topics as they stand.
+    /// The current topics.
     pub current: Option<ClusterState>,
-    /// The cluster's `min.insync.replicas`, for topics that do not show their own; 1 if not given.
+    /// The `min.insync.replicas` for topics that do not show their own. Defaults to 1.
     pub min_insync_replicas: Option<u32>,
-    /// The release of Kafka that runs the plan; the newest that is known if not given.
+    /// The Kafka release that runs the plan. Defaults to the newest known release.
     pub kafka_version: KafkaVersion,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
 }
 
 impl ValidateRequest {
-    /// A request to check what a plan says by itself.
+    /// Creates a request to check a plan on its own.
     #[must_use]
     pub const fn new(plan: Plan) -> Self {
         Self {
@@ -77,11 +77,11 @@ impl ValidateRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has `plan`, and any of `half`, `brokers`, `current`, `canary`, `rules`, `rackAware`, `minInsyncReplicas`
-    /// and `kafkaVersion`. `plan`, `current` and `brokers` may be text or plain data.
+    /// Requires `plan`, and optionally `half`, `brokers`, `current`, `canary`, `rules`, `rackAware`,
+    /// `minInsyncReplicas` and `kafkaVersion`. `plan`, `current` and `brokers` may be text or plain data.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(request, "a validate request", &[&Self::FIELDS, &RULES], |object| {
             let mut read = Self::from_object(&object)?;
@@ -115,7 +115,7 @@ impl ValidateRequest {
     }
 }
 
-/// A plan checked.
+/// The result of validating a plan.
 ///
 /// ```json
 /// {"verdict": "findings", "counts": {"error": 1, "warning": 0, "info": 0},
@@ -130,26 +130,26 @@ impl ValidateRequest {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Validation {
-    /// Fine if nothing but info was found.
+    /// The verdict: `"fine"` if there are no errors or warnings.
     pub verdict: Verdict,
-    /// How many findings there are of each severity.
+    /// The number of findings of each severity.
     pub counts: Counts,
-    /// The findings; [`check_plan`] has the codes.
+    /// The problems found in the plan.
     pub findings: Vec<Finding>,
-    /// What they come from, the most harmful first.
+    /// The causes of the findings, most harmful first.
     pub causes: Vec<Cause>,
-    /// What the plan's partitions put on each broker of the plan or the cluster, ascending by id.
+    /// The load from the plan's partitions on each broker in the plan or the cluster, sorted by id.
     pub load: Vec<BrokerLoad>,
-    /// What could not be checked.
+    /// The checks that were skipped.
     pub not_checked: Vec<NotChecked>,
-    /// What the readers of the inputs had to say.
+    /// Notes about the inputs.
     pub notes: Vec<Note>,
 }
 
 /// Checks a plan.
 ///
 /// # Errors
-/// `INVALID_REQUEST` for a plan without partitions; `CONFLICTING_POD_RULES`.
+/// Returns `INVALID_REQUEST` for a plan without partitions; `CONFLICTING_POD_RULES`.
 pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
     let ValidateRequest { plan, cluster, current, notes, .. } = request;
     let options = PlanOptions { min_isr: request.min_insync_replicas, kafka_version: request.kafka_version };

@@ -20,20 +20,20 @@ use crate::{
     value::{Note, Value},
 };
 
-/// What [`batches()`] is asked.
+/// Request for [`batches()`].
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct BatchesRequest {
-    /// The plan, the topics as they stand, and the cluster under its rules.
+    /// The plan, the current topics, the brokers and the rules.
     pub checked: ValidateRequest,
-    /// What the brokers' log directories hold.
+    /// The contents of the brokers' log directories.
     pub log_dirs: Option<LogDirs>,
-    /// How much one batch may do.
+    /// The limits per batch.
     pub limits: BatchLimits,
 }
 
 impl BatchesRequest {
-    /// A request for one batch: a plan that was checked, with the topics as they stand.
+    /// Creates a request without batch limits. `checked` must include the current topics.
     #[must_use]
     pub fn new(checked: ValidateRequest) -> Self {
         Self { checked, log_dirs: None, limits: BatchLimits::default() }
@@ -44,11 +44,11 @@ impl BatchesRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has what [`ValidateRequest`] has, `current` always, and any of `logDirs`, `throttle`, `maxPartitions`,
-    /// `maxMovesPerBroker`, `maxBytes` and `isolated`, which is `first` or `last`.
+    /// Takes the fields of [`ValidateRequest`], with `current` required, and optionally `logDirs`, `throttle`,
+    /// `maxPartitions`, `maxMovesPerBroker`, `maxBytes` and `isolated` (`first` or `last`).
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let own = ["logDirs", "throttle", "maxPartitions", "maxMovesPerBroker", "maxBytes", "isolated"];
         requested(request, "a batches request", &[&ValidateRequest::FIELDS, &own, &RULES], |object| {
@@ -79,7 +79,7 @@ impl BatchesRequest {
     }
 }
 
-/// A plan in parts.
+/// A plan split into batches that run one after another.
 ///
 /// ```json
 /// {"verdict": "fine", "counts": {"error": 0, "warning": 0, "info": 0}, "findings": [], "causes": [],
@@ -92,26 +92,26 @@ impl BatchesRequest {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Batches {
-    /// Fine if nothing but info was found.
+    /// The verdict: `"fine"` if there are no errors or warnings.
     pub verdict: Verdict,
-    /// How many findings there are of each severity.
+    /// The number of findings of each severity.
     pub counts: Counts,
-    /// What [`validate()`] finds wrong with the whole plan.
+    /// The findings from validating the whole plan.
     pub findings: Vec<Finding>,
-    /// What these findings come from, the most harmful first.
+    /// The causes of the findings, most harmful first.
     pub causes: Vec<Cause>,
-    /// The parts, in their order.
+    /// The batches, in execution order.
     pub batches: Vec<Batch>,
-    /// What could not be checked.
+    /// The checks that were skipped.
     pub not_checked: Vec<NotChecked>,
-    /// What the readers of the inputs had to say.
+    /// Notes about the inputs.
     pub notes: Vec<Note>,
 }
 
-/// Parts a plan.
+/// Splits a plan into batches.
 ///
 /// # Errors
-/// Those of [`validate()`]; `UNKNOWN_TOPIC_OR_PARTITION` for a partition that the listing does not show.
+/// Returns the errors of [`validate()`]; `UNKNOWN_TOPIC_OR_PARTITION` for a partition that the listing does not show.
 pub fn batches(request: &BatchesRequest) -> Result<Batches, Error> {
     let BatchesRequest { checked, log_dirs, limits } = request;
     let found = validate(checked)?;

@@ -18,7 +18,7 @@ use crate::{
     value::{Note, Value},
 };
 
-/// What [`elect()`] is asked.
+/// Request for [`elect()`].
 ///
 /// ```
 /// use podstripe::{
@@ -33,20 +33,20 @@ use crate::{
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct ElectRequest {
-    /// The topics as they stand.
+    /// The current topics.
     pub current: ClusterState,
     /// A plan that is executed before the election.
     pub plan: Option<Plan>,
-    /// The brokers, of which fenced ones cannot lead; all of them can where there are none.
+    /// The brokers. Fenced brokers cannot lead; if the cluster is empty, any broker can.
     pub cluster: Cluster,
-    /// The release of Kafka that runs the plan; the newest that is known if not given.
+    /// The Kafka release that runs the plan. Defaults to the newest known release.
     pub kafka_version: KafkaVersion,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
 }
 
 impl ElectRequest {
-    /// A request about the topics as they stand.
+    /// Creates a request for the current topics.
     #[must_use]
     pub fn new(current: ClusterState) -> Self {
         Self { current, ..Self::default() }
@@ -57,11 +57,11 @@ impl ElectRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has `current`, and any of `plan`, `half`, `brokers` and `kafkaVersion`; `canary`, `rules` and `rackAware` are read
-    /// and checked, so that one request does for other calls too.
+    /// Requires `current`, and optionally `plan`, `half`, `brokers` and `kafkaVersion`; `canary`, `rules` and
+    /// `rackAware` are read and checked, so that one request works for other calls too.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let own = ["current", "plan", "half", "brokers", "kafkaVersion"];
         requested(request, "an elect request", &[&own, &RULES], |object| {
@@ -76,7 +76,7 @@ impl ElectRequest {
     }
 }
 
-/// Finds the partitions that another broker than the preferred leader leads, now or after a plan.
+/// Finds the partitions that are not led by their preferred leader, now or after a plan.
 #[must_use]
 pub fn elect(request: &ElectRequest) -> Election {
     let status = BrokerStatus::among(request.cluster.brokers());

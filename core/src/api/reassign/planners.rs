@@ -23,24 +23,24 @@ use crate::{
     value::{Note, Object, Value, quoted},
 };
 
-/// Which of the calls is made: they share everything but their goal.
+/// The planner to call. Planners differ only in their goal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
-    /// `isolate`: bring partitions under the rules.
+    /// `isolate`: make partitions comply with the rules.
     Isolate,
-    /// `drain`: take all replicas from some brokers.
+    /// `drain`: move all replicas off the given brokers.
     Drain,
-    /// `fill`: give some brokers their share.
+    /// `fill`: move a fair share of replicas onto the given brokers.
     Fill,
     /// `fix`: replace duplicates and replicas on unregistered brokers, and use all racks.
     Fix,
     /// `changeReplicationFactor`: add or remove replicas.
     ChangeReplicationFactor,
-    /// `balanceLeaders`: change the order of replicas, so that brokers are preferred leaders equally often.
+    /// `balanceLeaders`: reorder replicas to balance preferred leaders.
     BalanceLeaders,
 }
 
-/// What [`reassign()`] is asked.
+/// Request for [`reassign()`].
 ///
 /// ```
 /// use podstripe::{
@@ -62,24 +62,24 @@ pub enum Purpose {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct ReassignRequest {
-    /// The brokers and the rules over them.
+    /// The brokers and isolation rules.
     pub cluster: RuledCluster,
-    /// The topics as they stand.
+    /// The current topics.
     pub current: ClusterState,
-    /// What the plan is for.
+    /// The goal of the plan.
     pub goal: Goal,
-    /// How much it may move.
+    /// Limits on replica moves.
     pub limits: Limits,
-    /// How large replicas are, for `max_bytes`, and to move small ones first when brokers are filled.
+    /// Replica sizes, used for `max_bytes` and to move small ones first when brokers are filled.
     pub log_dirs: Option<LogDirs>,
-    /// The release of Kafka that runs the plan; the newest that is known if not given.
+    /// The Kafka release that runs the plan. Defaults to the newest known release.
     pub kafka_version: KafkaVersion,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
 }
 
 impl ReassignRequest {
-    /// A request without limits.
+    /// Creates a request without limits.
     #[must_use]
     pub fn new(cluster: RuledCluster, current: ClusterState, goal: Goal) -> Self {
         let (limits, kafka_version) = (Limits::default(), KafkaVersion::NEWEST);
@@ -92,13 +92,13 @@ impl ReassignRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has `brokers` and `current`, which may be text or plain data, and any of `canary`, `rules`, `rackAware`,
-    /// `kafkaVersion`, `topics`, `excludeTopics` and `internalTopics`. Where replicas may move, it takes `maxMoves`,
-    /// `maxMovesPerBroker`, `maxBytes`, `logDirs`, `partial` and `requireRacks` too. To drain or to fill has one of `pod`,
-    /// `rack` and `brokerIds`, to change the replication factor `replicationFactor`.
+    /// Requires `brokers` and `current`, which may be text or plain data, and optionally `canary`, `rules`,
+    /// `rackAware`, `kafkaVersion`, `topics`, `excludeTopics` and `internalTopics`. Where replicas may move, it takes
+    /// `maxMoves`, `maxMovesPerBroker`, `maxBytes`, `logDirs`, `partial` and `requireRacks` too. Draining and filling
+    /// require one of `pod`, `rack` and `brokerIds`; changing the replication factor requires `replicationFactor`.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(purpose: Purpose, request: &Value) -> Result<Self, Error> {
         let (what, own): (_, &[&str]) = match purpose {
             Purpose::Isolate => ("an isolate request", &[]),
@@ -197,10 +197,11 @@ fn limits_from(object: &Object<'_>, current: &ClusterState) -> Result<Limits, Er
     })
 }
 
-/// Makes the plan with the fewest moves that reaches a goal.
+/// Returns the plan with the fewest moves that reaches a goal.
 ///
 /// # Errors
-/// `INVALID_REQUEST` without brokers or partitions, and without rules where the goal is to follow them; `BROKER_ID_NOT_REGISTERED` for a broker to fill that is not; `CONFLICTING_POD_RULES`.
+/// Returns `INVALID_REQUEST` without brokers or partitions, and without rules where the goal is to follow them;
+/// `BROKER_ID_NOT_REGISTERED` for an unregistered broker to fill; `CONFLICTING_POD_RULES`.
 pub fn reassign(request: &ReassignRequest) -> Result<Reassigned, Error> {
     let ReassignRequest { cluster, current, goal, limits, log_dirs, kafka_version, notes } = request;
     if cluster.cluster.brokers().is_empty() {

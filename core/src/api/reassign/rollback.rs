@@ -13,7 +13,7 @@ use crate::{
     value::{Note, Value},
 };
 
-/// What [`rollback()`] is asked.
+/// Request for [`rollback()`].
 ///
 /// ```
 /// use podstripe::{
@@ -31,16 +31,16 @@ use crate::{
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct RollbackRequest {
-    /// The topics as they stand.
+    /// The current topics.
     pub current: ClusterState,
-    /// The plan that is to be undone.
+    /// The plan to undo.
     pub plan: Plan,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
 }
 
 impl RollbackRequest {
-    /// A request to undo a plan.
+    /// Creates a request to undo a plan.
     #[must_use]
     pub const fn new(current: ClusterState, plan: Plan) -> Self {
         Self { current, plan, notes: Vec::new() }
@@ -49,7 +49,7 @@ impl RollbackRequest {
     /// Reads a request from plain data: `current` and `plan`, which may be text or plain data, and `half`.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and those of the formats, naming the field.
+    /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(request, "a rollback request", &[&["current", "plan", "half"]], |object| {
             let mut notes = Vec::new();
@@ -60,10 +60,10 @@ impl RollbackRequest {
     }
 }
 
-/// Makes the plan that undoes another one, from the topics as they stand before it.
+/// Returns the rollback for a plan, given the assignment before the plan runs.
 ///
 /// # Errors
-/// `UNKNOWN_TOPIC_OR_PARTITION` for a partition that the listing does not show.
+/// Returns `UNKNOWN_TOPIC_OR_PARTITION` for a partition that the listing does not show.
 pub fn rollback(request: &RollbackRequest) -> Result<Rollback, Error> {
     let mut back = reassign::rollback(&request.current, &request.plan)?;
     back.notes.splice(0..0, request.notes.iter().cloned());

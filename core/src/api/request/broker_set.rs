@@ -19,14 +19,14 @@ use crate::{
 /// The field that names them one by one.
 const IDS: Name<'_> = Name("brokerIds");
 
-/// The brokers that a call is about.
+/// A selection of brokers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Failing {
-    /// Those that declare this pod.
+    /// The brokers that declare this pod.
     Pod(String),
-    /// Those in this rack.
+    /// The brokers in this rack.
     Rack(String),
-    /// These.
+    /// The brokers with these ids.
     Brokers(Vec<BrokerId>),
 }
 

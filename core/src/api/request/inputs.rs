@@ -19,12 +19,12 @@ use crate::{
     value::{Field, Object, Top, Value, opens_json},
 };
 
-/// An assignment: as it stands, or as it is to be.
+/// A current or planned assignment.
 #[derive(Clone, Debug)]
 pub enum StateOrPlan {
-    /// Topics as they stand.
+    /// The current topics.
     State(ClusterState),
-    /// A plan, which names some partitions.
+    /// A plan, which may cover only some partitions.
     Plan(Plan),
 }
 

@@ -36,16 +36,16 @@ impl PlaceRequest {
     /// Reads a request from plain data.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` and others, naming the field; see [`crate::value`].
+    /// Returns `INVALID_REQUEST` and others, with the field path; see [`crate::value`].
     pub fn from_value(value: &Value) -> Result<Self, Error> {
         Self::read(value, brokers_from)
     }
 
-    /// The same, where the brokers may also be text of any format that shows them, or an answer that has them. It needs
-    /// the readers of all formats, which a program that only places can do without.
+    /// Like [`from_value`](Self::from_value), but also accepts brokers as text in any format, or as a result that
+    /// contains them. This links in all parsers, which a program that only places topics does not need.
     ///
     /// # Errors
-    /// As [`from_value`](Self::from_value), and those of the formats.
+    /// Returns the errors of [`from_value`](Self::from_value), or a format error.
     pub fn from_input(value: &Value) -> Result<Self, Error> {
         Self::read(value, brokers_of_any_kind)
     }
@@ -114,7 +114,7 @@ impl PlaceRequest {
     /// Reads a request from JSON text.
     ///
     /// # Errors
-    /// As [`from_value`](Self::from_value), and `PARSE_ERROR` for what is no JSON.
+    /// Returns the errors of [`from_value`](Self::from_value), and `PARSE_ERROR` for invalid JSON.
     pub fn from_json(text: &str) -> Result<Self, Error> {
         Self::from_value(&Value::from_json("request", text)?)
     }

@@ -22,7 +22,7 @@ use crate::{
 const RENAMED_LOGS_NOT_SHOWN: &str = "Kafka does not list stray replicas that a broker has already renamed; a listing of the \
                                       log directories shows them";
 
-/// What [`find_strays()`] is asked.
+/// Request for [`find_strays()`].
 ///
 /// ```
 /// use podstripe::{
@@ -43,20 +43,20 @@ const RENAMED_LOGS_NOT_SHOWN: &str = "Kafka does not list stray replicas that a 
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct FindStraysRequest {
-    /// The topics as they stand.
+    /// The current topics.
     pub current: ClusterState,
-    /// What brokers have on their disks.
+    /// The logs on the brokers' disks.
     pub disks: Disks,
-    /// Whether the topics are all that the cluster has.
+    /// Whether `current` has all of the cluster's topics.
     pub completeness: Completeness,
-    /// Whether the cluster may have none.
+    /// Whether to accept a cluster without topics.
     pub allow_empty_metadata: bool,
-    /// What the readers of the inputs had to say; the answer repeats it.
+    /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
 }
 
 impl FindStraysRequest {
-    /// A request over all topics of a cluster, which has some.
+    /// Creates a request from a complete, non-empty list of topics.
     #[must_use]
     pub const fn new(current: ClusterState, disks: Disks) -> Self {
         Self {
@@ -73,14 +73,13 @@ impl FindStraysRequest {
 
     /// Reads a request from plain data.
     ///
-    /// It has `current` (topics as they stand) and `logDirs` (the text of `kafka-log-dirs --describe`, or plain data of
-    /// several kinds), and may have `containsAllReplicas` (whether the topics are all there are) and
-    /// `allowEmptyMetadata`. Without the former, plain data is taken to be complete, a snapshot if no topic was hidden from
-    /// its reader, and any other text if it shows internal topics.
+    /// Requires `current` and `logDirs` (the output of `kafka-log-dirs --describe`, or plain data). Accepts
+    /// `containsAllReplicas` (whether `current` is complete) and `allowEmptyMetadata`. By default, plain data is
+    /// considered complete, as are a snapshot without hidden topics and any other input that shows internal topics.
     ///
     /// # Errors
-    /// `EMPTY_METADATA`, `DUPLICATE_TOPIC`, `BAD_PARTITION_NAME`, `BAD_DIR_NAME`, `NEGATIVE_SIZE`, and those of the
-    /// formats, naming the field.
+    /// Returns `EMPTY_METADATA`, `DUPLICATE_TOPIC`, `BAD_PARTITION_NAME`, `BAD_DIR_NAME`, `NEGATIVE_SIZE`, or a format
+    /// error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let own = ["current", "logDirs", "containsAllReplicas", "allowEmptyMetadata"];
         requested(request, "a strays request", &[&own], |object| {
@@ -164,10 +163,10 @@ fn check_names(current: &Field<'_>) -> Result<(), Error> {
     Ok(())
 }
 
-/// Finds logs that brokers hold and the metadata does not have (KIP-550). Nothing is touched.
+/// Finds logs that are on disk but not in the metadata (KIP-550). Nothing is deleted.
 ///
 /// # Errors
-/// `EMPTY_METADATA`, `DUPLICATE_TOPIC_ID`, `DUPLICATE_LOG`; `INVALID_REQUEST` for a topic's id that is none.
+/// Returns `EMPTY_METADATA`, `DUPLICATE_TOPIC_ID`, `DUPLICATE_LOG`; `INVALID_REQUEST` for an invalid topic id.
 pub fn find_strays(request: &FindStraysRequest) -> Result<Strays, Error> {
     request.check_metadata()?;
     let FindStraysRequest { current, disks, completeness, notes, .. } = request;

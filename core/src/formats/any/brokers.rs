@@ -24,17 +24,17 @@ use crate::{
     value::{Field, Note, Top, Value, checked_text, opens_json},
 };
 
-/// The brokers that a text describes.
+/// The brokers parsed from an input.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct BrokersText {
-    /// The brokers, in the text's order.
+    /// The brokers, in input order.
     #[serde(serialize_with = "as_brokers")]
     #[cfg_attr(feature = "schema", schemars(with = "crate::state::BrokerList<'static>"))]
     pub brokers: Vec<Broker>,
-    /// What to know about the reading.
+    /// Notes about the input.
     pub notes: Vec<Note>,
 }
 
@@ -55,12 +55,12 @@ const KNOWN: [&str; 11] = [
     "endpointType",
 ];
 
-/// Reads brokers as JSON (a list, or an object with `brokers`), CSV or TSV, the table that `kafka-cluster list-endpoints` prints, or
-/// what `kcat -L` prints. `source` names the text in errors.
+/// Reads brokers as JSON (a list, or an object with `brokers`), CSV or TSV, the table that
+/// `kafka-cluster list-endpoints` prints, or the output of `kcat -L`. `source` names the input in errors.
 ///
 /// # Errors
-/// `PARSE_ERROR` with the line; `UNEXPECTED_FORMAT` for a text of another kind, naming it; `INVALID_REQUEST` for a
-/// field.
+/// Returns `PARSE_ERROR` with the line; `UNEXPECTED_FORMAT` for another format, naming it; `INVALID_REQUEST` for an
+/// invalid field.
 pub fn parse_brokers(source: &str, text: &str) -> Result<BrokersText, Error> {
     let text = &*as_printed(checked_text(source, text, MAX_TEXT_BYTES)?);
     let outputs = outputs(text);

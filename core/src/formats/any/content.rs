@@ -25,16 +25,16 @@ use crate::{
     value::ToJson as _,
 };
 
-/// What a text holds.
+/// The parsed content of an input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Content {
-    /// All that was read of a cluster.
+    /// A cluster snapshot.
     Snapshot(Box<Snapshot>),
     /// Brokers.
     Brokers(Vec<Broker>),
-    /// Brokers, and topics as they stand.
+    /// Brokers and the current topics.
     Cluster(Vec<Broker>, ClusterState),
-    /// Topics as they stand.
+    /// The current topics.
     State(ClusterState),
     /// A plan.
     Plan(Plan),
@@ -42,20 +42,20 @@ pub enum Content {
     Plans(GenerateOutput),
     /// The replicas of each partition of a topic that is not named.
     Replicas(Vec<Vec<BrokerId>>),
-    /// Names of topics.
+    /// Topic names.
     Topics(Vec<String>),
-    /// Ids of brokers.
+    /// Broker ids.
     BrokerList(Vec<BrokerId>),
-    /// Sizes of replicas.
+    /// Replica sizes.
     LogDirs(LogDirs),
     /// Named sets of brokers.
     BrokerSets(Vec<BrokerSetEntry>),
-    /// Proposals of Cruise Control's.
+    /// Cruise Control proposals.
     Proposals(Vec<Proposal>),
 }
 
 impl Content {
-    /// What it is called in a sentence.
+    /// Returns a description for use in messages.
     #[must_use]
     pub const fn what(&self) -> &'static str {
         match self {
@@ -74,7 +74,7 @@ impl Content {
         }
     }
 
-    /// The brokers in it.
+    /// Returns the brokers, if any.
     #[must_use]
     pub fn brokers(&self) -> Option<&[Broker]> {
         match self {
@@ -84,7 +84,7 @@ impl Content {
         }
     }
 
-    /// The topics in it, as they stand.
+    /// Returns the current topics, if any.
     #[must_use]
     pub fn topics_as_they_stand(&self) -> Option<&ClusterState> {
         match self {
@@ -112,7 +112,7 @@ impl Content {
         }
     }
 
-    /// The sizes of replicas in it.
+    /// Returns the replica sizes, if any.
     #[must_use]
     pub fn log_dirs(&self) -> Option<&LogDirs> {
         match self {
@@ -122,10 +122,10 @@ impl Content {
         }
     }
 
-    /// The plan in it: what partitions have now, or are to have.
+    /// Returns the current or planned assignment as a plan.
     ///
     /// # Errors
-    /// `UNEXPECTED_FORMAT` if there are two or none, naming `field`.
+    /// Returns `UNEXPECTED_FORMAT` if there are two plans or none, naming `field`.
     pub fn plan(&self, field: &str, topic: Option<&str>) -> Result<Cow<'_, Plan>, Error> {
         match self {
             Self::Plan(plan)
@@ -154,11 +154,11 @@ impl Content {
         }
     }
 
-    /// What it holds of some topics. The replicas of a topic without a name are of any topic.
+    /// Keeps only the selected topics. The replicas of an unnamed topic match any filter.
     ///
     /// # Errors
-    /// `INVALID_REQUEST` if one of `filter`'s topics is not in it, and `UNEXPECTED_FORMAT` for what holds no topics,
-    /// naming `field`.
+    /// Returns `INVALID_REQUEST` if one of `filter`'s topics is missing, and `UNEXPECTED_FORMAT` for content without
+    /// topics, naming `field`.
     pub fn of_topics(mut self, field: &str, filter: &TopicFilter) -> Result<Self, Error> {
         if matches!(self, Self::Replicas(_)) {
             return Ok(self);
@@ -215,11 +215,11 @@ impl Content {
         refused(field, ErrorCode::UnexpectedFormat, what, &holds)
     }
 
-    /// Writes it in another format. `topic` names the topic where a format holds one alone.
+    /// Writes the content in the given format. `topic` names the topic for single-topic formats.
     ///
     /// # Errors
-    /// `UNEXPECTED_FORMAT` if the format cannot hold it; `INVALID_REQUEST` for a plan that Kafka would refuse, naming
-    /// every broker that stands twice, and for a topic that is not there.
+    /// Returns `UNEXPECTED_FORMAT` if the format cannot represent the content; `INVALID_REQUEST` for a plan that Kafka
+    /// would reject, naming every duplicate broker, and for an unknown topic.
     pub fn write(&self, format: Format, topic: Option<&str>) -> Result<String, Error> {
         let cannot = || self.cannot("to", format_args!("what {} holds", format.name()));
         let text = match (format, self) {

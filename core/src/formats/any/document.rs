@@ -27,27 +27,25 @@ use crate::{
     value::{Field, Note, NoteCode, Top, Value, checked_text, quoted},
 };
 
-/// A text that was read.
+/// A parsed input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Document {
-    /// What kind of text it was.
+    /// The format.
     pub format: Format,
-    /// What it holds.
+    /// The content.
     pub content: Content,
-    /// What to know about the reading.
+    /// Notes about the input.
     pub notes: Vec<Note>,
 }
 
-/// Reads a text as the kind that is named, or else as what it looks like. `source` names the text in errors.
+/// Parses an input in the given format, or detects the format. `source` names the input in errors.
 ///
-/// The outputs of several tools in one text are read as one cluster. A whole output of `--generate` gives both plans, unless
-/// a half is named. An empty text is a listing of `kafka-topics
-/// --describe` without a partition if the caller says that it is one: `--unavailable-partitions` prints nothing else where
-/// all is well.
+/// Concatenated outputs of several tools are read as one cluster. The full output of `--generate` yields both plans,
+/// unless a half is selected. An empty input is accepted if the format is given as `kafka-topics --describe`, because
+/// `--unavailable-partitions` prints nothing on a healthy cluster.
 ///
 /// # Errors
-/// `UNEXPECTED_FORMAT` for a text of no known kind, or of one that holds nothing to read, naming it; and those of the
-/// format's own reader.
+/// Returns `UNEXPECTED_FORMAT` for an unrecognized or unreadable format, or an error from the format's parser.
 pub fn read_document(
     source: &str,
     text: &str,

@@ -28,11 +28,12 @@ use crate::{
     value::{Field, Top, Value, checked_text},
 };
 
-/// Reads a map: the name of each broker that the text speaks of; `None` where it says that there is none. `source` names
-/// the text in errors: "pods", "racks". It also selects the column of an inventory.
+/// Reads a map from broker id to rack or pod name, with `None` for a broker that has none. `source` names the input in
+/// errors: "pods", "racks". It also selects the column of an inventory.
 ///
 /// # Errors
-/// `PARSE_ERROR` for what is no JSON; `INVALID_REQUEST` for a field, and for a broker that is given two names.
+/// Returns `PARSE_ERROR` for invalid JSON; `INVALID_REQUEST` for an invalid field, and for a broker that is given two
+/// names.
 pub fn parse_name_map(source: &str, text: &str) -> Result<BTreeMap<BrokerId, Option<String>>, Error> {
     let expected = "a map from broker id to name, from name to broker ids, or a brokerSets file";
     let plain = checked_text(source, text, MAX_JSON_BYTES)?;

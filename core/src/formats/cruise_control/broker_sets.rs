@@ -16,7 +16,7 @@ use crate::{
     value::{Field, Note, json_text},
 };
 
-/// Brokers that belong together.
+/// A Cruise Control broker set.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -25,19 +25,19 @@ pub struct BrokerSetEntry {
     /// The set's name, which may be blank.
     #[serde(rename = "brokerSetId")]
     pub id: String,
-    /// Its brokers.
+    /// The ids of the brokers in the set.
     #[serde(rename = "brokerIds")]
     pub brokers: Vec<BrokerId>,
-    /// What it is for.
+    /// The set's description, or `None` if it has none.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub doc: Option<String>,
 }
 
-/// Reads the sets, in the text's order.
+/// Reads the sets, in input order.
 ///
 /// # Errors
-/// `PARSE_ERROR` for what is no JSON; `UNEXPECTED_FORMAT` for a file of another kind; `INVALID_REQUEST` for a field,
-/// and for a broker of two sets.
+/// Returns `PARSE_ERROR` for invalid JSON; `UNEXPECTED_FORMAT` for another format; `INVALID_REQUEST` for an invalid
+/// field, and for a broker in two sets.
 pub fn parse_broker_sets(
     source: &str,
     text: &str,
@@ -72,7 +72,7 @@ pub(crate) fn broker_sets_from(field: &Field<'_>) -> Result<Vec<BrokerSetEntry>,
         .with_number("broker", id))
 }
 
-/// The sets as text, compact, keys in Cruise Control's order.
+/// Formats the sets as compact JSON, with keys in Cruise Control's order.
 #[must_use]
 pub fn broker_sets_json(sets: &[BrokerSetEntry]) -> String {
     let mut text = String::from(r#"{"brokerSets":["#);

@@ -28,18 +28,18 @@ use crate::{
     value::{Field, Note, Value},
 };
 
-/// What is to become of a partition.
+/// A Cruise Control proposal for one partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Proposal {
     /// The topic.
     pub topic: String,
     /// The partition's id.
     pub partition: i32,
-    /// Who leads it now; nobody if it is offline.
+    /// The current leader, or `None` if the partition is offline.
     pub old_leader: Option<BrokerId>,
-    /// Its replicas now; none for a partition that is to be added.
+    /// The current replicas. Empty for a new partition.
     pub old_replicas: Vec<BrokerId>,
-    /// The replicas it is to have, the preferred leader first.
+    /// The proposed replicas, preferred leader first.
     pub new_replicas: Vec<BrokerId>,
 }
 
@@ -70,11 +70,11 @@ impl Serialize for Proposal {
 
 crate::schema::schema_as!(Proposal => ProposalData<'static>);
 
-/// Reads the proposals, in the text's order. There may be none: the cluster is balanced then.
+/// Reads the proposals, in input order. A balanced cluster has none.
 ///
 /// # Errors
-/// `PARSE_ERROR` for what is no JSON; `UNEXPECTED_FORMAT` for a file of another kind; `INVALID_REQUEST` for a field,
-/// and for a partition that is there twice.
+/// Returns `PARSE_ERROR` for invalid JSON; `UNEXPECTED_FORMAT` for another format; `INVALID_REQUEST` for an invalid
+/// field, and for a partition that is listed twice.
 pub fn parse_proposals(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<Vec<Proposal>, Error> {
     read_as(source, text, &WANTED, notes, proposals_from)
 }
@@ -119,8 +119,7 @@ fn partition_from<'a>(field: &Field<'a>) -> Result<(&'a str, i32), Error> {
     Ok((topic_name(&topic)?, partition.id()?))
 }
 
-/// What the proposals speak of, as plans: as it is, and as it is to be. A partition that is to be added has no place in
-/// the first.
+/// Returns the current and proposed assignments as plans. New partitions appear only in the second.
 #[must_use]
 pub fn proposals_plan(proposals: &[Proposal]) -> (Plan, Plan) {
     let (mut before, mut after) = (Plan::default(), Plan::default());
@@ -135,7 +134,7 @@ pub fn proposals_plan(proposals: &[Proposal]) -> (Plan, Plan) {
     (before, after)
 }
 
-/// The proposals as text, compact, without a report. Topic names must be such as Kafka allows.
+/// Formats the proposals as compact JSON, without a report. Topic names must be valid in Kafka.
 #[must_use]
 pub fn proposals_json(proposals: &[Proposal]) -> String {
     let mut text = String::from(r#"{"proposals":["#);

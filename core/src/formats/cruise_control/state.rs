@@ -22,11 +22,11 @@ use crate::{
     value::{Field, Note, NoteCode},
 };
 
-/// Reads the partitions: topics by name, partitions ascending.
+/// Reads the partitions, sorted by topic name and partition id.
 ///
 /// # Errors
-/// `PARSE_ERROR` for what is no JSON; `UNEXPECTED_FORMAT` for a file of another kind; `INVALID_REQUEST` for a field, and
-/// for a partition that is there twice and differs.
+/// Returns `PARSE_ERROR` for invalid JSON; `UNEXPECTED_FORMAT` for another format; `INVALID_REQUEST` for an invalid
+/// field, and for a partition that is listed twice and differs.
 pub fn parse_cruise_control_state(
     source: &str,
     text: &str,

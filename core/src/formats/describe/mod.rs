@@ -49,10 +49,10 @@ use crate::{
 /// Configs of all topics of one text: many times what a cluster of [`MAX_TOPICS`](crate::limits::MAX_TOPICS) sets.
 const MAX_CONFIGS: usize = 5_000_000;
 
-/// Reads a listing. `source` names the text in errors.
+/// Reads a listing. `source` names the input in errors.
 ///
-/// A partition's topic needs no line of its own: `--under-min-isr-partitions` and its like show none. Notes say what is
-/// unusual in it, down to partitions that are not shown.
+/// Topic header lines are optional, because filters such as `--under-min-isr-partitions` omit them. Notes report
+/// anomalies, including missing partitions.
 ///
 /// ```
 /// use podstripe::{formats::parse_describe, state::Leader};
@@ -64,8 +64,8 @@ const MAX_CONFIGS: usize = 5_000_000;
 /// ```
 ///
 /// # Errors
-/// `PARSE_ERROR` with the line, for one that cannot be read, or says again what another said; `UNEXPECTED_FORMAT` for a
-/// text without a line of the listing; `LIMIT_EXCEEDED`.
+/// Returns `PARSE_ERROR` for a malformed or duplicate line, `UNEXPECTED_FORMAT` if the input has no listing, or
+/// `LIMIT_EXCEEDED`.
 pub fn parse_describe(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let mut topics = Topics::new(source);
@@ -240,11 +240,11 @@ fn read_partition<'t>(line: &Line<'t>, values: &Values<'t>, topics: &mut Topics<
     Ok(())
 }
 
-/// The listing as Kafka 4.4 prints it.
+/// Returns the listing as Kafka 4.4 prints it.
 ///
-/// What is not known is left out with its label, but for the ELR, for which Kafka prints `N/A`. A topic of which
-/// nothing but partitions is known gets no line of its own; one that gets a line has its counts there, those of its
-/// source or else those of its partitions. Log directories have no place in it.
+/// Unknown values are omitted with their labels, except the ELR, for which Kafka prints `N/A`. A topic has no header
+/// line if only its partitions are known. Header counts come from the source, or else from the partitions. Log
+/// directories are not written.
 ///
 /// ```
 /// use podstripe::formats::{describe_text, parse_describe};

@@ -22,11 +22,12 @@ use crate::{
     value::{Field, Note, Top, Value, checked_text, opens_json},
 };
 
-/// Reads the output of `kcat -L -J`: the brokers, of unknown rack, and the topics, in the text's order. `source` names the
-/// text in errors.
+/// Reads the output of `kcat -L -J`: the brokers, of unknown rack, and the topics, in input order. `source` names the
+/// input in errors.
 ///
 /// # Errors
-/// `PARSE_ERROR` for what is no JSON; `UNEXPECTED_FORMAT` for JSON of another kind; `INVALID_REQUEST` for a field.
+/// Returns `PARSE_ERROR` for invalid JSON; `UNEXPECTED_FORMAT` for JSON of another kind; `INVALID_REQUEST` for an
+/// invalid field.
 pub fn parse_kcat_json(
     source: &str,
     text: &str,

@@ -46,7 +46,7 @@ impl Announced<'_> {
     }
 }
 
-/// Reads the text. `source` names it in errors.
+/// Reads the output of `kcat -L`. `source` names the input in errors.
 ///
 /// ```
 /// use podstripe::formats::parse_kcat_text;
@@ -58,8 +58,8 @@ impl Announced<'_> {
 /// ```
 ///
 /// # Errors
-/// `PARSE_ERROR` with the line, for one that cannot be read, that says again what another said, or that announces more
-/// or less than follows; `UNEXPECTED_FORMAT` for a text without a broker or a topic; `LIMIT_EXCEEDED`.
+/// Returns `PARSE_ERROR` for a malformed or duplicate line or a wrong count, `UNEXPECTED_FORMAT` if the input has no
+/// brokers or topics, or `LIMIT_EXCEEDED`.
 pub fn parse_kcat_text(
     source: &str,
     text: &str,

@@ -43,12 +43,12 @@ const ALL_OF_BROKERS: Names = &[
     "nodes",
 ];
 
-/// The attributes that a binding looks for on an object of a client's, which is neither list nor map; in Python each in
+/// Returns the attributes that a binding looks up on a client object that is not a list or map. Python uses
 /// `snake_case`.
 ///
-/// There are four kinds of objects: clusters with topics, topics, partitions, and brokers or their holders. An object is
-/// of the first kind of whose names it has the first one, and of the last kind if of none. Without kinds a broker would
-/// be asked for what only topics have, and be refused for having it.
+/// There are four kinds of objects: clusters with topics, topics, partitions, and brokers or their holders. An object
+/// belongs to the first kind whose first attribute it has, or else to the last kind. This keeps a broker from being
+/// rejected for having a topic attribute.
 #[must_use]
 pub const fn attribute_names() -> [&'static [&'static str]; 4] {
     [

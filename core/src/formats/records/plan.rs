@@ -15,10 +15,10 @@ use crate::{
     value::{Field, Note, Value, add_text},
 };
 
-/// A plan, byte for byte as Kafka's tool prints it: compact, keys in its order, sorted by topic and partition; log
-/// directories are `"any"` where they are not known.
+/// Formats a plan byte for byte as Kafka's tool prints it: compact, keys in its order, sorted by topic and partition;
+/// log directories are `"any"` where they are not known.
 ///
-/// Topic names must be such as Kafka allows, which need no escape in JSON.
+/// Topic names must be valid in Kafka, so that they need no JSON escaping.
 ///
 /// ```
 /// use podstripe::{formats::reassignment_json, state::Row};

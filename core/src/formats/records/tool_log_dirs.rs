@@ -34,7 +34,7 @@ struct ToolBroker<'a> {
 struct ToolDir<'a> {
     /// The path.
     log_dir: &'a str,
-    /// The error, if the broker could not read the directory.
+    /// The error, or `None` if the broker could read the directory.
     error: Option<&'a str>,
     /// The replicas in the directory.
     partitions: Vec<ToolLog>,

@@ -19,7 +19,7 @@ impl Format {
         of_keys(&Keys::of_value(value))
     }
 
-    /// Finds out what a text is.
+    /// Detects the format of an input.
     #[must_use]
     pub fn of(text: &str) -> Option<Self> {
         let text = text.strip_prefix('\u{feff}').unwrap_or(text);

@@ -1,17 +1,17 @@
 //! The kinds of text there are, and their names.
 
-/// A kind of text.
+/// An input or output format.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
     /// A snapshot of a cluster.
     Snapshot,
-    /// Brokers as JSON (ours, a client's or another tool's), CSV or TSV.
+    /// Brokers as JSON (podstripe's, a client's or another tool's), CSV or TSV.
     Brokers,
     /// The table of `kafka-cluster list-endpoints`.
     ListEndpoints,
-    /// What `kafka-broker-api-versions` prints.
+    /// The output of `kafka-broker-api-versions`.
     ApiVersions,
-    /// What `rpk cluster info` prints.
+    /// The output of `rpk cluster info`.
     RpkClusterInfo,
     /// The text of `kcat -L`.
     Kcat,
@@ -19,21 +19,21 @@ pub enum Format {
     KcatJson,
     /// The listing of `kafka-topics --describe`.
     Describe,
-    /// Topics as JSON: ours, and what clients give.
+    /// Topics as JSON, from podstripe or a client.
     State,
-    /// Nodes of `ZooKeeper`, with the commands that printed them.
+    /// `ZooKeeper` nodes, with the commands that printed them.
     ZooKeeper,
     /// Cruise Control's `kafka_cluster_state`.
     CruiseControlState,
-    /// What `kafka-reassign-partitions --list` prints.
+    /// The output of `kafka-reassign-partitions --list`.
     InFlight,
     /// A reassignment plan.
     Reassignment,
-    /// What `kafka-reassign-partitions` prints with `--generate`.
+    /// The output of `kafka-reassign-partitions --generate`.
     Generate,
-    /// What it prints with `--execute`.
+    /// The output of `kafka-reassign-partitions --execute`.
     Execute,
-    /// What it prints with `--verify`.
+    /// The output of `kafka-reassign-partitions --verify`.
     Verify,
     /// The file of `--topics-to-move-json-file`.
     TopicsToMove,
@@ -41,7 +41,7 @@ pub enum Format {
     BrokerList,
     /// The argument `--replica-assignment` of `kafka-topics`.
     ReplicaAssignment,
-    /// What `kafka-log-dirs --describe` prints.
+    /// The output of `kafka-log-dirs --describe`.
     LogDirs,
     /// Cruise Control's `brokerSets.json`.
     BrokerSets,
@@ -53,16 +53,16 @@ pub enum Format {
     Topicctl,
     /// Confluent's placement constraints.
     PlacementConstraints,
-    /// What kcl takes.
+    /// Arguments for kcl.
     Kcl,
-    /// What rpk takes.
+    /// Arguments for rpk.
     Rpk,
-    /// What kafkactl takes.
+    /// Commands for kafkactl.
     Kafkactl,
 }
 
 impl Format {
-    /// All there are.
+    /// All formats.
     pub const ALL: [Self; 28] = [
         Self::Snapshot,
         Self::Brokers,
@@ -94,7 +94,7 @@ impl Format {
         Self::Kafkactl,
     ];
 
-    /// The name.
+    /// Returns the name.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -129,7 +129,7 @@ impl Format {
         }
     }
 
-    /// What it is called in a sentence.
+    /// Returns a description for use in messages.
     #[must_use]
     pub const fn what(self) -> &'static str {
         match self {
@@ -168,7 +168,7 @@ impl Format {
         }
     }
 
-    /// Those that can be read, with their names.
+    /// Returns the readable formats, with their names.
     pub fn readable() -> impl Iterator<Item = (&'static str, Self)> {
         let is_readable = |format: &Self| {
             !matches!(
@@ -179,7 +179,7 @@ impl Format {
         Self::ALL.into_iter().filter(is_readable).map(|format| (format.name(), format))
     }
 
-    /// Those that can be written, with their names.
+    /// Returns the writable formats, with their names.
     pub fn writable() -> impl Iterator<Item = (&'static str, Self)> {
         let is_writable = |format: &Self| {
             !matches!(
