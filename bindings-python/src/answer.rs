@@ -166,7 +166,7 @@ impl Layout {
         }
         let told = |at: usize| places.iter().any(|(place, _)| *place == at);
         if let Some(at) = (0..names.len()).find(|at| arguments[*at].is_none() && !told(*at)) {
-            return Err(PyTypeError::new_err(format!("{name} comes without {}", names[at])));
+            return Err(PyTypeError::new_err(format!("{name} is missing {}", names[at])));
         }
         Ok(Self { class: class.unbind(), places, arguments, keys: None })
     }

@@ -188,7 +188,7 @@ impl Tape {
 
     /// Writes the number that [`open`](Self::open) left room for.
     fn fill(&mut self, behind: usize, number: usize) -> Result<(), Error> {
-        let number = u32::try_from(number).map_err(|_| Error::custom("an answer of more than 4 GiB"))?;
+        let number = u32::try_from(number).map_err(|_| Error::custom("a result of more than 4 GiB"))?;
         self.bytes[behind - WORD..behind].copy_from_slice(&number.to_le_bytes());
         Ok(())
     }
@@ -261,7 +261,7 @@ pub(crate) struct Record<'t> {
 
 /// What no answer has, and nothing on a tape stands for.
 fn none_such<T>(what: &str) -> Result<T, Error> {
-    Err(Error::custom(format_args!("an answer has {what}")))
+    Err(Error::custom(format_args!("a result has {what}")))
 }
 
 impl<'t> Serializer for &'t mut Tape {

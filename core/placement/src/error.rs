@@ -129,13 +129,13 @@ impl fmt::Display for Error {
                 write!(to, "{id} is negative; expected an integer from 0 to 2147483647")
             }
             Self::RepeatedBrokerId { id, .. } => {
-                write!(to, "{id} is given twice; every broker has an id of its own")
+                write!(to, "{id} is given twice; broker ids must be unique")
             }
             Self::NameTooLong { name, .. } => {
                 write!(to, "the {} has more than {MAX_NAME_BYTES} bytes", name.name())
             }
             Self::RepeatedRule { pod } => {
-                write!(to, "pod {} has two isolation rules; a pod has one at most", quoted(pod))
+                write!(to, "pod {} has two isolation rules; only one is allowed", quoted(pod))
             }
             Self::ConflictingRules { partition, pods } => write!(
                 to,

@@ -39,8 +39,8 @@ impl Reply {
             return Ok(text);
         }
         let message = format_args!(
-            "the answer is a text of {length} characters, the limit is {most}; ask for less in one call, or place with \
-             placeFlat, whose answer is no text"
+            "the result has {length} characters, the limit is {most}; request less per call, or use placeFlat, which \
+             returns arrays"
         );
         Err(Error::new(ErrorCode::LimitExceeded, message)
             .with_value(&length)

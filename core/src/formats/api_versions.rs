@@ -39,7 +39,7 @@ pub fn parse_api_versions(source: &str, text: &str, notes: &mut Vec<Note>) -> Re
             open = line.text.ends_with('(').then_some((line, true));
         } else if let Some((node, is_first)) = open {
             if is_first && !line.text.starts_with("Produce(") && line.text != ")" {
-                let what = "this node does not take records, so it is a controller; expected brokers";
+                let what = "this node does not accept records, so it is a controller; expected brokers";
                 return Err(node.error(what, node.text));
             }
             open = (line.text != ")").then_some((node, false));

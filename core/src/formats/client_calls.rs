@@ -211,11 +211,11 @@ fn check(shape: &Shape, rows: &[Row<'_>]) -> Result<(), Error> {
     let consecutive = (first.partition..=i32::MAX).zip(rows).all(|(id, row)| row.partition == id);
     let what = match shape.deed {
         Deed::Create if first.partition != 0 || !consecutive => {
-            "its partitions do not start at 0 without a gap, so it cannot be created from them; partitions are added \
-             by createPartitions"
+            "its partitions are not consecutive from 0, so the topic cannot be created; use createPartitions to add \
+             partitions"
         }
         Deed::Grow if first.partition == 0 || !consecutive => {
-            "partitions can only be added after those that a topic has; expected ids from 1 or more on, without a gap"
+            "partitions can only be added after the existing ones; expected consecutive ids starting at 1 or higher"
         }
         _ => return Ok(()),
     };

@@ -51,8 +51,10 @@ pub(crate) fn group_members(
         let row = Row::read(&line, columns)?;
         if *group.get_or_insert(row.group) != row.group {
             let first = brief(group.unwrap_or_default());
-            return Err(line
-                .expected(format_args!("another member of the group {first}, as there is one"), row.group));
+            return Err(line.expected(
+                format_args!("another member of the group {first}, as only one is allowed"),
+                row.group,
+            ));
         }
         topics.extend(row.partitions.iter().map(|(topic, _)| topic.clone()));
         members.push(row.into_value());
@@ -66,7 +68,8 @@ pub(crate) fn group_members(
     skipped.note(notes);
     notes.push(Note::new(
         NoteCode::SubscriptionsUnknown,
-        "the table does not show what members are subscribed to: taken to be all topics that the group reads now",
+        "the table does not show subscriptions, so members are assumed to subscribe to all topics that the group \
+         reads now",
     ));
     Ok((Value::List(members), topics))
 }

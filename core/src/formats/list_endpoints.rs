@@ -54,7 +54,7 @@ pub fn parse_list_endpoints(source: &str, text: &str, notes: &mut Vec<Note>) -> 
     if !columns.state {
         notes.push(Note::new(
             NoteCode::FencedBrokersMissing,
-            format_args!("the table was made without --include-fenced-brokers: fenced brokers are not in it"),
+            format_args!("the table was made without --include-fenced-brokers, so it omits fenced brokers"),
         ));
     }
     if skipped > 0 {

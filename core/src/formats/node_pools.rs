@@ -79,7 +79,7 @@ fn add(source: &str, pods: &mut Pods, pool: &str, ids: Vec<BrokerId>) -> Result<
 
 fn non_empty(source: &str, pods: Pods) -> Result<Pods, Error> {
     if pods.is_empty() {
-        Err(invalid(source, "no KafkaNodePool in it has a broker", &"0 brokers"))
+        Err(invalid(source, "no KafkaNodePool in the input has a broker", &"0 brokers"))
     } else {
         Ok(pods)
     }

@@ -50,8 +50,8 @@ const CURRENT: &str = "Current partition replica assignment";
 const PROPOSED: &str = "Proposed partition reassignment configuration";
 const SAVE: &str = "Save this to use as the --reassignment-json-file option during rollback";
 /// What is wrong with a text of which one plan is wanted.
-pub(crate) const TWO_PLANS: &str = "the text holds two plans, the current assignment and the proposed one; name one, \
-                                    as half \"current\" or \"proposed\"";
+pub(crate) const TWO_PLANS: &str = "the input contains two plans, the current assignment and the proposed one; name \
+ one, as half \"current\" or \"proposed\"";
 const WANTED: Wanted<'_> = Wanted { key: "partitions", name: "a reassignment plan", known_lines: &[] };
 
 /// Reads the output of `--generate` or `--execute`, both of its plans.
@@ -94,13 +94,13 @@ pub fn parse_reassignment(
         (Some(Half::Proposed), _, Some(piece)) => return plan_of(source, piece, "proposed", notes),
         (None, Some(_), Some(_)) => TWO_PLANS,
         (None, Some(_), None) => {
-            "the text holds the assignment before the plan ran, which is good for a rollback; name it, as half \
+            "the input contains the assignment before the plan ran, which serves as a rollback; select it with half \
              \"current\""
         }
-        (None, None, _) => "the text holds the proposed plan only; name it, as half \"proposed\"",
-        (Some(Half::Current), None, _) => "the text holds no current assignment, only the proposed plan",
+        (None, None, _) => "the input contains only the proposed plan; select it with half \"proposed\"",
+        (Some(Half::Current), None, _) => "the input contains no current assignment, only the proposed plan",
         (Some(Half::Proposed), _, None) => {
-            "the text holds no proposed plan, only the assignment before the plan ran"
+            "the input contains no proposed plan, only the assignment before the plan ran"
         }
     };
     let half = match half {
@@ -158,7 +158,7 @@ fn halves<'t>(source: &str, text: &'t str, notes: &mut Vec<Note>) -> Result<Opti
                 return Err(error_at(source, *heading, "no plan comes after this line"));
             }
             (_, Some(piece)) => {
-                return Err(error_at(source, piece, "a piece of JSON without a heading"));
+                return Err(error_at(source, piece, "JSON without a heading"));
             }
             (_, None) => {}
         }

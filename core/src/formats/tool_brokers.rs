@@ -84,7 +84,7 @@ pub(crate) fn tool_brokers_from(
                 notes.push(live_brokers_note(tool.name));
             }
             if brokers.iter().any(|broker| broker.rack == Rack::Unknown) {
-                let message = format_args!("{} shows no racks here: they are unknown, not none", tool.name);
+                let message = format_args!("{} shows no racks here, so racks are unknown", tool.name);
                 notes.push(Note::new(NoteCode::RacksUnknown, message));
             }
             return Ok(Some(brokers));
@@ -100,7 +100,7 @@ fn cruise_control_notes(brokers: &[Broker], notes: &mut Vec<Note>) {
     let without = brokers.iter().filter(|broker| broker.rack == Rack::None).count();
     if without > 0 {
         let message = format!(
-            "{} with the host for a rack, as Cruise Control shows those without one: read as no rack",
+            "{} with the host as the rack, which in Cruise Control means no rack",
             count_of("broker", without)
         );
         notes.push(Note::new(NoteCode::NullRack, message));

@@ -97,7 +97,7 @@ pub fn parse_topicctl_topic(source: &str, text: &str, notes: &mut Vec<Note>) -> 
 }
 
 pub(crate) const CONFIG: Wanted<'_> =
-    Wanted { key: "spec", name: "a topic config of topicctl, as JSON", known_lines: &[] };
+    Wanted { key: "spec", name: "a topicctl topic config, as JSON", known_lines: &[] };
 
 pub(crate) fn topic_from(field: &Field<'_>, _: &mut Vec<Note>) -> Result<Plan, Error> {
     let root = field.open_object("a topic config {meta, spec}")?;
@@ -152,11 +152,13 @@ pub fn topicctl_json(topic: &str, rows: &[Row<'_>]) -> Result<String, Error> {
     let (mut count, mut factor) = (0, 0);
     for row in rows.iter().filter(|row| row.topic == topic) {
         if row.partition != count {
-            return refuse("a static assignment has all partitions from 0 on, in order");
+            return refuse("a static assignment must list all partitions in order, starting at 0");
         }
         if count > 0 {
             if row.replicas.len() != factor {
-                return refuse("a static assignment has the same number of replicas for every partition");
+                return refuse(
+                    "a static assignment must have the same number of replicas for every partition",
+                );
             }
             lists.push(',');
         }
@@ -166,7 +168,7 @@ pub fn topicctl_json(topic: &str, rows: &[Row<'_>]) -> Result<String, Error> {
         let _ = write!(lists, "[{}]", Joined(row.replicas, ","));
     }
     if count == 0 {
-        return refuse("no partition of it is there; expected all of them");
+        return refuse("the topic has no partitions in the input; expected all of them");
     }
     Ok(format!(
         r#"{{"meta":{{"name":"{topic}"}},"spec":{{"partitions":{count},"replicationFactor":{factor},"placement":{{"strategy":"static","staticAssignments":[{lists}]}}}}}}"#

@@ -66,7 +66,7 @@ pub fn parse_zookeeper(
     let text = checked_text(source, text, MAX_TEXT_BYTES)?;
     let (pieces, others) = json_pieces(Piece { line: 1, text });
     if pieces.is_empty() {
-        return Err(unexpected(source, kind_of_text(text), "nodes of ZooKeeper"));
+        return Err(unexpected(source, kind_of_text(text), "ZooKeeper nodes"));
     }
     let (mut brokers, mut state) = (Vec::new(), ClusterState::default());
     let mut seen = BTreeSet::new();
@@ -78,8 +78,8 @@ pub fn parse_zookeeper(
             path = node_path(line.text).or(path);
         }
         let Some((folder, name)) = path else {
-            let what = "a node of ZooKeeper does not hold its own name; put the command that printed it above it, get \
-                        /brokers/ids/ID or get /brokers/topics/NAME";
+            let what = "a ZooKeeper node does not contain its own name; put the command that printed it above it, get \
+             /brokers/ids/ID or get /brokers/topics/NAME";
             return Err(error_at(source, node, what));
         };
         if !seen.insert((folder, name)) {

@@ -134,14 +134,14 @@ impl Fact {
     pub const fn what(self) -> &'static str {
         match self {
             Self::Brokers => "brokers",
-            Self::KafkaVersion => "the release of Kafka",
+            Self::KafkaVersion => "the Kafka release",
             Self::FencedBrokers => "brokers that are registered but down",
             Self::CordonedBrokers => "brokers whose log directories are all cordoned",
             Self::Topics => "topics",
             Self::HiddenTopics => "topics that this user may not describe",
-            Self::Configs => "configs of topics, such as min.insync.replicas",
-            Self::Reassignments => "reassignments in flight",
-            Self::LogDirs => "log directories and the sizes of replicas",
+            Self::Configs => "topic configs, such as min.insync.replicas",
+            Self::Reassignments => "reassignments in progress",
+            Self::LogDirs => "log directories and replica sizes",
             Self::Groups => "groups and the topics that they read",
         }
     }

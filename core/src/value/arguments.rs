@@ -37,7 +37,7 @@ impl Value {
             Ok(Self::List(arguments)) => Ok(arguments),
             Ok(other) => Err(Error::internal(format_args!("a binding wrote {other} as the arguments"))),
             Err(cause) => Err(objects.refused.unwrap_or_else(|| {
-                Error::internal(format_args!("a binding wrote arguments that are no JSON: {cause}"))
+                Error::internal(format_args!("a binding wrote arguments that are not JSON: {cause}"))
             })),
         }
     }

@@ -126,7 +126,7 @@ impl<'a> Field<'a> {
             Value::Text(text) => text.parse().ok().filter(|number: &i64| format!("{number}") == *text),
             _ => None,
         }
-        .ok_or_else(|| self.expected(format_args!("an integer of 64 bits ({})", self.wide_hint())))
+        .ok_or_else(|| self.expected(format_args!("a 64-bit integer ({})", self.wide_hint())))
     }
 
     /// What to know of 64-bit integers, by what stands in place of one.
@@ -137,7 +137,7 @@ impl<'a> Field<'a> {
         let too_large = match self.value {
             Value::Huge(_) => true,
             Value::Float(number) if (INEXACT..BEYOND).contains(&number.abs()) => {
-                return "a number from 2^53 on is not exact: give text or, in JavaScript, a BigInt";
+                return "numbers of 2^53 and above are not exact: pass a string or, in JavaScript, a BigInt";
             }
             Value::Float(number) => number.abs() >= BEYOND,
             Value::Text(text) => text.parse::<i64>().is_err_and(|error| {

@@ -8,7 +8,7 @@ pub(crate) fn checked_text<'t>(source: &str, text: &'t str, limit: usize) -> Res
     if text.len() > limit {
         return Err(Error::new(
             ErrorCode::LimitExceeded,
-            format_args!("{source}: the text has {} bytes, the limit is {limit}", text.len()),
+            format_args!("{source}: the input has {} bytes, the limit is {limit}", text.len()),
         )
         .with_field(source)
         .with_value(&format_args!("{} bytes", text.len()))
@@ -20,7 +20,7 @@ pub(crate) fn checked_text<'t>(source: &str, text: &'t str, limit: usize) -> Res
         return Err(Error::new(ErrorCode::UnexpectedFormat, what).with_field(source).with_value(&"UTF-16"));
     }
     if text.trim().is_empty() {
-        return Err(Error::new(ErrorCode::ParseError, format_args!("{source}: the text is empty"))
+        return Err(Error::new(ErrorCode::ParseError, format_args!("{source}: the input is empty"))
             .with_field(source)
             .with_value(&"\"\""));
     }

@@ -35,7 +35,11 @@ pub(super) fn not_json(source: &str, cause: &serde_json::Error) -> Error {
     let what = cause.split_once(" at line ").map_or(cause.as_str(), |(what, _)| what);
     // serde_json names the range of letters, and counts no column behind a line break.
     let is_line_break = column == 0 && what.starts_with("control character ");
-    let what = if is_line_break { "a text has a line break in it; was a long line broken?" } else { what };
+    let what = if is_line_break {
+        "a string contains a line break; a long line may have been wrapped"
+    } else {
+        what
+    };
     let what = format_args!("{source}: not valid JSON: {what} (line {line}, column {column})");
     Error::new(ErrorCode::ParseError, what)
         .with_field(source)

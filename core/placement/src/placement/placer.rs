@@ -125,7 +125,7 @@ impl fmt::Display for PlacerError {
                 to.write_str("Not all brokers have rack information for replica rack aware assignment.")
             }
             Self::Bug => {
-                to.write_str("a bug in podstripe, please report it: a placer came to a state that cannot be")
+                to.write_str("a bug in podstripe, please report it: a placer reached an invalid state")
             }
         }
     }

@@ -92,7 +92,7 @@ impl AuditRequest {
             let factor = object.optional_number("replicationFactor", i16::MAX.into(), outside)?;
             let mut notes = Vec::new();
             let allow_empty = object.flag_or("allowEmpty", false)?;
-            let current = object.required("current", "topics as they stand")?;
+            let current = object.required("current", "the current topics")?;
             let is_blank = matches!(current.value(), Value::Text(text) if text.trim().is_empty());
             let current = if allow_empty && is_blank {
                 ClusterState::default()
@@ -140,7 +140,7 @@ pub fn audit(request: &AuditRequest) -> Result<Audit, Error> {
             .explained_in(&mut audit.causes)
             .add_to(&mut audit.findings);
         if is_empty {
-            let message = "the listing has no partition: nothing is known but that its filter found none";
+            let message = "no partitions matched, so nothing was checked";
             audit.notes.push(Note::new(NoteCode::EmptyListing, message));
         }
         Ok(audit)

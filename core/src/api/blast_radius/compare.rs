@@ -50,7 +50,7 @@ impl CompareRequest {
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(request, "a compare request", &[&KNOWN], |object| {
             let mut notes = Vec::new();
-            let field = object.required("current", "the topics as they stand")?;
+            let field = object.required("current", "the current topics")?;
             let current = state_from_input(&field, &mut notes)?;
             let brokers = match object.get("brokers")? {
                 Some(brokers) => brokers_from_input(&brokers, &mut notes)?,
@@ -99,7 +99,7 @@ impl Choice {
         }
         choice.spread = object.optional_choice("spread", &Spread::NAMES)?.unwrap_or_default();
         if choice.seed.is_none() && (object.has("bestOf")? || object.has("spread")?) {
-            let what = format_args!("the first seed, as topics are placed anew");
+            let what = format_args!("the first seed, because topics are placed from scratch");
             return Err(object.missing("seed", what));
         }
         if let Some(plan) = object.get("plan")? {

@@ -102,7 +102,7 @@ impl BlastRadiusRequest {
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(request, "a blast radius request", &[&KNOWN, &RULES], |object| {
             let mut notes = Vec::new();
-            let current = object.required("current", "the topics as they stand")?;
+            let current = object.required("current", "the current topics")?;
             let current = state_from_input(&current, &mut notes)?;
             let cluster = RuledCluster::from_object(&object, &mut notes)?;
             let failing = Failing::from_object(&object, &cluster.cluster)?;

@@ -101,7 +101,7 @@ impl RolloutRequest {
         ];
         requested(request, "a rollout request", &[&own, &RULES], |object| {
             let mut notes = Vec::new();
-            let current = state_from_input(&object.required("current", "topics as they stand")?, &mut notes)?;
+            let current = state_from_input(&object.required("current", "the current topics")?, &mut notes)?;
             let cluster = RuledCluster::required(&object, &mut notes)?;
             let number = |name| object.optional_number(name, i32::MAX, ErrorCode::InvalidRequest);
             let rules = [("exact", GroupRule::Exact), ("strict", GroupRule::Strict)];
@@ -156,8 +156,8 @@ pub fn rollout(request: &RolloutRequest) -> Result<Rollout, Error> {
     if current.topics.iter().any(|topic| topic.partial)
         || notes.iter().any(|note| note.code == NoteCode::PartitionsMissing)
     {
-        let message = "the listing is filtered or cut off, so a step may interrupt partitions that it does not show; \
-                       describe all topics";
+        let message = "the listing is filtered or truncated, so a step may interrupt partitions that it does not \
+         show; describe all topics";
         notes.push(Note::new(NoteCode::PartialView, message));
     }
     let is_partial = notes.iter().any(|note| note.code == NoteCode::PartialView);

@@ -121,7 +121,7 @@ fn topics_in(object: &Object<'_>, notes: &mut Vec<Note>) -> Result<Vec<GroupTopi
     };
     check_unique(topics.iter().map(|topic| topic.name.as_str()))?;
     let partitions = topics.iter().map(|topic| u64::from(topic.partitions)).sum();
-    over("topics", partitions, MAX_PARTITIONS, "partitions in all")?;
+    over("topics", partitions, MAX_PARTITIONS, "partitions in total")?;
     Ok(topics)
 }
 
@@ -129,9 +129,9 @@ fn topic_from(field: &Field<'_>) -> Result<GroupTopic, Error> {
     let object = field.object("a topic", &["name", "partitions", "topicId"])?;
     let id = object.get("topicId")?.map(|id| {
         let text = id.text("the topic's id", MAX_NAME_BYTES)?;
-        TopicId::parse(text).ok_or_else(|| id.expected(format_args!("22 letters or a UUID")))
+        TopicId::parse(text).ok_or_else(|| id.expected(format_args!("22 characters or a UUID")))
     });
-    let partitions = partitions_from(&object.required("partitions", "how many partitions the topic has")?)?;
+    let partitions = partitions_from(&object.required("partitions", "the topic's partition count")?)?;
     Ok(GroupTopic::new(object.text("name", "the topic's name", MAX_NAME_BYTES)?, partitions, id.transpose()?))
 }
 
@@ -181,16 +181,15 @@ fn members_from(
         let id = object.text("id", "the member id", MAX_NAME_BYTES)?;
         if !ids.insert(id) {
             let field = object.required("id", "the member id")?;
-            return Err(
-                field.error(ErrorCode::InvalidRequest, format_args!("the member {} stands twice", brief(id)))
-            );
+            return Err(field
+                .error(ErrorCode::InvalidRequest, format_args!("the member {} is listed twice", brief(id))));
         }
         let own = match object.get("topics")? {
             Some(topics) => names_from(&topics)?.into(),
             None => Arc::clone(subscribed),
         };
         subscriptions += own.len() as u64;
-        over("members", subscriptions, MAX_SUBSCRIPTIONS, "subscriptions of members to topics")?;
+        over("members", subscriptions, MAX_SUBSCRIPTIONS, "topic subscriptions")?;
         members.push(Member {
             id: id.into(),
             instance_id: text("instanceId", "the instance id")?.map(Into::into),

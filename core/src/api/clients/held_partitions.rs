@@ -72,7 +72,7 @@ impl<'t, 'f> HeldPartitions<'t, 'f> {
                     size.map_or(Ok(()), |size| check_there(&ids, id, size))?;
                 }
                 if !self.held.insert((topic, id)) {
-                    let fault = format_args!("partition {id} is held twice");
+                    let fault = format_args!("partition {id} is assigned twice");
                     return Err(ids.error(ErrorCode::InvalidRequest, fault));
                 }
                 own.push(id.unsigned_abs());

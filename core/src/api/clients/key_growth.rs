@@ -39,12 +39,14 @@ impl KeyGrowthRequest {
         let known = ["partitions", "totalPartitions", "canary"];
         requested(request, "a key growth request", &[&known], |object| {
             let partitions = partitions_in(&object, "partitions")?;
-            let total = object.required("totalPartitions", "how many partitions the topic is to have")?;
+            let total = object.required("totalPartitions", "the new partition count")?;
             let total_partitions = partitions_from(&total)?;
             if total_partitions < partitions {
                 return Err(total.error(
                     ErrorCode::InvalidPartitions,
-                    format_args!("expected at least {partitions}, as partitions are never taken away, got {total_partitions}"),
+                    format_args!(
+                        "expected at least {partitions} (topics cannot shrink), got {total_partitions}"
+                    ),
                 ));
             }
             Ok(Self { partitions, total_partitions, canary: canary_in(&object)?.unwrap_or_default() })

@@ -77,7 +77,7 @@ pub(crate) fn check_there(field: &Field<'_>, id: i32, partitions: u32) -> Result
     if id.unsigned_abs() < partitions {
         return Ok(());
     }
-    let fault = format_args!("partition {id} is not there; the topic has {partitions}");
+    let fault = format_args!("partition {id} does not exist; the topic has {partitions}");
     Err(field.error(ErrorCode::UnknownTopicOrPartition, fault))
 }
 
@@ -122,7 +122,7 @@ pub(crate) fn partitioner_from(object: &Object<'_>) -> Result<(Partitioner, Opti
 
 /// How many partitions a topic has.
 pub(crate) fn partitions_in(object: &Object<'_>, name: &'static str) -> Result<u32, Error> {
-    partitions_from(&object.required(name, "how many partitions the topic has")?)
+    partitions_from(&object.required(name, "the topic's partition count")?)
 }
 
 pub(crate) fn partitions_from(field: &Field<'_>) -> Result<u32, Error> {

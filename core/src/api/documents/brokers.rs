@@ -148,6 +148,6 @@ fn check_known(
 
 fn contradiction(source: &str, id: BrokerId, known: &str, given: &str) -> Error {
     let (given, known) = (quoted(given), quoted(known));
-    let what = format_args!("broker {id} is in {given} here and in {known} in the brokers' text");
+    let what = format_args!("broker {id} is in {given} here and in {known} in the broker input");
     refused(source, ErrorCode::InvalidRequest, what, &given).with_number("broker", id)
 }

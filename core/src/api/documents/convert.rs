@@ -57,7 +57,7 @@ impl<'a> ParseRequest<'a> {
     }
 
     fn read(object: &Object<'_>, request: &'a Value) -> Result<Self, Error> {
-        object.required("text", "the text of one of Kafka's tools")?.text("the text", MAX_TEXT_BYTES)?;
+        object.required("text", "the output of a Kafka tool")?.text("the text", MAX_TEXT_BYTES)?;
         let readable: Vec<(&str, Format)> = Format::readable().collect();
         let format = object.optional_choice("format", &readable)?;
         // Borrowed from the request itself: it may be long.

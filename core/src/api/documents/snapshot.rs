@@ -196,7 +196,7 @@ fn add_reassignments(state: &mut ClusterState, object: &Object<'_>) -> Result<()
     let Some(field) = object.get("reassignments")? else { return Ok(()) };
     let most = usize::try_from(MAX_PARTITIONS).unwrap_or(usize::MAX);
     let mut moving = BTreeMap::new();
-    for entry in field.list("partitions in reassignment", most)? {
+    for entry in field.list("partitions being reassigned", most)? {
         let entry = entry.open_object("a partition {topic, partition, adding, removing}")?;
         let topic = topic_name(&entry.required("topic", "the topic's name")?)?;
         let ids = |names: [&'static str; 2]| match entry.first_of(&names)? {

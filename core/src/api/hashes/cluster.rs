@@ -50,7 +50,7 @@ impl TopicHashesRequest {
             let mut notes = Vec::new();
             let brokers = object.required("brokers", "the brokers with their racks")?;
             let cluster = Cluster::new(brokers_from_input(&brokers, &mut notes)?)?;
-            let current = object.required("current", "the topics as they stand, with their ids")?;
+            let current = object.required("current", "the current topics, with their ids")?;
             let current = state_from_input(&current, &mut notes)?;
             let groups = groups_from_input(&object, &mut notes)?;
             Ok(Self { cluster, current, groups, notes })
@@ -73,14 +73,12 @@ pub fn topic_hashes(request: &TopicHashesRequest) -> Result<TopicHashes, Error> 
     let mut without = answer.topics.iter().filter(|topic| topic.hash.is_none());
     if let Some(first) = without.next() {
         let count = without.count() + 1;
-        let message = format_args!(
-            "topics without an id of 22 letters, and so without a hash: {count}, first {}",
-            first.topic
-        );
+        let message =
+            format_args!("topics without a 22-character id have no hash: {count}, first {}", first.topic);
         answer.notes.push(Note::new(NoteCode::TopicIdUnknown, message));
     }
     if cluster.brokers().iter().all(|broker| broker.rack == Rack::Unknown) {
-        let message = "no broker's rack is given: the hashes are those of brokers without racks";
+        let message = "no racks are given, so the hashes assume brokers without racks";
         answer.notes.push(Note::new(NoteCode::RacksUnknown, message));
     }
     Ok(answer)

@@ -73,8 +73,8 @@ impl CopyTimeRequest {
 fn move_from(field: &Field<'_>) -> Result<CopyMove, Error> {
     let copy = field.object("a move", &["leader", "dest", "bytes", "writeRate"])?;
     Ok(CopyMove {
-        leader: copy.id("leader", "the id of the broker that sends")?,
-        dest: copy.id("dest", "the id of the broker that takes")?,
+        leader: copy.id("leader", "the source broker's id")?,
+        dest: copy.id("dest", "the destination broker's id")?,
         bytes: amount(&copy.required("bytes", "the bytes to copy")?)?,
         write_rate: amount_in(&copy, "writeRate")?.unwrap_or_default(),
     })

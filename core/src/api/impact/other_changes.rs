@@ -8,7 +8,7 @@ use crate::{analysis::OtherChanges, error::Error, formats::names_from, value::Ob
 pub(crate) fn other_changes_from(object: &Object<'_>) -> Result<Option<OtherChanges>, Error> {
     let Some(field) = object.get("otherChanges")? else { return Ok(None) };
     let known = ["partitionsAdded", "topicsCreated", "topicsDeleted", "groupVersionRaised"];
-    let object = field.object("changes beside the plan", &known)?;
+    let object = field.object("changes outside the plan", &known)?;
     let names = |name| object.get(name)?.map_or(Ok(Vec::new()), |field| names_from(&field));
     Ok(Some(OtherChanges {
         partitions_added: names("partitionsAdded")?,

@@ -158,7 +158,7 @@ impl ImpactRequest {
         requested(request, "an impact request", &[KNOWN, &RULES], |object| {
             let mut notes = Vec::new();
             let cluster = RuledCluster::required(&object, &mut notes)?;
-            let current = state_from_input(&object.required("current", "topics as they stand")?, &mut notes)?;
+            let current = state_from_input(&object.required("current", "the current topics")?, &mut notes)?;
             let field = object.required("plan", "a plan")?;
             let half = half_from(&object)?;
             let plan = if half.is_none() && is_empty(&field)? {
@@ -180,10 +180,10 @@ impl ImpactRequest {
             let invalid = ErrorCode::InvalidRequest;
             request.min_insync_replicas = object.optional_number("minInsyncReplicas", i32::MAX, invalid)?;
             request.throttle =
-                object.get("throttle")?.map(|field| positive(&field, "bytes a second")).transpose()?;
+                object.get("throttle")?.map(|field| positive(&field, "bytes per second")).transpose()?;
             let between = object.get("directoryThrottle")?;
             request.directory_throttle =
-                between.map(|field| positive(&field, "bytes a second")).transpose()?;
+                between.map(|field| positive(&field, "bytes per second")).transpose()?;
             request.kafka_version = version_from(&object)?;
             request.cancel = object.flag_or("cancel", false)?;
             request.last_tiered_enabled = object.flag_or("lastTieredEnabled", false)?;
@@ -211,7 +211,7 @@ fn usable_from(object: &Object<'_>) -> Result<BTreeMap<BrokerId, u64>, Error> {
     let mut usable = BTreeMap::new();
     for (key, bytes) in field.entries("bytes by broker {id: bytes}", MAX_BROKERS)? {
         let Some(id) = key.parse::<BrokerId>().ok().filter(|id| format!("{id}") == key) else {
-            return Err(bytes.error(ErrorCode::InvalidRequest, format_args!("its key is no broker's id")));
+            return Err(bytes.error(ErrorCode::InvalidRequest, format_args!("the key is not a broker id")));
         };
         *usable.entry(id).or_default() += amount(&bytes)?;
     }

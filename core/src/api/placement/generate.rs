@@ -45,9 +45,9 @@ impl GenerateRequest {
             request.entries().iter().any(|(key, _)| same_name("brokerList", key)).then_some("brokerList");
         requested(request, "a generate request", &[&own, &OPTIONS, alias.as_slice()], |object| {
             let mut notes = Vec::new();
-            let brokers = object.required("brokers", "a list of brokers, or their text")?;
+            let brokers = object.required("brokers", "the brokers, as a list or text")?;
             let brokers = brokers_from_input(&brokers, &mut notes)?;
-            let current = object.required("current", "topics as they stand, or their text")?;
+            let current = object.required("current", "the current topics, as data or text")?;
             let mut current = state_from_input(&current, &mut notes)?;
             if let Some(log_dirs) = object.get("logDirs")? {
                 log_dirs_from_input(&log_dirs, &mut notes)?.show_in(&mut current);
@@ -66,7 +66,7 @@ impl GenerateRequest {
             if let Some(ids) = ids.or(former) {
                 if request.place.broker_order == BrokerOrder::Given && matches!(ids.value(), Value::Set(_)) {
                     return Err(
-                        ids.expected(format_args!("a list of broker ids, as their order is to count"))
+                        ids.expected(format_args!("a list of broker ids, because their order matters"))
                     );
                 }
                 request.broker_ids = Some(ids_from_input(&ids)?);

@@ -110,7 +110,7 @@ pub fn diff(request: &DiffRequest) -> Result<Diff, Error> {
     let unknown = diff.summary.directories_unknown;
     if unknown > 0 {
         let message = format!(
-            "log directories are not compared for {}: only the second side names them",
+            "log directories are not compared for {}: only the second assignment has them",
             count_of("replica", unknown)
         );
         diff.notes.push(Note::new(NoteCode::DirectoriesUnknown, message));

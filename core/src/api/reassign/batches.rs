@@ -52,7 +52,7 @@ impl BatchesRequest {
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let own = ["logDirs", "throttle", "maxPartitions", "maxMovesPerBroker", "maxBytes", "isolated"];
         requested(request, "a batches request", &[&ValidateRequest::FIELDS, &own, &RULES], |object| {
-            object.required("current", "topics as they stand")?;
+            object.required("current", "the current topics")?;
             let mut checked = ValidateRequest::from_object(&object)?;
             let log_dirs = match object.get("logDirs")? {
                 Some(dirs) => Some(log_dirs_from_input(&dirs, &mut checked.notes)?),
@@ -63,14 +63,17 @@ impl BatchesRequest {
             if log_dirs.is_none() && object.has("maxBytes")? {
                 return Err(object.missing(
                     "logDirs",
-                    format_args!("the output of kafka-log-dirs, whose sizes {} needs", Name("maxBytes")),
+                    format_args!(
+                        "the output of kafka-log-dirs, because {} needs replica sizes",
+                        Name("maxBytes")
+                    ),
                 ));
             }
             let limits = BatchLimits {
                 max_partitions: number("maxPartitions")?,
                 max_moves_per_broker: number("maxMovesPerBroker")?,
                 max_bytes: wide("maxBytes", "bytes")?.map(NonZeroU64::get),
-                throttle: wide("throttle", "bytes a second")?.map(NonZeroU64::get),
+                throttle: wide("throttle", "bytes per second")?.map(NonZeroU64::get),
                 isolated: object
                     .optional_choice("isolated", &[("first", Turn::First), ("last", Turn::Last)])?,
             };

@@ -66,7 +66,7 @@ impl ElectRequest {
         let own = ["current", "plan", "half", "brokers", "kafkaVersion"];
         requested(request, "an elect request", &[&own, &RULES], |object| {
             let mut notes = Vec::new();
-            let current = state_from_input(&object.required("current", "topics as they stand")?, &mut notes)?;
+            let current = state_from_input(&object.required("current", "the current topics")?, &mut notes)?;
             let half = half_from(&object)?;
             let plan =
                 object.get("plan")?.map(|plan| plan_from_input(&plan, half, &mut notes)).transpose()?;

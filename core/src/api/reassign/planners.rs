@@ -111,7 +111,7 @@ impl ReassignRequest {
         let moves: &[&str] = if purpose == Purpose::BalanceLeaders { &[] } else { &MOVES };
         requested(request, what, &[&KNOWN, moves, own, &RULES], |object| {
             let mut notes = Vec::new();
-            let current = state_from_input(&object.required("current", "topics as they stand")?, &mut notes)?;
+            let current = state_from_input(&object.required("current", "the current topics")?, &mut notes)?;
             let cluster = RuledCluster::required(&object, &mut notes)?;
             let goal = match purpose {
                 Purpose::Isolate => Goal::Isolate,
@@ -136,7 +136,10 @@ impl ReassignRequest {
                 None if limits.max_bytes.is_some() => {
                     return Err(object.missing(
                         "logDirs",
-                        format_args!("the output of kafka-log-dirs, whose sizes {} needs", Name("maxBytes")),
+                        format_args!(
+                            "the output of kafka-log-dirs, because {} needs replica sizes",
+                            Name("maxBytes")
+                        ),
                     ));
                 }
                 None => None,
@@ -220,7 +223,7 @@ pub fn reassign(request: &ReassignRequest) -> Result<Reassigned, Error> {
             if let Some(id) = strangers().next() {
                 let field = Name("brokerIds");
                 let message =
-                    format!("{field}: not registered, so they cannot be filled: {}", listed(strangers()));
+                    format!("{field}: cannot fill brokers that are not registered: {}", listed(strangers()));
                 return Err(Error::new(ErrorCode::BrokerIdNotRegistered, message)
                     .with_field(field)
                     .with_value(id));

@@ -53,7 +53,7 @@ impl RollbackRequest {
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         requested(request, "a rollback request", &[&["current", "plan", "half"]], |object| {
             let mut notes = Vec::new();
-            let current = state_from_input(&object.required("current", "topics as they stand")?, &mut notes)?;
+            let current = state_from_input(&object.required("current", "the current topics")?, &mut notes)?;
             let plan = plan_from_input(&object.required("plan", "a plan")?, half_from(&object)?, &mut notes)?;
             Ok(Self { current, plan, notes })
         })

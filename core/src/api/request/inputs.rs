@@ -88,7 +88,7 @@ fn part_of_answer<'f>(
         }
     }
     let has = object.get("what")?.and_then(|what| what.text("text", MAX_NAME_BYTES).ok()).unwrap_or("a plan");
-    Err(field.error(ErrorCode::UnexpectedFormat, format_args!("it holds {has}; expected {what}")))
+    Err(field.error(ErrorCode::UnexpectedFormat, format_args!("the input contains {has}; expected {what}")))
 }
 
 /// Returns a note from a result of `parse` that is used as an input.
@@ -127,7 +127,7 @@ pub(crate) fn brokers_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Re
     content.take_brokers().ok_or_else(|| {
         field.error(
             ErrorCode::UnexpectedFormat,
-            format_args!("the text holds {}; expected brokers", content.what()),
+            format_args!("the input contains {}; expected brokers", content.what()),
         )
     })
 }
@@ -302,8 +302,8 @@ pub(crate) fn version_from(object: &Object<'_>) -> Result<KafkaVersion, Error> {
     if let Some(version) = of_snapshot(&field, |snapshot| snapshot.kafka_version().map(known))? {
         return Ok(version.unwrap_or(KafkaVersion::NEWEST));
     }
-    let version = KafkaVersion::parse(field.text("a release of Kafka", MAX_NAME_BYTES)?);
-    version.ok_or_else(|| field.expected(format_args!("a release of Kafka, such as 4.2 or 4.3.1")))
+    let version = KafkaVersion::parse(field.text("a Kafka release", MAX_NAME_BYTES)?);
+    version.ok_or_else(|| field.expected(format_args!("a Kafka release, such as 4.2 or 4.3.1")))
 }
 
 /// Ids of brokers whose order does not matter: a list, a set, or text as `--broker-list` takes it.

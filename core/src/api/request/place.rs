@@ -81,7 +81,7 @@ impl PlaceRequest {
     /// Reads the fields named in [`OPTIONS`].
     pub(crate) fn read_options(&mut self, object: &Object<'_>) -> Result<(), Error> {
         let request = self;
-        request.seed = object.wide("seed", "an integer of 64 bits")?;
+        request.seed = object.wide("seed", "a 64-bit integer")?;
         request.read_rules(object)?;
         request.algorithm =
             object.optional_choice("algorithm", &Algorithm::NAMES)?.unwrap_or(request.algorithm);
@@ -199,16 +199,16 @@ fn rule_from(field: &Field<'_>) -> Result<Option<IsolationRule>, Error> {
             }
         }
         _ => {
-            return Err(
-                field.expected(format_args!("exactly one of interval, ranges and partitions beside pod"))
-            );
+            return Err(field.expected(format_args!(
+                "exactly one of interval, ranges and partitions in addition to pod"
+            )));
         }
     }
     Ok(Some(IsolationRule { pod, matcher: Matcher::ranges(given) }))
 }
 
 fn range_from(field: &Field<'_>) -> Result<Range<u32>, Error> {
-    let wanted = "a range [first, end) of two partition ids, the first not above the end";
+    let wanted = "a range [first, end) of two partition ids, with first <= end";
     let mut ids = field.list("two partition ids", MAX_RULE_ITEMS)?;
     match (ids.next(), ids.next(), ids.next()) {
         (Some(first), Some(end), None) => {

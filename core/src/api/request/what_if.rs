@@ -14,9 +14,10 @@ use crate::{
 pub(crate) fn what_if_from(object: &Object<'_>, cluster: &Cluster) -> Result<Option<WhatIfChoices>, Error> {
     let Some(field) = object.get("whatIf")? else { return Ok(None) };
     if cluster.brokers().is_empty() {
-        return Err(
-            object.missing("brokers", format_args!("the brokers, whose number {} needs", Name("whatIf")))
-        );
+        return Err(object.missing(
+            "brokers",
+            format_args!("the brokers, because {} needs the broker count", Name("whatIf")),
+        ));
     }
     let object = field.object("a what-if object", &["intervals", "podSizes"])?;
     let brokers = i64::try_from(cluster.brokers().len()).unwrap_or(i64::MAX);

@@ -84,7 +84,7 @@ impl FindStraysRequest {
         let own = ["current", "logDirs", "containsAllReplicas", "allowEmptyMetadata"];
         requested(request, "a strays request", &[&own], |object| {
             let mut notes = Vec::new();
-            let field = object.required("current", "the topics as they stand")?;
+            let field = object.required("current", "the current topics")?;
             check_names(&field)?;
             let mut request = Self::new(state_from_input(&field, &mut notes)?, Disks::default())
                 .with_completeness(match (object.get("containsAllReplicas")?, field.value()) {
@@ -126,7 +126,7 @@ impl FindStraysRequest {
             return Ok(());
         }
         let what = format_args!(
-            "current: no partition, so that every log would be stray; give all topics, or set {} to false, or {} to true \
+            "current: no partitions, so every log would be stray; give all topics, or set {} to false, or {} to true \
              if the cluster has none",
             Name("containsAllReplicas"),
             Name("allowEmptyMetadata")

@@ -38,7 +38,7 @@ pub struct BrokersText {
     pub notes: Vec<Note>,
 }
 
-const EXPECTED: &str = "brokers as JSON, the table of kafka-cluster list-endpoints, or what kcat -L prints";
+const EXPECTED: &str = "brokers as JSON, the table of kafka-cluster list-endpoints, or the output of kcat -L";
 
 /// An object with brokers, ours or what a client's `describeCluster` gave; of the latter only the brokers are looked at.
 const KNOWN: [&str; 11] = [
@@ -90,7 +90,7 @@ pub fn parse_brokers(source: &str, text: &str) -> Result<BrokersText, Error> {
         },
     };
     if read.brokers.is_empty() {
-        return Err(refused(source, ErrorCode::ParseError, "there is no broker in it", &"0 brokers"));
+        return Err(refused(source, ErrorCode::ParseError, "the input has no brokers", &"0 brokers"));
     }
     // Duplicate ids are found here, not only when something is placed.
     Cluster::new(read.brokers.clone())?;

@@ -211,7 +211,7 @@ impl Content {
 
     fn cannot(&self, field: &str, what: impl Display) -> Error {
         let holds = self.what();
-        let what = format_args!("the text holds {holds}; expected {what}");
+        let what = format_args!("the input contains {holds}; expected {what}");
         refused(field, ErrorCode::UnexpectedFormat, what, &holds)
     }
 
@@ -221,7 +221,7 @@ impl Content {
     /// Returns `UNEXPECTED_FORMAT` if the format cannot represent the content; `INVALID_REQUEST` for a plan that Kafka
     /// would reject, naming every duplicate broker, and for an unknown topic.
     pub fn write(&self, format: Format, topic: Option<&str>) -> Result<String, Error> {
-        let cannot = || self.cannot("to", format_args!("what {} holds", format.name()));
+        let cannot = || self.cannot("to", format_args!("the content of {}", format.name()));
         let text = match (format, self) {
             (Format::Brokers, _) => BrokerList(self.brokers().ok_or_else(cannot)?).to_json(),
             (Format::BrokerList, _) => broker_list_text(&self.broker_ids()?),
@@ -272,8 +272,8 @@ impl Content {
             for PartitionState { partition, observers, .. } in &topic.partitions {
                 if !observers.is_empty() {
                     let what = format_args!(
-                        "partition {partition} has observers on {}; a plan cannot say so, and would make them ordinary \
-                         replicas",
+                        "partition {partition} has observers on {}; a plan cannot express observers and would make \
+                         them ordinary replicas",
                         named(observers)
                     );
                     let error = refused("text", ErrorCode::InvalidRequest, what, &listed(observers));

@@ -30,14 +30,14 @@ pub(super) fn read_several(
         let content = read(&output.text_in(text), notes)?;
         if let Err(what) = parts.add(output.format, content) {
             let (tool, line) = (output.format.what(), output.first);
-            let what = format_args!("line {line} begins {tool}, and {what}; give it by itself");
+            let what = format_args!("line {line} begins {tool}, and {what}; pass it separately");
             return Err(refused(source, ErrorCode::UnexpectedFormat, what, &tool).with_number("line", line));
         }
     }
     let tools: Vec<&str> = outputs.iter().map(|output| output.format.what()).collect();
     notes.push(Note::new(
         NoteCode::SeveralOutputs,
-        format_args!("the text holds {}", Joined(&tools, ", then ")),
+        format_args!("the input contains {}", Joined(&tools, ", then ")),
     ));
     Ok(parts.joined(notes))
 }
@@ -78,7 +78,7 @@ impl Parts {
             Content::LogDirs(log_dirs) => {
                 set(&mut self.log_dirs, log_dirs, "another output lists log directories too")
             }
-            _ => Err("it does not say how a cluster stands"),
+            _ => Err("it does not describe the state of a cluster"),
         }
     }
 

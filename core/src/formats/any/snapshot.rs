@@ -199,7 +199,7 @@ impl<'t> SnapshotText<'t> {
 
     /// The release of the brokers, if it is known.
     pub(crate) fn kafka_version(&self) -> Result<Option<String>, Error> {
-        self.read("kafkaVersion", |field| Ok(field.text("a release of Kafka", MAX_NAME_BYTES)?.into()))
+        self.read("kafkaVersion", |field| Ok(field.text("a Kafka release", MAX_NAME_BYTES)?.into()))
     }
 
     /// All of it.

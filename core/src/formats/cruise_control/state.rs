@@ -67,7 +67,7 @@ pub(crate) fn state_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Clu
     }
     ignored.note(notes);
     if is_partial {
-        let message = "Cruise Control shows partitions that are not well only; verbose=true shows all";
+        let message = "Cruise Control shows only unhealthy partitions; verbose=true shows all";
         notes.push(Note::new(NoteCode::PartitionsMissing, message));
     }
     state_notes(&state, notes);

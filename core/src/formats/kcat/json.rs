@@ -60,7 +60,7 @@ pub(crate) fn metadata_from(
         list.list("brokers", MAX_BROKERS)?.map(broker).collect::<Result<_, Error>>()?;
     let mut seen = BTreeSet::new();
     if let Some((at, Broker { id, .. })) = (0..).zip(&brokers).find(|(_, broker)| !seen.insert(broker.id)) {
-        let what = format_args!("{id} is given twice; every broker has an id of its own");
+        let what = format_args!("{id} is given twice; broker ids must be unique");
         return Err(invalid(&format!("{}[{at}].id", list.path()), what, id).with_number("broker", *id));
     }
     kcat_notes(notes);

@@ -40,7 +40,7 @@ impl Announced<'_> {
             return Ok(());
         }
         Err(line.error(
-            format_args!("{count} {what} are announced, {found} are there; is the text whole?"),
+            format_args!("expected {count} {what}, found {found}; the input may be incomplete"),
             line.text,
         ))
     }
@@ -114,7 +114,7 @@ pub fn parse_kcat_text(
     kcat_notes(notes);
     if !faults.is_empty() {
         let faults = listed(faults.iter().map(|(line, fault)| format!("line {line}: {}", brief(fault))));
-        notes.push(Note::new(NoteCode::BrokerErrors, format_args!("brokers answered with errors: {faults}")));
+        notes.push(Note::new(NoteCode::BrokerErrors, format_args!("brokers returned errors: {faults}")));
     }
     state_notes(&state, notes);
     Ok((brokers.into_brokers(), state))

@@ -204,7 +204,8 @@ impl<'a> DiskReader<'a> {
             if name == LOST_FOUND {
                 let Place { broker, log_dir, .. } = place;
                 let what = format_args!(
-                    "{log_dir} of broker {broker} has {LOST_FOUND}: the broker will not start again until it is gone"
+                    "{log_dir} of broker {broker} has {LOST_FOUND}: the broker will not start again until it is \
+                     removed"
                 );
                 self.notes.push(Note::new(NoteCode::NoLog, what));
                 return Ok(());
@@ -263,7 +264,7 @@ fn first_repeated<T: Ord + Copy>(items: &[T]) -> Option<T> {
 pub(crate) fn topic_id_from(field: &Field<'_>) -> Result<TopicId, Error> {
     let text = field.text("a topic's id", MAX_NAME_BYTES)?;
     TopicId::parse(text)
-        .ok_or_else(|| field.expected(format_args!("a topic's id of 22 letters, as Kafka prints it")))
+        .ok_or_else(|| field.expected(format_args!("a 22-character topic id, as Kafka prints it")))
 }
 
 /// The field of either name, unless it is null.
@@ -309,7 +310,7 @@ impl<'a> LogName<'a> {
             (_, None, Some(topic)) => (topic, id.id()?),
             (_, Some(topic), _) => (topic_name(&topic)?, id.id()?),
             (_, None, None) => {
-                let what = format_args!("topic and partition as \"orders-0\", or a topic beside it");
+                let what = format_args!("topic and partition as \"orders-0\", or a separate topic field");
                 return Err(id.expected(what));
             }
         };

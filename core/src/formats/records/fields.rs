@@ -72,7 +72,7 @@ pub(crate) fn versioned<'a>(
     if let Some(version) = root.get("version")?
         && !version.value().is_int(1)
     {
-        return Err(version.expected(format_args!("the number 1, the only version there is")));
+        return Err(version.expected(format_args!("the number 1, the only supported version")));
     }
     root.required(name, list)
 }

@@ -33,7 +33,7 @@ pub(crate) fn id_in_key(field: &Field<'_>, key: &str, what: &str) -> Result<i32,
         let expected = "expected an integer from 0 to 2147483647";
         Error::new(
             ErrorCode::InvalidRequest,
-            format_args!("{path}: the key is no {what} id; {expected}, got {shown}"),
+            format_args!("{path}: the key is not a {what} id; {expected}, got {shown}"),
         )
         .with_field(path)
         .with_value(&shown)

@@ -49,7 +49,7 @@ pub(crate) fn nothing(field: &str, kind: &str) -> Error {
     refused(
         field,
         ErrorCode::InvalidRequest,
-        format_args!("there is no {kind} in it; expected at least one"),
+        format_args!("the input has no {kind}; expected at least one"),
         &format_args!("0 {kind}s"),
     )
 }
@@ -66,8 +66,8 @@ pub(crate) fn check_whole(field: &str, rows: &[Row<'_>]) -> Result<(), Error> {
     Err(Error::new(
         ErrorCode::InvalidRequest,
         format_args!(
-            "expected all partitions from 0 on, with as many replicas each, as a --replica-assignment has no ids. To \
-             add partitions with kafka-topics --alter, put the replicas of the existing ones first"
+            "expected all partitions starting at 0, with equal replica counts, because --replica-assignment has no \
+             ids. To add partitions with kafka-topics --alter, put the replicas of the existing ones first"
         ),
     )
     .with_field(field)

@@ -192,10 +192,7 @@ impl Shown {
         if self.count > 0 {
             notes.push(Note::new(
                 code,
-                format_args!(
-                    "{what} that carry an error, and are taken as shown: {}, first {}",
-                    self.count, self.first
-                ),
+                format_args!("{what} with an error, used as listed: {}, first {}", self.count, self.first),
             ));
         }
     }

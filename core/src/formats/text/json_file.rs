@@ -86,7 +86,7 @@ pub(crate) fn read_as<T>(
 /// The piece, if there is one; an error if there are more.
 pub(crate) fn only_piece<'t>(source: &str, pieces: &[Piece<'t>]) -> Result<Option<Piece<'t>>, Error> {
     match pieces.get(1) {
-        Some(second) => Err(error_at(source, *second, "expected one piece of JSON; a second begins here")),
+        Some(second) => Err(error_at(source, *second, "expected one JSON document; a second begins here")),
         None => Ok(pieces.first().copied()),
     }
 }

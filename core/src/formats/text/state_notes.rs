@@ -14,7 +14,7 @@ use crate::{
 
 /// What kcat cannot show of brokers: it prints Kafka's Metadata response, from which fenced brokers are missing.
 pub(crate) fn kcat_notes(notes: &mut Vec<Note>) {
-    notes.push(Note::new(NoteCode::RacksUnknown, "kcat shows no racks: they are unknown, not none"));
+    notes.push(Note::new(NoteCode::RacksUnknown, "kcat shows no racks, so racks are unknown"));
     notes.push(live_brokers_note("kcat"));
 }
 
@@ -60,7 +60,7 @@ pub(crate) fn state_notes(state: &ClusterState, notes: &mut Vec<Note>) {
         let broker = *repeated(&partition.replicas).first()?;
         Some(words(move |to| write!(to, "{} (broker {broker})", name(topic, partition))))
     });
-    note(NoteCode::DuplicateReplicas, "replicas name a broker twice", doubled, notes);
+    note(NoteCode::DuplicateReplicas, "replica lists contain a broker twice", doubled, notes);
 
     // During a reassignment the first replica may be one that is still catching up.
     let settled = partitions.filter(|(_, partition)| !partition.is_moving());
@@ -75,7 +75,7 @@ pub(crate) fn state_notes(state: &ClusterState, notes: &mut Vec<Note>) {
             NoteCode::LeadersNotPreferred,
             format_args!(
                 "{moved} of {settled_count} partitions are not led by their first replica; very old brokers list \
-                 replicas in no order"
+                 replicas in any order"
             ),
         ));
     }
