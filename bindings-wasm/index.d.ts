@@ -47,12 +47,12 @@ export type * from "./results.js";
 /** A topic to place, or to add partitions to: exactly one of `partitions` and `totalPartitions`. */
 export interface Topic {
   name: string;
-  /** How many new partitions. */
+  /** The number of new partitions. */
   partitions?: number | null;
-  /** How many in the end, the existing ones included. */
+  /** The final partition count, including existing ones. */
   totalPartitions?: number | null;
   replicationFactor: number;
-  /** The id of the first new partition: how many the topic has already. */
+  /** The id of the first new partition: the current partition count. */
   startPartition?: number | null;
 }
 
@@ -66,7 +66,7 @@ export interface Canary {
 export interface Rule {
   pod: string;
   interval?: number | null;
-  /** Partition ids from the first up to, but without, the end. */
+  /** Partition id ranges. The end is exclusive. */
   ranges?: Iterable<readonly [first: number, end: number]> | null;
   partitions?: readonly number[] | Int32Array | Uint32Array | null;
 }
@@ -74,18 +74,18 @@ export interface Rule {
 /** A seed of `java.util.Random`: a safe integer, a bigint, or decimal text. */
 export type Seed = number | bigint | string;
 
-/** A broker as a client for Kafka describes it. */
+/** A broker as described by a Kafka client. */
 export type DescribedBroker = { host?: string; port?: number; rack?: string | null } & (
   { nodeId: number } | { brokerId: number }
 );
 
-/** What a client's `describeCluster()` or `metadata()` gives. */
+/** The result of a client's `describeCluster()` or `metadata()`. */
 export interface DescribedCluster {
   brokers: readonly DescribedBroker[] | ReadonlyMap<number, { host: string; port: number; rack?: string | null }>;
 }
 
 export interface PlaceRequest {
-  /** @remarks In a list, or by id: in a Map or an object; or as a client for Kafka describes them. */
+  /** @remarks A list, a Map or object keyed by id, or a Kafka client's description. */
   brokers:
     | readonly Broker[]
     | ReadonlyMap<number | string, Partial<Broker>>
@@ -96,17 +96,17 @@ export interface PlaceRequest {
   canary?: Canary | null;
   rules?: readonly Rule[] | null;
   /**
-   * Drawn if it is left out; the answer has it.
-   * @remarks It is drawn where the runtime has `crypto`.
+   * Defaults to a random seed, included in the result.
+   * @remarks The default requires `crypto`.
    */
   seed?: Seed | null;
-  /** How many seeds to try, from this one on: the answer is the most even placement, with its seed. */
+  /** The number of consecutive seeds to try. The most balanced placement is returned with its seed. */
   bestOf?: number | null;
-  /** `"striped"` (default): the controller's. `"classic"`: that of the tools up to Kafka 4.0. */
+  /** `"striped"` matches the controller, `"classic"` the tools up to Kafka 4.0. Defaults to `"striped"`. */
   algorithm?: Algorithm | null;
   spread?: Spread | null;
   brokerOrder?: "controller" | "given" | null;
-  /** `"report"`: a topic's error stands in its place, and the next topic is placed. */
+  /** With `"report"`, a failed topic is returned as an error and placement continues. */
   errors?: "fail" | "report" | null;
   rackAware?: boolean | null;
   requireRacks?: boolean | null;
@@ -117,8 +117,8 @@ export interface PlaceRequest {
 export type Warning = Omit<PlacementWarning, "code"> & { code: string };
 
 /**
- * The answer of `placeFlat`: that of `place`, with what grows with the partitions in lists of 32-bit integers, and without
- * the load, which is a count over these.
+ * The result of `placeFlat`. Per-partition data is stored in 32-bit integer arrays. The load is omitted; it can be
+ * counted from them.
  */
 export interface FlatPlacement extends Omit<Placement, "topics" | "load"> {
   /** In the order of the request. */
@@ -132,13 +132,13 @@ export interface FlatTopic extends Omit<PlacedTopic, "replicas" | "specs"> {
    */
   replicas: Int32Array;
   /**
-   * Row by row three numbers for each run of partitions that were placed together, ascending: the id of the first
-   * partition, how many partitions, and the place of their brokers in `eligible` of the placement, which names the pod.
+   * Three numbers for each run of partitions placed together, in ascending order: the first partition id, the partition
+   * count, and an index into the placement's `eligible`, which gives the brokers and pod.
    */
   specs: Int32Array;
 }
 
-/** Why a call did nothing. Branch on `code`; show `message` to a person. */
+/** A failed call. Match on `code`; show `message` to the user. */
 export class PlacementError extends Error implements Readonly<ErrorDetails> {
   constructor(details: ErrorDetails);
   readonly code: ErrorCode;
@@ -157,40 +157,40 @@ export class PlacementError extends Error implements Readonly<ErrorDetails> {
   readonly replicationFactor?: number;
   readonly startPartition?: number;
   readonly unfenced?: number;
-  /** The error as a plain object, the same from every engine. */
+  /** Returns the error as a plain object, identical across engines. */
   toJSON(): ErrorDetails;
 }
 
-/** Where the .wasm is: bytes, a compiled module, or what can be fetched. */
+/** The .wasm as bytes, a compiled module, or a resource to fetch. */
 export type WasmSource = BufferSource | WebAssembly.Module | URL | Request | Response | string;
 
 /**
- * Makes the package ready; needed in browsers and workers, harmless elsewhere. It loads once, however often it is called.
- * `podstripe/slim` must be told where the .wasm is.
+ * Initializes the package. Required in browsers and workers, harmless elsewhere. Repeated calls load it only once.
+ * `podstripe/slim` requires `source`.
  */
 export function init(source?: WasmSource | Promise<WasmSource>): Promise<void>;
 export default init;
 
-/** The same at once, from bytes or a compiled module. */
+/** Initializes synchronously from bytes or a compiled module. */
 export function initSync(source?: BufferSource | WebAssembly.Module): void;
 
-/** What runs the calls. */
+/** The engine that runs calls. */
 export interface Engine {
   name: "wasm" | "native";
-  /** Why `podstripe-node` runs WebAssembly: the error with which its native addon did not load. Otherwise null. */
+  /** The native addon's load error if `podstripe-node` fell back to WebAssembly, otherwise null. */
   reason: Error | null;
 }
 
-/** What runs the calls, and why if it is not what was installed for it. */
+/** Returns the active engine and the reason for any fallback. */
 export function engine(): Engine;
 
 /** Places topics with Kafka's placement algorithm, extended with pods and canary partitions (KIP-1095). */
 export function place(request: PlaceRequest): Placement;
 
-/** The same as JSON text: the same bytes from every engine. */
+/** Returns the placement as JSON, byte-identical across engines. */
 export function placeJson(request: PlaceRequest): string;
 
-/** The same with each topic's replicas and specs in one Int32Array each, for many partitions. */
+/** Returns the placement with each topic's replicas and specs as Int32Arrays, for large topics. */
 export function placeFlat(request: PlaceRequest): FlatPlacement;
 
 /** Reads brokers from text: a table or JSON, with racks and pods from maps in JSON text. */
@@ -207,24 +207,24 @@ export interface SnapshotV2 extends Omit<Snapshot, "podstripeSnapshot"> {
   podstripeSnapshot: 2;
 }
 
-/** What a client for Kafka said of a running cluster, or a snapshot to write anew. All of it may be missing. */
+/** Cluster metadata from a Kafka client, or a snapshot to rewrite. All fields are optional. */
 export interface SnapshotRequest {
   snapshot?: string | null;
   /** Whether to replace the names of topics, groups and log directories. */
   redact?: boolean | null;
   clusterId?: string | null;
   brokers?: PlaceRequest["brokers"] | null;
-  /** The newest `metadata.version` that a broker supports: it tells the release. */
+  /** The newest `metadata.version` a broker supports, which identifies the release. */
   metadataVersion?: Wide | null;
   topics?: object | null;
-  /** The names of all topics, those that the user may not describe too. */
+  /** All topic names, including those the user may not describe. */
   topicNames?: readonly string[] | null;
   /** By topic and name. */
   configs?: Readonly<Record<string, Readonly<Record<string, string | { value?: string | null } | null>>>> | null;
   reassignments?:
     readonly { topic: string; partition: number; adding?: readonly number[]; removing?: readonly number[] }[] | null;
   logDirs?: object | null;
-  /** The same without replicas, to learn which brokers are cordoned. */
+  /** Log directories without replicas, to detect cordoned brokers. */
   emptyLogDirs?: object | null;
   groups?: readonly GroupLike[] | null;
   unknown?: readonly UnknownFact[] | null;
@@ -238,28 +238,28 @@ export interface SnapshotRequest {
   throttles?: object | null;
 }
 
-/** A group, as requests take it. */
+/** A group in a request. */
 export interface GroupLike {
   id: string;
   topics: readonly string[];
   type?: Group["type"] | null;
-  /** Of classic groups: whether their members set `client.rack`. */
+  /** Whether a classic group's members set `client.rack`. */
   clientRack?: boolean | null;
 }
 
 /**
- * A running cluster as one JSON text (`Snapshot`). Wherever a request takes brokers, topics, log directories, groups or a
- * release of Kafka as text, it takes this one whole.
+ * Serializes a cluster as JSON (`Snapshot`). Requests accept it wherever they take brokers, topics, log directories,
+ * groups or a Kafka version as text.
  */
 export function snapshot(request: SnapshotRequest): string;
 
-/** What the functions below need of a placement, of `place` or `placeFlat`; a kept one will do. */
+/** The fields needed to export a result of `place` or `placeFlat`, including a stored one. */
 export interface PlacementLike {
   topics: readonly {
     name: string;
-    /** 0 if it is not given. */
+    /** Defaults to 0. */
     startPartition?: number | null | undefined;
-    /** How many ids of `replicas` are a partition's: needed where they are one list. */
+    /** The number of replicas per partition. Required if `replicas` is flat. */
     replicationFactor?: number | null | undefined;
     /** A list for each partition, or one list of all ids, row by row. */
     replicas?: readonly (readonly number[])[] | readonly number[] | Int32Array | undefined;
@@ -267,10 +267,10 @@ export interface PlacementLike {
   }[];
 }
 
-/** All placed topics as a plan for `kafka-reassign-partitions`, byte for byte as that tool prints one. */
+/** Returns all placed topics as a `kafka-reassign-partitions` plan, byte-identical to the tool's own. */
 export function toReassignmentJson(placement: PlacementLike | PlanLike): string;
 
-/** One topic as the `--replica-assignment` argument of `kafka-topics`. It need not be named if it is the only one. */
+/** Returns a topic's `kafka-topics --replica-assignment` argument. `topic` is optional if there is only one. */
 export function toReplicaAssignment(placement: PlacementLike | PlanLike, topic?: string | null): string;
 
 /** Partitions and their replicas, as a reassignment plan lists them. */
@@ -309,12 +309,12 @@ export type PlatformaticReassignments = {
 }[];
 
 /**
- * What a Kafka client's call takes to create, grow or move topics with these replicas. `createTopics` of
- * `@platformatic/kafka` takes it from release 2.11 on, which needs Node 22; to move topics, it is the third argument of
- * that client's low-level `alterPartitionReassignmentsV1`.
+ * Returns the Kafka client arguments to create, grow or reassign topics with these replicas. For `@platformatic/kafka`,
+ * `createTopics` requires 2.11 or later (Node 22); to reassign, pass the result as the third argument of the low-level
+ * `alterPartitionReassignmentsV1`.
  *
- * Python's clients (`confluent-kafka`, `kafka-python`, `aiokafka`) are there too, as JSON; a client that takes no
- * replicas is refused, with what to use instead.
+ * Python clients (`confluent-kafka`, `kafka-python`, `aiokafka`) are supported as JSON. Clients that cannot assign
+ * replicas are rejected with a suggested alternative.
  */
 export function toClientCall(
   placement: PlacementLike | PlanLike,
@@ -348,23 +348,23 @@ export function toClientCall(
 ): PlatformaticReassignments;
 export function toClientCall(placement: PlacementLike | PlanLike, client: string, call: string): unknown;
 
-/** Which of the two plans in an output of `kafka-reassign-partitions --generate` is meant. */
+/** Selects one of the two plans in `kafka-reassign-partitions --generate` output. */
 export type Half = "current" | "proposed";
 
 export interface ParseOptions {
-  /** What the text is, where it is not to be looked at to find out. */
+  /** The input format. Defaults to auto-detection. */
   format?: ReadableFormat | null;
   half?: Half | null;
-  /** The topics to read: all if it is not given. */
+  /** The topics to read. Defaults to all. */
   topics?: readonly string[] | null;
-  /** Whether Kafka's own topics are read, such as `__consumer_offsets`: true if it is not given. */
+  /** Whether to read internal topics, such as `__consumer_offsets`. Defaults to true. */
   internalTopics?: boolean | null;
 }
 
-/** Reads a text of any kind: what Kafka's tools print, kcat, plans, Cruise Control's and topicctl's JSON. */
+/** Parses any supported input: Kafka tool or kcat output, plans, and Cruise Control or topicctl JSON. */
 export function parse(text: string, options?: ParseOptions | null): Document;
 
-/** Reads a text of any kind and writes it as another. `topic` names the topic where one of the two holds one alone. */
+/** Converts input to another format. `topic` names the topic if either format holds only one. */
 export function convert(
   text: string,
   to: WritableFormat,
@@ -372,43 +372,43 @@ export function convert(
 ): string;
 
 /**
- * Topics as they stand: any text that shows them, `parse`'s topics, what a Kafka client gives, a plan, or a placement.
- * @remarks A plan is a `PlanLike`, a placement a `PlacementLike` as `place` or `placeFlat` answers it, which spares an object for
- * each partition.
+ * The current topics: text in any format, topics from `parse` or a Kafka client, a plan, or a placement.
+ * @remarks A plan is a `PlanLike`. A placement is a `PlacementLike` from `place` or `placeFlat`, which avoids an object
+ * per partition.
  */
 export type CurrentLike = string | object;
 
 export interface GenerateRequest extends Omit<PlaceRequest, "topics" | "errors" | "brokers" | "bestOf"> {
-  /** The brokers, or any text that shows them. */
+  /** The brokers, as objects or text. */
   brokers: PlaceRequest["brokers"] | string;
   current: CurrentLike;
-  /** Names, or the text of a topics-to-move file; all topics if it is not given. */
+  /** Topic names, or the contents of a topics-to-move file. Defaults to all topics. */
   topicsToMove?: readonly string[] | string | null;
-  /** Ids, or text as `--broker-list` takes it; all available brokers if it is not given. */
+  /** Broker ids, or a `--broker-list` string. Defaults to all available brokers. */
   brokerIds?: readonly number[] | string | null;
   /** @deprecated Use `brokerIds`. */
   brokerList?: readonly number[] | string | null;
-  /** The text of kafka-log-dirs: the current assignment then shows where each replica lies. */
+  /** The output of kafka-log-dirs. Adds log directories to the current assignment. */
   logDirs?: LogDirsLike | null;
-  /** In place of the one that each topic has. */
+  /** Overrides each topic's replication factor. */
   replicationFactor?: number | null;
-  /** The release whose controller runs the plan; the newest that is known if it is not given. */
+  /** The controller's Kafka version. Defaults to the latest known. */
   kafkaVersion?: string | null;
 }
 
-/** What `kafka-reassign-partitions --generate` proposes, with pods and canary partitions. */
+/** Proposes a plan like `kafka-reassign-partitions --generate`, with pods and canary partitions. */
 export function generate(request: GenerateRequest): Generated;
 
-/** The same, byte for byte as that tool prints it. */
+/** Returns the result of `generate` exactly as Kafka's tool prints it. */
 export function generateText(request: GenerateRequest): string;
 
-/** Two assignments, or an assignment and a plan, side by side; each as text in any format or as plain data. */
+/** Compares two assignments, or an assignment and a plan, given as text in any format or as plain data. */
 export function diff(
   before: CurrentLike,
   after: CurrentLike,
   options?: {
     half?: Half | null;
-    /** To judge whether the second side can be reached. */
+    /** Used to check that `after` is reachable. */
     brokers?: BrokersLike | null;
     kafkaVersion?: string | null;
   } | null,
@@ -417,9 +417,9 @@ export function diff(
 export interface ValidateRequest {
   plan: string | PlanLike;
   half?: Half | null;
-  /** For topics whose own setting is not shown; 1 if it is not given. */
+  /** Applies to topics whose setting is unknown. Defaults to 1. */
   minInsyncReplicas?: number | null;
-  /** The release whose controller runs the plan, such as `"4.2"`; the newest that is known if it is not given. */
+  /** The controller's Kafka version, such as `"4.2"`. Defaults to the latest known. */
   kafkaVersion?: string | null;
   brokers?: PlaceRequest["brokers"] | string | null;
   current?: CurrentLike | null;
@@ -428,25 +428,25 @@ export interface ValidateRequest {
   rackAware?: boolean | null;
 }
 
-/** A plan held against brokers, rules and topics as they stand; what is not given is not looked at. */
+/** Checks a plan against brokers, rules and current topics. Omitted inputs are not checked. */
 export function validate(request: ValidateRequest): Validation;
 
 // --- Reports -------------------------------------------------------------------------------------------------------
 
-/** A whole number of 64 bits in: a safe integer, a bigint, or decimal text. */
+/** A 64-bit integer input: a safe integer, a bigint, or a decimal string. */
 export type Wide = number | bigint | string;
 
-/** Brokers as objects, or any text that shows them. */
+/** Brokers as objects or as text in any format. */
 export type BrokersLike = PlaceRequest["brokers"] | string;
 
-/** Which rules hold, and whether racks count. */
+/** Isolation rules and rack awareness. */
 export interface RulesOptions {
   canary?: Canary | null;
   rules?: readonly Rule[] | null;
   rackAware?: boolean | null;
 }
 
-/** What a check found, and how much of each severity. */
+/** The findings of a check, with counts by severity. */
 export interface Verdict {
   /** `"fine"` if nothing but `info` was found. */
   verdict: "fine" | "findings";
@@ -454,26 +454,26 @@ export interface Verdict {
   findings: Finding[];
 }
 
-/** What every plan with the fewest moves takes. */
+/** The fields shared by all minimal-move planners. */
 export interface BalanceLeadersRequest extends RulesOptions {
   brokers: BrokersLike;
   current: CurrentLike;
-  /** The release whose controller runs the plan; the newest that is known if it is not given. */
+  /** The controller's Kafka version. Defaults to the latest known. */
   kafkaVersion?: string | null;
-  /** The topics to change: all but Kafka's internal ones if it is not given. */
+  /** The topics to change. Defaults to all non-internal topics. */
   topics?: readonly string[] | null;
   excludeTopics?: readonly string[] | null;
   internalTopics?: boolean | null;
 }
 
-/** What a plan takes that may move replicas. */
+/** A request for a plan that may move replicas. */
 export interface ReassignRequest extends BalanceLeadersRequest {
-  /** The most new replicas in all, and on one broker. */
+  /** The maximum number of replica moves, in total and per broker. */
   maxMoves?: number | null;
   maxMovesPerBroker?: number | null;
-  /** The most bytes to copy, by the sizes in `logDirs`. */
+  /** The maximum bytes to copy, using the sizes in `logDirs`. */
   maxBytes?: Wide | null;
-  /** The text of kafka-log-dirs. Brokers are filled with the smallest replicas first. */
+  /** The output of kafka-log-dirs. Brokers are filled with the smallest replicas first. */
   logDirs?: LogDirsLike | null;
   /** Whether to plan for the partitions that can reach the goal if others cannot. */
   partial?: boolean | null;
@@ -481,43 +481,43 @@ export interface ReassignRequest extends BalanceLeadersRequest {
   requireRacks?: boolean | null;
 }
 
-/** Brokers by their pod, by their rack, or one by one. */
+/** Brokers selected by pod, rack or id. */
 export type NamedBrokers =
   | { pod: string; rack?: null; brokerIds?: null }
   | { rack: string; pod?: null; brokerIds?: null }
   | { brokerIds: readonly number[] | string; pod?: null; rack?: null };
 
-/** Brings every partition under the rules. Replicas that may stay do, in their order. */
+/** Makes every partition satisfy the rules. Compliant replicas stay, in order. */
 export function isolate(request: ReassignRequest): Reassigned;
-/** Takes all replicas from some brokers. */
+/** Moves all replicas off the given brokers. */
 export function drain(request: ReassignRequest & NamedBrokers): Reassigned;
-/** Gives some brokers, new ones say, as many replicas as the others have. */
+/** Moves replicas onto the given brokers, such as new ones, until they match the others. */
 export function fill(request: ReassignRequest & NamedBrokers): Reassigned;
-/** Replaces duplicates and replicas on unregistered brokers, and uses as many racks as there are. */
+/** Replaces duplicate replicas and those on unregistered brokers, and maximizes rack spread. */
 export function fix(request: ReassignRequest): Reassigned;
 /** Adds or removes replicas. */
 export function changeReplicationFactor(request: ReassignRequest & { replicationFactor: number }): Reassigned;
-/** Lets brokers be preferred leaders equally often, by the order of replicas alone. */
+/** Balances preferred leaders by reordering replicas only. */
 export function balanceLeaders(request: BalanceLeadersRequest): Reassigned;
 
 export interface BatchesRequest extends ValidateRequest {
   current: CurrentLike;
-  /** The text of kafka-log-dirs; `maxBytes` needs it. */
+  /** The output of kafka-log-dirs. Required by `maxBytes`. */
   logDirs?: LogDirsLike | null;
-  /** Bytes a second. */
+  /** Bytes per second. */
   throttle?: Wide | null;
   maxPartitions?: number | null;
-  /** How many replicas a broker may receive in a batch, and how many it may send. */
+  /** The per-batch limit on replicas a broker receives, and on those it sends. */
   maxMovesPerBroker?: number | null;
   maxBytes?: Wide | null;
   /** Whether the partitions that a rule confines to a pod come first or last. */
   isolated?: "first" | "last" | null;
 }
 
-/** A plan in parts that run one after the other. */
+/** Splits a plan into sequential batches. */
 export function batches(request: BatchesRequest): Batches;
 
-/** The plan that undoes another one, from the topics as they stand before it. */
+/** Returns the rollback plan. `current` is the assignment before `plan` runs. */
 export function rollback(request: {
   current: CurrentLike;
   plan: string | PlanLike;
@@ -533,23 +533,23 @@ export interface ElectRequest extends RulesOptions {
   kafkaVersion?: string | null;
 }
 
-/** The partitions that another broker than the preferred leader leads: what kafka-leader-election takes. */
+/** Lists partitions not led by their preferred leader, as input for kafka-leader-election. */
 export function elect(request: ElectRequest): Results["elect"];
 
 export interface AuditRequest extends RulesOptions {
   brokers: BrokersLike;
   current: CurrentLike;
-  /** For topics whose own setting is not shown; 1 if it is not given. */
+  /** Applies to topics whose setting is unknown. Defaults to 1. */
   minInsyncReplicas?: number | null;
-  /** How many replicas every partition should have. */
+  /** The expected replication factor of every partition. */
   replicationFactor?: number | null;
-  /** The release whose controller completes reassignments; the newest that is known if it is not given. */
+  /** The controller's Kafka version. Defaults to the latest known. */
   kafkaVersion?: string | null;
-  /** Whether a listing without partitions is accepted: the output of a filter that found none. */
+  /** Whether to accept a listing without partitions, such as when a filter matched none. */
   allowEmpty?: boolean | null;
 }
 
-/** Topics as they stand, held against brokers and rules. */
+/** Checks the current topics against brokers and rules. */
 export function audit(request: AuditRequest): Audit;
 
 /** Other intervals and sizes of the canary pod to compare. */
@@ -560,39 +560,39 @@ export interface WhatIfChoices {
 
 export interface PreflightRequest extends RulesOptions {
   brokers: BrokersLike;
-  /** Topics that are to be made; `current` gives those that are there. */
+  /** Topics to create. Pass existing topics as `current`. */
   topics?: readonly { name: string; partitions: number; replicationFactor: number }[] | null;
   current?: CurrentLike | null;
-  /** Replication factors to ask about besides those of the topics; 3 if there is none at all. */
+  /** Replication factors to check besides those of the topics. Defaults to 3 if there are none. */
   replicationFactors?: readonly number[] | null;
-  /** Whether `__consumer_offsets` and `__transaction_state` are looked at where no topic of that name is given. */
+  /** Whether to check `__consumer_offsets` and `__transaction_state` if the input lacks them. */
   internalTopics?: boolean | null;
   whatIf?: WhatIfChoices | null;
 }
 
-/** What will go wrong at topic creation, or while a canary build is deployed, before it does. */
+/** Predicts problems during topic creation or a canary deployment. */
 export function preflight(request: PreflightRequest): Preflight;
 
-/** A canary rule, its pod, and how topics get there: with the fewest moves, if nothing else is said. */
+/** A canary rule, its pod, and a reassignment method, which defaults to the fewest moves. */
 export interface Choice {
   interval: number;
-  /** The pod is made of so many brokers, spread over racks. If it is not given, brokers declare it. */
+  /** The number of brokers in the pod, spread across racks. Defaults to the declared pod. */
   podSize?: number | null;
   replicationFactor?: number | null;
-  /** Places all topics anew from this seed. */
+  /** Places all topics from scratch with this seed. */
   seed?: Wide | null;
-  /** How many seeds to try from that one on; the most even placement counts. */
+  /** The number of consecutive seeds to try. The most balanced placement is used. */
   bestOf?: number | null;
   spread?: Spread | null;
-  /** A plan to look at as it is. */
+  /** A plan to evaluate unchanged. */
   plan?: PlanLike | null;
 }
 
-/** Canary intervals, pod sizes and plans compared on one cluster: what each would reach, and what it takes. */
+/** Compares the exposure and cost of canary intervals, pod sizes and plans on one cluster. */
 export function compare(request: {
   current: CurrentLike;
   choices: readonly Choice[];
-  /** Those that `current` shows, if they are not given; so with `logDirs`. */
+  /** Defaults to those in `current`, as does `logDirs`. */
   brokers?: BrokersLike | null;
   logDirs?: LogDirsLike | null;
   pod?: string | null;
@@ -605,22 +605,22 @@ export function compare(request: {
 export interface BlastRadiusRequest extends RulesOptions {
   current: CurrentLike;
   brokers?: BrokersLike | null;
-  /** The set: one of these three, or none if only the comparison is wanted. */
+  /** Set one of `pod`, `rack` and `brokerIds`, or none for the comparison only. */
   pod?: string | null;
   rack?: string | null;
   brokerIds?: readonly number[] | string | null;
   minInsyncReplicas?: number | null;
-  /** The text of kafka-log-dirs. */
+  /** The output of kafka-log-dirs. */
   logDirs?: LogDirsLike | null;
-  /** What to compare; intervals 2 to 100 and multiples of the replication factor if it is not given. */
+  /** The alternatives to compare. Defaults to intervals 2 to 100 and multiples of the replication factor. */
   whatIf?: WhatIfChoices | null;
-  /** Whether to list the condition of every partition: what a picture is drawn from. */
+  /** Whether to list every partition's condition, for visualization. */
   listPartitions?: boolean | null;
-  /** Groups whose coordinators to name; the listing needs `__consumer_offsets`. */
+  /** Groups whose coordinators to look up. Requires `__consumer_offsets` in the listing. */
   groupIds?: readonly string[] | null;
 }
 
-/** Which partitions a pod, a rack or any set of brokers can hurt. */
+/** Finds the partitions exposed to a pod, rack or set of brokers. */
 export function blastRadius(request: BlastRadiusRequest): BlastRadius;
 
 export interface RolloutSafeguards {
@@ -634,27 +634,27 @@ export interface RolloutRequest extends RulesOptions, RolloutSafeguards {
   brokers: BrokersLike;
   current: CurrentLike;
   minInsyncReplicas?: number | null;
-  /** `"exact"`: every partition keeps its minimum in sync. `"strict"`: no two brokers of a step share a partition. */
+  /** `"exact"`: every partition keeps its minimum ISR. `"strict"`: no two brokers in a step share a partition. */
   rule?: "exact" | "strict" | null;
-  /** How many more than the minimum stay in sync. */
+  /** The number of in-sync replicas to keep above the minimum. */
   margin?: number | null;
-  /** How many brokers may be down together. */
+  /** The maximum number of brokers down at once. */
   atOnce?: number | null;
-  /** The first pods, in their order. */
+  /** The pods to deploy first, in order. */
   podOrder?: readonly string[] | null;
   /** The active controller's broker, which comes last. */
   controller?: number | null;
 }
 
-/** The order of a deployment: the canary pod first, and which brokers can be down together. */
+/** Orders brokers for a deployment: canary pod first, in groups that can restart together. */
 export function rollout(request: RolloutRequest): Rollout;
 
 export interface ExplainRequest extends Omit<PlaceRequest, "bestOf"> {
-  /** How many seeds to place with, for the distribution of leaders: 100 if it is not given, 0 for none. */
+  /** The number of seeds to sample for the leader distribution, or 0 for none. Defaults to 100. */
   resonance?: { seeds?: number | null } | null;
 }
 
-/** The placement of `place`, with the reason for every replica. */
+/** Places topics as `place` does and explains each replica's location. */
 export function explain(request: ExplainRequest): Explanation;
 
 /** A partition's log on its leader: offsets and bytes. */
@@ -664,7 +664,7 @@ export interface LogState {
   logEnd: Wide;
   /** The highest tiered offset; -1 if the leader knows of none. */
   highestRemote?: Wide | null;
-  /** What the leader has on its own disks. */
+  /** The bytes on the leader's local disks. */
   localBytes?: Wide | null;
   /** Base offset and bytes of each local segment. */
   segments?: readonly (readonly [base: Wide, size: Wide])[] | null;
@@ -680,16 +680,16 @@ export interface ImpactRequest extends RulesOptions {
         topic: string;
         partition: number;
         logEnd?: Wide | null;
-        /** Bytes a second. */
+        /** Bytes per second. */
         writeRate?: Wide | null;
         remote?: boolean | null;
         compact?: boolean | null;
       })[]
     | null;
-  /** The text of kafka-log-dirs. */
+  /** The output of kafka-log-dirs. */
   logDirs?: LogDirsLike | null;
   groups?: readonly GroupLike[] | string | null;
-  /** What else happens that bumps the epochs of groups. */
+  /** Other changes that bump group epochs. */
   otherChanges?: {
     partitionsAdded?: readonly string[] | null;
     topicsCreated?: readonly string[] | null;
@@ -697,34 +697,34 @@ export interface ImpactRequest extends RulesOptions {
     /** Whether `group.version` is raised to the first release with hashes (4.1). */
     groupVersionRaised?: boolean | null;
   } | null;
-  /** The brokers whose exposure is wanted; those of the canary pod if it is not given. */
+  /** The brokers to measure exposure to. Defaults to the canary pod. */
   exposedBrokers?: readonly number[] | string | null;
   minInsyncReplicas?: number | null;
-  /** Bytes a second, as `kafka-reassign-partitions --throttle`. */
+  /** Bytes per second, as in `kafka-reassign-partitions --throttle`. */
   throttle?: Wide | null;
-  /** Bytes a second of copies inside a broker, as `--replica-alter-log-dirs-throttle`. */
+  /** Bytes per second for copies within a broker, as in `--replica-alter-log-dirs-throttle`. */
   directoryThrottle?: Wide | null;
   /** `follower.fetch.last.tiered.offset.enable` (KIP-1023). */
   lastTieredEnabled?: boolean | null;
   /** Free bytes of brokers by id. */
   usableBytes?: Readonly<Record<string, Wide>> | null;
-  /** The release whose controller runs the plan; the newest that is known if it is not given. */
+  /** The controller's Kafka version. Defaults to the latest known. */
   kafkaVersion?: string | null;
-  /** The plan is given to `kafka-reassign-partitions --cancel`. */
+  /** Whether to model `kafka-reassign-partitions --cancel`. */
   cancel?: boolean | null;
 }
 
-/** What a plan costs: bytes, time, leaders, consumer groups, strays (KIP-1101, KIP-550, KIP-1023). */
+/** Estimates a plan's cost: bytes, time, leaders, consumer groups, strays (KIP-1101, KIP-550, KIP-1023). */
 export function impact(request: ImpactRequest): Impact;
 
-/** A log on a broker's disk: as kafka-log-dirs, as the API, or as a directory listing shows it. */
+/** A log on a broker's disk, from kafka-log-dirs, the API, or a directory listing. */
 export type LogOnDisk = { size: Wide; isFuture?: boolean | null } & (
   | { partition: string; topicId?: string | null }
   | { topic: string; partition: number; topicId?: string | null }
   | { dir: string; topicId?: string | null }
 );
 
-/** The answer of one broker to a client's DescribeLogDirs, as `@platformatic/kafka` gives it. */
+/** One broker's DescribeLogDirs response from `@platformatic/kafka`. */
 export interface DescribedLogDirs {
   broker: number;
   results: readonly {
@@ -737,7 +737,7 @@ export interface DescribedLogDirs {
   }[];
 }
 
-/** The text of kafka-log-dirs, `parse`'s `logDirs`, or what is on the disks. */
+/** The output of kafka-log-dirs, `logDirs` from `parse`, or a disk listing. */
 export type LogDirsLike =
   | string
   | ParsedLogDirs
@@ -748,70 +748,70 @@ export type LogDirsLike =
   | readonly DescribedLogDirs[];
 
 export interface StraysRequest {
-  /** What the controller knows. */
+  /** The controller's metadata. */
   current: CurrentLike;
   logDirs: LogDirsLike;
-  /** Whether `current` has every topic, so that what it lacks is stray: true if it is not given. */
+  /** Whether `current` lists every topic, so that unlisted logs are stray. Defaults to true. */
   containsAllReplicas?: boolean | null;
-  /** Whether `current` may be empty, which calls everything stray. */
+  /** Whether `current` may be empty, which marks every log as stray. */
   allowEmptyMetadata?: boolean | null;
 }
 
-/** Replicas on disks that the controller does not know (KIP-550). */
+/** Finds replicas on disk that are unknown to the controller (KIP-550). */
 export function findStrays(request: StraysRequest): Strays;
 
-/** Kafka's topic hash (KIP-1101, Kafka 4.1 and later). */
+/** Computes Kafka's topic hash (KIP-1101, Kafka 4.1 and later). */
 export function topicHash(request: {
   topicId: string;
   name: string;
-  /** The rack of each replica, of each partition; `null` for none. */
+  /** The replica racks of each partition; `null` for no rack. */
   partitionRacks: readonly (readonly (string | null)[])[];
 }): Hash;
 
-/** The hashes of topics as they stand, and of groups that subscribe to them. */
+/** Computes the current hashes of topics and their subscribed groups. */
 export function topicHashes(request: {
   brokers: BrokersLike;
   current: CurrentLike;
   groups?: readonly GroupLike[] | string | null;
 }): TopicHashes;
 
-/** Kafka's group hash over topics' hashes. */
+/** Computes Kafka's group hash from topic hashes. */
 export function groupHash(request: {
   topicHashes: Readonly<Record<string, Wide>>;
   missingTopics?: readonly string[] | null;
 }): Hash;
 
-/** Where an empty or returning follower starts to fetch (KIP-1023). Flags that are not given are false. */
+/** Computes the start offset of an empty or returning follower (KIP-1023). Flags default to false. */
 export function followerStart(request: {
   remoteLogEnabled?: boolean | null;
   lastTieredEnabled?: boolean | null;
   compact?: boolean | null;
-  /** 0 if it is not given: the follower is empty. */
+  /** Defaults to 0, an empty follower. */
   followerLogEnd?: Wide | null;
   leader: LogState & { localBytes: Wide };
 }): Results["followerStart"];
 
-/** How long moves take at least under throttles, in bytes a second. */
+/** Estimates the minimum copy time. Rates are in bytes per second. */
 export function copyTime(request: {
   moves: readonly { leader: number; dest: number; bytes: Wide; writeRate?: Wide | null }[];
   leaderRate?: Wide | null;
   followerRate?: Wide | null;
 }): CopyTime;
 
-/** Whose records and readers are meant: those of clients that run a new build first, or of all others. */
+/** The traffic class: clients that run a new build first, or all others. */
 export type Traffic = "canary" | "other";
 
 /** The key hash of the Java client and kafkajs, of librdkafka, or of `@platformatic/kafka`. */
 export type KeyHash = "murmur2" | "crc32" | "murmur2-unsigned";
 
-/** What a producer sends to a topic. */
+/** Producer settings for a topic. */
 export interface Producer {
-  /** How many partitions the topic has. */
+  /** The topic's partition count. */
   partitions: number;
   canary?: Canary | null;
-  /** `"other"` if it is not given. */
+  /** Defaults to `"other"`. */
   traffic?: Traffic | null;
-  /** For so many bytes, records without a key stay with a partition: `batch.size`, 16384 if it is not given. */
+  /** The bytes of keyless records sent before switching partition (`batch.size`). Defaults to 16384. */
   batchSize?: number | null;
   /** Defaults to `"murmur2"`. With `preserveKeys`, a plug-in defaults to its client's hash. */
   hash?: KeyHash | null;
@@ -819,11 +819,11 @@ export interface Producer {
   preserveKeys?: boolean | null;
 }
 
-/** Says for each record which partition it goes to. */
+/** Chooses a partition for each record. */
 export interface Partitioner {
   /**
-   * The partition of the next record. Without a key, its `size` in bytes counts, and one of the `available` partitions,
-   * those with a leader, is picked by a `random` number from 0 to 2147483647, which is drawn if it is not given.
+   * Returns the next record's partition. For keyless records, `size` bytes count towards the batch, and `random` (0 to
+   * 2147483647, generated by default) picks one of the `available` partitions, those with a leader.
    */
   partition(
     key: string | Uint8Array | null | undefined,
@@ -831,16 +831,17 @@ export interface Partitioner {
   ): number;
 }
 
-/** A producer's partitioner for one topic: Kafka's own, within the partitions of its traffic. Once the topic has more partitions, make another. */
+/** Creates a partitioner for one topic, using Kafka's algorithm within the traffic's partitions. Recreate it when the topic grows. */
 export function partitioner(
   producer: Producer & {
-    /** Errors name it. */
+    /** The topic name used in errors. */
     topic?: string | null;
   },
 ): Partitioner;
 
 /**
- * What kafkajs takes: `kafka.producer({ createPartitioner: createPartitioner({ canary: { interval: 10 }, traffic: "canary" }) })`.
+ * Creates a kafkajs partitioner: `kafka.producer({ createPartitioner: createPartitioner({ canary: { interval: 10 },
+ * traffic: "canary" }) })`.
  */
 export function createPartitioner(
   producer: Omit<Producer, "partitions">,
@@ -851,7 +852,7 @@ export function createPartitioner(
 }) => number;
 
 /**
- * What `@platformatic/kafka` takes as `partitioner`. The producer must know its topics by then: `await producer.metadata({ topics })`.
+ * Creates a `partitioner` for `@platformatic/kafka`. Load the topics first: `await producer.metadata({ topics })`.
  */
 export function canaryPartitioner(
   producer: Omit<Producer, "partitions">,
@@ -861,20 +862,20 @@ export function canaryPartitioner(
   context: { metadata: { topics: Map<string, { partitions: { leader: number }[] }> } | undefined },
 ) => number;
 
-/** The partitions of many records at once. `null` stands for a record without a key. */
+/** Returns the partition for each key. Use `null` for a keyless record. */
 export function partitionFor(
   request: Producer & {
     keys: readonly (string | Uint8Array | readonly number[] | null)[];
-    /** The bytes of each record: they count for records without a key. */
+    /** Record sizes in bytes, used for keyless records. */
     sizes?: readonly number[] | Int32Array | null;
-    /** Numbers from 0 to 2147483647: the next one picks, whenever a partition has got its batch. */
+    /** Numbers from 0 to 2147483647, consumed one per batch to pick a partition. */
     random?: readonly number[] | Int32Array | null;
     /** The partitions that have a leader. */
     available?: readonly number[] | Int32Array | null;
   },
 ): KeyPartitions;
 
-/** How many keys change their partition when a topic grows. */
+/** Computes how many keys change partition when a topic grows. */
 export function keyGrowth(request: { partitions: number; totalPartitions: number; canary?: Canary | null }): KeyGrowth;
 
 /** A member of a consumer group. */
@@ -882,27 +883,27 @@ export interface Member {
   id: string;
   instanceId?: string | null;
   clientId?: string | null;
-  /** What it is subscribed to: all topics if it is not given. */
+  /** The subscribed topics. Defaults to all. */
   topics?: readonly string[] | null;
-  /** The partitions that it holds now, by topic. */
+  /** The currently owned partitions, by topic. */
   partitions?: Readonly<Record<string, readonly number[]>> | null;
-  /** Whether it is a canary, whatever its ids are. */
+  /** Whether it is a canary, regardless of its ids. */
   canary?: boolean | null;
-  /** The group's generation in which it was given its partitions. Then those are passed over that it no longer holds. */
+  /** The group generation of its assignment, used to ignore partitions it no longer owns. */
   generation?: number | null;
 }
 
-/** The assignment of a group as its coordinator makes it, canary members kept to canary partitions. */
+/** Assigns partitions as the group coordinator does, restricting canary members to canary partitions. */
 export function assignPartitions(request: {
-  /** The members, or what `kafka-consumer-groups --describe --members --verbose` prints of a group. */
+  /** The members, or the output of `kafka-consumer-groups --describe --members --verbose`. */
   members: readonly Member[] | string;
   topics?: readonly { name: string; partitions: number; topicId?: string | null }[] | null;
-  /** All topics that a cluster has, in place of `topics`. */
+  /** All topics of a cluster, instead of `topics`. */
   current?: CurrentLike | null;
-  /** `"uniform"` if it is not given, as in Kafka. */
+  /** Defaults to `"uniform"`, as in Kafka. */
   assignor?: "uniform" | "range" | null;
   canary?: Canary | null;
-  /** What the client ids of canary members begin with. */
+  /** The client id prefixes of canary members. */
   canaryClientIds?: readonly string[] | null;
   canaryInstanceIds?: readonly string[] | null;
 }): Assigned;

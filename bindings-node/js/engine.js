@@ -22,7 +22,7 @@ const ADDONS = {
 function native() {
   const name = platform();
   if (name in ADDONS) return ADDONS[name]();
-  throw new Error(`there is none for ${name}`);
+  throw new Error(`no addon is available for ${name}`);
 }
 
 /** Without the list of who asked for a module, which Node adds. */
@@ -34,13 +34,16 @@ function wasm(reason) {
     module = require("podstripe");
   } catch (error) {
     const message =
-      `podstripe-node has no engine. The native addon does not load: ${sentence(reason)}. ` +
-      `Nor does WebAssembly, which would run in its place: ${sentence(error)}`;
+      `podstripe-node has no engine. The native addon failed to load: ${sentence(reason)}. ` +
+      `The WebAssembly fallback also failed: ${sentence(error)}`;
     throw new AggregateError([reason, error], message);
   }
-  process.emitWarning(`podstripe-node runs as WebAssembly, as its native addon does not load: ${sentence(reason)}`, {
-    code: "PODSTRIPE_NODE_FALLBACK",
-  });
+  process.emitWarning(
+    `podstripe-node runs as WebAssembly because its native addon failed to load: ${sentence(reason)}`,
+    {
+      code: "PODSTRIPE_NODE_FALLBACK",
+    },
+  );
   return { ...module, engine: () => ({ name: "wasm", reason }) };
 }
 

@@ -7,10 +7,10 @@ import (
 	"fmt"
 )
 
-// Call asks for a call by its name, with its arguments as JSON has them, and writes the answer into what answer points to,
-// as [json.Unmarshal] does. Most calls have a method, which says what it takes and gives.
+// Call invokes a function by name with JSON-encodable arguments and decodes the result into answer, as [json.Unmarshal]
+// does. Most functions also have a typed method.
 //
-// What did not work is an [*Error], or the context's error.
+// On failure, it returns an [*Error] or the context's error.
 func (engine *Engine) Call(ctx context.Context, answer any, name string, arguments ...any) error {
 	request, err := json.Marshal(append([]any{name}, arguments...))
 	if err != nil {
@@ -41,8 +41,8 @@ func answerOf[Answer any](ctx context.Context, engine *Engine, name string, argu
 	return answer, nil
 }
 
-// ReadBrokers reads brokers from any text that shows them. Their racks and pods may be in maps of their own, which are JSON
-// text: {"canary": [4, 5, 6]}.
+// ReadBrokers parses brokers in any supported format. Racks and pods may be given as separate JSON maps: {"canary": [4,
+// 5, 6]}.
 func (engine *Engine) ReadBrokers(ctx context.Context, text string, maps BrokerMaps) (*BrokersText, error) {
 	return answerOf[BrokersText](ctx, engine, "readBrokers", text, maps)
 }
@@ -53,14 +53,13 @@ type BrokerMaps struct {
 	Pods  string `json:"pods,omitempty"`
 }
 
-// ToReassignmentJSON gives all placed topics, or a plan, as kafka-reassign-partitions takes them. It takes a [Placement], a
-// [Plan], or its JSON text.
+// ToReassignmentJSON converts a [Placement], a [Plan], or its JSON to a kafka-reassign-partitions file.
 func (engine *Engine) ToReassignmentJSON(ctx context.Context, placement any) (string, error) {
 	return text(answerOf[string](ctx, engine, "toReassignmentJson", placement))
 }
 
-// ToReplicaAssignment gives one topic of a [Placement] or a [Plan] as the --replica-assignment argument of kafka-topics. The
-// topic need not be named if it is the only one.
+// ToReplicaAssignment returns one topic of a [Placement] or [Plan] as the --replica-assignment argument of
+// kafka-topics. The topic may be empty if there is only one.
 func (engine *Engine) ToReplicaAssignment(ctx context.Context, placement any, topic string) (string, error) {
 	var named *string
 	if topic != "" {

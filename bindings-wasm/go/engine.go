@@ -28,10 +28,10 @@ const (
 	maxPages = 1 << 16
 )
 
-// ErrClosed is what calls of an engine return after [Engine.Close].
+// ErrClosed is returned by calls made after [Engine.Close].
 var ErrClosed = errors.New("podstripe: the engine is closed")
 
-// An Engine runs the calls. Any number of goroutines may use one at once.
+// An Engine runs calls. It is safe for concurrent use.
 type Engine struct {
 	runtime  wazero.Runtime
 	compiled wazero.CompiledModule
@@ -42,8 +42,8 @@ type Engine struct {
 	idle  []api.Module
 }
 
-// New makes an engine ready. That takes about a second of processor time: make one, and keep it. With [WithCache] it takes that only
-// once on a machine.
+// New creates an engine. This takes about a second of CPU time, so reuse it. With [WithCache], the cost is paid once
+// per machine.
 func New(ctx context.Context, options ...Option) (*Engine, error) {
 	// Otherwise a call would hold up Go's garbage collector, and with it the whole process, and its context could not end it. For
 	// that the runtime checks the context in every loop, which takes a call for a million partitions from 1.4 seconds to 1.8.
@@ -62,10 +62,10 @@ func New(ctx context.Context, options ...Option) (*Engine, error) {
 	return engine, nil
 }
 
-// An Option changes how [New] makes an engine.
+// An Option configures [New].
 type Option func(wazero.RuntimeConfig) (wazero.RuntimeConfig, error)
 
-// WithCache keeps the compiled code in a folder, which is made if it is not there. Programs that run for a moment want it.
+// WithCache caches compiled code in a directory, creating it if needed. Use it in short-lived programs.
 func WithCache(folder string) Option {
 	return func(config wazero.RuntimeConfig) (wazero.RuntimeConfig, error) {
 		cache, err := wazero.NewCompilationCacheWithDir(folder)
@@ -76,14 +76,14 @@ func WithCache(folder string) Option {
 	}
 }
 
-// WithMemoryLimit bounds the memory that a call may use, in bytes. A call that needs more ends with an [*Error].
+// WithMemoryLimit limits the memory per call, in bytes. A call that exceeds it returns an [*Error].
 func WithMemoryLimit(limit uint32) Option {
 	return func(config wazero.RuntimeConfig) (wazero.RuntimeConfig, error) {
 		return config.WithMemoryLimitPages(min(limit/pageBytes, maxPages)), nil
 	}
 }
 
-// Close waits for the calls that still run, and frees what the engine has.
+// Close waits for running calls and releases the engine's resources.
 func (engine *Engine) Close(ctx context.Context) error {
 	engine.closed.Store(true)
 	engine.running.Wait()
@@ -161,7 +161,7 @@ func ask(ctx context.Context, instance api.Module, request []byte) ([]byte, erro
 	address, size := uint32(answered>>32), uint32(answered)
 	view, ok := instance.Memory().Read(address, size)
 	if !ok {
-		return nil, fmt.Errorf("an answer of %d bytes lies outside the memory", size)
+		return nil, fmt.Errorf("a result of %d bytes is out of memory bounds", size)
 	}
 	answer := bytes.Clone(view)
 	_, err = call("free", uint64(address), uint64(size))

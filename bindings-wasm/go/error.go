@@ -6,15 +6,15 @@ import (
 	"fmt"
 )
 
-// An Error says why a call did nothing. Branch on its code, and show its message to a person.
+// An Error describes a failed call. Match on its code, and show its message to the user.
 type Error struct {
 	Code ErrorCode `json:"code"`
-	// The number of this error in Kafka's protocol, where it has one.
+	// The Kafka protocol error code, if any.
 	KafkaCode *int   `json:"kafkaCode,omitempty"`
 	Message   string `json:"message"`
-	// The path of the field of the request that the error is about: topics[0].partitions.
+	// The path of the offending request field, such as topics[0].partitions.
 	Field string `json:"field,omitempty"`
-	// The offending value, as JSON would show it.
+	// The offending value, as JSON.
 	Value string   `json:"value,omitempty"`
 	Topic string   `json:"topic,omitempty"`
 	Pods  []string `json:"pods,omitempty"`
@@ -29,12 +29,12 @@ func (err *Error) Error() string {
 	return err.Message
 }
 
-// Unwrap gives what the WebAssembly runtime said, if the engine stopped.
+// Unwrap returns the WebAssembly runtime's error, if the engine stopped.
 func (err *Error) Unwrap() error {
 	return err.cause
 }
 
-// MarshalJSON gives the error as the core wrote it, the same in every language.
+// MarshalJSON returns the core's JSON for the error, identical across languages.
 func (err *Error) MarshalJSON() ([]byte, error) {
 	if err.text != nil {
 		return err.text, nil
@@ -43,7 +43,7 @@ func (err *Error) MarshalJSON() ([]byte, error) {
 	return json.Marshal((*fields)(err))
 }
 
-// UnmarshalJSON reads what the core writes: the numbers involved stand beside the other fields.
+// UnmarshalJSON decodes the core's JSON, in which the numbers are top-level fields.
 func (err *Error) UnmarshalJSON(text []byte) error {
 	err.text = bytes.Clone(text)
 	type fields Error

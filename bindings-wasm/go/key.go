@@ -5,10 +5,11 @@ import (
 	"unicode/utf8"
 )
 
-// A Key is that of a record, in bytes: Key("order-1"). That of a record without a key is nil.
+// A Key is a record key in bytes: Key("order-1"). It is nil for a keyless record.
 type Key []byte
 
-// MarshalJSON writes it as text if it is any, and else as numbers: [encoding/json] writes bytes in base64, which is another key.
+// MarshalJSON encodes valid UTF-8 as a string and other keys as numbers. The base64 of [encoding/json] would change the
+// key.
 func (key Key) MarshalJSON() ([]byte, error) {
 	if key == nil {
 		return []byte("null"), nil

@@ -28,7 +28,7 @@ func (it stated[T]) MarshalJSON() ([]byte, error) {
 	return json.Marshal(it.value)
 }
 
-// UnmarshalJSON reads the same.
+// UnmarshalJSON reads the value, or null.
 func (it *stated[T]) UnmarshalJSON(text []byte) error {
 	if bytes.Equal(text, []byte("null")) {
 		*it = none[T]()
@@ -38,34 +38,35 @@ func (it *stated[T]) UnmarshalJSON(text []byte) error {
 	return json.Unmarshal(text, &it.value)
 }
 
-// A Rack is a broker's. The zero value says that it is not known, which is not the same as [NoRack]. Racks may be compared.
+// A Rack is a broker's rack. The zero value means unknown, which differs from [NoRack]. Racks are comparable.
 type Rack struct{ stated[string] }
 
-// NoRack is that of a broker without one.
+// NoRack marks a broker without a rack.
 var NoRack = Rack{none[string]()}
 
-// InRack names one. "" is a name like any other, as it is for Kafka.
+// InRack returns the named rack. As in Kafka, "" is a valid name.
 func InRack(name string) Rack {
 	return Rack{some(name)}
 }
 
-// Name gives the name, if there is one.
+// Name returns the rack name, if any.
 func (rack Rack) Name() (string, bool) {
 	return rack.value, rack.isThere
 }
 
-// A Leader is a partition's. The zero value says that it is not shown, which is not the same as [NoLeader]. Leaders may be compared.
+// A Leader is a partition's leader. The zero value means unknown, which differs from [NoLeader]. Leaders are
+// comparable.
 type Leader struct{ stated[int] }
 
-// NoLeader is that of a partition that is offline.
+// NoLeader marks an offline partition.
 var NoLeader = Leader{none[int]()}
 
-// LedBy says which broker it is.
+// LedBy returns the leader with this broker id.
 func LedBy(id int) Leader {
 	return Leader{some(id)}
 }
 
-// ID gives the broker, if there is one.
+// ID returns the broker id, if any.
 func (leader Leader) ID() (int, bool) {
 	return leader.value, leader.isThere
 }

@@ -7,7 +7,7 @@ export const engine = () => ({ name: "wasm", reason: null });
 /** The runtime's own words for a source that is no .wasm, or cannot be fetched, do not say what to give. */
 function unusable(failure, wanted) {
   if (!(failure instanceof TypeError)) return failure;
-  const message = `podstripe is not ready: ${wanted}; what was given does not load (${failure.message})`;
+  const message = `podstripe is not ready: ${wanted}; the source failed to load (${failure.message})`;
   return Object.assign(new PlacementError({ code: "NOT_INITIALISED", message }), { cause: failure });
 }
 
@@ -21,7 +21,7 @@ export function instance(glue) {
     try {
       glue.initSync({ module: source });
     } catch (failure) {
-      throw unusable(failure, "initSync takes the .wasm's bytes or compiled module itself");
+      throw unusable(failure, "initSync takes the .wasm's bytes or compiled module");
     }
     ready = true;
   }
@@ -32,7 +32,7 @@ export function instance(glue) {
     try {
       await glue.default({ module_or_path: source });
     } catch (failure) {
-      throw unusable(failure, "init takes the .wasm's URL, Response, bytes or compiled module itself");
+      throw unusable(failure, "init takes the .wasm's URL, Response, bytes or compiled module");
     }
     ready = true;
   }
@@ -65,7 +65,7 @@ export function instance(glue) {
 export function wanted(entry) {
   throw new PlacementError({
     code: "NOT_INITIALISED",
-    message: `${entry} knows no .wasm of its own: give init its bytes, module, URL or Response`,
+    message: `${entry} has no bundled .wasm: pass its bytes, module, URL or Response to init`,
   });
 }
 

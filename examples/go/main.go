@@ -1,6 +1,6 @@
-// A planner in the manner of topicctl: what must move so that every fourth partition is a canary, and the plan that moves it.
+// A topicctl-style planner. Prints the moves and the plan that make every fourth partition a canary.
 //
-// usage: go run . BROKERS PODS TOPICS, with files as Kafka's tools print them.
+// usage: go run . BROKERS PODS TOPICS, with files of Kafka tool output.
 package main
 
 import (

@@ -11,9 +11,9 @@ import podstripe.Podstripe;
 import podstripe.PodstripeException;
 
 /**
- * An admin tool: whether a cluster keeps the canary rule, why not, and what a bad build in each pod would reach.
+ * An admin tool that reports canary rule violations, their causes, and each pod's blast radius.
  *
- * <p>Usage: java ClusterAdmin.java BROKERS PODS TOPICS, with files as Kafka's tools print them.
+ * <p>Usage: java ClusterAdmin.java BROKERS PODS TOPICS, with files of Kafka tool output.
  */
 final class ClusterAdmin {
   public static void main(String[] files) throws IOException {

@@ -1,4 +1,4 @@
-"""Audits a cluster, and plans the fewest moves that bring its topics under the canary rule."""
+"""Audits a cluster and plans the fewest moves to satisfy the canary rule."""
 
 from pathlib import Path
 
@@ -15,6 +15,6 @@ print(f"{found.isolation.violations} of {found.health.partitions} partitions bre
 fixed = isolate(brokers, CLUSTER, canary=canary, internal_topics=True)
 print(f"{fixed.summary.replicas_added} new replicas mend them")
 
-# For kafka-reassign-partitions --execute, and for the way back.
+# The plan and its rollback, for kafka-reassign-partitions --execute.
 Path("plan.json").write_text(fixed.to_reassignment_json())
 Path("rollback.json").write_text(fixed.rollback.to_reassignment_json())

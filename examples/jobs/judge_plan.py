@@ -1,4 +1,4 @@
-"""Judges a plan that somebody else made, and makes the one that undoes it."""
+"""Validates an existing plan and creates its rollback."""
 
 from pathlib import Path
 

@@ -1,4 +1,4 @@
-"""Plans a topic for thirty brokers, and hands it to three clients."""
+"""Plans a topic for thirty brokers and exports it for three clients."""
 
 from pathlib import Path
 
@@ -12,7 +12,7 @@ placed = place(brokers, [orders], canary=Canary("canary", interval=3), seed=42)
 for warning in placed.warnings:
     print(warning.code)
 
-# kafka-python's `create_topics` takes this as it is, the others as `[NewTopic(**topic) for topic in call]`.
+# Pass this directly to kafka-python's `create_topics`; the others need `[NewTopic(**topic) for topic in call]`.
 for client in ("kafka-python", "confluent-kafka", "aiokafka"):
     call = placed.to_client_call(client, "create_topics")
     print(f"{client}: {call}")

@@ -1,4 +1,4 @@
-"""Places 500 topics, and asks a polars frame who leads the most."""
+"""Places 500 topics and ranks brokers by leader count with polars."""
 
 from pathlib import Path
 

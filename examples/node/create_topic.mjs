@@ -1,4 +1,4 @@
-// A new topic under the canary rule, as kafkajs creates it: `await admin.createTopics(call)`.
+// Plans a topic under the canary rule. To create it with kafkajs: `await admin.createTopics(call)`.
 import { place, toClientCall } from "podstripe";
 
 const brokers = [1, 2, 3, 4, 5, 6].map((id) => ({

@@ -126,9 +126,9 @@ function words({ name, doc, words }) {
 function methods(calls) {
   return [
     HEAD,
-    "/** The calls that take a request and answer data. */",
+    "/** The functions that take a request and return a result. */",
     "interface Calls {",
-    "  /** Asks for a call by its name. */",
+    "  /** Invokes a function by name. */",
     "  <T> T call(Class<T> answer, String name, Object... arguments);",
     ...calls.flatMap(({ name, doc, request, answer }) => [
       "",

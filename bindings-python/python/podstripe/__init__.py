@@ -1,6 +1,6 @@
 """Kafka replica placement with broker pods and canary partitions (KIP-1095).
 
-Start with `place`; `read_brokers` reads the cluster from what Kafka's tools print.
+Start with `place`; `read_brokers` reads the cluster from Kafka tool output.
 """
 
 from collections.abc import Sequence

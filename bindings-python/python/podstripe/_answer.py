@@ -19,12 +19,12 @@ NOT_SET: Any = None
 
 
 class Answer:
-    """An answer of the core's."""
+    """The base class of results."""
 
     _json: str | _native.AnswerJson
 
     def to_json(self) -> str:
-        """The whole answer as JSON, the same bytes from every engine."""
+        """Return the result as JSON, byte-identical across engines."""
         # A copy, or one that came from another process, has the text itself.
         return self._json if isinstance(self._json, str) else self._json.text()
 

@@ -22,13 +22,13 @@ def assign_partitions(
     canary_client_ids: Sequence[str] | None = None,
     canary_instance_ids: Sequence[str] | None = None,
 ) -> Assigned:
-    """Assign the partitions of topics to the members of a consumer group, as Kafka's group coordinator does it.
+    """Assign partitions to the members of a consumer group, as Kafka's group coordinator does.
 
-    Canary members get the canary partitions and all other members the rest. They are known by what their client ids
-    begin with, by their instance ids, or by a flag of their own. The topics are
-    `[{"name": "orders", "partitions": 20}]`, or `current`: all that a cluster has.
+    Canary members get the canary partitions; other members get the rest. Canaries are identified by client id prefix,
+    instance id or their `canary` flag. Pass `topics`, such as `[{"name": "orders", "partitions": 20}]`, or `current`
+    for all topics of a cluster.
 
-    `members` may also be what `kafka-consumer-groups --describe --members --verbose` prints of a group.
+    `members` also accepts the output of `kafka-consumer-groups --describe --members --verbose`.
 
     >>> from podstripe import Member
     >>> members = [Member("a"), Member("b"), Member("c", client_id="canary-1")]

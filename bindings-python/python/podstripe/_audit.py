@@ -28,11 +28,11 @@ def audit(
     kafka_version: str | None = None,
     allow_empty: bool | None = None,
 ) -> Audit:
-    """Look a running cluster over: isolation, health, racks, balance.
+    """Audit a cluster's isolation, health, racks and balance.
 
-    Without `min_insync_replicas`, topics whose own setting is not shown count with Kafka's default of 1. A
-    `replication_factor` is held against every topic. `kafka_version` is the release whose controller completes
-    reassignments. `allow_empty` accepts a listing without partitions, such as that of a filter that found none.
+    `min_insync_replicas` applies to topics whose setting is unknown and defaults to 1, as in Kafka. Every topic is
+    checked against `replication_factor`, if given. `kafka_version` is the controller's version. `allow_empty` accepts a
+    listing without partitions, such as when a filter matched none.
 
     >>> topics = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 9]}]}]
     >>> [finding.code for finding in audit([{"id": 1, "rack": None}], topics).findings]
@@ -54,10 +54,10 @@ def preflight(
     internal_topics: bool | None = None,
     what_if: Mapping[str, Sequence[int]] | None = None,
 ) -> Preflight:
-    """Look pods and rules over before they are switched on: what would fit, fail, spill, be exposed.
+    """Check pods and rules for fit, failures, spillover and exposure before enabling them.
 
-    `topics` or `current` give the topics; `internal_topics=False` leaves out Kafka's own two, where `current` has none.
-    `what_if` compares `{"intervals": [...], "pod_sizes": [...]}`.
+    Topics come from `topics` or `current`. `internal_topics=False` skips Kafka's two internal topics if `current` lacks
+    them. `what_if` compares `{"intervals": [...], "pod_sizes": [...]}`.
 
     >>> brokers = [{"id": id, "pod": "canary" if id > 3 else "stable"} for id in range(1, 7)]
     >>> preflight(brokers, canary={"pod": "canary", "interval": 10}, replication_factors=[4]).verdict
@@ -94,11 +94,11 @@ def blast_radius(
     list_partitions: bool | None = None,
     group_ids: Sequence[str] | None = None,
 ) -> BlastRadius:
-    """Count the partitions that a pod, a rack or some brokers could hurt, and the same of each pod and rack.
+    """Count the partitions exposed to a given pod, rack or set of brokers, and to every pod and rack.
 
-    With the text of kafka-log-dirs, bytes as well. `what_if` compares `{"intervals": [...], "pod_sizes": [...]}`.
-    `list_partitions` gives the condition of every partition, now and without these brokers. `group_ids` asks who
-    coordinates these groups, which needs `__consumer_offsets` in the listing.
+    `log_dirs` adds byte counts. `what_if` compares `{"intervals": [...], "pod_sizes": [...]}`. `list_partitions` lists
+    each partition's condition with and without these brokers. `group_ids` looks up group coordinators, which requires
+    `__consumer_offsets` in the listing.
 
     >>> topics = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1]}, {"partition": 1, "replicas": [3]}]}]
     >>> blast_radius(topics, broker_ids=[1]).radius.led

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 
 class TopicPartition(NamedTuple):
-    """A partition, as kafka-python and aiokafka name one; equal to theirs, which are tuples too."""
+    """A topic and partition. Compares equal to the tuples of kafka-python and aiokafka."""
 
     topic: str
     partition: int

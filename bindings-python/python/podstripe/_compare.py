@@ -22,13 +22,12 @@ def compare(
     log_dirs: LogDirsLike | None = None,
     kafka_version: str | None = None,
 ) -> Comparison:
-    """Compare canary intervals, pod sizes and plans on one cluster: what each would reach, and what it takes.
+    """Compare the exposure and cost of canary intervals, pod sizes and plans on one cluster.
 
-    A choice has an `interval`, and may have a `pod_size`: the pod is then made of so many brokers, spread over racks.
-    Without it, brokers declare the pod. Topics get there with the fewest moves, after a change to `replication_factor`
-    if there is one; with a `seed` they are placed anew, as `generate` does, with `spread` and the most even of
-    `best_of` seeds; or `plan` is looked at as it is. Brokers and sizes are those of `current`, if it shows them.
-    `podstripe.fleet` asks the same of many clusters.
+    A choice has an `interval` and an optional `pod_size`, which picks that many brokers across racks instead of the
+    declared pod. Topics are reassigned with the fewest moves, after any change to `replication_factor`. With a `seed`,
+    they are placed from scratch as by `generate`, using `spread` and the most balanced of `best_of` seeds. A `plan` is
+    evaluated unchanged. Brokers and sizes default to those in `current`. For many clusters, use `podstripe.fleet`.
 
     >>> brokers = [{"id": id, "rack": "abc"[id % 3]} for id in range(6)]
     >>> rows = [{"partition": at, "replicas": [at % 6, (at + 1) % 6]} for at in range(12)]

@@ -10,7 +10,7 @@ from ._results.enums import ErrorCode
 
 
 class PlacementError(ValueError):
-    """Why a call did nothing. Branch on the class or on `code`; show `str(error)` to a person."""
+    """A failed call. Match on the class or `code`; show `str(error)` to the user."""
 
     # Set by `_native` for the command, which names files and options instead of request fields.
     _without_field: str | None = None
@@ -35,22 +35,22 @@ class PlacementError(ValueError):
 
     @property
     def kafka_code(self) -> int | None:
-        """The number of this error in Kafka's protocol, where it has one."""
+        """The Kafka protocol error code, if any."""
         return self._details.get("kafkaCode")
 
     @property
     def field(self) -> str | None:
-        """The path of the field that the error is about: `topics[0].replication_factor`."""
+        """The path of the offending field, such as `topics[0].replication_factor`."""
         return None if self.args[2] is None else str(self.args[2])
 
     @property
     def value(self) -> str | None:
-        """The offending value, as JSON would show it."""
+        """The offending value, as JSON."""
         return self._details.get("value")
 
     @property
     def topic(self) -> str | None:
-        """The topic that the error is about."""
+        """The topic involved."""
         return self._details.get("topic")
 
     @property
@@ -66,7 +66,7 @@ class PlacementError(ValueError):
         return Numbers({snake_case(name): number for name, number in numbers.items()})
 
     def to_json(self) -> str:
-        """The error as one JSON object, the same bytes from every engine: its names are in camelCase."""
+        """Return the error as a JSON object with camelCase keys, byte-identical across engines."""
         return str(self.args[0])
 
 
@@ -75,15 +75,15 @@ class InvalidRequestError(PlacementError):
 
 
 class InvalidTopicError(PlacementError):
-    """A topic's name is not one that Kafka accepts."""
+    """A topic name is not valid in Kafka."""
 
 
 class UnknownTopicOrPartitionError(PlacementError):
-    """A topic is named that the current assignment does not have."""
+    """A requested topic is not in the current assignment."""
 
 
 class InvalidPartitionsError(PlacementError):
-    """A number of partitions that no topic can have or grow to."""
+    """The partition count is invalid for a new or growing topic."""
 
 
 class InvalidReplicationFactorError(PlacementError):
@@ -91,11 +91,11 @@ class InvalidReplicationFactorError(PlacementError):
 
 
 class InvalidConfigError(PlacementError):
-    """A rule that cannot be: a negative interval, say."""
+    """A rule is invalid, such as a negative interval."""
 
 
 class BrokerIdNotRegisteredError(PlacementError):
-    """A broker is named that the cluster does not have."""
+    """A requested broker is not in the cluster."""
 
 
 class ConflictingPodRulesError(PlacementError):
@@ -103,63 +103,63 @@ class ConflictingPodRulesError(PlacementError):
 
 
 class RacksUnknownError(PlacementError):
-    """The input cannot carry racks, and racks were required."""
+    """Racks are required, but the input format has none."""
 
 
 class RacksIncompleteError(PlacementError):
-    """Some brokers have a rack and some do not, where Kafka wants all or none."""
+    """Only some brokers have a rack; Kafka requires all or none."""
 
 
 class ParseError(PlacementError):
-    """Text that cannot be read; `numbers` has the line and, for JSON, the column."""
+    """The input cannot be parsed; `numbers` has the line and, for JSON, the column."""
 
 
 class UnexpectedFormatError(PlacementError):
-    """Text that is another kind of file than the one asked for."""
+    """The input is not in the expected format."""
 
 
 class LimitExceededError(PlacementError):
-    """Larger than the stated limit. Nothing was allocated."""
+    """A size limit was exceeded. Nothing was allocated."""
 
 
 class EmptyMetadataError(PlacementError):
-    """Full metadata without a topic would call every replica stray."""
+    """Full metadata has no topics, so every replica would be stray."""
 
 
 class BadPartitionNameError(PlacementError):
-    """A log that is not called `topic-partition`."""
+    """A log is not named `topic-partition`."""
 
 
 class BadDirNameError(PlacementError):
-    """A log's directory whose name Kafka would not load."""
+    """A log's directory name is not valid in Kafka."""
 
 
 class NegativeSizeError(PlacementError):
-    """A size below zero."""
+    """A size is negative."""
 
 
 class DuplicateTopicError(PlacementError):
-    """A topic stands twice."""
+    """A topic appears twice."""
 
 
 class DuplicateTopicIdError(PlacementError):
-    """Two topics have one id."""
+    """Two topics share an id."""
 
 
 class DuplicateLogError(PlacementError):
-    """A broker has two logs of one partition, and nothing says which is the right one."""
+    """A broker has two logs for one partition, and the correct one is unknown."""
 
 
 class NegativeOffsetError(PlacementError):
-    """An offset below zero."""
+    """An offset is negative."""
 
 
 class OffsetsOutOfOrderError(PlacementError):
-    """A log's start, local start and end do not follow one another."""
+    """A log's start, local start and end offsets are out of order."""
 
 
 class LocalStartWithoutTieringError(PlacementError):
-    """A local log starts later than the log, though nothing of it is tiered."""
+    """The local start offset is past the log start, but nothing is tiered."""
 
 
 class RemoteBeyondLogEndError(PlacementError):
@@ -167,7 +167,7 @@ class RemoteBeyondLogEndError(PlacementError):
 
 
 class ReassignmentInProgressError(PlacementError):
-    """A partition of the plan is being reassigned already, and what it is to become is not known."""
+    """A partition in the plan is already being reassigned to an unknown target."""
 
 
 class PartitionIdsNotContiguousError(PlacementError):

@@ -29,8 +29,8 @@ def explain(
     fixed_start_index: int | None = None,
     resonance: Mapping[str, int] | None = None,
 ) -> Explanation:
-    """Place topics as `place` does and say of each replica why it is where it is, and how evenly other seeds would
-    place them: `resonance={"seeds": 1000}` looks at a thousand, 0 at none.
+    """Place topics as `place` does, explain each replica's location, and report the balance under other seeds.
+    `resonance={"seeds": 1000}` samples 1,000 seeds; 0 disables sampling.
 
     >>> brokers = [{"id": id, "rack": None, "pod": "canary" if id > 3 else "stable"} for id in range(1, 7)]
     >>> topic = {"name": "orders", "partitions": 20, "replicationFactor": 3}

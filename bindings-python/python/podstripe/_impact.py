@@ -49,15 +49,15 @@ def impact(
     kafka_version: str | None = None,
     cancel: bool | None = None,
 ) -> Impact:
-    """Say what a plan costs once it runs: replicas and bytes to copy and for how long at least, leaders that change,
-    groups whose epoch is bumped, what the canary pod can hurt before and after, and which logs are left as stray.
+    """Estimate a plan's cost: replicas and bytes to copy, minimum duration, leader changes, group epoch bumps, exposure
+    to the canary pod before and after, and stray logs.
 
-    `other_changes` are those beside the plan that bump groups too: `{"partitions_added": ["orders"],
-    "topics_created": [], "topics_deleted": [], "group_version_raised": True}`.
+    `other_changes` lists other causes of group epoch bumps: `{"partitions_added": ["orders"], "topics_created": [],
+    "topics_deleted": [], "group_version_raised": True}`.
 
-    How large logs are, `logs` or the text of kafka-log-dirs says. `throttle` is in bytes a second, and so
-    is `directory_throttle`, for copies between the log directories of a broker. Whether a plan
-    finishes depends on `kafka_version`. With `cancel`, it is given to `kafka-reassign-partitions --cancel`.
+    Log sizes come from `logs` or kafka-log-dirs output. `throttle` and `directory_throttle` (for copies between a
+    broker's log directories) are in bytes per second. Whether a plan finishes depends on `kafka_version`. `cancel`
+    models passing it to `kafka-reassign-partitions --cancel`.
 
     >>> brokers = [{"id": 1, "rack": "a"}, {"id": 2, "rack": "b"}, {"id": 3, "rack": "c"}]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2]}]}]
@@ -76,10 +76,10 @@ def find_strays(
     contains_all_replicas: bool | None = None,
     allow_empty_metadata: bool | None = None,
 ) -> Strays:
-    """Find the logs that brokers hold and the metadata does not know (KIP-550). Nothing is touched.
+    """Find logs on brokers that are missing from the metadata (KIP-550). Nothing is modified.
 
-    If the metadata does not hold all topics, say so by `contains_all_replicas`: then a topic that it has not proves
-    nothing. Without that, a text is trusted if it shows Kafka's internal topics.
+    Pass `contains_all_replicas=False` for partial metadata, so that a missing topic does not count as stray. By
+    default, text input is considered complete if it lists Kafka's internal topics.
 
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2]}]}]
     >>> logs = [{"partition": "t-0", "size": 700}]
@@ -94,8 +94,7 @@ def find_strays(
 def topic_hash(topic_id: str, name: str, partition_racks: Sequence[Sequence[str | None]]) -> int:
     """Compute the hash of a topic that Kafka 4.1 and later keeps for its groups (KIP-1101).
 
-    For each partition, in order, the rack of each replica; `None` for a broker without a rack or one that is not
-    registered.
+    `partition_racks` lists each partition's replica racks in order, with `None` for a rackless or unregistered broker.
 
     >>> topic_hash("ESIzRFVmd4iZqrvM3e7_AA", "foo", [["rack0", "rack1"], ["rack1", "rack2"]])
     -1311533173946490848
@@ -110,7 +109,7 @@ def topic_hashes(
     *,
     groups: GroupsLike | None = None,
 ) -> TopicHashes:
-    """Compute the hash of each topic as it stands, and of each group that reads some of them.
+    """Compute the current hash of each topic and each subscribed group.
 
     >>> topic = {"name": "t", "topicId": "AAAAAAAAAAEAAAAAAAAAAg", "partitions": [{"partition": 0, "replicas": [1]}]}
     >>> hashes = topic_hashes([{"id": 1, "rack": "a"}], [topic], groups=[{"id": "g", "topics": ["t"]}])
@@ -122,7 +121,7 @@ def topic_hashes(
 
 
 def group_hash(topic_hashes: Mapping[str, int | str], *, missing_topics: Sequence[str] | None = None) -> int:
-    """Compute the hash of a group from those of its topics. Topics that do not exist leave no trace in it.
+    """Compute a group's hash from its topic hashes. Missing topics do not affect it.
 
     >>> group_hash({"bar": 123, "foo": 456})
     1482712172080382793
@@ -139,7 +138,7 @@ def follower_start(
     follower_log_end: int | None = None,
     leader: Mapping[str, Any],
 ) -> FollowerStart:
-    """Say where a follower starts to copy a tiered log (KIP-1023), and how many bytes that is.
+    """Compute a follower's start offset in a tiered log and the bytes to copy (KIP-1023).
 
     >>> leader = {"logStart": 0, "localLogStart": 500, "logEnd": 1000, "highestRemote": 949, "localBytes": 10000}
     >>> start = follower_start(
@@ -158,7 +157,7 @@ def copy_time(
     leader_rate: int | None = None,
     follower_rate: int | None = None,
 ) -> CopyTime:
-    """Say how long copies take at least. Rates are in bytes a second.
+    """Estimate the minimum copy time. Rates are in bytes per second.
 
     >>> copy_time([{"leader": 1, "dest": 4, "bytes": 1000}], leader_rate=100, follower_rate=50).seconds
     20

@@ -33,11 +33,11 @@ class _PlanExports:
     __slots__ = ()
 
     def to_json(self) -> str:
-        """The plan as JSON, as it stands in the answers of every engine."""
+        """Return the plan as JSON, as it appears in every engine's results."""
         return _native.plan_json(self)
 
     def to_reassignment_json(self) -> str:
-        """The file that `kafka-reassign-partitions` takes, byte for byte as that tool writes one.
+        """Return the plan as a `kafka-reassign-partitions` file, byte-identical to the tool's own.
 
         >>> import podstripe
         >>> plan = podstripe.parse('{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}').plan
@@ -48,7 +48,7 @@ class _PlanExports:
         return text
 
     def to_client_call(self, client: str, call: str) -> Any:
-        """What a client's call takes to make these changes: see `Placement.to_client_call`.
+        """Return the client call arguments for this plan. See `Placement.to_client_call`.
 
         >>> import podstripe
         >>> plan = podstripe.parse('{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}').plan
@@ -59,16 +59,16 @@ class _PlanExports:
 
 
 class WithPlan:
-    """An answer whose plan can be handed to Kafka's tool."""
+    """A result with an exportable plan."""
 
     plan: _PlanExports
 
     def to_reassignment_json(self) -> str:
-        """The plan as the file that `kafka-reassign-partitions` takes."""
+        """Return the plan as a `kafka-reassign-partitions` file."""
         return self.plan.to_reassignment_json()
 
     def to_client_call(self, client: str, call: str) -> Any:
-        """What a client's call takes to execute the plan: see `Placement.to_client_call`."""
+        """Return the client call arguments for the plan. See `Placement.to_client_call`."""
         return self.plan.to_client_call(client, call)
 
 
@@ -76,9 +76,9 @@ class _WithProposed:
     proposed: _PlanExports
 
     def to_reassignment_json(self) -> str:
-        """The proposed plan as the file that `kafka-reassign-partitions` takes."""
+        """Return the proposed plan as a `kafka-reassign-partitions` file."""
         return self.proposed.to_reassignment_json()
 
     def to_client_call(self, client: str, call: str) -> Any:
-        """What a client's call takes to execute the proposed plan: see `Placement.to_client_call`."""
+        """Return the client call arguments for the proposed plan. See `Placement.to_client_call`."""
         return self.proposed.to_client_call(client, call)

@@ -1,4 +1,4 @@
-"""The compiled part. `stubtest` holds this file against it."""
+"""Stubs for the extension module, checked by `stubtest`."""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, final, overload

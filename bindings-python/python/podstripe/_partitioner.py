@@ -24,11 +24,10 @@ def partitioner(
     hash: KeyHash | None = None,
     preserve_keys: bool | None = None,
 ) -> Partitioner:
-    """Make a producer's partitioner for a topic with so many partitions, to be asked for each record.
+    """Create a producer partitioner for a topic with the given partition count.
 
-    Canary traffic goes to canary partitions and all other traffic to the others: within these as Kafka's own
-    partitioner does it within a topic. Records without a key stay with a partition for `batch_size` bytes, by default
-    16384. Errors name the `topic`, if it is given.
+    Canary traffic goes to canary partitions and other traffic to the rest, using Kafka's partitioning within each set.
+    Keyless records stick to a partition for `batch_size` bytes, which defaults to 16384. `topic` appears in errors.
 
     With `preserve_keys`, a key keeps the partition that the stock partitioner with this `hash` (default "murmur2")
     gives it, unless that partition belongs to the other traffic.
@@ -53,10 +52,10 @@ def partition_for(
     hash: KeyHash | None = None,
     preserve_keys: bool | None = None,
 ) -> KeyPartitions:
-    """Say which partitions records with these keys go to, all at once; `None` stands for a record without a key.
+    """Return the partition for each key. Use `None` for a keyless record.
 
-    Records without a key need numbers from 0 to 2147483647 in `random`: the next one is taken whenever a partition has
-    got its batch. `sizes` are the bytes of each record, `available` the partitions that have a leader.
+    Keyless records require `random`: numbers from 0 to 2147483647, consumed one per batch. `sizes` lists record sizes
+    in bytes, and `available` lists the partitions that have a leader.
 
     >>> partition_for(["order-1", b"order-2"], 20, canary={"interval": 10}).partitions
     (17, 10)
@@ -70,7 +69,7 @@ def partition_for(
 
 
 def key_growth(partitions: int, total_partitions: int, *, canary: CanaryLike | None = None) -> KeyGrowth:
-    """Say how many keys change their partition when a topic grows, with the canary rule and without.
+    """Compute how many keys change partition when a topic grows, with and without the canary rule.
 
     >>> growth = key_growth(10, 12, canary={"interval": 5})
     >>> growth.without_rule.moved.percent, growth.canary.moved.percent

@@ -38,9 +38,9 @@ def place(
 ) -> _native.Placement:
     """Place topics with Kafka's placement algorithm, extended with pods and canary partitions (KIP-1095).
 
-    All topics are placed in the order given, from one random stream. Without a seed one is drawn; the answer has it.
-    With `best_of`, so many seeds are tried from that one on, and the answer is the most even placement: the one whose
-    brokers' counts of leaders, then of replicas, have the least sum of squares.
+    Topics are placed in order, from one random stream. `seed` defaults to a random seed, included in the result.
+    `best_of` tries that many consecutive seeds and returns the most balanced placement: the one with the lowest sum of
+    squared leader counts per broker, then of replica counts.
 
     >>> import podstripe
     >>> brokers = [podstripe.Broker(i, pod="stable" if i <= 3 else "canary", rack=None) for i in range(1, 7)]
@@ -53,8 +53,8 @@ def place(
     >>> placed.topics["orders"].replicas[9]
     [6, 4, 5]
 
-    Raises a `PlacementError` that names the field and the value; nothing is placed then. With `errors="report"` a
-    topic's own error stands in `errors` of the answer, and the next topic is placed.
+    On failure, places nothing and raises a `PlacementError` naming the field and value. With `errors="report"`, topic
+    errors are collected in the result's `errors` and placement continues.
     """
     request: dict[str, Any] = {
         "brokers": brokers,
@@ -75,5 +75,5 @@ def place(
 
 
 def place_request(request: Mapping[str, Any]) -> _native.Placement:
-    """Place from one request in the JSON form of the README, as Python objects. It must have a seed."""
+    """Place topics from a mapping in the README's JSON request format. A seed is required."""
     return _native.place(request)

@@ -41,9 +41,9 @@ def parse(
     topics: Sequence[str] | None = None,
     internal_topics: bool | None = None,
 ) -> Document:
-    """Read a text of any kind: what Kafka's tools print, kcat, plans, Cruise Control's and topicctl's JSON.
+    """Parse any supported input: Kafka tool or kcat output, plans, and Cruise Control or topicctl JSON.
 
-    `topics` names those to read; `internal_topics=False` leaves out Kafka's own, such as `__consumer_offsets`.
+    `topics` selects topics; `internal_topics=False` excludes internal ones, such as `__consumer_offsets`.
 
     >>> parse("0:1,1:2").replicas
     ((0, 1), (1, 2))
@@ -62,8 +62,8 @@ def convert(
     internal_topics: bool | None = None,
     topic: str | None = None,
 ) -> str:
-    """Read a text of any kind and write it as another. `topic` names the topic where one of the two holds one alone,
-    `topics` and `internal_topics` are as for `parse`.
+    """Convert input to another format. `topic` names the topic if either format holds only one. `topics` and
+    `internal_topics` are as for `parse`.
 
     >>> convert('{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 2]}]}', "replica-assignment")
     '1:2'
@@ -73,7 +73,7 @@ def convert(
 
 
 class GenerateOptions(TypedDict, total=False):
-    """What `generate` and `generate_text` take."""
+    """Options for `generate` and `generate_text`."""
 
     topics_to_move: NamesLike | None
     broker_ids: IdsLike | None
@@ -94,11 +94,11 @@ class GenerateOptions(TypedDict, total=False):
 
 @with_options(GenerateOptions)
 def generate(brokers: BrokersLike, current: CurrentLike, **options: Unpack[GenerateOptions]) -> Generated:
-    """Propose what `kafka-reassign-partitions --generate` proposes, with pods and canary partitions.
+    """Propose a plan like `kafka-reassign-partitions --generate`, with pods and canary partitions.
 
-    Without `topics_to_move`, all are placed anew; without `broker_ids`, over all brokers that are available. Without a
-    seed one is drawn; the answer has it. With the text of kafka-log-dirs, the current assignment shows where each
-    replica lies. `broker_list` is a deprecated alias of `broker_ids`.
+    `topics_to_move` defaults to all topics, `broker_ids` to all available brokers, and `seed` to a random seed,
+    included in the result. `log_dirs` adds each replica's log directory to the current assignment. `broker_list` is a
+    deprecated alias of `broker_ids`.
 
     >>> plan = '{"partitions": [{"topic": "t", "partition": 0, "replicas": [1]}]}'
     >>> generate([{"id": 1, "rack": None}, {"id": 2, "rack": None}], plan, seed=42).proposed.partitions[0].replicas
@@ -110,7 +110,7 @@ def generate(brokers: BrokersLike, current: CurrentLike, **options: Unpack[Gener
 
 @with_options(GenerateOptions)
 def generate_text(brokers: BrokersLike, current: CurrentLike, **options: Unpack[GenerateOptions]) -> str:
-    """Propose the same, byte for byte as Kafka's tool prints it."""
+    """Return the result of `generate` exactly as Kafka's tool prints it."""
     proposed: str = _native.call("generateText", _generate_request(brokers, current, options))
     return proposed
 
@@ -129,8 +129,8 @@ def diff(
     brokers: BrokersLike | None = None,
     kafka_version: str | None = None,
 ) -> Diff:
-    """Set two assignments, or an assignment and a plan, side by side; each as text in any format or as plain data.
-    With `brokers`, `findings` says what keeps the second side from being reached.
+    """Compare two assignments, or an assignment and a plan, given as text in any format or as plain data. With
+    `brokers`, `findings` lists obstacles to reaching `after`.
 
     >>> topics = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2]}]}]
     >>> diff(topics, '{"partitions": [{"topic": "t", "partition": 0, "replicas": [2, 3]}]}').partitions[0].reason
@@ -152,7 +152,7 @@ def validate(
     min_insync_replicas: int | None = None,
     kafka_version: str | None = None,
 ) -> Validation:
-    """Hold a plan against brokers, rules and topics as they stand; what is not given is not looked at.
+    """Check a plan against brokers, rules and current topics. Omitted inputs are not checked.
 
     >>> plan = '{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 9]}]}'
     >>> [finding.code for finding in validate(plan, brokers=[{"id": 1}]).findings]

@@ -18,10 +18,10 @@ def read_brokers(
     racks: TextLike | Mapping[Any, Any] | None = None,
     pods: TextLike | Mapping[Any, Any] | None = None,
 ) -> BrokersText:
-    """Gather what is known of the brokers: from text of Kafka's tools, from JSON or from objects.
+    """Read brokers from Kafka tool output, JSON or objects.
 
-    `racks` and `pods` say which broker has which, by the broker's id or by name: `{1: "a"}` or `{"a": [1]}`. They may
-    be text or a file, also Cruise Control's `brokerSets.json`. `notes` of the answer name what the input cannot tell.
+    `racks` and `pods` are keyed by broker id or by name: `{1: "a"}` or `{"a": [1]}`. They also accept text or a file,
+    including Cruise Control's `brokerSets.json`. The result's `notes` list information missing from the input.
 
     >>> read_brokers('[{"id": 1, "rack": "a"}, {"id": 2, "rack": "b"}]', pods={"canary": [2]}).brokers[1].pod
     'canary'

@@ -17,7 +17,7 @@ if TYPE_CHECKING:
 
 
 class LeaderOptions(TypedDict, total=False):
-    """What all calls take that plan with the fewest moves."""
+    """Options for all minimal-move planners."""
 
     canary: CanaryLike | None
     rules: RulesLike | None
@@ -29,7 +29,7 @@ class LeaderOptions(TypedDict, total=False):
 
 
 class FillOptions(LeaderOptions, total=False):
-    """The same, for goals that move replicas."""
+    """Options for planners that move replicas."""
 
     require_racks: bool | None
     max_moves: int | None
@@ -39,7 +39,7 @@ class FillOptions(LeaderOptions, total=False):
 
 
 class PlanOptions(FillOptions, total=False):
-    """The same, for goals that some partitions may not reach."""
+    """Options for planners that allow partial plans."""
 
     partial: bool | None
 
@@ -50,11 +50,11 @@ def isolate(
     current: CurrentLike,
     **options: Unpack[PlanOptions],
 ) -> Reassigned:
-    """Bring every partition under the rules with the fewest moves: replicas that may stay do, in their order.
+    """Make every partition satisfy the rules with the fewest moves. Compliant replicas stay, in order.
 
-    `max_moves` bounds the new replicas, `max_bytes` what they copy, by the sizes in the text of kafka-log-dirs.
-    `topics` names what to change: all but Kafka's internal topics if it is not given. If some partitions cannot reach
-    the goal, there is no plan unless `partial` asks for one for the others.
+    `max_moves` limits replica moves, and `max_bytes` limits bytes copied, using the sizes in `log_dirs`. `topics`
+    defaults to all non-internal topics. If some partitions cannot reach the goal, no plan is returned unless `partial`
+    is set, which plans the rest.
 
     >>> brokers = [{"id": id, "rack": None, "pod": "canary" if id > 2 else "stable"} for id in range(1, 5)]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 3]}]}]
@@ -76,7 +76,7 @@ def drain(
     pod: str | None = None,
     **options: Unpack[PlanOptions],
 ) -> Reassigned:
-    """Take all replicas from some brokers: those of `broker_ids`, of a rack or of a pod. Options are as for `isolate`.
+    """Move all replicas off the brokers selected by `broker_ids`, `rack` or `pod`. Options are as for `isolate`.
 
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 5)]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 3]}]}]
@@ -98,8 +98,8 @@ def fill(
     pod: str | None = None,
     **options: Unpack[FillOptions],
 ) -> Reassigned:
-    """Give some brokers, new ones say, as many replicas as the others have. Options are as for `isolate`;
-    with `log_dirs`, the smallest replicas move first.
+    """Move replicas onto the given brokers, such as new ones, until they match the others. Options are as for
+    `isolate`; with `log_dirs`, the smallest replicas move first.
 
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 4)]
     >>> rows = [{"partition": at, "replicas": [at % 2 + 1]} for at in range(6)]
@@ -118,7 +118,7 @@ def fix(
     current: CurrentLike,
     **options: Unpack[PlanOptions],
 ) -> Reassigned:
-    """Replace duplicates and replicas on unregistered brokers, and use as many racks as there are. Options are as for
+    """Replace duplicate replicas and those on unregistered brokers, and maximize rack spread. Options are as for
     `isolate`.
 
     >>> brokers = [{"id": 1, "rack": "a"}, {"id": 2, "rack": "a"}, {"id": 3, "rack": "b"}]
@@ -137,7 +137,7 @@ def change_replication_factor(
     replication_factor: int,
     **options: Unpack[PlanOptions],
 ) -> Reassigned:
-    """Add or remove replicas, and move none of those that stay. Options are as for `isolate`.
+    """Add or remove replicas without moving the rest. Options are as for `isolate`.
 
     >>> brokers = [{"id": 1, "rack": "a"}, {"id": 2, "rack": "a"}, {"id": 3, "rack": "b"}]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1]}]}]
@@ -155,8 +155,8 @@ def balance_leaders(
     current: CurrentLike,
     **options: Unpack[LeaderOptions],
 ) -> Reassigned:
-    """Let every broker be the preferred leader of as many partitions as the others of its pod, by the order of replicas
-    alone. Nothing is copied. Options are as for `isolate`.
+    """Balance preferred leaders within each pod by reordering replicas. No data is copied. Options are as for
+    `isolate`.
 
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 4)]
     >>> rows = [{"partition": at, "replicas": [1, 2, 3]} for at in range(6)]
@@ -187,10 +187,10 @@ def batches(
     max_bytes: int | None = None,
     isolated: Literal["first", "last"] | None = None,
 ) -> Batches:
-    """Part a plan, whoever made it, into batches that run one after the other, each with its rollback.
+    """Split any plan into sequential batches, each with a rollback plan.
 
-    A broker receives at most `max_moves_per_broker` replicas in a batch, and sends as many. Bytes and the time under a
-    `throttle` in bytes a second need the text of kafka-log-dirs. With `brokers`, the whole plan is validated too.
+    `max_moves_per_broker` limits both the replicas a broker receives and those it sends per batch. Sizes, and durations
+    under `throttle` (bytes per second), require `log_dirs`. With `brokers`, the whole plan is also validated.
 
     >>> current = [{"name": "t", "partitions": [{"partition": at, "replicas": [1]} for at in range(3)]}]
     >>> rows = [{"topic": "t", "partition": at, "replicas": [2]} for at in range(3)]
@@ -202,7 +202,7 @@ def batches(
 
 
 def rollback(current: CurrentLike, plan: PlanLike, *, half: Half | None = None) -> Rollback:
-    """Make the plan that undoes another one, from the topics as they stand before it.
+    """Return the rollback plan. `current` is the assignment before `plan` runs.
 
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2]}]}]
     >>> plan = {"partitions": [{"topic": "t", "partition": 0, "replicas": [2, 3]}]}
@@ -221,8 +221,7 @@ def elect(
     brokers: BrokersLike | None = None,
     kafka_version: str | None = None,
 ) -> Election:
-    """Find the partitions that another broker than their preferred leader leads, now or after a plan: what
-    kafka-leader-election takes.
+    """List partitions not led by their preferred leader, now or after a plan, as input for kafka-leader-election.
 
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2], "leader": 2}]}]
     >>> elect(current).partitions

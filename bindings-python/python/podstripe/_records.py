@@ -10,10 +10,10 @@ from ._types import UNKNOWN
 
 
 def records(rows: Iterable[Any]) -> list[dict[str, Any]]:
-    """Make a plain `dict` of each row of an answer, for a data frame of polars or pandas, or for `csv.DictWriter`.
+    """Convert result rows to plain dictionaries for polars, pandas or `csv.DictWriter`.
 
-    A record within a row becomes columns of its own: a `Share` in `led` becomes `led_part`, `led_whole` and
-    `led_percent`. What is `UNKNOWN` becomes `None`. A placement has `to_columns` instead.
+    Nested records are flattened: a `Share` in `led` becomes `led_part`, `led_whole` and `led_percent`. `UNKNOWN`
+    becomes `None`. For a placement, use `to_columns`.
 
     >>> import podstripe
     >>> records([podstripe.Broker(1, "a")])

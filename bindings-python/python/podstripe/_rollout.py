@@ -28,11 +28,10 @@ def rollout(
     voters: Sequence[int] | str | None = None,
     allow_downtime: bool | None = None,
 ) -> Rollout:
-    """Order the brokers for a deployment: the canary pod first, and in each pod groups that can be down together.
+    """Order brokers for a deployment: canary pod first, each pod in groups that can restart together.
 
-    No step takes a partition offline, or below its minimum in sync plus `margin`. With the rule "strict", no two
-    brokers of a group share a partition. At most `at_once` brokers are down together; the active `controller` comes
-    last.
+    No step takes a partition offline or below its minimum ISR plus `margin`. With the "strict" rule, no two brokers in
+    a group share a partition. At most `at_once` brokers are down together; the active `controller` comes last.
 
     A majority of the quorum's `voters` keeps running. They default to those of a snapshot among the inputs; pass `[]`
     for ZooKeeper. `allow_downtime` also schedules restarts that are unsafe even on a healthy cluster, as with a

@@ -23,12 +23,12 @@ class Unknown(enum.Enum):
 
 
 UNKNOWN: Final[Literal[Unknown.UNKNOWN]] = Unknown.UNKNOWN
-"""Nobody said. A broker without a rack has `rack=None`; one whose rack is not known has `rack=UNKNOWN`."""
+"""An unspecified value. `rack=None` means no rack; `rack=UNKNOWN` means the rack is not known."""
 
 
 @dataclass(frozen=True, slots=True)
 class Broker:
-    """A broker of the cluster. A rack or pod `""` is one of that name, as it is for Kafka; `None` means none."""
+    """A broker. As in Kafka, `""` is a valid rack or pod name; `None` means no rack or pod."""
 
     id: int
     rack: str | Unknown | None = UNKNOWN
@@ -40,8 +40,8 @@ class Broker:
 
 @dataclass(frozen=True, slots=True)
 class Topic:
-    """A topic to place. To add partitions, give the existing number as `start_partition`, and either the number of new
-    ones as `partitions` or the number in the end as `total_partitions`."""
+    """A topic to place. To add partitions, set `start_partition` to the current count, and either `partitions` to the
+    number to add or `total_partitions` to the final count."""
 
     name: str
     partitions: int | None = None
@@ -80,8 +80,8 @@ class Spec:
 
 @dataclass(frozen=True, slots=True)
 class Group:
-    """A group and the topics that it reads. `type` is "consumer", "share", "streams" or "classic"; `client_rack` says
-    whether the members of a classic group have a `client.rack`."""
+    """A group and its subscribed topics. `type` is "consumer", "share", "streams" or "classic"; `client_rack` is
+    whether a classic group's members set `client.rack`."""
 
     id: str
     topics: Sequence[str]
@@ -91,9 +91,9 @@ class Group:
 
 @dataclass(frozen=True, slots=True)
 class Member:
-    """A member of a consumer group. Without `topics` it is subscribed to all; `partitions` are those that it holds now,
-    by topic. `canary` says whether it is one, whatever its ids are. `generation` is that of the group in which it was
-    given its partitions: then those are passed over that it no longer holds."""
+    """A consumer group member. `topics` defaults to all topics; `partitions` is its current assignment, by topic.
+    `canary` overrides detection by id. `generation` is the group generation of that assignment, used to ignore
+    partitions it no longer owns."""
 
     id: str
     instance_id: str | None = None
@@ -106,10 +106,10 @@ class Member:
 
 @dataclass(frozen=True, slots=True)
 class PartitionLog:
-    """A partition's log as its leader holds it: offsets, bytes, and bytes a second.
+    """A partition's log on its leader: offsets, bytes, and bytes per second.
 
-    `highest_remote` is -1 where the leader knows of nothing that was uploaded. `segments` are pairs of base offset and
-    bytes of the local segments, ascending; with them the bytes that are copied are exact.
+    `highest_remote` is -1 if the leader knows of no uploads. `segments` lists the base offset and size in bytes of each
+    local segment, in ascending order, which makes copy sizes exact.
     """
 
     topic: str

@@ -1,8 +1,7 @@
-"""The types of what calls take: `def report(brokers: podstripe.typing.BrokersLike) -> None`, and of codes in answers.
+"""Types of arguments and result codes: `def report(brokers: podstripe.typing.BrokersLike) -> None`.
 
-Wherever a call takes text, it also takes a `pathlib.Path` and an open file, which it reads: in UTF-8, packed by gzip or
-not. Answers and placements are taken as they are. So is what Kafka's clients give: by its attributes, so that none of
-them is needed here.
+Text arguments also accept a `pathlib.Path` or an open file, in UTF-8 and optionally gzipped. Results and placements can
+be passed directly. So can Kafka client objects, which are read by attribute, so no client library is required.
 """
 
 from __future__ import annotations
@@ -61,12 +60,12 @@ __all__ = [
 
 BrokerOrder = Literal["controller", "given"]
 Half = Literal["current", "proposed"]
-"""Which plan is meant of a text that has two."""
+"""Selects a plan from input that contains two."""
 KeyHash = Literal["murmur2", "crc32", "murmur2-unsigned"]
 """The key hash of the Java client, of librdkafka, or of @platformatic/kafka."""
 
 Traffic = Literal["canary", "other"]
-"""Whose records are meant: those of clients that run a new build first, or of all others."""
+"""The traffic class: clients that run a new build first, or all others."""
 
 
 class HasId(Protocol):
@@ -77,42 +76,42 @@ class HasId(Protocol):
 
 
 class HasNodes(Protocol):
-    """What confluent-kafka's `describe_cluster` gives."""
+    """The result of confluent-kafka's `describe_cluster`."""
 
     @property
     def nodes(self) -> Any: ...
 
 
 class HasBrokers(Protocol):
-    """What confluent-kafka's `list_topics` gives, `read_brokers` and `parse`."""
+    """The result of `read_brokers`, `parse` or confluent-kafka's `list_topics`."""
 
     @property
     def brokers(self) -> Any: ...
 
 
 class HasTopics(Protocol):
-    """A placement, what `parse` gives, and confluent-kafka's `list_topics`."""
+    """A placement, or the result of `parse` or confluent-kafka's `list_topics`."""
 
     @property
     def topics(self) -> Any: ...
 
 
 class HasPartitions(Protocol):
-    """A plan; a topic as `parse` or a client gives it."""
+    """A plan, or a topic from `parse` or a client."""
 
     @property
     def partitions(self) -> Any: ...
 
 
 class HasPlan(Protocol):
-    """The answer of a call that plans."""
+    """The result of a planner."""
 
     @property
     def plan(self) -> Any: ...
 
 
 class HasProposed(Protocol):
-    """The answer of `generate`."""
+    """The result of `generate`."""
 
     @property
     def proposed(self) -> Any: ...
@@ -129,7 +128,7 @@ BrokersLike: TypeAlias = (
     | HasNodes
     | HasBrokers
 )
-"""Brokers: text that shows them, a list of them, mappings by id, or a client's view of a cluster."""
+"""Brokers as text, a list, a mapping by id, or a client's cluster metadata."""
 
 PlanLike: TypeAlias = (
     TextLike
@@ -140,18 +139,18 @@ PlanLike: TypeAlias = (
     | HasPlan
     | HasProposed
 )
-"""An assignment: text that shows one, a plan, a list of topics, a placement, or an answer that has a plan."""
+"""An assignment as text, a plan, a list of topics, a placement, or a result with a plan."""
 
 CurrentLike: TypeAlias = PlanLike
-"""Topics as they stand. A plan can stand for them. Of an answer of `generate`, it is the current assignment."""
+"""The current topics, or a plan representing them. For a `generate` result, its current assignment."""
 
 LogDirsLike: TypeAlias = TextLike | Sequence[Mapping[str, Any]] | Document | LogDirs
-"""What `kafka-log-dirs --describe` prints, or for each broker its log directories and the logs in them."""
+"""The output of `kafka-log-dirs --describe`, or each broker's log directories and logs."""
 
 GroupsLike: TypeAlias = TextLike | Sequence[Group | Mapping[str, Any]] | Document
-"""Consumer groups, or a snapshot of a cluster, which has them."""
+"""Consumer groups, or a cluster snapshot containing them."""
 MembersLike: TypeAlias = TextLike | Sequence[Member | Mapping[str, Any]]
-"""The members of a group, or what `kafka-consumer-groups --describe --members --verbose` prints of it."""
+"""Group members, or the output of `kafka-consumer-groups --describe --members --verbose`."""
 
 TopicsLike: TypeAlias = Sequence[Topic | Mapping[str, Any]]
 """Topics to place."""

@@ -1,4 +1,4 @@
-// The calls of the placer alone, as the whole package has them.
+// The placement-only subset of the package.
 export {
   PlacementError,
   default,

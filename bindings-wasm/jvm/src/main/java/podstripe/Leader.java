@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 
 /**
- * A partition's leader. Where a partition has null in its place, it is not shown, which is not the same as {@link #NONE}.
+ * A partition's leader. A null reference means unknown, which differs from {@link #NONE}.
  *
  * @param id the broker, or null if there is none
  */
 @JsonDeserialize(using = Leader.Reader.class)
 public record Leader(@JsonValue Integer id) {
-  /** That of a partition that is offline. */
+  /** Marks an offline partition. */
   public static final Leader NONE = new Leader(null);
 
   static final class Reader extends StatedReader<Integer, Leader> {

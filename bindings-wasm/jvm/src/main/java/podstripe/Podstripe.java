@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The calls of podstripe. Any number of threads may use one at once.
+ * The podstripe API. Instances are thread-safe.
  *
- * <p>A call throws a {@link PodstripeException} if it cannot do what was asked, and a {@link
- * java.util.concurrent.CancellationException} if its thread is interrupted.
+ * <p>Calls throw {@link PodstripeException} on failure, and {@link java.util.concurrent.CancellationException} if the
+ * thread is interrupted.
  */
 public final class Podstripe implements Calls {
   private static final JsonMapper JSON =
@@ -32,15 +32,15 @@ public final class Podstripe implements Calls {
   private final Instances instances = new Instances();
 
   /**
-   * Asks for a call by its name, with its arguments as Jackson writes them, and reads the answer as this class. Most calls have
-   * a method, which says what it takes and gives.
+   * Invokes a function by name, serializing the arguments with Jackson and reading the result as the given class. Most
+   * functions also have a typed method.
    */
   @Override
   public <T> T call(Class<T> answer, String name, Object... arguments) {
     return read(answer, answer(name, arguments), HEAD);
   }
 
-  /** The same as JSON text: the same bytes from every language. */
+  /** Invokes a function and returns JSON, byte-identical across languages. */
   public String callJson(String name, Object... arguments) {
     byte[] text = answer(name, arguments);
     return new String(text, HEAD, text.length - HEAD - 1, StandardCharsets.UTF_8);
@@ -75,8 +75,7 @@ public final class Podstripe implements Calls {
   }
 
   /**
-   * Brokers from any text that shows them. Their racks and pods may be in maps of their own, which are JSON text, or null: {@code
-   * {"canary": [4, 5, 6]}}.
+   * Parses brokers in any supported format. Racks and pods are null or JSON maps: {@code {"canary": [4, 5, 6]}}.
    */
   public BrokersText readBrokers(String text, String racks, String pods) {
     Map<String, String> maps = new HashMap<>();
@@ -85,14 +84,14 @@ public final class Podstripe implements Calls {
     return call(BrokersText.class, "readBrokers", text, maps);
   }
 
-  /** All placed topics, or a plan, as {@code kafka-reassign-partitions} takes them. */
+  /** Converts a placement or plan to a {@code kafka-reassign-partitions} file. */
   public String toReassignmentJson(Object placement) {
     return call(String.class, "toReassignmentJson", placement);
   }
 
   /**
-   * One topic of a placement or a plan as the {@code --replica-assignment} argument of {@code kafka-topics}. It may be null if there
-   * is only one.
+   * Returns one topic of a placement or plan as the {@code --replica-assignment} argument of {@code kafka-topics}. The
+   * topic may be null if there is only one.
    */
   public String toReplicaAssignment(Object placement, String topic) {
     return call(String.class, "toReplicaAssignment", placement, topic);

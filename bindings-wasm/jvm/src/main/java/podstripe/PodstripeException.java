@@ -1,6 +1,6 @@
 package podstripe;
 
-/** Why a call did nothing. Branch on the code, and show the message to a person. */
+/** A failed call. Match on the code, and show the message to the user. */
 public final class PodstripeException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
@@ -13,22 +13,22 @@ public final class PodstripeException extends RuntimeException {
     this.json = json;
   }
 
-  /** What kind of thing went wrong. */
+  /** Returns the error code. */
   public ErrorCode code() {
     return details.code();
   }
 
-  /** The path of the field of the request that the error is about, or null: {@code topics[0].partitions}. */
+  /** Returns the path of the offending request field, such as {@code topics[0].partitions}, or null. */
   public String field() {
     return details.field();
   }
 
-  /** All that is known of it, with the numbers involved. */
+  /** Returns all details, including the numbers involved. */
   public ErrorDetails details() {
     return details;
   }
 
-  /** The same as JSON text, the same in every language. */
+  /** Returns the details as JSON, identical across languages. */
   public String toJson() {
     return json;
   }

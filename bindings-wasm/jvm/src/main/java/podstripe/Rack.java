@@ -4,13 +4,13 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 
 /**
- * A broker's rack. Where a broker has null in its place, it is not known, which is not the same as {@link #NONE}.
+ * A broker's rack. A null reference means unknown, which differs from {@link #NONE}.
  *
- * @param name null if there is none; {@code ""} is a name like any other, as it is for Kafka
+ * @param name null if there is no rack; as in Kafka, {@code ""} is a valid name
  */
 @JsonDeserialize(using = Rack.Reader.class)
 public record Rack(@JsonValue String name) {
-  /** That of a broker without one. */
+  /** Marks a broker without a rack. */
   public static final Rack NONE = new Rack(null);
 
   static final class Reader extends StatedReader<String, Rack> {

@@ -23,10 +23,10 @@ import podstripe.Member;
 import podstripe.Podstripe;
 
 /**
- * Gives canary partitions to the canary members of a group, and the others to all other members.
+ * Assigns canary partitions to a group's canary members, and the rest to the other members.
  *
- * <p>Every member has it as its {@code partition.assignment.strategy}, with {@code canary.interval}, and {@code canary.traffic}: "canary"
- * or "other".
+ * <p>Set it as every member's {@code partition.assignment.strategy}, with {@code canary.interval} and {@code
+ * canary.traffic} ("canary" or "other").
  */
 public final class CanaryAssignor implements ConsumerPartitionAssignor, Configurable {
   private static final JsonMapper JSON = JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).build();

@@ -12,7 +12,7 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Keeps a producer's records to the canary partitions of each topic, or to all others.
+ * Routes a producer's records to either the canary or the non-canary partitions of each topic.
  *
  * <p>Set {@code canary.interval}, {@code canary.traffic} ("canary" or "other") and {@code canary.preserve.keys}. If the last is true,
  * a key keeps the partition that Kafka's partitioner gives it, unless that partition belongs to the other traffic.
