@@ -751,7 +751,8 @@ export interface StraysRequest {
   /** The controller's metadata. */
   current: CurrentLike;
   logDirs: LogDirsLike;
-  /** Whether `current` lists every topic, so that unlisted logs are stray. Defaults to true. */
+  /** Whether `current` lists every topic, so that unlisted logs are stray.
+   * Defaults to true for objects. A snapshot records it, and other text counts as complete if it lists internal topics. */
   containsAllReplicas?: boolean | null;
   /** Whether `current` may be empty, which marks every log as stray. */
   allowEmptyMetadata?: boolean | null;

@@ -131,7 +131,7 @@ struct Layout {
     places: Vec<(usize, bool)>,
     /// The arguments, as far as they have defaults. `None` for one that the shape has.
     arguments: Vec<Option<Py<PyAny>>>,
-    /// The names, for a class that is no dataclass but takes what core has: a dict.
+    /// The argument names, for a dict or a class with keyword-only fields.
     keys: Option<Vec<Py<PyString>>>,
 }
 
@@ -148,6 +148,7 @@ impl Layout {
             });
         };
         let rows = class.getattr_opt("__rows__")?;
+        let is_positional = class.getattr("__match_args__")?.len()? == own.len()?;
         let missing = py.import("dataclasses")?.getattr("MISSING")?;
         let (mut names, mut arguments) = (Vec::new(), Vec::new());
         for (own, field) in own.cast::<PyDict>()? {
@@ -168,7 +169,10 @@ impl Layout {
         if let Some(at) = (0..names.len()).find(|at| arguments[*at].is_none() && !told(*at)) {
             return Err(PyTypeError::new_err(format!("{name} is missing {}", names[at])));
         }
-        Ok(Self { class: class.unbind(), places, arguments, keys: None })
+        // A field added to a base class is keyword-only, so that it does not shift those of a subclass.
+        let keys = (!is_positional)
+            .then(|| places.iter().map(|(at, _)| PyString::intern(py, &names[*at]).unbind()).collect());
+        Ok(Self { class: class.unbind(), places, arguments, keys })
     }
 }
 

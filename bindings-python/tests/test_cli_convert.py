@@ -8,7 +8,7 @@ from test_cli import KAFKA, podstripe
 from test_cli_errors import assert_one_line
 
 import podstripe as library
-from podstripe._formats import WritableFormat
+from podstripe._results.enums import WritableFormat
 
 DESCRIBE, GENERATE = KAFKA / "describe.txt", KAFKA / "generate.txt"
 

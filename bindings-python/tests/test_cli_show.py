@@ -11,7 +11,7 @@ from test_cli_errors import assert_one_line
 from test_cli_terminal import on_terminal, plain
 
 import podstripe as library
-from podstripe._formats import ReadableFormat
+from podstripe._results.enums import ReadableFormat
 
 SHOWN = {
     "describe-brokers-down.txt": "  orders                0    none  3,4,5     -      4,5  4         x offline\n",

@@ -39,7 +39,9 @@ const commented = (doc, start = "// ") => wrapped(doc.replaceAll("`null`", "nil"
 function about(name, doc) {
   if (doc === "") return commented(`${name} is part of a request or a result.`);
   const isWord = /^[A-Z][a-z]* /.test(doc);
-  return commented(`${name}: ${isWord ? doc[0].toLowerCase() + doc.slice(1) : doc}`);
+  return commented(
+    `${name}${/^[A-Z][a-z]+s (an?|the|all) /.test(doc) ? "" : ":"} ${isWord ? doc[0].toLowerCase() + doc.slice(1) : doc}`,
+  );
 }
 
 function struct({ name, doc, fields }) {

@@ -133,13 +133,11 @@ def naming(names: Mapping[str, str], when_empty: str = "") -> Iterator[None]:
         field = error.field or ""
         root = re.split(r"[.\[]", field, maxsplit=1)[0]
         name = names.get(re.sub("[A-Z]", lambda letter: f"_{letter[0].lower()}", root))
-        topic = f"topic {error.topic}: " if error.topic else ""
-        sentence = str(error).removeprefix(topic)
-        if name is None or not sentence.startswith(f"{field}:"):
+        sentence = error._without_field
+        if name is None or sentence is None:
             raise
         within = field[len(root) :].lstrip(".")
-        sentence = topic + sentence[len(field) + 1 :].lstrip().removeprefix(topic)
-        hint = " (--half)" if root != "before" and "name one, as half" in sentence else ""
+        hint = " (--half)" if root != "before" and error._needs == "half" else ""
         if when_empty and error.code == "PARSE_ERROR" and error.value == EMPTY:
             hint = f" (pass {when_empty} to allow this)"
         raise CommandError(": ".join(filter(None, (name, within, sentence))) + hint) from error
@@ -148,7 +146,7 @@ def naming(names: Mapping[str, str], when_empty: str = "") -> Iterator[None]:
 def option_hint(error: PlacementError) -> str | None:
     """The command's own options, to add to the core's message."""
     field = error.field or ""
-    if not str(error).startswith(f"{field}:"):
+    if error._without_field is None:
         # A message of Kafka's, which names no field.
         return None
     return CURES.get(error.code) or OPTIONS.get(re.sub(r"\[\d+\]", "[]", field))

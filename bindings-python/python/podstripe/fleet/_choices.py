@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from itertools import product
 from typing import Any
 
-from .._types import Spread
+from .._results.enums import Spread
 
 
 def choices(

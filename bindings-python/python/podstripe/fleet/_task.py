@@ -8,9 +8,10 @@ from dataclasses import dataclass
 from io import BytesIO
 from typing import Any
 
-from .._compare import ComparedChoice, Comparison, compare
+from .._compare import compare
 from .._errors import PlacementError
 from .._files import text_of
+from .._results.comparison import ComparedChoice, Comparison
 from ._columns import LARGEST, Row
 from ._snapshots import read_unchanged
 

@@ -69,6 +69,7 @@ pub struct Cause {
     /// Number of affected partitions.
     pub partitions: u64,
     /// Number of findings by code.
+    #[cfg_attr(feature = "schema", schemars(extend("propertyNames" = {"$ref": "#/$defs/FindingCode"})))]
     pub findings: BTreeMap<FindingCode, u64>,
     /// The recommended action, or `None` if there is none.
     pub advice: Option<&'static str>,

@@ -7,7 +7,7 @@ from typing import Annotated
 import typer
 
 from ... import convert as convert_text, parse
-from ..._formats import ReadableFormat, WritableFormat
+from ..._results.enums import ReadableFormat, WritableFormat
 from ..framework.command import Result, command
 from ..framework.options import TOPICS
 from ..framework.request import Given

@@ -24,7 +24,6 @@ from ..layout.grid import counted, cut
 from ..layout.page import printable
 from .sections.brokers import NONE
 from .sections.shares import each, extent
-from .sections.what_if import most_even
 
 MOST_ROWS, MOST_COLUMNS = 120, 400
 """Brokers share rows if there are more. Further columns are not drawn, and the picture says so."""
@@ -135,11 +134,11 @@ def plot_exposure(rows: Sequence[WhatIf], path: Path) -> None:
     """Draw what is isolated, and what each broker carries, by interval and size of the pod."""
     intervals = sorted({row.interval for row in rows})
     sizes = sorted({row.pod_size for row in rows}, reverse=True)
-    most, even = max(row.isolated.part for row in rows), most_even(rows)
+    most = max(row.isolated.part for row in rows)
     cells = []
     for row in rows:
         inside, outside = row.isolated_replicas_per_broker, row.other_replicas_per_broker
-        kind = "even" if row in even else "field" if row.fits else "unfit"
+        kind = "even" if row.most_even else "field" if row.fits else "unfit"
         remark = {"even": ["most even"], "unfit": ["does not fit"]}.get(kind, [])
         lines = [f"{row.isolated.percent}%", f"pod {each(inside)}", f"others {each(outside)}", *remark]
         at = sizes.index(row.pod_size), intervals.index(row.interval)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from fractions import Fraction
 
 from .... import WhatIf
 from ...layout.grid import Column, write_table
@@ -14,9 +13,8 @@ from .shares import count_cell, each, share_columns
 
 def write_what_if(page: Page, rows: Sequence[WhatIf]) -> None:
     """A row for each interval, a column for each size of the pod."""
-    even = most_even(rows)
     sizes = list(dict.fromkeys(row.pod_size for row in rows))
-    cells = {(row.interval, row.pod_size): _each(page, row, row in even) for row in rows}
+    cells = {(row.interval, row.pod_size): _each(page, row) for row in rows}
     lines = {row.interval: row for row in rows}
     columns = [
         Column("interval", [Span(str(interval), Tone.LEADER) for interval in lines], right=True),
@@ -32,26 +30,14 @@ def write_what_if(page: Page, rows: Sequence[WhatIf]) -> None:
     write_title(page, "what if", "replicas per broker inside / outside the pod, for other rules")
     write_table(page, columns)
     marks = [
-        *([f"{page.marks[Tone.GOOD]} most even"] if even else []),
+        *([f"{page.marks[Tone.GOOD]} most even"] if any(row.most_even for row in rows) else []),
         *([f"{page.marks[Tone.BAD]} does not fit"] if not all(row.fits for row in rows) else []),
     ]
     if marks:
         page.paragraph("  " + ", ".join(marks), Tone.QUIET)
 
 
-def _each(page: Page, row: WhatIf, even: bool) -> Span:
+def _each(page: Page, row: WhatIf) -> Span:
     text = f"{each(row.isolated_replicas_per_broker)} / {each(row.other_replicas_per_broker)}"
-    tone = Tone.BAD if not row.fits else Tone.GOOD if even else Tone.NORMAL
+    tone = Tone.BAD if not row.fits else Tone.GOOD if row.most_even else Tone.NORMAL
     return Span(text if tone is Tone.NORMAL else f"{page.marks[tone]} {text}", tone)
-
-
-def most_even(rows: Sequence[WhatIf]) -> list[WhatIf]:
-    """Those that fit with the brokers of the pod and the others loaded most alike."""
-    distances = {row: _distance(row) for row in rows if row.fits}
-    least = min(distances.values(), default=None)
-    return [row for row, distance in distances.items() if distance == least]
-
-
-def _distance(row: WhatIf) -> Fraction:
-    inside, outside = row.isolated_replicas_per_broker, row.other_replicas_per_broker
-    return abs(Fraction(inside.part, max(inside.whole, 1)) - Fraction(outside.part, max(outside.whole, 1)))
