@@ -51,7 +51,7 @@ pub(crate) fn call<'py>(
 #[pyfunction]
 pub(crate) fn plan_json(py: Python<'_>, plan: &Bound<'_, PyAny>) -> PyResult<String> {
     let plan = value_of(plan)?;
-    guarded(py, move || podstripe::api::plan_json(&plan))
+    guarded(py, move || api::plan_json(&plan))
 }
 
 /// Places topics. The request is the JSON form as Python objects: see `podstripe.place`.

@@ -14,6 +14,9 @@ use std::{
 
 use crate::placed::Placed;
 
+/// The callable and arguments that pickle uses to rebuild an object.
+type Reduced<'py> = (Bound<'py, PyAny>, (Py<PyAny>, &'static str));
+
 /// All replicas of a topic's new partitions, row by row, leader first. Read only.
 ///
 /// `memoryview(flat)` and `numpy.asarray(flat)` share the placement's memory; reshape it to
@@ -81,7 +84,7 @@ impl Replicas {
         self.ids().len()
     }
 
-    fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<(Bound<'py, PyAny>, (Py<PyAny>, &'static str))> {
+    fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<Reduced<'py>> {
         let topic = self.topic.clone_ref(py);
         Ok((py.import("builtins")?.getattr("getattr")?, (topic, "flat")))
     }
