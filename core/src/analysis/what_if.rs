@@ -146,3 +146,23 @@ pub(crate) fn what_if(TopicKinds(kinds): &TopicKinds, brokers: u64, choices: &Wh
 pub(crate) fn largest_factor(topic: &TopicState) -> usize {
     topic.partitions.iter().map(PartitionState::target_count).max().unwrap_or(0)
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn most_even_marks_the_best_rows_that_fit() {
+        let mut topics = TopicKinds::default();
+        topics.add(60, 3);
+        let marked = |intervals: &[u64], sizes: &[u64]| -> Vec<(u64, u64)> {
+            let choices = WhatIfChoices { intervals: Some(intervals.into()), pod_sizes: Some(sizes.into()) };
+            let rows = what_if(&topics, 12, &choices);
+            rows.iter().filter(|row| row.most_even).map(|row| (row.interval, row.pod_size)).collect()
+        };
+        assert_eq!(marked(&[2, 4], &[3, 6]), [(2, 6), (4, 3)]);
+        // A pod of 2 would be perfectly even, but cannot hold three replicas.
+        assert_eq!(marked(&[6], &[2, 3, 6]), [(6, 3)]);
+        assert_eq!(marked(&[6], &[2]), []);
+    }
+}
