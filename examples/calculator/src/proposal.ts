@@ -48,7 +48,7 @@ function proposed(name: string, make: () => Omit<Proposal, "name">): Proposal {
     return { name, ...make() };
   } catch (fault) {
     // The page has no such option.
-    return { name, fault: message(fault).replace(/: say which with .*$/, "") };
+    return { name, fault: message(fault).replace(/; choose one with .*$/, "") };
   }
 }
 

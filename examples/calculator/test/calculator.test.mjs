@@ -174,14 +174,14 @@ test("what cannot be placed is said in podstripe's words, and the last picture s
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("3");
   await says(page, "2 of 20 partitions");
   await page.getByRole("textbox", { name: "Seed" }).fill("12x");
-  await says(page, 'Seed: expected an integer of 64 bits, got "12x"');
+  await says(page, 'Seed: expected a 64-bit integer, got "12x"');
   await close();
 });
 
 test("odd settings get a sentence each, and the page goes on", async () => {
   for (const [state, words] of [
     [{ partitions: 1.5 }, "Partitions: expected an integer from 1 to 2147483647, got 1.5"],
-    [{ partitions: 11_000_000 }, "Partitions: 11000000 new partitions in all, the limit is 10000000"],
+    [{ partitions: 11_000_000 }, "Partitions: 11000000 new partitions in total, the limit is 10000000"],
     [{ interval: -3 }, "Canary interval: expected an integer from 0 to 2147483647, got -3"],
     [{ topic: "a/b" }, 'the topic name "a/b" contains characters other than'],
     [{ brokers: [{ id: 1 }, { id: 1 }] }, "brokers[1].id: 1 is given twice"],

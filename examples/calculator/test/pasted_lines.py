@@ -110,7 +110,7 @@ def proposal(brokers: Any, topics: Any, log_dirs: str | None) -> dict[str, Any]:
     try:
         made = podstripe.generate(brokers, topics, seed=SEED, **RULE)
     except podstripe.PlacementError as error:
-        return {"fault": f"No plan: {str(error).split(': say which with')[0]}"}
+        return {"fault": f"No plan: {str(error).split('; choose one with')[0]}"}
     summary = podstripe.diff(topics, made.proposed).summary
     costs = podstripe.impact(
         brokers,
