@@ -39,6 +39,7 @@ pub(crate) use brokers::similar_labels::similar_labels;
 pub use bytes::Bytes;
 pub use causes::grouping::Cause;
 pub(crate) use causes::grouping::causes;
+pub(crate) use causes::messages::with_advice;
 pub use causes::remedy::Remedy;
 pub use findings::code::FindingCode;
 pub use findings::finding::{Counts, Finding, Verdict};

@@ -50,8 +50,8 @@ const CURRENT: &str = "Current partition replica assignment";
 const PROPOSED: &str = "Proposed partition reassignment configuration";
 const SAVE: &str = "Save this to use as the --reassignment-json-file option during rollback";
 /// What is wrong with a text of which one plan is wanted.
-pub(crate) const TWO_PLANS: &str = "the input contains two plans, the current assignment and the proposed one; name \
- one, as half \"current\" or \"proposed\"";
+pub(crate) const TWO_PLANS: &str = "the input contains two plans, the current assignment and the proposed one; select \
+ one with half \"current\" or \"proposed\"";
 const WANTED: Wanted<'_> = Wanted { key: "partitions", name: "a reassignment plan", known_lines: &[] };
 
 /// Reads the output of `--generate` or `--execute`, both of its plans.

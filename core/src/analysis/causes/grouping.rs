@@ -48,7 +48,7 @@ use crate::{
 ///  "message": "broker 3 is fenced: 12 partitions are offline and 17 under-replicated",
 ///  "brokers": [3], "topics": 4, "partitions": 29,
 ///  "findings": {"OFFLINE_BROKER": 1, "OFFLINE_PARTITION": 12, "UNDER_REPLICATED": 17},
-///  "advice": "start the broker, or give its replicas to other brokers",
+///  "advice": "start the broker, or move its replicas to other brokers",
 ///  "remedy": {"call": "drain", "brokerIds": [3]}}
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

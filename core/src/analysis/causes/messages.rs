@@ -1,6 +1,6 @@
 //! What there is to say of a cause, besides its numbers.
 
-use crate::analysis::FindingCode;
+use crate::analysis::{Finding, FindingCode};
 
 /// What several findings of one cause have in common, behind their number: "12 partitions ...". None for causes that have
 /// one finding at most.
@@ -35,7 +35,28 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
     })
 }
 
-/// What to do about a cause.
+/// Appends the fix to a finding's message, for reports that have no causes to carry it.
+pub(crate) fn with_advice(mut finding: Finding) -> Finding {
+    let advice = match finding.code {
+        FindingCode::UnavailableBroker | FindingCode::UnknownBroker => Some("use another broker"),
+        FindingCode::KeptReplicaUnavailable | FindingCode::NothingToCopyFrom => {
+            Some("restore the replicas first")
+        }
+        FindingCode::NotAllInSync | FindingCode::PreferredLeaderUnavailable => {
+            Some("let replicas catch up first")
+        }
+        FindingCode::NothingLeftInSync => Some("keep an in-sync replica"),
+        FindingCode::TopicMarkedForDeletion => Some("leave it out of the plan"),
+        code => advice(code),
+    };
+    // A closing "did you mean ...?" already suggests the fix.
+    if let Some(advice) = advice.filter(|_| !finding.message.ends_with('?')) {
+        finding.message.extend(["; ", advice]);
+    }
+    finding
+}
+
+/// Returns the suggested fix for a cause.
 pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
     Some(match code {
         FindingCode::BrokerNotRegistered | FindingCode::BrokerFenced => {
@@ -45,7 +66,9 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::BrokerCordoned => "uncordon a log directory of the broker, or use another broker",
         FindingCode::ReplicasLagging => "check the broker's disks, network and replication throttle",
         FindingCode::OfflinePartition => "check the controller log to see why no leader is elected",
-        FindingCode::RuleIgnored => "correct the pod's name in the rule, or set the pod of its brokers",
+        FindingCode::RuleIgnored | FindingCode::UnknownPod => {
+            "correct the pod's name in the rule, or set the pod of its brokers"
+        }
         FindingCode::VacuousIsolation => "leave at least one pod without a rule",
         FindingCode::RacksUnknown => "specify the rack of each broker",
         FindingCode::DuplicateReplica => "replace the duplicate replica",
@@ -62,6 +85,11 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::UnknownPartition => "regenerate the plan from the current assignment",
         FindingCode::LeavesPod => "specify the canary pod and interval, or other rules",
         FindingCode::TopicMarkedForDeletion | FindingCode::NoOp => "leave them out of the plan",
+        FindingCode::ObserversLost => "leave partitions with observers out of the plan",
+        FindingCode::DirectoriesUnknown => "provide the output of kafka-log-dirs",
+        FindingCode::PlanChangesNothing => "check that this is the proposed plan",
+        FindingCode::ReassignmentInFlight => "wait for the reassignment to finish",
+        FindingCode::ReplicationFactorChange => "correct the replica lists if the change is unintended",
         _ => return None,
     })
 }

@@ -8,7 +8,7 @@ use serde::Serialize;
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct NotChecked {
-    /// What was not checked.
+    /// The check that was skipped.
     pub what: &'static str,
     /// The input that the check requires.
     pub needs: &'static str,

@@ -23,6 +23,7 @@ use super::{
     topic_epochs::Epochs,
 };
 use crate::{
+    analysis::with_advice,
     analysis::{
         Condition, CopyRates, Counts, DirectoryCost, DirectoryMove, DirectoryMoves, Finding, FindingCode,
         NotChecked, Severity, VACUOUS, copy_time, ignored_rules, leader_of, min_isr,
@@ -309,7 +310,7 @@ impl Walk<'_> {
         Ok(Impact {
             verdict: counts.verdict(),
             counts,
-            findings: self.findings,
+            findings: self.findings.into_iter().map(with_advice).collect(),
             unfinished: self.unfinished,
             moves: self.moves,
             leaders: self.leaders,

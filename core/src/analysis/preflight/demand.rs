@@ -162,7 +162,8 @@ impl<'t> Demand<'t> {
             };
             let one_in = intended.map(|share| format!(", one in {}", share.whole)).unwrap_or_default();
             let message = format!(
-                "{topic}: {part} of {} partitions ({}%) are isolated, and with them {part} {what}{one_in}",
+                "{topic}: {part} of {} partitions ({}%) are isolated, and with them {part} {what}{one_in}; \
+                 reassign them if clients must not depend on the pod",
                 isolated.whole,
                 isolated.percent()
             );
@@ -185,7 +186,8 @@ impl<'t> Demand<'t> {
         }
         let severity = if without.len() == named.len() { Severity::Warning } else { Severity::Info };
         let message = format!(
-            "no rule matches any partition in {} of {}, so isolated pods do not cover them: {}",
+            "no rule matches any partition in {} of {}, so isolated pods do not cover them: {}; \
+             add partitions or widen the rule",
             without.len(),
             count_of("topic", named.len()),
             listed(&without)
@@ -236,8 +238,10 @@ impl<'t> Demand<'t> {
         let size = even.and_then(|even| even.best_pod_size).filter(|size| *size > pod.brokers);
         let size = size.map(|size| format!("a pod of {size}"));
         let ways: Vec<String> = interval.into_iter().chain(size).collect();
-        let nearest = if ways.is_empty() {
+        let nearest = if code == FindingCode::PodIdle {
             String::new()
+        } else if ways.is_empty() {
+            "; add brokers to the pod or isolate fewer partitions".into()
         } else {
             format!("; {} would give the best balance", ways.join(" or "))
         };
@@ -256,7 +260,7 @@ fn quotient(share: Share) -> String {
     Share { part: share.part, whole: share.whole.saturating_mul(100) }.percent()
 }
 
-/// A share as a sentence has it: `1 of 19 (5.3 %)`.
+/// A share as a sentence has it: `1 of 19 (5.3%)`.
 fn share_words(share: Share) -> String {
     format!("{} of {} ({}%)", share.part, share.whole, share.percent())
 }

@@ -47,6 +47,7 @@ use super::{
     what_if::{TopicKinds, what_if},
 };
 use crate::{
+    analysis::with_advice,
     cluster::{BrokerId, BrokerOrder, Cluster},
     error::{count_of, listed, named},
     placement::{Eligibility, IsolationRules},
@@ -141,15 +142,17 @@ pub fn preflight(
         let mut podless: Vec<BrokerId> = podless.map(|broker| broker.id).collect();
         podless.sort_unstable();
         if !podless.is_empty() {
-            let message =
-                format!("{} have no pod: they are in every pod, so isolation is partial", named(&podless));
+            let message = format!(
+                "{} have no pod: they are in every pod, so isolation is partial; set their pods",
+                named(&podless)
+            );
             findings.push(
                 Finding::new(FindingCode::PodlessBrokers, Severity::Warning, message).with_brokers(podless),
             );
         }
     }
     if eligibility.is_vacuous() {
-        findings.push(Finding::new(FindingCode::VacuousIsolation, Severity::Warning, VACUOUS));
+        findings.push(with_advice(Finding::new(FindingCode::VacuousIsolation, Severity::Warning, VACUOUS)));
     }
     demand.add_findings(&mut findings);
     let mut scenarios = Vec::new();
@@ -204,13 +207,13 @@ fn ignored(cluster: &Cluster, eligibility: &Eligibility<'_>, capacities: &Capaci
     for rule in eligibility.ignored_rules() {
         let Some(pod) = pods.iter().find(|pod| pod.name == Some(&rule.pod)) else {
             let message = format!("a rule is ignored: {}", unknown_name("pod", &rule.pod, &pods));
-            findings.push(Finding::new(FindingCode::UnknownPod, Severity::Error, message));
+            findings.push(with_advice(Finding::new(FindingCode::UnknownPod, Severity::Error, message)));
             continue;
         };
         let brokers = pod.ids();
         let message = format!(
             "pod {}: all its brokers ({}) are shutting down or cordoned, so its rule is ignored: new partitions that \
-             it matches spill over {}",
+             it matches spill over {}; restart or uncordon its brokers",
             brief(&rule.pod),
             listed(&brokers),
             count_of("other broker", capacities.others().map_or(0, |others| others.count.brokers))
@@ -248,7 +251,10 @@ fn lacking(
         add(
             FindingCode::PodTooSmall,
             Severity::Error,
-            format!("{what} has {}{without}, RF {factors}: {fails}", count_of("broker", brokers)),
+            format!(
+                "{what} has {}{without}, RF {factors}: {fails}; add brokers or lower the RF",
+                count_of("broker", brokers)
+            ),
         );
     }
     if brokers > 0 && capacity.count.unfenced == 0 {
@@ -256,9 +262,9 @@ fn lacking(
             FindingCode::PodAllFenced,
             Severity::Error,
             if brokers == 1 {
-                format!("{what}: its only broker is fenced: {fails}")
+                format!("{what}: its only broker is fenced: {fails}; start the broker")
             } else {
-                format!("{what}: all {brokers} brokers are fenced: {fails}")
+                format!("{what}: all {brokers} brokers are fenced: {fails}; start the brokers")
             },
         );
     }
@@ -267,7 +273,8 @@ fn lacking(
         add(
             FindingCode::PodRacksNarrow,
             Severity::Warning,
-            pod_racks_narrow(&what, capacity.racks, capacities.racks, u64::from(*factor)),
+            pod_racks_narrow(&what, capacity.racks, capacities.racks, u64::from(*factor))
+                + "; add brokers in other racks",
         );
     }
 }

@@ -31,7 +31,8 @@ pub(super) fn add_findings(findings: &mut Vec<Finding>, capacity: &Capacity<'_>,
     };
     if capacity.count.unfenced < wanted && capacity.count.unfenced > 0 {
         let message = format!(
-            "{what} has {has}, {} of them fenced, RF {factor}: topics are created with replicas on fenced brokers",
+            "{what} has {has}, {} of them fenced, RF {factor}: topics are created with replicas on fenced brokers; \
+             start those brokers first",
             brokers - capacity.count.unfenced
         );
         add(FindingCode::FencedBrokersNeeded, Severity::Warning, message);

@@ -147,7 +147,7 @@ impl<'a> Constraints<'a> {
         }
         let is_accepted = up == all && self.safeguards.allow_downtime;
         let advice = match (is_accepted, up == all) {
-            (true, _) => "the cluster has no controller during that restart",
+            (true, _) => "the cluster has no controller during that restart, so schedule downtime",
             (false, true) => "run at least three voters, or allow downtime",
             (false, false) => "bring the other voters back first",
         };
@@ -174,7 +174,7 @@ impl<'a> Constraints<'a> {
         }
         if !self.fragile.is_empty() {
             let advice = match (self.safeguards.allow_downtime, margin) {
-                (true, _) => "restarts may interrupt these topics",
+                (true, _) => "restarts may interrupt these topics unless you raise it",
                 (false, 0) => "waiting does not help, so raise it or allow downtime",
                 (false, _) => "waiting does not help, so raise it, lower the margin or allow downtime",
             };

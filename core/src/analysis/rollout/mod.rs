@@ -217,7 +217,7 @@ fn check_canaries(
         } else if live().all(waits) && !later.clone().all(waits) {
             (
                 Severity::Warning,
-                "are down or must wait, so these steps would deploy a build that it has not run",
+                "are down or must wait, so these steps would deploy a build that it has not run; restore the pod first",
             )
         } else {
             continue;

@@ -21,9 +21,9 @@ use crate::{
 ///
 /// let canary = CanarySpec { interval: 10, ..CanarySpec::default() };
 /// let producer = Partitioner::new(PartitionSet::new(20, &canary, Traffic::Canary), 16_384);
-/// let answer = partition_for(PartitionForRequest::new(producer, vec![Some(b"order-1".to_vec()), None]));
+/// let result = partition_for(PartitionForRequest::new(producer, vec![Some(b"order-1".to_vec()), None]));
 /// // Nothing was drawn for the record without a key.
-/// assert_eq!(answer.partitions, [Some(9), None]);
+/// assert_eq!(result.partitions, [Some(9), None]);
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]

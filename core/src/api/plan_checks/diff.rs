@@ -3,7 +3,7 @@
 use alloc::{collections::BTreeMap, format, vec::Vec};
 
 use crate::{
-    analysis::{self, Diff, KafkaVersion, unfinishable},
+    analysis::{self, Diff, KafkaVersion, unfinishable, with_advice},
     api::request::{
         inputs::{StateOrPlan, brokers_from_input, half_from, state_or_plan_from, version_from},
         object::requested,
@@ -105,7 +105,10 @@ pub fn diff(request: &DiffRequest) -> Result<Diff, Error> {
         diff.notes.push(Note::new(NoteCode::TopicRecreated, message));
     }
     if let (StateOrPlan::State(current), false) = (before, brokers.is_empty()) {
-        diff.findings = unfinishable(current, &after.rows(), brokers, *kafka_version);
+        diff.findings = unfinishable(current, &after.rows(), brokers, *kafka_version)
+            .into_iter()
+            .map(with_advice)
+            .collect();
     }
     let unknown = diff.summary.directories_unknown;
     if unknown > 0 {

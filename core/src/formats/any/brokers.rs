@@ -38,7 +38,8 @@ pub struct BrokersText {
     pub notes: Vec<Note>,
 }
 
-const EXPECTED: &str = "brokers as JSON, the table of kafka-cluster list-endpoints, or the output of kcat -L";
+const EXPECTED: &str =
+    "brokers as JSON, the output of kafka-cluster list-endpoints, or the output of kcat -L";
 
 /// An object with brokers, ours or what a client's `describeCluster` gave; of the latter only the brokers are looked at.
 const KNOWN: [&str; 11] = [

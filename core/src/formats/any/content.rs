@@ -59,17 +59,17 @@ impl Content {
     #[must_use]
     pub const fn what(&self) -> &'static str {
         match self {
-            Self::Snapshot(_) => "a snapshot of a cluster",
+            Self::Snapshot(_) => "a cluster snapshot",
             Self::Brokers(_) => "brokers",
             Self::Cluster(..) => "brokers and topics",
             Self::State(_) => "topics",
             Self::Plan(_) => "a plan",
             Self::Plans(_) => "two plans",
             Self::Replicas(_) => "the replicas of one topic",
-            Self::Topics(_) => "names of topics",
-            Self::BrokerList(_) => "ids of brokers",
-            Self::LogDirs(_) => "sizes of replicas",
-            Self::BrokerSets(_) => "sets of brokers",
+            Self::Topics(_) => "topic names",
+            Self::BrokerList(_) => "broker ids",
+            Self::LogDirs(_) => "replica sizes",
+            Self::BrokerSets(_) => "broker sets",
             Self::Proposals(_) => "proposals",
         }
     }

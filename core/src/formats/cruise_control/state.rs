@@ -36,7 +36,7 @@ pub fn parse_cruise_control_state(
 }
 
 pub(crate) const WANTED: Wanted<'_> =
-    Wanted { key: "KafkaPartitionState", name: "Cruise Control's state of the cluster", known_lines: &[] };
+    Wanted { key: "KafkaPartitionState", name: "Cruise Control's cluster state", known_lines: &[] };
 
 pub(crate) fn state_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
     let root = field.open_object("an object {KafkaPartitionState}")?;

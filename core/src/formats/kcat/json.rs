@@ -41,7 +41,7 @@ pub fn parse_kcat_json(
     let value = Value::from_json(source, text)?;
     let format = Format::of_value(&value);
     if format != Some(Format::KcatJson) {
-        return Err(unexpected(source, format.map_or("JSON of another kind", Format::what), expected));
+        return Err(unexpected(source, format.map_or("unrecognized JSON", Format::what), expected));
     }
     metadata_from(&Top::of_text(source, &value).field(), notes)
 }

@@ -104,7 +104,7 @@ pub fn parse_kcat_text(
     }
     end_topic(current)?;
     if brokers.is_empty() && topics.len() == 0 {
-        return Err(no_such_line(source, text, "the text of kcat -L"));
+        return Err(no_such_line(source, text, "the output of kcat -L"));
     }
     for (announced, found) in [(brokers_announced, brokers.len()), (topics_announced, topics.len())] {
         announced.map_or(Ok(()), |announced| announced.check(found))?;

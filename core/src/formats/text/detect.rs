@@ -173,15 +173,15 @@ const OBJECTS: [(&str, Format); 18] = [
 /// What other tools print and nothing here reads, though some looks like one of the above. The order of replicas says who
 /// is the preferred leader: a tool that sorts them hides it.
 const UNREAD: [(&str, &str); 5] = [
-    ("apiVersion kind", "a Kubernetes resource (Strimzi node pools give pods)"),
+    ("apiVersion kind", "a Kubernetes resource (Strimzi node pools define pods)"),
     (
         "data .partition_id|data .topic_name",
-        "topics of Confluent's REST API, which shows the replicas of one partition at a time",
+        "a topic list from Confluent's REST API, which shows the replicas of one partition at a time",
     ),
-    ("Name Partitions", "topics of kafkactl, which sorts replicas and so hides preferred leaders"),
+    ("Name Partitions", "a topic list from kafkactl, which sorts replicas and so hides preferred leaders"),
     (
         ".Topic .Partitions",
-        "topics of franz-go, which may have sorted replicas and so hide preferred leaders",
+        "a topic list from franz-go, which may sort replicas and so hide preferred leaders",
     ),
     (
         "summary partitions",

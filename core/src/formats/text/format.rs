@@ -133,17 +133,17 @@ impl Format {
     #[must_use]
     pub const fn what(self) -> &'static str {
         match self {
-            Self::Snapshot => "a snapshot of a cluster",
+            Self::Snapshot => "a cluster snapshot",
             Self::Brokers => "brokers as JSON",
-            Self::ListEndpoints => "the table of kafka-cluster list-endpoints",
+            Self::ListEndpoints => "the output of kafka-cluster list-endpoints",
             Self::ApiVersions => "the output of kafka-broker-api-versions",
             Self::RpkClusterInfo => "the output of rpk cluster info",
-            Self::Kcat => "the text of kcat -L",
+            Self::Kcat => "the output of kcat -L",
             Self::KcatJson => "the output of kcat -L -J",
             Self::Describe => "the output of kafka-topics --describe",
             Self::State => "topics as JSON",
-            Self::ZooKeeper => "a node of ZooKeeper",
-            Self::CruiseControlState => "Cruise Control's state of the cluster",
+            Self::ZooKeeper => "a ZooKeeper node",
+            Self::CruiseControlState => "Cruise Control's cluster state",
             Self::InFlight => "the output of kafka-reassign-partitions --list",
             Self::Reassignment => "a reassignment plan",
             Self::Generate => "the output of kafka-reassign-partitions --generate",
@@ -153,18 +153,18 @@ impl Format {
             }
             Self::TopicsToMove => "a list of topics to move",
             Self::BrokerList => "a broker list",
-            Self::ReplicaAssignment => "a --replica-assignment of kafka-topics",
+            Self::ReplicaAssignment => "a --replica-assignment value for kafka-topics",
             Self::LogDirs => "the output of kafka-log-dirs",
-            Self::BrokerSets => "a brokerSets file, which gives pods or racks",
+            Self::BrokerSets => "a brokerSets file, which defines pods or racks",
             Self::Proposals => "a Cruise Control proposal",
             Self::TopicctlPartitions => "topicctl's partitions as JSON",
-            Self::Topicctl => "a topic config of topicctl",
+            Self::Topicctl => "a topicctl topic config",
             Self::PlacementConstraints => {
                 "Confluent's placement constraints, which name racks and counts but no brokers"
             }
-            Self::Kcl => "an argument of kcl",
-            Self::Rpk => "arguments of rpk",
-            Self::Kafkactl => "commands of kafkactl",
+            Self::Kcl => "a kcl argument",
+            Self::Rpk => "rpk arguments",
+            Self::Kafkactl => "kafkactl commands",
         }
     }
 

@@ -33,9 +33,9 @@ pub(crate) fn kind_of_text(text: &str) -> &'static str {
     let known = Format::of(text).map(Format::what);
     let known = known.or_else(|| unread_json(text)).or_else(|| output_of(text));
     known.unwrap_or(if is_file_name(text) {
-        "the name of a file, it seems, and not its contents"
+        "probably a file name instead of the file's contents"
     } else {
-        "no text of a known kind"
+        "an unrecognized format"
     })
 }
 

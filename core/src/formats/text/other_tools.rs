@@ -6,9 +6,9 @@ const STARTS: [(&str, &str); 15] = [
     ("None of the specified partition moves are active", "the output of kafka-reassign-partitions --cancel"),
     (
         "Cannot execute because there is an existing partition assignment",
-        "an error of kafka-reassign-partitions, as another reassignment is running",
+        "an error from kafka-reassign-partitions, because another reassignment is running",
     ),
-    ("Error while executing", "an error of a Kafka tool"),
+    ("Error while executing", "an error from a Kafka tool"),
     ("Dynamic configs for ", "the output of kafka-configs"),
     ("All configs for ", "the output of kafka-configs"),
     ("Default configs for ", "the output of kafka-configs"),
@@ -39,7 +39,7 @@ pub(crate) fn output_of(text: &str) -> Option<&'static str> {
         return Some("the output of kafka-get-offsets");
     }
     if is_node_pool_heading(first) {
-        return Some("a table of Strimzi node pools, which gives pods");
+        return Some("a table of Strimzi node pools, which defines pods");
     }
     if is_yaml(text) {
         return Some("YAML");
@@ -55,7 +55,7 @@ pub(crate) fn output_of(text: &str) -> Option<&'static str> {
         |line: &str| line.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"._-".contains(&byte));
     // One word alone may be anything.
     (is_name(first) && lines.next().is_some_and(is_name) && lines.all(is_name))
-        .then_some("a list of names, such as kafka-topics --list prints")
+        .then_some("a list of names, such as the output of kafka-topics --list")
 }
 
 /// Returns whether a line is the heading of `kubectl get kafkanodepools`.
