@@ -47,7 +47,7 @@ export type WritableFormat =
   | "kcl"
   | "rpk"
   | "kafkactl";
-/** Which of Kafka's algorithms places. */
+/** A Kafka placement algorithm. */
 export type Algorithm = "striped" | "classic";
 /** How partitions are passed to the placer: `"controller"` restarts it for each consecutive run, as Kafka does, and `"grouped"` places all partitions of a broker set together. */
 export type Spread = "controller" | "grouped";
@@ -209,7 +209,7 @@ export type FindingCode =
   | "UNKNOWN_PARTITION"
   | "UNKNOWN_POD"
   | "VACUOUS_ISOLATION";
-/** How many replicas of a partition are in sync, in one word; the worst that applies. */
+/** The health of a partition: the worst state that applies. */
 export type PartitionHealth = "inSync" | "underReplicated" | "underMinIsr" | "offline";
 
 /** The result of each call, by name. */
@@ -233,9 +233,9 @@ export interface Results {
   balanceLeaders: Reassigned;
   batches: Batches;
   rollback: {
-    /** The plan that restores them, with their log directories if these are known. */
+    /** The plan that restores the current assignment, including log directories if known. */
     plan: Plan;
-    /** What to know before it is used. */
+    /** Notes about the result. */
     notes: Note[];
   };
   elect: {
@@ -246,7 +246,7 @@ export interface Results {
       /** The partition's id. */
       partition: number;
     }[];
-    /** What to know. */
+    /** Notes about the result. */
     notes: Note[];
   };
   diff: Diff;
@@ -263,13 +263,13 @@ export interface Results {
   topicHashes: TopicHashes;
   groupHash: Hash;
   followerStart: {
-    /** As it is set. */
+    /** The start position with the given configuration. */
     chosen: FetchStart;
-    /** With the last tiered offset disabled. */
+    /** The start position when fetching the full local log. */
     fullLocal: FetchStart;
-    /** With it enabled. */
+    /** The start position when fetching from the last tiered offset. */
     lastTiered: FetchStart;
-    /** Bytes that enabling it saves; none while that is not known. */
+    /** Bytes saved by fetching from the last tiered offset, or `null` if unknown. */
     savedBytes: string | null;
   };
   partitionFor: KeyPartitions;
@@ -312,7 +312,7 @@ export interface Snapshot {
       logDirs: {
         /** The path. */
         logDir: string;
-        /** The error, if the broker could not read the directory. */
+        /** The error, or `null` if the broker could read the directory. */
         error: string | null;
         /** The replicas in the directory. */
         partitions: {
@@ -345,7 +345,7 @@ export interface Broker {
   id: number;
   /** The rack: `null` if the broker has none, and absent if it is unknown. As in Kafka, `""` is a rack name. */
   rack?: string | null;
-  /** The pod that the broker declares. */
+  /** The pod that the broker declares, or `null` if it has no pod. */
   pod?: string | null;
   /** Whether the broker is fenced. */
   fenced?: boolean | null;
@@ -354,55 +354,55 @@ export interface Broker {
   /** Whether all its log directories are cordoned, so that it accepts no new replicas. */
   cordoned?: boolean | null;
 }
-/** A topic as it stands. */
+/** The current state of a topic. */
 export interface TopicState {
   /** The name. */
   name: string;
-  /** The topic's id, as Kafka prints it. */
+  /** The topic id as Kafka prints it, or `null` if unknown. */
   topicId?: string;
-  /** How many partitions the source says there are; it may show fewer. */
+  /** The partition count stated in the input, which may list fewer partitions. `null` if not stated. */
   partitionCount?: number;
-  /** What the source says is the replication factor; while partitions move, or differ, it is but one number of them. */
+  /** The replication factor stated in the input, or `null` if not stated. Individual partitions may differ. */
   replicationFactor?: number;
-  /** The configs that are set, in the order of the source. */
+  /** The configs that are set, in input order, or `null` if unknown. */
   configs?: Record<string, string>;
-  /** Whether the source may leave out partitions of it: `kafka-topics --under-replicated-partitions` shows no others. */
+  /** Whether the input may omit partitions, as `kafka-topics --under-replicated-partitions` does. */
   partial?: true;
   /** Whether the topic is marked for deletion. */
   markedForDeletion?: true;
-  /** The partitions that the source shows, ascending by id; each stands once. */
+  /** The partitions in the input, sorted by id, without duplicates. */
   partitions: PartitionState[];
 }
-/** A partition as it stands. */
+/** The current state of a partition. */
 export interface PartitionState {
-  /** The id. */
+  /** The partition id. */
   partition: number;
-  /** Who leads it. */
+  /** The leader: `null` if the partition is offline, and absent if it is unknown. */
   leader?: number | null;
-  /** The replicas, the preferred leader first. While the partition moves, old and new ones together. */
+  /** The replicas, preferred leader first. Includes both old and new replicas during a reassignment. */
   replicas: number[];
-  /** The replicas in sync, in the order of the source, which is not that of the replicas. */
+  /** The in-sync replicas, in input order rather than replica order, or `null` if unknown. */
   isr?: number[];
-  /** The replicas that may be elected without loss though they are out of sync (KIP-966). */
+  /** The eligible leader replicas (KIP-966): out of sync, but electable without data loss. `null` if unknown. */
   elr?: number[];
-  /** Those of the last leader's time. */
+  /** The last known eligible leader replicas, or `null` if unknown. */
   lastKnownElr?: number[];
-  /** The replicas that a reassignment in flight is adding. */
+  /** The replicas that a reassignment in progress is adding. */
   adding?: number[];
-  /** The replicas that it will take away. */
+  /** The replicas that a reassignment in progress is removing. */
   removing?: number[];
-  /** The replicas that are Confluent's observers: they do not join the ISR by themselves. */
+  /** The replicas that are Confluent observers, which do not join the ISR automatically. */
   observers?: number[];
-  /** The log directory of each replica, or "any". */
+  /** The log directory of each replica, or "any". `null` if the input has no directories. */
   logDirs?: string[];
 }
-/** A group and what it is subscribed to. It serialises as what requests take. */
+/** A group and its subscriptions, in the form that requests accept. */
 export interface Group {
-  /** Its id. */
+  /** The group id. */
   id: string;
-  /** The topics, in any order. */
+  /** The subscribed topics, in any order. */
   topics: string[];
-  /** How it coordinates. */
+  /** The protocol that the group uses. */
   type: "consumer" | "share" | "streams" | "classic";
   /** Whether the members of a classic group have a `client.rack`. */
   clientRack: boolean;
@@ -411,9 +411,9 @@ export interface Group {
 export interface Quorum {
   /** The node ids of the voters, ascending. */
   voters: number[];
-  /** The active controller, if known. */
+  /** The active controller, or `null` if unknown. */
   leader: number | null;
-  /** The voters that are down or behind the leader, if known. */
+  /** The voters that are down or behind the leader, or `null` if unknown. */
   lagging: number[] | null;
 }
 /** The capacity of the volume that holds a log directory. Directories on the same volume report the same figures. */
@@ -422,25 +422,25 @@ export interface DiskCapacity {
   broker: number;
   /** The log directory. */
   logDir: string;
-  /** The size of the volume. */
+  /** The size of the volume, in bytes. */
   totalBytes: string;
-  /** The free space on the volume. */
+  /** The free space on the volume, in bytes. */
   usableBytes: string;
 }
 /** A broker's replication throttles, in bytes per second. `null` means that the throttle is not set. */
 export interface BrokerThrottle {
   /** The broker. */
   broker: number;
-  /** `leader.replication.throttled.rate`. */
+  /** `leader.replication.throttled.rate` in bytes per second, or `null` if not set. */
   leaderRate: string | null;
-  /** `follower.replication.throttled.rate`. */
+  /** `follower.replication.throttled.rate` in bytes per second, or `null` if not set. */
   followerRate: string | null;
-  /** `replica.alter.log.dirs.io.max.bytes.per.second`. */
+  /** `replica.alter.log.dirs.io.max.bytes.per.second` in bytes per second, or `null` if not set. */
   logDirRate: string | null;
 }
-/** Something that a snapshot lacks. */
+/** A fact that could not be read from the cluster. */
 export interface UnknownFact {
-  /** What it lacks. */
+  /** The missing fact. */
   what:
     | "brokers"
     | "kafkaVersion"
@@ -452,7 +452,7 @@ export interface UnknownFact {
     | "reassignments"
     | "logDirs"
     | "groups";
-  /** The reason, in words of the client or the broker that refused it. */
+  /** The reason reported by the client or broker. */
   why: string;
 }
 /** The result of `place`. */
@@ -499,22 +499,22 @@ export interface PlacedTopic {
 export interface Spec {
   /** The id of the first partition. */
   start: number;
-  /** How many partitions. */
+  /** Number of partitions. */
   count: number;
-  /** The pod they are confined to. */
+  /** The pod that the partitions are confined to, or `null` for partitions without a rule. */
   pod: string | null;
-  /** The place of these brokers in `Placement::eligible`. */
+  /** The index of the broker set in `Placement::eligible`. */
   eligible: number;
 }
-/** How much of a topic a pod can hurt. */
+/** A topic's exposure to a pod. */
 export interface Exposure {
   /** The pod. */
   pod: string;
-  /** The partitions that a rule confines to it. */
+  /** Share of the new partitions that a rule confines to the pod. */
   confined: Share;
-  /** The same of the whole topic, where partitions are added to others. */
+  /** Share of the whole topic that a rule confines to the pod. `null` unless partitions are added to an existing topic. */
   confinedOfAll?: Share;
-  /** The partitions that have a replica on one of its brokers. */
+  /** Share of the new partitions with a replica in the pod. */
   exposed: Share;
   /** The confined partitions that have a replica on a broker without a pod, which belongs to every pod. */
   outside: Share;
@@ -573,55 +573,55 @@ export interface ErrorDetails {
   /** The number of unfenced brokers. */
   unfenced?: number;
 }
-/** What one broker carries. */
+/** The load on one broker. */
 export interface BrokerLoad {
   /** The broker. */
   broker: number;
-  /** Its rack. */
+  /** The broker's rack, or `null` if it has none or the rack is unknown. */
   rack: string | null;
-  /** Its pod. */
+  /** The broker's pod, or `null` if it has none. */
   pod: string | null;
-  /** Partitions whose preferred leader, the first replica, it is. */
+  /** Number of partitions with this broker as preferred leader. */
   leaders: number;
-  /** Partitions that it leads now; none where the source does not show who leads. */
+  /** Number of partitions that the broker currently leads, or `null` if leaders are unknown. */
   currentLeaders?: number;
-  /** Partitions of which it has a replica, those it leads included. */
+  /** Number of replicas on the broker, including leaders. */
   replicas: number;
 }
-/** A warning: a code to branch on, a sentence to read, and what it is about. */
+/** A warning about a placement. */
 export interface PlacementWarning {
-  /** The kind. */
+  /** The machine-readable code. */
   code: WarningCode;
-  /** The sentence. */
+  /** A human-readable description. */
   message: string;
-  /** The pod it is about. */
+  /** The affected pod, or `null` if the warning is not specific to one. */
   pod?: string;
-  /** The topics it is about. */
+  /** The affected topics. */
   topics?: string[];
-  /** The brokers it is about. */
+  /** The affected brokers. */
   brokers?: number[];
 }
-/** The brokers that a text describes. */
+/** The brokers parsed from an input. */
 export interface BrokersText {
-  /** The brokers, in the text's order. */
+  /** The brokers, in input order. */
   brokers: Broker[];
-  /** What to know about the reading. */
+  /** Notes about the input. */
   notes: Note[];
 }
-/** A remark on a text that was read: what was passed over, what it could not carry. */
+/** A note about an input, such as skipped lines or missing information. */
 export interface Note {
-  /** The code to branch on. */
+  /** The code to match on. */
   code: NoteCode;
-  /** The sentence. */
+  /** A human-readable message. */
   message: string;
 }
-/** What `kcat -L -J` shows of a cluster. */
+/** Cluster metadata from `kcat -L -J`. */
 export interface Metadata {
-  /** The brokers, of unknown rack. */
+  /** The brokers. Their racks are unknown. */
   brokers: Broker[];
-  /** The topics, in the text's order, each with its partitions' leaders, replicas and ISR. */
+  /** The topics, in input order, each with its partitions' leaders, replicas and ISR. */
   topics: { name: string; partitions: PartitionMetadata[] }[];
-  /** What to know about the reading. */
+  /** Notes about the input. */
   notes: Note[];
 }
 /** The parsed content of an input. Only the fields that its format provides are set. */
@@ -640,7 +640,7 @@ export interface Document {
     topic: string;
     /** The partition's id. */
     partition: number;
-    /** What is the matter: the worst of its health, then whether it is being reassigned. */
+    /** The states that apply: the worst health problem first, then any reassignment. */
     conditions: ("offline" | "underMinIsr" | "underReplicated" | "reassigning" | "leaderNotPreferred")[];
   }[];
   /** The plan, if the input has a single one. */
@@ -663,9 +663,9 @@ export interface Document {
   brokerSets?: {
     /** The set's name, which may be blank. */
     brokerSetId: string;
-    /** Its brokers. */
+    /** The ids of the brokers in the set. */
     brokerIds: number[];
-    /** What it is for. */
+    /** The set's description, or `null` if it has none. */
     doc?: string;
   }[];
   /** Cruise Control's proposals. */
@@ -692,33 +692,33 @@ export interface Plan {
     topic: string;
     /** The partition's id. */
     partition: number;
-    /** Its replicas, the preferred leader first. */
+    /** The replicas, preferred leader first. */
     replicas: number[];
-    /** The log directory of each replica, or "any". */
+    /** The log directory of each replica, or "any". `null` if the input has no directories. */
     log_dirs?: string[];
   }[];
 }
-/** What brokers say of their log directories. `dirs` names every directory that occurs in `failed` and `sizes`, and `brokers` every broker that occurs in `dirs`. */
+/** The log directories reported by brokers, and the replicas in them. `dirs` names every directory that occurs in `failed` and `sizes`, and `brokers` every broker that occurs in `dirs`. */
 export interface ParsedLogDirs {
-  /** The brokers that answered, in the order of the source; one may have no replica. */
+  /** The brokers that responded, in input order, including those without replicas. */
   brokers: number[];
-  /** All directories, in the order of the source; one may have no replica. */
+  /** All directories, in input order, including empty ones. */
   dirs: {
     /** The broker. */
     broker: number;
     /** The directory. */
     logDir: string;
   }[];
-  /** The directories that could not be read, in the order of the source. */
+  /** The directories that could not be read, in input order. */
   failed: {
     /** The broker. */
     broker: number;
     /** The directory. */
     logDir: string;
-    /** The class of the error, as the broker names it. */
+    /** The error class reported by the broker. */
     error: string;
   }[];
-  /** The replicas, in the order of the source. */
+  /** The replicas, in input order. */
   sizes: ReplicaSize[];
 }
 /** A replica in a log directory. */
@@ -727,15 +727,15 @@ export interface ReplicaSize {
   topic: string;
   /** The partition's id. */
   partition: number;
-  /** The broker that has it. */
+  /** The broker that hosts the replica. */
   broker: number;
   /** The directory. */
   logDir: string;
-  /** Bytes. */
+  /** The size in bytes. */
   size: string;
-  /** How many messages it lies behind; -1 where the broker does not know. */
+  /** The lag in offsets, or -1 if unknown. */
   offsetLag: string;
-  /** Whether it is a copy being made for a move between directories. */
+  /** Whether this is the target of a move between directories. */
   isFuture: boolean;
 }
 /** The current and the proposed assignment. */
@@ -757,182 +757,182 @@ export interface Generated {
 }
 /** A plan with the fewest moves. */
 export interface Reassigned {
-  /** Fine if nothing but info was found. */
+  /** The overall result: fine if there are no warnings or errors. */
   verdict: "fine" | "findings";
-  /** How many findings there are of each severity. */
+  /** The number of findings of each severity. */
   counts: Counts;
-  /** What cannot be reached, and what was left alone. */
+  /** Findings about unreachable goals and skipped partitions. */
   findings: Finding[];
   /** The partitions that change, by topic and partition. */
   plan: Plan;
-  /** The same partitions as they are. */
+  /** The plan that restores the current assignment of these partitions. */
   rollback: Plan;
-  /** What changes, counted over the partitions of the plan. */
+  /** Change counts for the partitions in the plan. */
   summary: DiffSummary;
-  /** What each broker carries of all topics, before and after. */
+  /** The load on each broker across all topics, before and after the plan. */
   brokers: BrokerChange[];
-  /** Partitions that a limit left for another plan. */
+  /** Number of partitions deferred to a later plan because of a limit. */
   remaining: number;
-  /** What cannot be reached. */
+  /** Partitions with too few eligible brokers to reach the goal. */
   unreachable: {
-    /** The pod that a rule confines them to; none for partitions without a rule. */
+    /** The pod that the partitions are confined to, or `null` for partitions without a rule. */
     pod: string | null;
-    /** How many replicas they need. */
+    /** The required replication factor. */
     replicationFactor: number;
-    /** The brokers that could take them. */
+    /** Number of eligible brokers. */
     brokers: number;
-    /** How many partitions there are. */
+    /** Number of affected partitions. */
     partitions: number;
   }[];
-  /** What the readers of the inputs had to say. */
+  /** Notes about the input. */
   notes: Note[];
 }
-/** How many findings there are of each severity. */
+/** The number of findings of each severity. */
 export interface Counts {
-  /** Errors. */
+  /** Number of errors. */
   error: number;
-  /** Warnings. */
+  /** Number of warnings. */
   warning: number;
-  /** What is worth knowing. */
+  /** Number of informational findings. */
   info: number;
 }
-/** One finding. */
+/** A problem or observation reported by a check. */
 export interface Finding {
-  /** The code to branch on. */
+  /** The machine-readable code. */
   code: FindingCode;
-  /** How bad it is. */
+  /** The severity. */
   severity: "info" | "warning" | "error";
-  /** The sentence. */
+  /** A human-readable description. */
   message: string;
-  /** The topic it is about. */
+  /** The affected topic, or `null` if the finding is not specific to one. */
   topic?: string;
-  /** The partition it is about. */
+  /** The affected partition, or `null` if the finding is not specific to one. */
   partition?: number;
-  /** The brokers it is about. */
+  /** The affected brokers. */
   brokers?: number[];
-  /** The code of its cause, if the answer has causes. */
+  /** The code of the finding's cause, or `null` if the result has no causes. */
   cause?: FindingCode;
 }
-/** Counts over all partitions. */
+/** Change counts across all partitions. */
 export interface DiffSummary {
-  /** Partitions on both sides. */
+  /** Number of partitions in both assignments. */
   partitions: number;
-  /** Partitions of those that are the same. */
+  /** Number of unchanged partitions. */
   unchanged: number;
-  /** Partitions that get a broker which has to copy data, or lose one. */
+  /** Number of partitions that gain or lose a broker. */
   partitionsWithDataMove: number;
-  /** Partitions whose brokers only change places. */
+  /** Number of partitions whose replicas are only reordered. */
   partitionsOrderOnly: number;
-  /** Replicas that have to be copied. */
+  /** Number of new replicas to copy. */
   replicasAdded: number;
-  /** Replicas that go away. */
+  /** Number of replicas removed. */
   replicasRemoved: number;
-  /** Partitions whose first replica changes. */
+  /** Number of partitions whose preferred leader changes. */
   preferredLeaderChanges: number;
-  /** Partitions whose number of replicas changes. */
+  /** Number of partitions whose replication factor changes. */
   replicationFactorChanges: number;
-  /** Replicas that change their log directory and keep their broker. */
+  /** Number of replicas that move to another log directory on the same broker. */
   directoryMoves: number;
-  /** Replicas that are to be in a directory, where the first side does not say which they are in. */
+  /** Number of replicas with a target log directory whose current directory is unknown. */
   directoriesUnknown: number;
-  /** Partitions of the first side alone. For a plan, those that it leaves as they are. */
+  /** Number of partitions only in the first assignment. A plan leaves these unchanged. */
   onlyBefore: number;
-  /** Partitions of the second side alone. */
+  /** Number of partitions only in the second assignment. */
   onlyAfter: number;
 }
-/** What a broker carries on both sides. */
+/** The load on a broker before and after a change. */
 export interface BrokerChange {
   /** The broker. */
   broker: number;
-  /** Partitions whose first replica it is on the first side. */
+  /** Number of preferred leaders before the change. */
   leadersBefore: number;
-  /** Partitions whose first replica it is on the second side. */
+  /** Number of preferred leaders after the change. */
   leadersAfter: number;
-  /** Partitions of which it has a replica on the first side. */
+  /** Number of replicas before the change. */
   replicasBefore: number;
-  /** Partitions of which it has a replica on the second side. */
+  /** Number of replicas after the change. */
   replicasAfter: number;
 }
-/** A plan in parts. */
+/** A plan split into batches that run one after another. */
 export interface Batches {
-  /** Fine if nothing but info was found. */
+  /** The verdict: `"fine"` if there are no errors or warnings. */
   verdict: "fine" | "findings";
-  /** How many findings there are of each severity. */
+  /** The number of findings of each severity. */
   counts: Counts;
-  /** What `validate()` finds wrong with the whole plan. */
+  /** The findings from validating the whole plan. */
   findings: Finding[];
-  /** What these findings come from, the most harmful first. */
+  /** The causes of the findings, most harmful first. */
   causes: Cause[];
-  /** The parts, in their order. */
+  /** The batches, in execution order. */
   batches: {
-    /** The partitions. */
+    /** The plan for this batch. */
     plan: Plan;
-    /** The same partitions as they are. */
+    /** The plan that restores the current assignment of these partitions. */
     rollback: Plan;
-    /** New replicas. */
+    /** Number of new replicas to copy. */
     replicasAdded: number;
-    /** Bytes to copy; none if a size is not known. */
+    /** Bytes to copy, or `null` if a size is unknown. */
     bytes: string | null;
-    /** How long that takes at the least; none without a throttle or without sizes. */
+    /** The minimum copy time in seconds, or `null` without a throttle or sizes. */
     seconds: string | null;
   }[];
-  /** What could not be checked. */
+  /** The checks that were skipped. */
   notChecked: NotChecked[];
-  /** What the readers of the inputs had to say. */
+  /** Notes about the inputs. */
   notes: Note[];
 }
-/** One thing that findings come from. */
+/** A common cause of findings. */
 export interface Cause {
-  /** The code to branch on; no other cause of the answer has it. */
+  /** The machine-readable code, unique among the causes of a result. */
   code: FindingCode;
-  /** That of its worst finding. */
+  /** The highest severity among the findings. */
   severity: "info" | "warning" | "error";
-  /** The sentence, with numbers. */
+  /** A human-readable description. */
   message: string;
-  /** The brokers that are at fault, the one with the most findings first; empty if none is. */
+  /** The brokers at fault, if any, ordered from most to fewest findings. */
   brokers: number[];
-  /** How many topics its findings name. */
+  /** Number of affected topics. */
   topics: number;
-  /** How many partitions they name. */
+  /** Number of affected partitions. */
   partitions: number;
-  /** How many findings it has of each code. */
+  /** Number of findings by code. */
   findings: Partial<Record<FindingCode, number>>;
-  /** What to do about it; none if there is nothing to do. */
+  /** The recommended action, or `null` if there is none. */
   advice: string | null;
-  /** The call that plans it; none if no plan helps. */
+  /** The call that plans the fix, or `null` if no plan helps. */
   remedy: Remedy | null;
 }
-/** A call that makes a plan, and what it takes besides the brokers, the topics as they stand and the rules. */
+/** A suggested fix: a planning call and its arguments other than the brokers, current topics and rules. */
 export interface Remedy {
   /** The call: `drain`, `fill`, `fix`, `isolate`, `changeReplicationFactor`, `balanceLeaders` or `elect`. */
   call: "drain" | "fill" | "fix" | "isolate" | "changeReplicationFactor" | "balanceLeaders" | "elect";
-  /** The brokers to drain or to fill, ascending. */
+  /** The brokers to drain or fill, sorted by id. */
   brokerIds?: number[];
-  /** How many replicas partitions are to have. */
+  /** The target replication factor, or `null` if the call takes none. */
   replicationFactor?: number;
-  /** The topics to change; all if there are none. */
+  /** The topics to change. Empty means all topics. */
   topics?: string[];
-  /** Whether Kafka's internal topics are among those to change. */
+  /** Whether to include internal topics. `null` uses the call's default. */
   internalTopics?: boolean;
 }
-/** A check that was left out. */
+/** A check that was skipped because of missing input. */
 export interface NotChecked {
-  /** What was not checked. */
+  /** The check that was skipped. */
   what: string;
-  /** The input that would tell. */
+  /** The input that the check requires. */
   needs: string;
 }
-/** What two assignments have in common, and what not. */
+/** The differences between two assignments. */
 export interface Diff {
-  /** The counts. */
+  /** Change counts across all partitions. */
   summary: DiffSummary;
   /** The partitions that differ, by topic and partition. */
   partitions: PartitionChange[];
-  /** What each broker carries, ascending by id. */
+  /** The load on each broker before and after, sorted by id. */
   brokers: BrokerChange[];
-  /** What keeps the second side from being reached; empty unless brokers were given. */
+  /** Problems that prevent reaching the second assignment. Empty unless brokers are given. */
   findings: Finding[];
-  /** What the readers of the inputs had to say. */
+  /** Notes about the input. */
   notes: Note[];
 }
 /** A partition that differs. */
@@ -941,373 +941,373 @@ export interface PartitionChange {
   topic: string;
   /** The partition's id. */
   partition: number;
-  /** What becomes of it. */
+  /** The kind of change to a partition. */
   change: "reordered" | "directories" | "moved" | "added" | "removed";
-  /** Its replicas on the first side, if it is there. */
+  /** The replicas in the first assignment, or `null` if it lacks the partition. */
   before?: number[];
-  /** Its replicas on the second side, if it is there. */
+  /** The replicas in the second assignment, or `null` if it lacks the partition. */
   after?: number[];
-  /** The brokers that get a replica, in the order of the second side, if it is on both. */
+  /** The brokers that gain a replica, in the new order. `null` unless both assignments have the partition. */
   adds?: number[];
-  /** The brokers that lose one, in the order of the first side, if it is on both. */
+  /** The brokers that lose a replica, in the old order. `null` unless both assignments have the partition. */
   removes?: number[];
-  /** Why the partition is listed, in words. */
+  /** A human-readable description of the change. */
   reason: string;
 }
-/** A plan checked. */
+/** The result of validating a plan. */
 export interface Validation {
-  /** Fine if nothing but info was found. */
+  /** The verdict: `"fine"` if there are no errors or warnings. */
   verdict: "fine" | "findings";
-  /** How many findings there are of each severity. */
+  /** The number of findings of each severity. */
   counts: Counts;
-  /** The findings; `checkPlan` has the codes. */
+  /** The problems found in the plan. */
   findings: Finding[];
-  /** What they come from, the most harmful first. */
+  /** The causes of the findings, most harmful first. */
   causes: Cause[];
-  /** What the plan's partitions put on each broker of the plan or the cluster, ascending by id. */
+  /** The load from the plan's partitions on each broker in the plan or the cluster, sorted by id. */
   load: BrokerLoad[];
-  /** What could not be checked. */
+  /** The checks that were skipped. */
   notChecked: NotChecked[];
-  /** What the readers of the inputs had to say. */
+  /** Notes about the inputs. */
   notes: Note[];
 }
-/** What an audit found. */
+/** The result of an audit. */
 export interface Audit {
-  /** Fine if nothing but info was found. */
+  /** The overall result: fine if there are no warnings or errors. */
   verdict: "fine" | "findings";
-  /** How many findings there are of each severity. */
+  /** The number of findings of each severity. */
   counts: Counts;
-  /** The findings, the most severe first; else those of the rules, of partitions and topics by name, of brokers by id, of sets. */
+  /** The findings, most severe first. Within a severity: rules, partitions and topics by name, brokers by id, broker sets. */
   findings: Finding[];
-  /** What they come from, the most harmful first. */
+  /** The causes of the findings, most harmful first. */
   causes: Cause[];
-  /** How well the rules hold. */
+  /** Compliance with the isolation rules. */
   isolation: {
-    /** Partitions that a rule confines to a pod, of all. */
+    /** Share of partitions that a rule confines to a pod. */
     partitions: Share;
-    /** Brokers in pods with a rule, of all. */
+    /** Share of brokers that are in a pod with a rule. */
     brokers: Share;
-    /** Partitions that break the isolation rules. */
+    /** Number of partitions that violate the isolation rules. */
     violations: number;
-    /** Brokers without a pod, ascending, if a rule counts. */
+    /** Brokers without a pod, sorted by id. Empty if no rule is in effect. */
     podless: number[];
   };
-  /** In what state partitions are. */
+  /** Partition counts by state. */
   health: {
-    /** All of them. */
+    /** Total number of partitions. */
     partitions: number;
-    /** Those that are offline. */
+    /** Number of offline partitions, or `null` if unknown. */
     offline: number | null;
-    /** Those with a replica missing, the offline ones among them. */
+    /** Number of under-replicated partitions, including offline ones, or `null` if unknown. */
     underReplicated: number | null;
-    /** Those with fewer in sync than a write with `acks=all` needs, the offline ones among them. */
+    /** Number of partitions that reject `acks=all` writes, including offline ones, or `null` if unknown. */
     underMinIsr: number | null;
-    /** Those with fewer in sync than `min.insync.replicas` says, as `kafka-topics --under-min-isr-partitions` lists them. It is more where a topic has fewer replicas than that: a write then needs no more than there are. */
+    /** Number of partitions that `kafka-topics --under-min-isr-partitions` lists, or `null` if unknown. Includes partitions whose replication factor is below `min.insync.replicas`, even if they accept writes. */
     underMinIsrSetting: number | null;
-    /** Those with just as many as a write needs. */
+    /** Number of partitions exactly at min ISR, or `null` if unknown. */
     atMinIsr: number | null;
-    /** Those whose leader is not the preferred one, and which are not being reassigned. */
+    /** Number of partitions not led by their preferred leader, excluding those being reassigned. `null` if unknown. */
     leaderNotPreferred: number | null;
-    /** Those that are being reassigned. */
+    /** Number of partitions being reassigned. */
     moving: number;
   };
-  /** How widely they are spread over racks. */
+  /** The spread of partitions across racks. */
   racks: {
-    /** Partitions whose spread was judged: none where no rack is known. */
+    /** Number of partitions checked, or 0 if no rack is known. */
     partitions: number;
-    /** Those of them in fewer racks than they could be; none where none was judged. */
+    /** Number of partitions that span fewer racks than they could, or `null` if none was checked. */
     narrow: number | null;
   };
-  /** How even each set of brokers is: first that of partitions without a rule, then in the order of the rules. */
+  /** The balance of each set of eligible brokers: first for partitions without a rule, then in rule order. */
   balance: {
-    /** The pod of the rule; none for the partitions that no rule matches. */
+    /** The pod that the partitions are confined to, or `null` for partitions without a rule. */
     pod: string | null;
-    /** The brokers of the set. */
+    /** Number of brokers in the set. */
     brokers: number;
-    /** The partitions that may use it. */
+    /** Number of partitions that may use the set. */
     partitions: number;
-    /** Partitions whose first replica a broker is. */
+    /** Preferred leaders per broker. */
     leaders: Balance;
-    /** Partitions of which a broker has a replica. */
+    /** Replicas per broker. */
     replicas: Balance;
   }[];
-  /** What every broker carries, of the cluster and of the partitions, ascending by id. */
+  /** The load on each broker in the cluster or the assignment, sorted by id. */
   load: BrokerLoad[];
-  /** What could not be checked. */
+  /** Checks that were skipped because of missing input. */
   notChecked: NotChecked[];
-  /** What the readers of the inputs had to say. */
+  /** Notes about the input. */
   notes: Note[];
 }
-/** The least and the most that brokers carry. Of brokers that carry the same, the lowest id stands. */
+/** The minimum and maximum load per broker. Ties go to the lowest broker id. */
 export interface Balance {
-  /** The least. */
+  /** The minimum. */
   min: number;
-  /** The broker that carries it. */
+  /** The broker with the minimum load. */
   minBroker: number;
-  /** The most. */
+  /** The maximum. */
   max: number;
-  /** The broker that carries it. */
+  /** The broker with the maximum load. */
   maxBroker: number;
-  /** What all brokers carry together. */
+  /** The total across all brokers. */
   total: number;
 }
-/** All that is known beforehand. */
+/** The result of a preflight check. */
 export interface Preflight {
-  /** Fine if nothing but info was found. */
+  /** The overall result: fine if there are no warnings or errors. */
   verdict: "fine" | "findings";
-  /** How many findings there are of each severity. */
+  /** The number of findings of each severity. */
   counts: Counts;
-  /** What will go wrong. */
+  /** The predicted problems. */
   findings: Finding[];
-  /** The pods by name; last, the brokers without one. */
+  /** The pods, sorted by name, with podless brokers last. */
   pods: {
-    /** The name; none for the brokers without a pod. */
+    /** The pod, or `null` for brokers without one. */
     pod: string | null;
-    /** Whether a rule names it. */
+    /** Whether the pod has a rule. */
     hasRule: boolean;
-    /** Registered brokers. */
+    /** Number of registered brokers. */
     brokers: number;
-    /** Those that take new replicas: neither shutting down nor cordoned. */
+    /** Number of brokers that accept new replicas: neither shutting down nor cordoned. */
     usable: number;
-    /** Those of them that may lead. */
+    /** Number of usable brokers that are unfenced and can lead. */
     unfenced: number;
-    /** The racks of the usable ones; no rack is one more. */
+    /** Number of racks with usable brokers. Brokers without a rack count as one rack. */
     racks: number;
-    /** The brokers of all brokers. */
+    /** The pod's share of all brokers. */
     shareOfBrokers: Share;
   }[];
-  /** Each replication factor on the brokers that partitions without a rule may use, and on those of each rule. */
+  /** Whether each set of eligible brokers supports each replication factor. */
   replicationFactors: {
     /** The replication factor. */
     replicationFactor: number;
-    /** The pod of the rule; none for partitions without a rule. */
+    /** The pod that the partitions are confined to, or `null` for partitions without a rule. */
     pod: string | null;
-    /** Brokers that may take a replica. */
+    /** Number of eligible brokers. */
     eligible: number;
-    /** Those of them that may lead. */
+    /** Number of eligible brokers that are unfenced and can lead. */
     unfenced: number;
-    /** Their racks; no rack is one more. */
+    /** Number of racks with eligible brokers. Brokers without a rack count as one rack. */
     racks: number;
-    /** Whether a partition can be placed there. */
+    /** Whether a partition can be placed on the eligible brokers. */
     fits: boolean;
-    /** Brokers that can be away before a partition cannot be placed there; none if it cannot even now. */
+    /** Number of brokers that can be lost without making placement fail, or `null` if it already fails. */
     spare: number | null;
-    /** Topics of so many partitions or more cannot be created because of it; none if all can. */
+    /** The smallest partition count at which topic creation fails, or `null` if it never fails. */
     failsFromPartitions: number | null;
   }[];
-  /** What becomes of each pod with a rule. */
+  /** The outcome of topic creation for each isolated pod: now, when fenced, and when shutting down. */
   scenarios: {
     /** The pod. */
     pod: string;
-    /** The state of its brokers. */
+    /** The assumed state of a pod's brokers. */
     state: "now" | "allFenced" | "allShuttingDown";
-    /** What becomes of the partitions that the pod's rule matches, or of all. */
+    /** The outcome for the partitions that the pod's rule matches, or for all partitions. */
     outcome: "confined" | "fails" | "spills";
-    /** Topics of so many partitions or more cannot be created; none if all can. */
+    /** The smallest partition count at which topic creation fails, or `null` if it never fails. */
     failsFromPartitions: number | null;
-    /** The sentence. */
+    /** A human-readable description. */
     message: string;
   }[];
   /** How much of each topic is isolated, by name. */
   exposure: {
     /** The topic. */
     topic: string;
-    /** Its partitions. */
+    /** Number of partitions in the topic. */
     partitions: number;
-    /** Those that a rule matches, of all. */
+    /** Share of the topic's partitions that a rule matches. */
     isolated: Share;
-    /** One of so many, where one interval is the only rule. */
+    /** The share that the interval implies, or `null` unless a single interval is the only rule. */
     intended: Share | null;
-    /** Whether it is a topic of Kafka's own. */
+    /** Whether the topic is internal. */
     internal: boolean;
   }[];
-  /** What the topics put on brokers: first that of the partitions without a rule, then each rule's. */
+  /** The expected load: first for partitions without a rule, then for each rule. */
   load: {
-    /** The pod of the rule; none for partitions without a rule. */
+    /** The pod that the partitions are confined to, or `null` for partitions without a rule. */
     pod: string | null;
-    /** The brokers that share the load. */
+    /** Number of brokers that share the load. */
     brokers: number;
-    /** The topics' partitions that go there. */
+    /** Number of partitions placed on these brokers. */
     partitions: number;
-    /** Their replicas. */
+    /** Number of replicas placed on these brokers. */
     replicas: number;
-    /** The whole numbers that an even share of the replicas lies between. */
+    /** The mean number of replicas per broker, rounded down and up. */
     replicasPerBroker: {
-      /** The least. */
+      /** The minimum. */
       min: number;
-      /** The most. */
+      /** The maximum. */
       max: number;
     };
   }[];
-  /** What would make the load even: for one interval as the only rule, topics, and brokers on both sides. */
+  /** The settings that would balance load. `null` unless a single interval is the only rule, topics are given, and there are brokers inside and outside the pod. */
   even: {
-    /** The interval there is, and those around the best. */
+    /** The load at the current interval and at intervals near the best one. */
     intervals: {
-      /** The interval. */
+      /** The canary interval: every Nth partition is a canary. */
       interval: number;
-      /** Canary replicas over the pod's brokers. */
+      /** The ratio of canary replicas to brokers in the pod. */
       isolatedReplicasPerBroker: Share;
-      /** The others over the other brokers. */
+      /** The ratio of ordinary replicas to brokers outside the pod. */
       otherReplicasPerBroker: Share;
     }[];
-    /** The least interval at which a broker of the pod carries no more than another one. */
+    /** The smallest interval at which load per broker is no higher in the pod than outside, or `null` if none is found. */
     bestInterval: number | null;
-    /** The least pod, of brokers of this cluster, of which the same holds at the interval there is. */
+    /** The smallest pod size at which load per broker is no higher in the pod than outside, for the current interval and cluster size. `null` if there is none. */
     bestPodSize: number | null;
   } | null;
-  /** Other intervals and pod sizes, over the topics that were given; empty unless asked for. */
+  /** Alternative intervals and pod sizes for the given topics. Empty unless requested. */
   whatIf: WhatIf[];
-  /** What could not be checked. */
+  /** Checks that were skipped because of missing input. */
   notChecked: NotChecked[];
-  /** What the readers of the inputs had to say. */
+  /** Notes about the input. */
   notes: Note[];
 }
 /** One choice of interval and pod size. */
 export interface WhatIf {
-  /** Every how many partitions one is a canary. */
+  /** The canary interval: every Nth partition is a canary. */
   interval: number;
-  /** Brokers of the pod. */
+  /** Number of brokers in the pod. */
   podSize: number;
-  /** The canary partitions of all partitions. */
+  /** Share of partitions that are canaries. */
   isolated: Share;
-  /** The topics without a canary partition, of all topics: they have fewer partitions than the interval. */
+  /** Share of topics with fewer partitions than the interval, and therefore no canary. */
   topicsWithout: Share;
-  /** Their replicas, over the pod's brokers. */
+  /** The ratio of canary replicas to brokers in the pod. */
   isolatedReplicasPerBroker: Share;
-  /** The other partitions' replicas, over the other brokers. */
+  /** The ratio of ordinary replicas to brokers outside the pod. */
   otherReplicasPerBroker: Share;
-  /** Whether both sides have enough brokers for the largest replication factor that they get. */
+  /** Whether there are enough brokers inside and outside the pod for the largest replication factor on each side. */
   fits: boolean;
   /** Whether this row fits and, among those that do, loads brokers inside and outside the pod most evenly. */
   mostEven: boolean;
 }
-/** A cluster, and what each choice would make of it. */
+/** A cluster summary and the outcome of each choice. */
 export interface Comparison {
-  /** Brokers of the cluster. */
+  /** Number of brokers in the cluster. */
   brokers: number;
-  /** The racks that they are in; none if the source cannot show racks. */
+  /** Number of racks, or `null` if the input has no rack information. */
   racks: number | null;
-  /** Topics. */
+  /** Number of topics. */
   topics: number;
-  /** Partitions of all topics. */
+  /** Total number of partitions. */
   partitions: number;
-  /** Replicas of all partitions. */
+  /** Total number of replicas. */
   replicas: number;
   /** The name of the canary pod. */
   pod: string;
   /** The choices, in the order given. */
   choices: ComparedChoice[];
-  /** What the readers of the inputs had to say. */
+  /** Notes about the input. */
   notes: Note[];
 }
-/** A choice, and what it leads to. */
+/** A choice and its outcome. */
 export interface ComparedChoice {
-  /** Every how many partitions one is a canary. */
+  /** The canary interval: every Nth partition is a canary. */
   interval: number;
-  /** How many brokers the pod has; none where the brokers' own pods count and none of them is the canary pod. */
+  /** Number of brokers in the pod, or `null` if no size is given and no broker declares the pod. */
   podSize: number | null;
-  /** Whether the cluster can have such a pod; none if another error kept it from being seen. */
+  /** Whether the cluster has enough brokers for the pod, or `null` if another error prevented the check. */
   fits: boolean | null;
-  /** Why there is no outcome. */
+  /** The error that prevented an outcome, or `null` on success. */
   error?: ErrorDetails;
-  /** The brokers of the pod, ascending. */
+  /** The brokers in the pod, sorted by id. */
   podBrokers: number[];
-  /** The racks that they are in; none if the source cannot show racks. */
+  /** Number of racks in the pod, or `null` if racks are unknown. */
   podRacks: number | null;
-  /** The seed of the placement, if topics are placed anew. */
+  /** The placement seed, or `null` unless topics are placed from scratch. */
   seed?: string;
-  /** What it reaches and what it takes to get there. */
+  /** The blast radius and migration cost, or `null` on error. */
   outcome: ChoiceOutcome | null;
 }
-/** What a canary deployment reaches once the plan of a choice has run, and what that plan costs. */
+/** The blast radius of a canary deployment after a choice's plan, and the cost of that plan. */
 export interface ChoiceOutcome {
-  /** Fine if nothing but info was found. */
+  /** The overall result: fine if there are no warnings or errors. */
   verdict: "fine" | "findings";
-  /** What was found, each code once. */
+  /** The distinct finding codes. */
   findings: FindingCode[];
-  /** Partitions that are canaries. */
+  /** Number of canary partitions. */
   canaryPartitions: number;
-  /** Topics without one, as they have fewer partitions than the interval. */
+  /** Number of topics with fewer partitions than the interval, and therefore no canary. */
   topicsWithout: number;
-  /** Partitions with a replica on the pod's brokers as things stand. */
+  /** Number of partitions that currently have a replica in the pod. */
   reachedNow: number;
-  /** Partitions with a replica there after the plan: what a bad build on the pod can hurt. */
+  /** Number of partitions with a replica in the pod after the plan, which a faulty build can affect. */
   reached: number;
-  /** Those of them that the pod leads. */
+  /** Number of partitions led by the pod after the plan. */
   led: number;
-  /** Those that take no write with `acks=all` while the whole pod is down. */
+  /** Number of partitions that reject `acks=all` writes while the whole pod is down. */
   belowMinIsr: number;
-  /** Partitions that break the rule after the plan too. */
+  /** Number of partitions that still violate the rule after the plan. */
   misplaced: number;
-  /** Partitions whose replicas change. */
+  /** Number of partitions whose replicas change. */
   partitionsMoved: number;
-  /** Replicas that are copied. */
+  /** Number of new replicas to copy. */
   replicasMoved: number;
-  /** Bytes that they copy; none if nothing is known of them. */
+  /** Bytes to copy, or `null` if no size is known. */
   bytesMoved: string | null;
-  /** Partitions that move and whose bytes are not known: the sum leaves them out. */
+  /** Number of moved partitions of unknown size, which the byte total excludes. */
   sizesUnknown: number;
-  /** Partitions whose preferred leader changes. */
+  /** Number of partitions whose preferred leader changes. */
   preferredLeaderChanges: number;
-  /** Replicas on the fullest broker of the pod, after the plan. */
+  /** The highest replica count of any broker in the pod after the plan. */
   mostReplicasInPod: number;
-  /** Replicas on the fullest other broker, after the plan. */
+  /** The highest replica count of any broker outside the pod after the plan. */
   mostReplicasOutside: number;
 }
-/** The order of a deployment. */
+/** The restart order for a deployment. */
 export interface Rollout {
-  /** Brokers that must wait, ascending. */
+  /** Brokers that cannot be restarted yet, sorted by id. */
   waiting: {
     /** The broker. */
     broker: number;
-    /** How many partitions its restart would take below their minimum in sync. Zero if it waits for the quorum or the canary pod. */
+    /** Number of partitions that a restart would take below min ISR. Zero if the broker waits for the quorum or the canary pod. */
     count: number;
-    /** The first of them, by topic and partition. */
+    /** The first few affected partitions, sorted by topic and partition. */
     partitions: PartitionOf[];
   }[];
-  /** The steps, in their order. */
+  /** The steps, in order. */
   steps: {
-    /** The pod; none for brokers without one. */
+    /** The pod, or `null` for brokers without one. */
     pod: string | null;
-    /** The brokers, ascending. */
+    /** The brokers, sorted by id. */
     brokers: number[];
-    /** Partitions with a replica on them. */
+    /** Share of partitions with a replica on these brokers. */
     hosted: Share;
-    /** Partitions that they lead: so many leaders move, and move back. */
+    /** Share of partitions led by these brokers. Their leadership moves away and back. */
     led: Share;
-    /** Partitions with a replica on them that a rule confines to their pod. */
+    /** Number of partitions on these brokers that a rule confines to the pod. */
     confined: number;
-    /** Partitions that have no replica to spare while they are down: one more failure stops their writes. */
+    /** Number of partitions at min ISR during this step. One more failure blocks their writes. */
     atMinIsr: number;
-    /** Group coordinators that run on them. */
+    /** Number of group coordinators on these brokers. */
     groupCoordinators: number;
-    /** Transaction coordinators that run on them. */
+    /** Number of transaction coordinators on these brokers. */
     transactionCoordinators: number;
-    /** Share coordinators that run on them. */
+    /** Number of share coordinators on these brokers. */
     shareCoordinators: number;
-    /** What cannot be created while they shut down. */
+    /** Partitions that cannot be created during this step because too few brokers remain. */
     cannotCreate: {
-      /** The pod that a rule confines them to; none for partitions without a rule. */
+      /** The pod that the partitions are confined to, or `null` for partitions without a rule. */
       pod: string | null;
-      /** The highest replication factor that is in use there, and does not fit then. */
+      /** The highest replication factor in use that the remaining brokers cannot support. */
       replicationFactor: number;
-      /** The brokers that are left for them. */
+      /** Number of remaining eligible brokers. */
       brokers: number;
     }[];
-    /** Whether it ends a wave: a good moment to look at the new build before it goes on. */
+    /** Whether this is the last step of a pod, and so a good time to check the new build. */
     endsWave: boolean;
   }[];
-  /** Brokers that are fenced already, ascending: restarting them changes nothing for any partition. */
+  /** Brokers that are already fenced, sorted by id. Restarting them affects no partition. */
   down: number[];
-  /** Which brokers may be down together. */
+  /** The rule for grouping brokers into a restart step. */
   rule: "exact" | "strict";
-  /** How many more than the minimum stay in sync. */
+  /** Number of replicas above min ISR that must stay in sync. */
   margin: number;
-  /** What could not be checked. */
+  /** Checks that were skipped because of missing input. */
   notChecked: NotChecked[];
-  /** What the readers of the inputs had to say. */
+  /** Notes about the input. */
   notes: Note[];
-  /** Fine if there are no warnings or errors. */
+  /** The overall result: fine if there are no warnings or errors. */
   verdict: "fine" | "findings";
   /** The number of findings of each severity. */
   counts: Counts;
@@ -1321,152 +1321,152 @@ export interface PartitionOf {
   /** The partition's id. */
   partition: number;
 }
-/** What a set of brokers reaches, and every pod and every rack beside it. */
+/** The blast radius of the selected brokers, and of every pod and rack. */
 export interface BlastRadius {
-  /** The brokers that were asked about. */
+  /** The selected brokers, or `null` if none were selected. */
   set: {
-    /** What they have in common. */
+    /** How the failing brokers were selected. */
     kind: "pod" | "rack" | "brokers";
-    /** The name of the pod or rack. */
+    /** The pod or rack name, or `null` if the brokers were selected by id. */
     name: string | null;
-    /** The brokers, ascending. */
+    /** The brokers, sorted by id. */
     brokers: number[];
   } | null;
-  /** What they reach. */
+  /** The blast radius of the selected brokers, or `null` if none were selected. */
   radius: Radius | null;
-  /** What each pod reaches, by name; last, the brokers without one. Empty where no broker has a pod. */
+  /** The blast radius of each pod, sorted by name, with podless brokers last. Empty if no broker has a pod. */
   pods: NamedRadius[];
-  /** The same of racks. */
+  /** The blast radius of each rack, sorted by name, with rackless brokers last. Empty if no broker has a rack. */
   racks: NamedRadius[];
-  /** The brokers without a pod where others have one: they are in no pod's set, and hold replicas of every pod's partitions. */
+  /** Brokers without a pod, if others have one. They count towards no pod, but host partitions of every pod. */
   podless: number[];
-  /** Other intervals and pod sizes; empty unless brokers are known, whose number is needed. */
+  /** Alternative intervals and pod sizes. Empty if the brokers are unknown. */
   whatIf: WhatIf[];
-  /** The topics that the set that was asked about touches, by name. */
+  /** The topics with a replica on the selected brokers, sorted by name. */
   topics: {
     /** The topic. */
     topic: string;
-    /** Its partitions with a replica in the set. */
+    /** Number of partitions with a replica in the broker set. */
     hosted: number;
-    /** Those that the set leads. */
+    /** Number of partitions led by the broker set. */
     led: number;
-    /** All its partitions. */
+    /** Number of partitions in the topic. */
     partitions: number;
   }[];
-  /** The condition of every partition with and without the set; empty unless asked for. */
+  /** The health of every partition with and without the selected brokers. Empty unless requested. */
   partitions: TopicConditions[];
-  /** Who coordinates each group that was asked about. */
+  /** The coordinator of each requested group. */
   groups: {
     /** The group's id. */
     group: string;
-    /** Its partition of `__consumer_offsets`. */
+    /** The group's `__consumer_offsets` partition. */
     partition: number;
     /** The broker that leads the partition; `null` if none does. */
     coordinator: number | null;
-    /** The pod of that broker, if it has one and the brokers are known. */
+    /** The coordinator's pod, or `null` if it has none or is unknown. */
     pod: string | null;
   }[];
-  /** What the readers of the inputs had to say. */
+  /** Notes about the input. */
   notes: Note[];
 }
-/** What a set of brokers reaches. Each share is of all partitions unless it says otherwise. */
+/** The blast radius of a set of brokers. Shares are relative to all partitions unless stated otherwise. */
 export interface Radius {
-  /** All partitions of the cluster. */
-  partitions: number;
-  /** Those with a replica in the set. */
-  hosted: Share;
-  /** Those that a broker of the set leads. */
-  led: Share;
-  /** Those whose preferred leader, the first replica, is in the set. */
-  preferred: Share;
-  /** Those with no replica outside it. */
-  inside: Share;
-  /** Those that take no write with `acks=all` without the set, and do now. */
-  belowMinIsr: Share;
-  /** Those that lose an in-sync replica with the set, and have just as many left as a write needs. */
-  atMinIsr: Share;
-  /** Those that go offline without the set. */
-  offline: Share;
-  /** Those with a replica in the set that take no write with `acks=all` even now. */
-  alreadyBelowMinIsr: Share;
-  /** Topics of which it has a replica, of all topics with a partition. */
-  topics: Share;
-  /** Partitions that it leads of `__consumer_offsets`: so many group coordinators run on it. */
-  groupCoordinators: Share;
-  /** Partitions that it leads of `__transaction_state`: so many transaction coordinators run on it. */
-  transactionCoordinators: Share;
-  /** Partitions that it leads of `__share_group_state`: so many share coordinators run on it. */
-  shareCoordinators: Share;
-  /** Bytes of all its replicas, if sizes are given; copies that are being made for a move between directories do not count. */
-  bytesHosted: string | null;
-  /** Bytes of those that lead, if sizes are given. */
-  bytesLed: string | null;
-  /** Bytes of all replicas of the cluster, if sizes are given. */
-  bytesTotal: string | null;
-}
-/** The `Radius` of a pod or a rack, with its name and its brokers. */
-export interface NamedRadius {
-  /** The name; none for the brokers that have none. */
-  name: string | null;
-  /** The brokers, ascending. */
-  brokers: number[];
-  /** As in `Radius`, and so all that follow. */
+  /** Total number of partitions. */
   partitions: number;
   /** Partitions with a replica in the set. */
   hosted: Share;
-  /** Partitions that it leads. */
+  /** Partitions currently led by a broker in the set. */
   led: Share;
-  /** Partitions whose preferred leader is in it. */
+  /** Partitions whose preferred leader is in the set. */
   preferred: Share;
-  /** Partitions with no replica outside it. */
+  /** Partitions with all replicas in the set. */
   inside: Share;
-  /** Partitions that take no write with `acks=all` without it. */
+  /** Partitions that stop accepting `acks=all` writes if the set fails. */
   belowMinIsr: Share;
-  /** Partitions with just as many in sync left as a write needs. */
+  /** Partitions that drop to exactly min ISR if the set fails. */
   atMinIsr: Share;
-  /** Partitions that go offline. */
+  /** Partitions that go offline if the set fails. */
   offline: Share;
-  /** Partitions of it that take no write even now. */
+  /** Partitions with a replica in the set that already reject `acks=all` writes. */
   alreadyBelowMinIsr: Share;
-  /** Topics of which it has a replica. */
+  /** Share of non-empty topics that have a replica in the set. */
   topics: Share;
-  /** Group coordinators that run on it. */
+  /** Share of `__consumer_offsets` partitions (group coordinators) led by the set. */
   groupCoordinators: Share;
-  /** Transaction coordinators that run on it. */
+  /** Share of `__transaction_state` partitions (transaction coordinators) led by the set. */
   transactionCoordinators: Share;
-  /** Share coordinators that run on it. */
+  /** Share of `__share_group_state` partitions (share coordinators) led by the set. */
   shareCoordinators: Share;
-  /** Bytes of its replicas. */
+  /** Size in bytes of the set's replicas, excluding future logs, or `null` if no sizes are given. */
   bytesHosted: string | null;
-  /** Bytes of those that lead. */
+  /** Size in bytes of the set's leader replicas, or `null` if no sizes are given. */
   bytesLed: string | null;
-  /** Bytes of all replicas. */
+  /** Size in bytes of all replicas in the cluster, or `null` if no sizes are given. */
   bytesTotal: string | null;
 }
-/** The partitions of one topic, column by column. */
+/** The blast radius of a pod or rack. Shares are relative to all partitions unless stated otherwise. */
+export interface NamedRadius {
+  /** The pod or rack name, or `null` for brokers without one. */
+  name: string | null;
+  /** The brokers, sorted by id. */
+  brokers: number[];
+  /** Total number of partitions. */
+  partitions: number;
+  /** Partitions with a replica in the set. */
+  hosted: Share;
+  /** Partitions currently led by a broker in the set. */
+  led: Share;
+  /** Partitions whose preferred leader is in the set. */
+  preferred: Share;
+  /** Partitions with all replicas in the set. */
+  inside: Share;
+  /** Partitions that stop accepting `acks=all` writes if the set fails. */
+  belowMinIsr: Share;
+  /** Partitions that drop to exactly min ISR if the set fails. */
+  atMinIsr: Share;
+  /** Partitions that go offline if the set fails. */
+  offline: Share;
+  /** Partitions with a replica in the set that already reject `acks=all` writes. */
+  alreadyBelowMinIsr: Share;
+  /** Share of non-empty topics that have a replica in the set. */
+  topics: Share;
+  /** Share of `__consumer_offsets` partitions (group coordinators) led by the set. */
+  groupCoordinators: Share;
+  /** Share of `__transaction_state` partitions (transaction coordinators) led by the set. */
+  transactionCoordinators: Share;
+  /** Share of `__share_group_state` partitions (share coordinators) led by the set. */
+  shareCoordinators: Share;
+  /** Size in bytes of the set's replicas, excluding future logs, or `null` if no sizes are given. */
+  bytesHosted: string | null;
+  /** Size in bytes of the set's leader replicas, or `null` if no sizes are given. */
+  bytesLed: string | null;
+  /** Size in bytes of all replicas in the cluster, or `null` if no sizes are given. */
+  bytesTotal: string | null;
+}
+/** The health of a topic's partitions, as parallel lists with one entry per partition. */
 export interface TopicConditions {
   /** The topic. */
   topic: string;
-  /** The ids of its partitions, ascending. */
+  /** The partition ids, in ascending order. */
   partitions: number[];
-  /** The pod that a rule confines each to. */
+  /** The pod that each partition is confined to, or `null` if no rule matches it. */
   pods: (string | null)[];
-  /** The condition of each as it stands; none where the source shows no ISR, and nothing is known to be missing. */
+  /** The current health of each partition, or `null` if its ISR is unknown and no replica is known to be down. */
   now: (PartitionHealth | null)[];
-  /** Its condition without the brokers that were asked about. */
+  /** The health of each partition if the selected brokers fail. */
   without: PartitionHealth[];
-  /** Whether one of these brokers leads it. */
+  /** Whether a selected broker leads each partition. */
   led: boolean[];
 }
-/** A placement with its reasons. */
+/** A placement with the reason for each replica. */
 export interface Explanation {
   /** The seed of the random stream. */
   seed: string;
-  /** What placed. */
+  /** The placement algorithm. */
   algorithm: Algorithm;
-  /** What was placed together. */
+  /** How partitions were grouped for placement. */
   spread: Spread;
-  /** The brokers, ascending by id. */
+  /** The brokers, sorted by id. */
   brokers: Broker[];
   /** The topics, in the order of the request. */
   topics: (
@@ -1474,112 +1474,112 @@ export interface Explanation {
     | {
         /** The topic. */
         name: string;
-        /** Why it has no placement. */
+        /** The placement error. */
         error: ErrorDetails;
       }
   )[];
-  /** What to know before the placement is used. */
+  /** Warnings to review before using the placement. */
   warnings: PlacementWarning[];
 }
-/** A topic and the reasons of its placement. */
+/** A topic and the reasons for its placement. */
 export interface ExplainedTopic {
   /** The topic. */
   name: string;
-  /** Replicas of each partition. */
+  /** The replication factor. */
   replicationFactor: number;
-  /** The specs, ascending. */
+  /** The runs of partitions that were placed together, in partition order. */
   specs: {
     /** The id of the first partition. */
     start: number;
-    /** How many partitions. */
+    /** Number of partitions. */
     count: number;
-    /** The pod they are confined to. */
+    /** The pod that the partitions are confined to, or `null` for partitions without a rule. */
     pod: string | null;
-    /** The brokers they may use, ascending. */
+    /** The eligible brokers, sorted by id. */
     eligible: number[];
-    /** In how many racks these are. */
+    /** Number of racks with eligible brokers. */
     racks: number;
   }[];
-  /** The new partitions, ascending. */
+  /** The new partitions, sorted by id. */
   partitions: {
     /** The id. */
     partition: number;
-    /** The pod it is confined to. */
+    /** The pod that the partition is confined to, or `null` if no rule matches it. */
     pod: string | null;
-    /** The place of its spec among those of the topic. */
+    /** The index of the partition's spec in the topic's `specs`. */
     spec: number;
     /** The replicas, the preferred leader first. */
     replicas: {
       /** The broker. */
       broker: number;
-      /** Its rack. */
+      /** The broker's rack, or `null` if it has none or the rack is unknown. */
       rack: string | null;
-      /** The sentence. */
+      /** The reason that this broker was chosen. */
       why: string;
     }[];
   }[];
-  /** How even other seeds would be: one for each set of eligible brokers, none if it was not asked for. */
+  /** The balance across seeds for each set of eligible brokers. Empty unless requested. */
   resonance: {
-    /** The pod whose rule the partitions match. */
+    /** The pod that the partitions are confined to, or `null` for partitions without a rule. */
     pod: string | null;
-    /** How many brokers the set has. */
+    /** Number of brokers in the set. */
     brokers: number;
-    /** How many partitions of the topic are on it. */
+    /** Number of the topic's partitions placed on the set. */
     partitions: number;
-    /** How many of the brokers lead in one cycle: as many partitions as there are unfenced brokers. */
+    /** Number of brokers that lead in one striping cycle, which has one partition per unfenced broker. */
     canLead: number;
-    /** How many partitions a broker leads, over all brokers that can lead and all seeds. */
+    /** Leaders per broker, across all seeds and all brokers that can lead. */
     leaders: Distribution;
-    /** How many replicas a broker has, over all brokers and seeds. */
+    /** Replicas per broker, across all seeds and brokers. */
     replicas: Distribution;
     /** The seeds. */
     seeds: {
-      /** The first. */
+      /** The first seed. */
       from: string;
-      /** How many. */
+      /** Number of seeds. */
       count: number;
     };
-    /** The sentence. */
+    /** A human-readable description. */
     message: string;
   }[];
   error?: undefined;
 }
-/** What brokers carry over many seeds. */
+/** The distribution of broker load across seeds. */
 export interface Distribution {
-  /** The least. */
+  /** The minimum. */
   min: number;
-  /** The middle. */
+  /** The median. */
   median: number;
-  /** What 95 of 100 do not pass. */
+  /** The 95th percentile. */
   p95: number;
-  /** The most. */
+  /** The maximum. */
   max: number;
 }
-/** What a plan costs once it runs. Bytes that are not known are none, and left out of sums. */
+/** The cost of executing a plan. Unknown sizes are `null` and are excluded from totals. */
 export interface Impact {
-  /** Fine if nothing but info was found. */
+  /** The overall result: fine if there are no warnings or errors. */
   verdict: "fine" | "findings";
-  /** How many findings there are of each severity. */
+  /** The number of findings of each severity. */
   counts: Counts;
-  /** Rules that count nowhere, and what keeps partitions from finishing. */
+  /** Ignored rules, and problems that block reassignments. */
   findings: Finding[];
-  /** Partitions whose reassignment does not finish. */
+  /** Number of partitions whose reassignment cannot finish. The findings give the reasons. */
   unfinished: number;
-  /** What moves. */
+  /** The replica movements in a plan. */
   moves: {
-    /** Replicas that are added. */
+    /** Number of new replicas to copy. */
     replicaAdds: number;
-    /** Replicas that are removed. Nothing is until a partition's reassignment finishes. */
+    /** Number of replicas removed. Removal happens when a partition's reassignment finishes. */
     replicaRemoves: number;
-    /** Replicas that a reassignment in flight is copying already, and the plan does not stop. */
+    /** Number of replicas already being copied by a reassignment in progress that the plan keeps. */
     replicaContinues: number;
-    /** Partitions whose replicas only change places. */
+    /** Number of partitions whose replicas are only reordered. */
     orderOnly: number;
-    /** Partitions whose racks, counted with repetitions, change. */
+    /** Number of partitions whose replica count per rack changes. */
     rackMultisetChanged: number;
-    /** Partitions with a replica added. */
+    /** Number of partitions that gain a replica. */
     partitionsWithAdds: number;
-    /** Replicas that are added in a rack where the partition had none. */
+    /** Number of replicas added in a rack that is new to their partition. */
     newRackAdds: number;
     /** Every replica that is added. */
     detail: {
@@ -1587,38 +1587,38 @@ export interface Impact {
       topic: string;
       /** The partition's id. */
       partition: number;
-      /** The broker that gets it. */
+      /** The destination broker. */
       to: number;
-      /** Whether no current replica is in that broker's rack. */
+      /** Whether the destination rack has no current replica of the partition. */
       newRack: boolean;
-      /** Bytes as Kafka has always copied; none if the size is unknown. */
+      /** Bytes to copy when fetching the full local log, or `null` if unknown. */
       bytesFullLocal: string | null;
-      /** Bytes from the last tiered offset on; none if the size, or what is tiered, is unknown. */
+      /** Bytes to copy when fetching from the last tiered offset, or `null` if the size or offset is unknown. */
       bytesLastTiered: string | null;
     }[];
   };
-  /** Leaders that change. */
+  /** The leader changes that a plan causes. */
   leaders: {
-    /** Partitions whose first replica changes: the leader follows only when a preferred election runs. */
+    /** Number of partitions whose preferred leader changes. Leadership moves only after a preferred election. */
     preferredChanged: number;
-    /** Partitions whose leader loses its replica, so that an election is certain. */
+    /** Number of partitions whose leader is removed, which forces an election. */
     forcedChanges: number;
-    /** Those of them that are of `__consumer_offsets`: so many group coordinators move. */
+    /** Number of forced leader changes in `__consumer_offsets`. Each moves a group coordinator. */
     groupCoordinators: number;
-    /** Those of `__transaction_state`: so many transaction coordinators move. */
+    /** Number of forced leader changes in `__transaction_state`. Each moves a transaction coordinator. */
     transactionCoordinators: number;
-    /** Those of `__share_group_state`: so many share coordinators move. */
+    /** Number of forced leader changes in `__share_group_state`. Each moves a share coordinator. */
     shareCoordinators: number;
   };
-  /** What new replicas copy. */
+  /** The data copied to new replicas. */
   bytes: {
-    /** Bytes as Kafka has always copied; none if nothing is known. */
+    /** Bytes to copy when fetching the full local log, or `null` if unknown. */
     fullLocal: string | null;
-    /** Bytes from the last tiered offset on; none if nothing is known. */
+    /** Bytes to copy when fetching from the last tiered offset, or `null` if the size or offset is unknown. */
     lastTiered: string | null;
-    /** The difference; none unless both are known of the same replicas. */
+    /** Bytes saved by fetching from the last tiered offset, or `null` unless both totals cover the same replicas. */
     saved: string | null;
-    /** Replicas that from the last tiered offset on wait until their leader knows what is tiered. */
+    /** Replicas that cannot fetch from the last tiered offset until their leader knows it. */
     retryFirst: {
       /** The topic. */
       topic: string;
@@ -1627,7 +1627,7 @@ export interface Impact {
       /** The broker. */
       broker: number;
     }[];
-    /** Replicas that hold less than their leader. */
+    /** Replicas that start without their leader's older local data. */
     thinReplicas: {
       /** The topic. */
       topic: string;
@@ -1635,66 +1635,66 @@ export interface Impact {
       partition: number;
       /** The broker. */
       broker: number;
-      /** Whether it is to be the preferred leader. */
+      /** Whether the replica becomes the preferred leader. */
       preferredLeader: boolean;
-      /** The first offset on its disk. */
+      /** The replica's first local offset. */
       localFrom: string;
     }[];
-    /** How many of them are to be preferred leaders. */
+    /** Number of thin replicas that become preferred leaders. */
     thinPreferredLeaders: number;
-    /** Partitions of which a replica is copied or goes away, and whose bytes are not known. */
+    /** Partitions of unknown size that gain or lose a replica. */
     unknown: PartitionOf[];
   };
-  /** How long that takes at the least; none without a throttle. */
+  /** The minimum copy time, or `null` without a throttle. */
   time: CopyTime | null;
   /** The topics whose hash changes, by name. */
   hashes: {
     /** The topic. */
     topic: string;
-    /** Before the plan starts. */
+    /** The hash before the plan, or `null` if the topic id is unknown. */
     before: string | null;
-    /** While old and new replicas count together. */
+    /** The hash while old and new replicas coexist, or `null` if the topic id is unknown. */
     during: string | null;
-    /** When it has finished. */
+    /** The hash after the plan, or `null` if the topic id is unknown. */
     after: string | null;
   }[];
   /** The groups, in the order given. */
   groups: {
     /** The group's id. */
     group: string;
-    /** How it coordinates. */
+    /** The group type. */
     type: string;
-    /** Whether it notices the start. */
+    /** Whether the group sees a metadata change when the reassignment starts. */
     onStart: boolean;
-    /** Whether it notices the finish. */
+    /** Whether the group sees a metadata change when the reassignment finishes. */
     onFinish: boolean;
-    /** Whether there is a difference in the end. */
+    /** Whether the group's final metadata differs from its initial metadata. */
     net: boolean;
-    /** The fewest bumps of its epoch; a classic group has none. */
+    /** Minimum number of group epoch bumps, or `null` for a classic group. */
     minBumps?: number;
-    /** The most. */
+    /** Maximum number of group epoch bumps, or `null` for a classic group. */
     maxBumps?: number;
-    /** The most bumps by changes beside the plan, if there are any. */
+    /** Maximum number of epoch bumps from changes outside the plan. `null` without such changes or for a classic group. */
     otherBumps?: number;
-    /** Its topics that the cluster does not have, by name. */
+    /** Subscribed topics that do not exist, sorted by name. */
     missingTopics: string[];
   }[];
-  /** What a set of brokers can hurt; none if no set is given and there are no rules. */
+  /** The blast radius before and after the plan, or `null` if neither a broker set nor rules are given. */
   exposure: {
-    /** The set, ascending. */
+    /** The brokers, sorted by id. */
     brokers: number[];
-    /** Before. */
+    /** The blast radius before the plan. */
     before: ReachCounts;
-    /** After. */
+    /** The blast radius after the plan. */
     after: ReachCounts;
   } | null;
-  /** How the rules are kept; none without rules. */
+  /** Compliance with the isolation rules, or `null` without rules. */
   canary: {
-    /** Before. */
+    /** Compliance before the plan. */
     before: CanaryCheck;
-    /** After. */
+    /** Compliance after the plan. */
     after: CanaryCheck;
-    /** Brokers without a pod, ascending. */
+    /** Brokers without a pod, sorted by id. */
     podlessBrokers: number[];
   } | null;
   /** Replicas that move between log directories of their broker. */
@@ -1705,46 +1705,46 @@ export interface Impact {
     partition: number;
     /** The broker. */
     broker: number;
-    /** The directory it is in. */
+    /** The source directory. */
     fromDir: string;
-    /** The directory it is to be in. */
+    /** The destination directory. */
     toDir: string;
-    /** Bytes to copy; none if the size is not known. */
+    /** Bytes to copy, or `null` if a size is unknown. */
     bytes: string | null;
   }[];
-  /** What these moves cost together; none if there are none. */
+  /** The total cost of moves between log directories, or `null` if there are none. */
   directories: {
-    /** The directories that get replicas, by broker and name. */
+    /** The destination directories, sorted by broker and name. */
     peaks: {
       /** The broker. */
       broker: number;
       /** The directory. */
       logDir: string;
-      /** Bytes; none if a size is not known. */
+      /** Bytes added, or `null` if a size is unknown. */
       extra: string | null;
     }[];
-    /** How long copying takes at the least: brokers copy side by side. None without a throttle, or if a size is not known. */
+    /** The minimum time in seconds, with brokers copying in parallel. `null` without a throttle or if a size is unknown. */
     seconds: string | null;
   } | null;
-  /** What happens to disks. */
+  /** The change in disk usage. */
   disk: {
-    /** What arrives before anything goes away. */
+    /** Bytes added to each broker before any replica is removed. */
     peakExtraByBroker: Record<string, string>;
-    /** What is freed. */
+    /** Bytes freed on each broker. */
     freedByBroker: Record<string, string>;
-    /** What stays behind as stray. */
+    /** Bytes left in stray logs on each broker. */
     leftAsStrayByBroker: Record<string, string>;
-    /** The brokers to which more comes than they have free. */
+    /** Brokers without enough free space. */
     over: {
       /** The broker. */
       broker: number;
-      /** Bytes that come. */
+      /** Incoming data in bytes. */
       extra: string;
-      /** Bytes that are free. */
+      /** Free space in bytes. */
       usable: string;
     }[];
   };
-  /** Replicas that stay on disks though the plan removes them. */
+  /** Replicas that remain on disk although the plan removes them. */
   straysLeft: {
     /** The topic. */
     topic: string;
@@ -1752,74 +1752,74 @@ export interface Impact {
     partition: number;
     /** The broker. */
     broker: number;
-    /** Its bytes, if they are known. */
+    /** The size in bytes, or `null` if unknown. */
     size: string | null;
   }[];
-  /** What could not be computed. */
+  /** Checks that were skipped because of missing input. */
   notChecked: NotChecked[];
-  /** What the readers of the inputs had to say. */
+  /** Notes about the input. */
   notes: Note[];
 }
-/** The time of copies. */
+/** The minimum time needed to copy replicas. */
 export interface CopyTime {
-  /** Each broker whose rate is bounded, ascending by broker, out before in. */
+  /** The time for each throttled broker, sorted by id, outbound before inbound. */
   perBroker: {
     /** The broker. */
     broker: number;
-    /** Whether it sends or receives. */
+    /** The direction of replication traffic, relative to the broker. */
     direction: "out" | "in";
-    /** Seconds, rounded up; none if it never ends, as producers write as much as the throttle lets through. */
+    /** The time in seconds, rounded up. `null` if the copy never finishes because new writes use the whole throttle. */
     seconds: string | null;
   }[];
-  /** The longest of them; 0 if nothing is bounded, none if one never ends. */
+  /** The longest time of any broker in seconds: 0 without throttles, or `null` if a copy never finishes. */
   seconds: string | null;
 }
-/** How many of all partitions a set of brokers can hurt. All replicas count as in sync: nobody knows who will be when the plan ends. */
+/** The blast radius of a broker set. All replicas are assumed to be in sync, because the future ISR is unknown. */
 export interface ReachCounts {
-  /** All partitions. */
+  /** Total number of partitions. */
   partitions: number;
-  /** Those with a replica in the set. */
+  /** Number of partitions with a replica in the broker set. */
   anyReplica: number;
-  /** Those that it leads. */
+  /** Number of partitions led by the broker set. */
   leader: number;
-  /** Those with all replicas in it. */
+  /** Number of partitions with all replicas in the broker set. */
   allReplicas: number;
-  /** Those that it takes below the minimum in sync. */
+  /** Number of partitions that fall below min ISR if the broker set fails. */
   belowMinIsr: number;
-  /** The same in bytes; none if no size is known. */
+  /** The blast radius in bytes, or `null` if no size is known. */
   bytes: {
-    /** How many partitions it is of. */
+    /** Number of partitions of known size. */
     known: number;
-    /** Of all of them. */
+    /** Bytes in all partitions of known size. */
     total: string;
-    /** Of those with a replica in the set. */
+    /** Bytes in partitions with a replica in the broker set. */
     anyReplica: string;
-    /** Of those that it leads. */
+    /** Bytes in partitions led by the broker set. */
     leader: string;
-    /** Of those with all replicas in it. */
+    /** Bytes in partitions with all replicas in the broker set. */
     allReplicas: string;
-    /** Of those that it takes below the minimum in sync. */
+    /** Bytes in partitions that fall below min ISR if the broker set fails. */
     belowMinIsr: string;
   } | null;
 }
-/** How the rules are kept. */
+/** Compliance with the isolation rules. */
 export interface CanaryCheck {
-  /** Partitions that a rule confines to a pod. */
+  /** Number of partitions that a rule confines to a pod. */
   canaryPartitions: number;
-  /** Those of them with a replica outside their pod. */
+  /** Confined partitions with a replica outside their pod. */
   canaryOutside: PartitionOf[];
-  /** The others with a replica inside a pod that has a rule. */
+  /** Ordinary partitions with a replica in an isolated pod. */
   ordinaryInside: PartitionOf[];
 }
-/** The logs that brokers hold and the metadata does not have. Logs are listed by broker, directory, topic, partition, current before future. */
+/** Logs on disk that are absent from the metadata. Logs are sorted by broker, directory, topic and partition, with current logs before future logs. */
 export interface Strays {
-  /** Logs that should not be there. */
+  /** The stray logs. */
   strays: (FoundLog & {
     reason: "no_topic_id" | "unknown_topic" | "unknown_partition" | "not_a_replica" | "topic_id_mismatch";
   })[];
-  /** Logs that the broker renamed already: still on disk, and not counted among the strays' bytes. */
+  /** Logs that the broker has already renamed. They remain on disk but do not count as stray bytes. */
   alreadyMoved: (FoundLog & { state: "stray_dir" | "deleting" })[];
-  /** Logs of which the metadata says nothing, as its topics are not all. */
+  /** Logs that cannot be classified because the topic metadata is incomplete. */
   unknown: FoundLog[];
   /** Directories that could not be read. */
   unscanned: {
@@ -1827,10 +1827,10 @@ export interface Strays {
     broker: number;
     /** The directory. */
     logDir: string;
-    /** The error, as the broker names it. */
+    /** The error reported by the broker. */
     error: string;
   }[];
-  /** Replicas without a log, on brokers all of whose directories were read; none if the topics are not all. */
+  /** Replicas without a log, on fully scanned brokers. Empty if the topic metadata is incomplete. */
   missing: {
     /** The broker. */
     broker: number;
@@ -1839,33 +1839,33 @@ export interface Strays {
     /** The partition's id. */
     partition: number;
   }[];
-  /** The bytes of all strays. */
+  /** Total size of stray logs in bytes. */
   strayBytes: string;
-  /** The bytes of the strays of each broker that has some. */
+  /** Size of stray logs in bytes, for each broker that has any. */
   strayBytesByBroker: Record<string, string>;
-  /** What the readers of the inputs had to say. */
+  /** Notes about the input. */
   notes: Note[];
 }
 /** A log on a broker's disk. */
 export interface FoundLog {
   /** The broker. */
   broker: number;
-  /** The log directory that it lies in. */
+  /** The log directory. */
   logDir: string;
-  /** The topic that it is called after. */
+  /** The topic in the log's name. */
   topic: string;
   /** The partition's id. */
   partition: number;
-  /** Whether it is a copy being made for a move between directories. */
+  /** Whether this is a future log, created by a move between directories. */
   future: boolean;
-  /** Bytes. */
+  /** The size in bytes. */
   size: string;
 }
-/** A hash alone. */
+/** A topic hash or group hash. */
 export interface Hash {
-  /** The number that Kafka has. */
+  /** The hash as Kafka stores it: a signed 64-bit integer. */
   hash: string;
-  /** The same in hexadecimal. */
+  /** The hash as 16 hexadecimal digits. */
   hex: string;
 }
 /** The hashes of topics and of groups. */
@@ -1874,110 +1874,110 @@ export interface TopicHashes {
   topics: {
     /** The topic. */
     topic: string;
-    /** Its id, as the source shows it. */
+    /** The topic id from the input, or `null` if unknown. */
     topicId: string | null;
-    /** How many partitions are shown. */
+    /** Number of partitions in the input. */
     partitions: number;
-    /** The hash, a signed number of 64 bits; none if the id is not known. */
+    /** The signed 64-bit hash, or `null` if the topic id is unknown. */
     hash: string | null;
-    /** The same in hexadecimal. */
+    /** The hash as 16 hexadecimal digits, or `null` if the topic id is unknown. */
     hex: string | null;
   }[];
   /** The groups, in the order given. */
   groups: {
     /** The group's id. */
     group: string;
-    /** The hash; none if that of one of its topics is not known. */
+    /** The hash, or `null` if the hash of a subscribed topic is unknown. */
     hash: string | null;
-    /** Its topics that are not there, by name: Kafka leaves them out. */
+    /** Subscribed topics that do not exist, sorted by name. Kafka omits them from the hash. */
     missingTopics: string[];
   }[];
-  /** What the readers of the inputs had to say. */
+  /** Notes about the input. */
   notes: Note[];
 }
-/** Where a follower starts. */
+/** The position from which a follower starts fetching. */
 export interface FetchStart {
-  /** The offset; none while it has to try again. */
+  /** The start offset, or `null` if the follower must retry. */
   start: string | null;
-  /** How it came to it. */
+  /** The rule that determines a follower's start offset. */
   via: string;
   /** Whether leader epochs and producer state are built from remote storage first. */
   auxState: boolean;
-  /** Bytes that it copies from there; none while it has to try again. */
+  /** Bytes to copy, or `null` if the follower must retry. */
   bytes: string | null;
-  /** Whether the bytes are a proportion of all local ones. */
+  /** Whether the byte count is estimated from offsets because no segments were given. */
   estimated: boolean;
 }
-/** Where records go, and where they would go without the canary rule. */
+/** The partition of each record, with and without the canary rule. */
 export interface KeyPartitions {
-  /** The partitions that the traffic uses, of all that the topic has. */
+  /** The share of the topic's partitions that the traffic uses. */
   used: Share;
-  /** The partition of each record. `null` for one without a key if the random number that picks it is not given. */
+  /** The partition of each record, or `null` for a record without a key if no random number is left. */
   partitions: (number | null)[];
-  /** The partition of each key if the producer knew of no canary. `null` for a record without a key. */
+  /** The partition of each record without the canary rule, or `null` for a record without a key. */
   withoutRule: (number | null)[];
-  /** Whether all clients share the topic. */
+  /** Notes on whether canary traffic and other traffic share partitions. */
   notes: Note[];
-  /** The share of all keys that change partition when a producer with this hash adopts the partitioner. */
+  /** The share of all keys that change partition when a producer with the same hash adopts the partitioner. */
   moved: Share;
 }
 /** The assignment of a group. */
 export interface Assigned {
   /** The members, in the order given. */
   members: AssignedMember[];
-  /** The partitions that go to another member, of those that a member holds now. */
+  /** Share of currently assigned partitions that move to another member. */
   moved: Share;
-  /** What a bad build of the canary clients reaches. */
+  /** The blast radius of a faulty canary client build, for producers and consumers. */
   radius: {
-    /** Producers of canary traffic that write bad records. */
+    /** The impact if canary producers write bad records. */
     producers: ClientReach;
-    /** Canary members that do not process what they read. */
+    /** The impact if canary consumers fail to process records. */
     consumers: ClientReach;
   };
-  /** What to know of it. */
+  /** Notes about the result. */
   notes: Note[];
 }
 /** A member and its partitions. */
 export interface AssignedMember {
   /** The member id. */
   id: string;
-  /** Whether it counts as a canary: never without a canary rule. */
+  /** Whether the member is a canary. Always false without a canary rule. */
   canary: boolean;
-  /** How many partitions it gets. */
+  /** Number of partitions assigned to the member. */
   count: number;
-  /** How many of them it does not hold now. */
+  /** Number of partitions that the member gains. */
   added: number;
-  /** How many it holds now and loses. */
+  /** Number of partitions that the member loses. */
   removed: number;
   /** The partitions, by topic. */
   partitions: Record<string, number[]>;
 }
-/** The partitions, the keys and the members that are touched. */
+/** The partitions, keys and members affected by faulty clients. */
 export interface ClientReach {
-  /** Of all partitions of the topics that the group reads. */
+  /** Share of the group's subscribed partitions that are affected. */
   partitions: Share;
-  /** Of the keys of all other traffic, each partition that this uses standing for as many keys. */
+  /** Share of non-canary keys that are affected, assuming an even distribution across their partitions. */
   otherKeys: Share;
-  /** The members that read such a partition. */
+  /** The members that consume an affected partition. */
   members: string[];
 }
-/** What growth of a topic does to keys. */
+/** The effect of adding partitions on the mapping of keys to partitions. */
 export interface KeyGrowth {
-  /** If the producers know of no canary. */
+  /** The effect without a canary rule. */
   withoutRule: SetGrowth;
-  /** For canary traffic. */
+  /** The effect on canary traffic. */
   canary: SetGrowth;
-  /** For all other traffic. */
+  /** The effect on non-canary traffic. */
   other: SetGrowth;
-  /** Where the rule does not cut the topic. */
+  /** Notes about partition counts at which the rule does not split the topic. */
   notes: Note[];
 }
-/** What growth does to the keys of one kind of traffic. */
+/** The effect of adding partitions on the keys of one kind of traffic. */
 export interface SetGrowth {
-  /** How many partitions the traffic uses before. */
+  /** Number of partitions used before the topic grows. */
   before: number;
-  /** How many it uses after. */
+  /** Number of partitions used after the topic grows. */
   after: number;
-  /** The keys that change their partition, in the lowest terms: 1 of 2 for every second key. */
+  /** Share of keys that change partition, as a reduced fraction. */
   moved: Share;
 }

@@ -18,11 +18,11 @@ class Assigned(Answer):
     members: Rows[AssignedMember]
     """The members, in the order given."""
     moved: Share
-    """The partitions that go to another member, of those that a member holds now."""
+    """Share of currently assigned partitions that move to another member."""
     radius: ClientRadius
-    """What a bad build of the canary clients reaches."""
+    """The blast radius of a faulty canary client build, for producers and consumers."""
     notes: Rows[Note] = ()
-    """What to know of it."""
+    """Notes about the result."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,34 +32,34 @@ class AssignedMember:
     id: str
     """The member id."""
     canary: bool
-    """Whether it counts as a canary: never without a canary rule."""
+    """Whether the member is a canary. Always false without a canary rule."""
     count: int
-    """How many partitions it gets."""
+    """Number of partitions assigned to the member."""
     added: int
-    """How many of them it does not hold now."""
+    """Number of partitions that the member gains."""
     removed: int
-    """How many it holds now and loses."""
+    """Number of partitions that the member loses."""
     partitions: dict[str, tuple[int, ...]]
     """The partitions, by topic."""
 
 
 @dataclass(frozen=True, slots=True)
 class ClientRadius:
-    """How far a bad build of canary clients reaches, by what the clients do."""
+    """The blast radius of a faulty canary client build, for producers and consumers."""
 
     producers: ClientReach
-    """Producers of canary traffic that write bad records."""
+    """The impact if canary producers write bad records."""
     consumers: ClientReach
-    """Canary members that do not process what they read."""
+    """The impact if canary consumers fail to process records."""
 
 
 @dataclass(frozen=True, slots=True)
 class ClientReach:
-    """The partitions, the keys and the members that are touched."""
+    """The partitions, keys and members affected by faulty clients."""
 
     partitions: Share
-    """Of all partitions of the topics that the group reads."""
+    """Share of the group's subscribed partitions that are affected."""
     other_keys: Share
-    """Of the keys of all other traffic, each partition that this uses standing for as many keys."""
+    """Share of non-canary keys that are affected, assuming an even distribution across their partitions."""
     members: tuple[str, ...]
-    """The members that read such a partition."""
+    """The members that consume an affected partition."""

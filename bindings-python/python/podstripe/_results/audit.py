@@ -21,107 +21,107 @@ from .enums import (
 @with_rows
 @dataclass(frozen=True)
 class Audit(Answer):
-    """What an audit found."""
+    """The result of an audit."""
 
     verdict: Verdict
-    """Fine if nothing but info was found."""
+    """The overall result: fine if there are no warnings or errors."""
     counts: Counts
-    """How many findings there are of each severity."""
+    """The number of findings of each severity."""
     findings: Rows[Finding]
-    """The findings, the most severe first; else those of the rules, of partitions and topics by name, of brokers by id,
-    of sets."""
+    """The findings, most severe first. Within a severity: rules, partitions and topics by name, brokers by id, broker
+    sets."""
     causes: Rows[Cause]
-    """What they come from, the most harmful first."""
+    """The causes of the findings, most harmful first."""
     isolation: Isolation
-    """How well the rules hold."""
+    """Compliance with the isolation rules."""
     health: Health
-    """In what state partitions are."""
+    """Partition counts by state."""
     racks: RackSpread
-    """How widely they are spread over racks."""
+    """The spread of partitions across racks."""
     balance: Rows[SetBalance]
-    """How even each set of brokers is: first that of partitions without a rule, then in the order of the rules."""
+    """The balance of each set of eligible brokers: first for partitions without a rule, then in rule order."""
     load: Rows[BrokerLoad]
-    """What every broker carries, of the cluster and of the partitions, ascending by id."""
+    """The load on each broker in the cluster or the assignment, sorted by id."""
     not_checked: Rows[NotChecked] = ()
-    """What could not be checked."""
+    """Checks that were skipped because of missing input."""
     notes: Rows[Note] = ()
-    """What the readers of the inputs had to say."""
+    """Notes about the input."""
 
 
 @dataclass(frozen=True, slots=True)
 class Isolation:
-    """How well the rules hold."""
+    """Compliance with the isolation rules."""
 
     partitions: Share
-    """Partitions that a rule confines to a pod, of all."""
+    """Share of partitions that a rule confines to a pod."""
     brokers: Share
-    """Brokers in pods with a rule, of all."""
+    """Share of brokers that are in a pod with a rule."""
     violations: int
-    """Partitions that break the isolation rules."""
+    """Number of partitions that violate the isolation rules."""
     podless: tuple[int, ...]
-    """Brokers without a pod, ascending, if a rule counts."""
+    """Brokers without a pod, sorted by id. Empty if no rule is in effect."""
 
 
 @dataclass(frozen=True, slots=True)
 class Health:
-    """Counts of partitions. What the source does not show is not counted: none, not 0."""
+    """Partition counts by state. A count is `None` if the input lacks the data for it."""
 
     partitions: int
-    """All of them."""
+    """Total number of partitions."""
     offline: int | None
-    """Those that are offline."""
+    """Number of offline partitions, or `None` if unknown."""
     under_replicated: int | None
-    """Those with a replica missing, the offline ones among them."""
+    """Number of under-replicated partitions, including offline ones, or `None` if unknown."""
     under_min_isr: int | None
-    """Those with fewer in sync than a write with `acks=all` needs, the offline ones among them."""
+    """Number of partitions that reject `acks=all` writes, including offline ones, or `None` if unknown."""
     under_min_isr_setting: int | None
-    """Those with fewer in sync than `min.insync.replicas` says, as `kafka-topics --under-min-isr-partitions` lists
-    them. It is more where a topic has fewer replicas than that: a write then needs no more than there are."""
+    """Number of partitions that `kafka-topics --under-min-isr-partitions` lists, or `None` if unknown. Includes
+    partitions whose replication factor is below `min.insync.replicas`, even if they accept writes."""
     at_min_isr: int | None
-    """Those with just as many as a write needs."""
+    """Number of partitions exactly at min ISR, or `None` if unknown."""
     leader_not_preferred: int | None
-    """Those whose leader is not the preferred one, and which are not being reassigned."""
+    """Number of partitions not led by their preferred leader, excluding those being reassigned. `None` if unknown."""
     moving: int
-    """Those that are being reassigned."""
+    """Number of partitions being reassigned."""
 
 
 @dataclass(frozen=True, slots=True)
 class RackSpread:
-    """How widely partitions are spread over racks."""
+    """The spread of partitions across racks."""
 
     partitions: int
-    """Partitions whose spread was judged: none where no rack is known."""
+    """Number of partitions checked, or 0 if no rack is known."""
     narrow: int | None
-    """Those of them in fewer racks than they could be; none where none was judged."""
+    """Number of partitions that span fewer racks than they could, or `None` if none was checked."""
 
 
 @dataclass(frozen=True, slots=True)
 class SetBalance:
-    """What the brokers of one set carry of the partitions that may use it."""
+    """The load balance within one set of eligible brokers."""
 
     pod: str | None
-    """The pod of the rule; none for the partitions that no rule matches."""
+    """The pod that the partitions are confined to, or `None` for partitions without a rule."""
     brokers: int
-    """The brokers of the set."""
+    """Number of brokers in the set."""
     partitions: int
-    """The partitions that may use it."""
+    """Number of partitions that may use the set."""
     leaders: Extent | None = None
-    """Partitions whose first replica a broker is."""
+    """Preferred leaders per broker."""
     replicas: Extent | None = None
-    """Partitions of which a broker has a replica."""
+    """Replicas per broker."""
 
 
 @dataclass(frozen=True, slots=True)
 class Extent:
-    """The least and the most that brokers carry. Of brokers that carry the same, the lowest id stands."""
+    """The minimum and maximum load per broker. Ties go to the lowest broker id."""
 
     min: int
-    """The least."""
+    """The minimum."""
     min_broker: int
-    """The broker that carries it."""
+    """The broker with the minimum load."""
     max: int
-    """The most."""
+    """The maximum."""
     max_broker: int
-    """The broker that carries it."""
+    """The broker with the maximum load."""
     total: int
-    """What all brokers carry together."""
+    """The total across all brokers."""

@@ -21,22 +21,22 @@ from .enums import (
 @with_rows
 @dataclass(frozen=True)
 class Batches(Answer):
-    """A plan in parts."""
+    """A plan split into batches that run one after another."""
 
     verdict: Verdict
-    """Fine if nothing but info was found."""
+    """The verdict: `"fine"` if there are no errors or warnings."""
     counts: Counts
-    """How many findings there are of each severity."""
+    """The number of findings of each severity."""
     findings: Rows[Finding]
-    """What `validate()` finds wrong with the whole plan."""
+    """The findings from validating the whole plan."""
     causes: Rows[Cause]
-    """What these findings come from, the most harmful first."""
+    """The causes of the findings, most harmful first."""
     batches: Rows[Batch]
-    """The parts, in their order."""
+    """The batches, in execution order."""
     not_checked: Rows[NotChecked] = ()
-    """What could not be checked."""
+    """The checks that were skipped."""
     notes: Rows[Note] = ()
-    """What the readers of the inputs had to say."""
+    """Notes about the inputs."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,12 +44,12 @@ class Batch(WithPlan):
     """One part of a plan."""
 
     plan: Plan
-    """The partitions."""
+    """The plan for this batch."""
     rollback: Plan
-    """The same partitions as they are."""
+    """The plan that restores the current assignment of these partitions."""
     replicas_added: int
-    """New replicas."""
+    """Number of new replicas to copy."""
     bytes: int | None
-    """Bytes to copy; none if a size is not known."""
+    """Bytes to copy, or `None` if a size is unknown."""
     seconds: int | None
-    """How long that takes at the least; none without a throttle or without sizes."""
+    """The minimum copy time in seconds, or `None` without a throttle or sizes."""

@@ -18,122 +18,120 @@ from .enums import (
 @with_rows
 @dataclass(frozen=True)
 class BlastRadius(Answer):
-    """What a set of brokers reaches, and every pod and every rack beside it."""
+    """The blast radius of the selected brokers, and of every pod and rack."""
 
     set: FailingSet | None
-    """The brokers that were asked about."""
+    """The selected brokers, or `None` if none were selected."""
     radius: Radius | None
-    """What they reach."""
+    """The blast radius of the selected brokers, or `None` if none were selected."""
     pods: Rows[SetRadius]
-    """What each pod reaches, by name; last, the brokers without one. Empty where no broker has a pod."""
+    """The blast radius of each pod, sorted by name, with podless brokers last. Empty if no broker has a pod."""
     racks: Rows[SetRadius]
-    """The same of racks."""
+    """The blast radius of each rack, sorted by name, with rackless brokers last. Empty if no broker has a rack."""
     podless: tuple[int, ...] = ()
-    """The brokers without a pod where others have one: they are in no pod's set, and hold replicas of every pod's
-    partitions."""
+    """Brokers without a pod, if others have one. They count towards no pod, but host partitions of every pod."""
     what_if: Rows[WhatIf] = ()
-    """Other intervals and pod sizes; empty unless brokers are known, whose number is needed."""
+    """Alternative intervals and pod sizes. Empty if the brokers are unknown."""
     topics: Rows[TouchedTopic] = ()
-    """The topics that the set that was asked about touches, by name."""
+    """The topics with a replica on the selected brokers, sorted by name."""
     partitions: Rows[TopicConditions] = ()
-    """The condition of every partition with and without the set; empty unless asked for."""
+    """The health of every partition with and without the selected brokers. Empty unless requested."""
     groups: Rows[GroupCoordinator] = ()
-    """Who coordinates each group that was asked about."""
+    """The coordinator of each requested group."""
     notes: Rows[Note] = ()
-    """What the readers of the inputs had to say."""
+    """Notes about the input."""
 
 
 @dataclass(frozen=True, slots=True)
 class FailingSet:
-    """The brokers that are asked about."""
+    """The brokers assumed to fail."""
 
     kind: SetKind
-    """What they have in common."""
+    """How the failing brokers were selected."""
     name: str | None
-    """The name of the pod or rack."""
+    """The pod or rack name, or `None` if the brokers were selected by id."""
     brokers: tuple[int, ...]
-    """The brokers, ascending."""
+    """The brokers, sorted by id."""
 
 
 @dataclass(frozen=True, slots=True)
 class Radius:
-    """What a set of brokers reaches. Each share is of all partitions unless it says otherwise."""
+    """The blast radius of a set of brokers. Shares are relative to all partitions unless stated otherwise."""
 
     partitions: int
-    """All partitions of the cluster."""
+    """Total number of partitions."""
     hosted: Share
-    """Those with a replica in the set."""
+    """Partitions with a replica in the set."""
     led: Share
-    """Those that a broker of the set leads."""
+    """Partitions currently led by a broker in the set."""
     preferred: Share
-    """Those whose preferred leader, the first replica, is in the set."""
+    """Partitions whose preferred leader is in the set."""
     inside: Share
-    """Those with no replica outside it."""
+    """Partitions with all replicas in the set."""
     below_min_isr: Share
-    """Those that take no write with `acks=all` without the set, and do now."""
+    """Partitions that stop accepting `acks=all` writes if the set fails."""
     at_min_isr: Share
-    """Those that lose an in-sync replica with the set, and have just as many left as a write needs."""
+    """Partitions that drop to exactly min ISR if the set fails."""
     offline: Share
-    """Those that go offline without the set."""
+    """Partitions that go offline if the set fails."""
     already_below_min_isr: Share
-    """Those with a replica in the set that take no write with `acks=all` even now."""
+    """Partitions with a replica in the set that already reject `acks=all` writes."""
     topics: Share
-    """Topics of which it has a replica, of all topics with a partition."""
+    """Share of non-empty topics that have a replica in the set."""
     group_coordinators: Share
-    """Partitions that it leads of `__consumer_offsets`: so many group coordinators run on it."""
+    """Share of `__consumer_offsets` partitions (group coordinators) led by the set."""
     transaction_coordinators: Share
-    """Partitions that it leads of `__transaction_state`: so many transaction coordinators run on it."""
+    """Share of `__transaction_state` partitions (transaction coordinators) led by the set."""
     share_coordinators: Share
-    """Partitions that it leads of `__share_group_state`: so many share coordinators run on it."""
+    """Share of `__share_group_state` partitions (share coordinators) led by the set."""
     bytes_hosted: int | None
-    """Bytes of all its replicas, if sizes are given; copies that are being made for a move between directories do not
-    count."""
+    """Size in bytes of the set's replicas, excluding future logs, or `None` if no sizes are given."""
     bytes_led: int | None
-    """Bytes of those that lead, if sizes are given."""
+    """Size in bytes of the set's leader replicas, or `None` if no sizes are given."""
     bytes_total: int | None
-    """Bytes of all replicas of the cluster, if sizes are given."""
+    """Size in bytes of all replicas in the cluster, or `None` if no sizes are given."""
 
 
 @dataclass(frozen=True, slots=True)
 class SetRadius(Radius):
-    """The `Radius` of a pod or a rack, with its name and its brokers."""
+    """The blast radius of a pod or rack. Shares are relative to all partitions unless stated otherwise."""
 
     name: str | None
-    """The name; none for the brokers that have none."""
+    """The pod or rack name, or `None` for brokers without one."""
     brokers: tuple[int, ...]
-    """The brokers, ascending."""
+    """The brokers, sorted by id."""
 
 
 @dataclass(frozen=True, slots=True)
 class TouchedTopic:
-    """A topic of which a set has a replica."""
+    """A topic with a replica on the failing brokers."""
 
     topic: str
     """The topic."""
     hosted: int
-    """Its partitions with a replica in the set."""
+    """Number of partitions with a replica in the broker set."""
     led: int
-    """Those that the set leads."""
+    """Number of partitions led by the broker set."""
     partitions: int
-    """All its partitions."""
+    """Number of partitions in the topic."""
 
 
 @dataclass(frozen=True, slots=True)
 class TopicConditions:
-    """The partitions of one topic, column by column."""
+    """The health of a topic's partitions, as parallel lists with one entry per partition."""
 
     topic: str
     """The topic."""
     partitions: tuple[int, ...]
-    """The ids of its partitions, ascending."""
+    """The partition ids, in ascending order."""
     pods: tuple[str | None, ...]
-    """The pod that a rule confines each to."""
+    """The pod that each partition is confined to, or `None` if no rule matches it."""
     now: tuple[PartitionHealth | None, ...]
-    """The condition of each as it stands; none where the source shows no ISR, and nothing is known to be missing."""
+    """The current health of each partition, or `None` if its ISR is unknown and no replica is known to be down."""
     without: tuple[PartitionHealth, ...]
-    """Its condition without the brokers that were asked about."""
+    """The health of each partition if the selected brokers fail."""
     led: tuple[bool, ...]
-    """Whether one of these brokers leads it."""
+    """Whether a selected broker leads each partition."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -143,8 +141,8 @@ class GroupCoordinator:
     group: str
     """The group's id."""
     partition: int
-    """Its partition of `__consumer_offsets`."""
+    """The group's `__consumer_offsets` partition."""
     coordinator: int | None
     """The broker that leads the partition; `None` if none does."""
     pod: str | None
-    """The pod of that broker, if it has one and the brokers are known."""
+    """The coordinator's pod, or `None` if it has none or is unknown."""

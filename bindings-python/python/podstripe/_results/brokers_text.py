@@ -13,9 +13,9 @@ from .common import (
 @with_rows
 @dataclass(frozen=True)
 class BrokersText(Answer):
-    """The brokers that a text describes."""
+    """The brokers parsed from an input."""
 
     brokers: Rows[Broker]
-    """The brokers, in the text's order."""
+    """The brokers, in input order."""
     notes: Rows[Note] = ()
-    """What to know about the reading."""
+    """Notes about the input."""

@@ -18,113 +18,112 @@ from .enums import (
 
 @dataclass(frozen=True, slots=True)
 class Exposure:
-    """How much of a topic a pod can hurt."""
+    """A topic's exposure to a pod."""
 
     pod: str
     """The pod."""
     confined: Share
-    """The partitions that a rule confines to it."""
+    """Share of the new partitions that a rule confines to the pod."""
     exposed: Share
-    """The partitions that have a replica on one of its brokers."""
+    """Share of the new partitions with a replica in the pod."""
     outside: Share
     """The confined partitions that have a replica on a broker without a pod, which belongs to every pod."""
     confined_of_all: Share | None = None
-    """The same of the whole topic, where partitions are added to others."""
+    """Share of the whole topic that a rule confines to the pod. `None` unless partitions are added to an existing
+    topic."""
 
 
 @dataclass(frozen=True, slots=True)
 class PlacementWarning:
-    """A warning: a code to branch on, a sentence to read, and what it is about."""
+    """A warning about a placement."""
 
     code: WarningCode
-    """The kind."""
+    """The machine-readable code."""
     message: str
-    """The sentence."""
+    """A human-readable description."""
     pod: str | None = None
-    """The pod it is about."""
+    """The affected pod, or `None` if the warning is not specific to one."""
     topics: tuple[str, ...] = ()
-    """The topics it is about."""
+    """The affected topics."""
     brokers: tuple[int, ...] = ()
-    """The brokers it is about."""
+    """The affected brokers."""
 
 
 @dataclass(frozen=True, slots=True)
 class BrokerLoad:
-    """What one broker carries."""
+    """The load on one broker."""
 
     broker: int
     """The broker."""
     rack: str | None
-    """Its rack."""
+    """The broker's rack, or `None` if it has none or the rack is unknown."""
     pod: str | None
-    """Its pod."""
+    """The broker's pod, or `None` if it has none."""
     leaders: int
-    """Partitions whose preferred leader, the first replica, it is."""
+    """Number of partitions with this broker as preferred leader."""
     replicas: int
-    """Partitions of which it has a replica, those it leads included."""
+    """Number of replicas on the broker, including leaders."""
     current_leaders: int | None = None
-    """Partitions that it leads now; none where the source does not show who leads."""
+    """Number of partitions that the broker currently leads, or `None` if leaders are unknown."""
 
 
 @dataclass(frozen=True, slots=True)
 class Note:
-    """A remark on a text that was read: what was passed over, what it could not carry."""
+    """A note about an input, such as skipped lines or missing information."""
 
     code: NoteCode
-    """The code to branch on."""
+    """The code to match on."""
     message: str
-    """The sentence."""
+    """A human-readable message."""
 
 
 @with_rows
 @dataclass(frozen=True, slots=True)
 class TopicState:
-    """A topic as it stands."""
+    """The current state of a topic."""
 
     name: str
     """The name."""
     partitions: Rows[PartitionState]
-    """The partitions that the source shows, ascending by id; each stands once."""
+    """The partitions in the input, sorted by id, without duplicates."""
     topic_id: str | None = None
-    """The topic's id, as Kafka prints it."""
+    """The topic id as Kafka prints it, or `None` if unknown."""
     partition_count: int | None = None
-    """How many partitions the source says there are; it may show fewer."""
+    """The partition count stated in the input, which may list fewer partitions. `None` if not stated."""
     replication_factor: int | None = None
-    """What the source says is the replication factor; while partitions move, or differ, it is but one number of
-    them."""
+    """The replication factor stated in the input, or `None` if not stated. Individual partitions may differ."""
     configs: dict[str, str] | None = None
-    """The configs that are set, in the order of the source."""
+    """The configs that are set, in input order, or `None` if unknown."""
     partial: bool = False
-    """Whether the source may leave out partitions of it: `kafka-topics --under-replicated-partitions` shows no
-    others."""
+    """Whether the input may omit partitions, as `kafka-topics --under-replicated-partitions` does."""
     marked_for_deletion: bool = False
     """Whether the topic is marked for deletion."""
 
 
 @dataclass(frozen=True, slots=True)
 class PartitionState:
-    """A partition as it stands."""
+    """The current state of a partition."""
 
     partition: int
-    """The id."""
+    """The partition id."""
     replicas: tuple[int, ...]
-    """The replicas, the preferred leader first. While the partition moves, old and new ones together."""
+    """The replicas, preferred leader first. Includes both old and new replicas during a reassignment."""
     leader: int | Unknown | None = UNKNOWN
-    """Who leads it."""
+    """The leader: `None` if the partition is offline, and absent if it is unknown."""
     isr: tuple[int, ...] | None = None
-    """The replicas in sync, in the order of the source, which is not that of the replicas."""
+    """The in-sync replicas, in input order rather than replica order, or `None` if unknown."""
     elr: tuple[int, ...] | None = None
-    """The replicas that may be elected without loss though they are out of sync (KIP-966)."""
+    """The eligible leader replicas (KIP-966): out of sync, but electable without data loss. `None` if unknown."""
     last_known_elr: tuple[int, ...] | None = None
-    """Those of the last leader's time."""
+    """The last known eligible leader replicas, or `None` if unknown."""
     adding: tuple[int, ...] = ()
-    """The replicas that a reassignment in flight is adding."""
+    """The replicas that a reassignment in progress is adding."""
     removing: tuple[int, ...] = ()
-    """The replicas that it will take away."""
+    """The replicas that a reassignment in progress is removing."""
     observers: tuple[int, ...] = ()
-    """The replicas that are Confluent's observers: they do not join the ISR by themselves."""
+    """The replicas that are Confluent observers, which do not join the ISR automatically."""
     log_dirs: tuple[str, ...] | None = None
-    """The log directory of each replica, or "any"."""
+    """The log directory of each replica, or "any". `None` if the input has no directories."""
 
 
 @with_rows
@@ -147,125 +146,125 @@ class PlanPartition:
     partition: int
     """The partition's id."""
     replicas: tuple[int, ...]
-    """Its replicas, the preferred leader first."""
+    """The replicas, preferred leader first."""
     log_dirs: tuple[str, ...] | None = None
-    """The log directory of each replica, or "any"."""
+    """The log directory of each replica, or "any". `None` if the input has no directories."""
 
 
 @dataclass(frozen=True, slots=True)
 class Finding:
-    """One finding."""
+    """A problem or observation reported by a check."""
 
     code: FindingCode
-    """The code to branch on."""
+    """The machine-readable code."""
     severity: Severity
-    """How bad it is."""
+    """The severity."""
     message: str
-    """The sentence."""
+    """A human-readable description."""
     topic: str | None = None
-    """The topic it is about."""
+    """The affected topic, or `None` if the finding is not specific to one."""
     partition: int | None = None
-    """The partition it is about."""
+    """The affected partition, or `None` if the finding is not specific to one."""
     brokers: tuple[int, ...] = ()
-    """The brokers it is about."""
+    """The affected brokers."""
     cause: FindingCode | None = None
-    """The code of its cause, if the answer has causes."""
+    """The code of the finding's cause, or `None` if the result has no causes."""
 
 
 @dataclass(frozen=True, slots=True)
 class DiffSummary:
-    """Counts over all partitions."""
+    """Change counts across all partitions."""
 
     partitions: int
-    """Partitions on both sides."""
+    """Number of partitions in both assignments."""
     unchanged: int
-    """Partitions of those that are the same."""
+    """Number of unchanged partitions."""
     partitions_with_data_move: int
-    """Partitions that get a broker which has to copy data, or lose one."""
+    """Number of partitions that gain or lose a broker."""
     partitions_order_only: int
-    """Partitions whose brokers only change places."""
+    """Number of partitions whose replicas are only reordered."""
     replicas_added: int
-    """Replicas that have to be copied."""
+    """Number of new replicas to copy."""
     replicas_removed: int
-    """Replicas that go away."""
+    """Number of replicas removed."""
     preferred_leader_changes: int
-    """Partitions whose first replica changes."""
+    """Number of partitions whose preferred leader changes."""
     replication_factor_changes: int
-    """Partitions whose number of replicas changes."""
+    """Number of partitions whose replication factor changes."""
     directory_moves: int
-    """Replicas that change their log directory and keep their broker."""
+    """Number of replicas that move to another log directory on the same broker."""
     directories_unknown: int
-    """Replicas that are to be in a directory, where the first side does not say which they are in."""
+    """Number of replicas with a target log directory whose current directory is unknown."""
     only_before: int
-    """Partitions of the first side alone. For a plan, those that it leaves as they are."""
+    """Number of partitions only in the first assignment. A plan leaves these unchanged."""
     only_after: int
-    """Partitions of the second side alone."""
+    """Number of partitions only in the second assignment."""
 
 
 @dataclass(frozen=True, slots=True)
 class BrokerChange:
-    """What a broker carries on both sides."""
+    """The load on a broker before and after a change."""
 
     broker: int
     """The broker."""
     leaders_before: int
-    """Partitions whose first replica it is on the first side."""
+    """Number of preferred leaders before the change."""
     leaders_after: int
-    """Partitions whose first replica it is on the second side."""
+    """Number of preferred leaders after the change."""
     replicas_before: int
-    """Partitions of which it has a replica on the first side."""
+    """Number of replicas before the change."""
     replicas_after: int
-    """Partitions of which it has a replica on the second side."""
+    """Number of replicas after the change."""
 
 
 @dataclass(frozen=True, slots=True)
 class Cause:
-    """One thing that findings come from."""
+    """A common cause of findings."""
 
     code: FindingCode
-    """The code to branch on; no other cause of the answer has it."""
+    """The machine-readable code, unique among the causes of a result."""
     severity: Severity
-    """That of its worst finding."""
+    """The highest severity among the findings."""
     message: str
-    """The sentence, with numbers."""
+    """A human-readable description."""
     brokers: tuple[int, ...]
-    """The brokers that are at fault, the one with the most findings first; empty if none is."""
+    """The brokers at fault, if any, ordered from most to fewest findings."""
     topics: int
-    """How many topics its findings name."""
+    """Number of affected topics."""
     partitions: int
-    """How many partitions they name."""
-    findings: dict[str, int]
-    """How many findings it has of each code."""
+    """Number of affected partitions."""
+    findings: dict[FindingCode, int]
+    """Number of findings by code."""
     advice: str | None
-    """What to do about it; none if there is nothing to do."""
+    """The recommended action, or `None` if there is none."""
     remedy: Remedy | None
-    """The call that plans it; none if no plan helps."""
+    """The call that plans the fix, or `None` if no plan helps."""
 
 
 @dataclass(frozen=True, slots=True)
 class NotChecked:
-    """A check that was left out."""
+    """A check that was skipped because of missing input."""
 
     what: str
-    """What was not checked."""
+    """The check that was skipped."""
     needs: str
-    """The input that would tell."""
+    """The input that the check requires."""
 
 
 @dataclass(frozen=True, slots=True)
 class Remedy(_SnakeCaseCall):
-    """A call that makes a plan, and what it takes besides the brokers, the topics as they stand and the rules."""
+    """A suggested fix: a planning call and its arguments other than the brokers, current topics and rules."""
 
     call: RemedyCall
     """The call: `drain`, `fill`, `fix`, `isolate`, `change_replication_factor`, `balance_leaders` or `elect`."""
     broker_ids: tuple[int, ...] = ()
-    """The brokers to drain or to fill, ascending."""
+    """The brokers to drain or fill, sorted by id."""
     replication_factor: int | None = None
-    """How many replicas partitions are to have."""
+    """The target replication factor, or `None` if the call takes none."""
     topics: tuple[str, ...] = ()
-    """The topics to change; all if there are none."""
+    """The topics to change. Empty means all topics."""
     internal_topics: bool | None = None
-    """Whether Kafka's internal topics are among those to change."""
+    """Whether to include internal topics. `None` uses the call's default."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -285,19 +284,19 @@ class WhatIf:
     """One choice of interval and pod size."""
 
     interval: int
-    """Every how many partitions one is a canary."""
+    """The canary interval: every Nth partition is a canary."""
     pod_size: int
-    """Brokers of the pod."""
+    """Number of brokers in the pod."""
     isolated: Share
-    """The canary partitions of all partitions."""
+    """Share of partitions that are canaries."""
     topics_without: Share
-    """The topics without a canary partition, of all topics: they have fewer partitions than the interval."""
+    """Share of topics with fewer partitions than the interval, and therefore no canary."""
     isolated_replicas_per_broker: Share
-    """Their replicas, over the pod's brokers."""
+    """The ratio of canary replicas to brokers in the pod."""
     other_replicas_per_broker: Share
-    """The other partitions' replicas, over the other brokers."""
+    """The ratio of ordinary replicas to brokers outside the pod."""
     fits: bool
-    """Whether both sides have enough brokers for the largest replication factor that they get."""
+    """Whether there are enough brokers inside and outside the pod for the largest replication factor on each side."""
     most_even: bool = NOT_SET
     """Whether this row fits and, among those that do, loads brokers inside and outside the pod most evenly."""
 
@@ -314,11 +313,11 @@ class PartitionAt:
 
 @dataclass(frozen=True, slots=True)
 class BrokerTime:
-    """How long one broker sends or receives at the least."""
+    """The minimum time that a broker spends sending or receiving."""
 
     broker: int
     """The broker."""
     direction: Direction
-    """Whether it sends or receives."""
+    """The direction of replication traffic, relative to the broker."""
     seconds: int | None
-    """Seconds, rounded up; none if it never ends, as producers write as much as the throttle lets through."""
+    """The time in seconds, rounded up. `None` if the copy never finishes because new writes use the whole throttle."""

@@ -17,81 +17,81 @@ from .enums import (
 @with_rows
 @dataclass(frozen=True)
 class Comparison(Answer):
-    """A cluster, and what each choice would make of it."""
+    """A cluster summary and the outcome of each choice."""
 
     brokers: int
-    """Brokers of the cluster."""
+    """Number of brokers in the cluster."""
     racks: int | None
-    """The racks that they are in; none if the source cannot show racks."""
+    """Number of racks, or `None` if the input has no rack information."""
     topics: int
-    """Topics."""
+    """Number of topics."""
     partitions: int
-    """Partitions of all topics."""
+    """Total number of partitions."""
     replicas: int
-    """Replicas of all partitions."""
+    """Total number of replicas."""
     pod: str
     """The name of the canary pod."""
     choices: Rows[ComparedChoice]
     """The choices, in the order given."""
     notes: Rows[Note] = ()
-    """What the readers of the inputs had to say."""
+    """Notes about the input."""
 
 
 @dataclass(frozen=True, slots=True)
 class ComparedChoice:
-    """A choice, and what it leads to."""
+    """A choice and its outcome."""
 
     interval: int
-    """Every how many partitions one is a canary."""
+    """The canary interval: every Nth partition is a canary."""
     pod_size: int | None
-    """How many brokers the pod has; none where the brokers' own pods count and none of them is the canary pod."""
+    """Number of brokers in the pod, or `None` if no size is given and no broker declares the pod."""
     fits: bool | None
-    """Whether the cluster can have such a pod; none if another error kept it from being seen."""
+    """Whether the cluster has enough brokers for the pod, or `None` if another error prevented the check."""
     pod_brokers: tuple[int, ...]
-    """The brokers of the pod, ascending."""
+    """The brokers in the pod, sorted by id."""
     pod_racks: int | None
-    """The racks that they are in; none if the source cannot show racks."""
+    """Number of racks in the pod, or `None` if racks are unknown."""
     outcome: ChoiceOutcome | None
-    """What it reaches and what it takes to get there."""
+    """The blast radius and migration cost, or `None` on error."""
     seed: int | None = None
-    """The seed of the placement, if topics are placed anew."""
+    """The placement seed, or `None` unless topics are placed from scratch."""
     error: dict[str, Any] | None = None
-    """Why there is no outcome."""
+    """The error that prevented an outcome, or `None` on success."""
 
 
 @dataclass(frozen=True, slots=True)
 class ChoiceOutcome:
-    """What a canary deployment reaches once the plan of a choice has run, and what that plan costs."""
+    """The blast radius of a canary deployment after a choice's plan, and the cost of that plan."""
 
     verdict: Verdict
-    """Fine if nothing but info was found."""
+    """The overall result: fine if there are no warnings or errors."""
     findings: tuple[FindingCode, ...]
-    """What was found, each code once."""
+    """The distinct finding codes."""
     canary_partitions: int
-    """Partitions that are canaries."""
+    """Number of canary partitions."""
     topics_without: int
-    """Topics without one, as they have fewer partitions than the interval."""
+    """Number of topics with fewer partitions than the interval, and therefore no canary."""
     reached_now: int
-    """Partitions with a replica on the pod's brokers as things stand."""
+    """Number of partitions that currently have a replica in the pod."""
     reached: int
-    """Partitions with a replica there after the plan: what a bad build on the pod can hurt."""
+    """Number of partitions with a replica in the pod after the plan, which a faulty build can affect."""
     led: int
-    """Those of them that the pod leads."""
+    """Number of partitions led by the pod after the plan."""
     below_min_isr: int
-    """Those that take no write with `acks=all` while the whole pod is down."""
+    """Number of partitions that reject `acks=all` writes while the whole pod is down."""
     misplaced: int
-    """Partitions that break the rule after the plan too."""
+    """Number of partitions that still violate the rule after the plan."""
     partitions_moved: int
-    """Partitions whose replicas change."""
+    """Number of partitions whose replicas change."""
     replicas_moved: int
-    """Replicas that are copied."""
+    """Number of new replicas to copy."""
     bytes_moved: int | None
-    """Bytes that they copy; none if nothing is known of them."""
+    """Bytes to copy, or `None` if no size is known."""
     sizes_unknown: int
-    """Partitions that move and whose bytes are not known: the sum leaves them out."""
+    """Number of moved partitions of unknown size, which the byte total excludes."""
     preferred_leader_changes: int
-    """Partitions whose preferred leader changes."""
+    """Number of partitions whose preferred leader changes."""
     most_replicas_in_pod: int
-    """Replicas on the fullest broker of the pod, after the plan."""
+    """The highest replica count of any broker in the pod after the plan."""
     most_replicas_outside: int
-    """Replicas on the fullest other broker, after the plan."""
+    """The highest replica count of any broker outside the pod after the plan."""

@@ -12,9 +12,9 @@ from .common import (
 @with_rows
 @dataclass(frozen=True)
 class CopyTime(Answer):
-    """The time of copies."""
+    """The minimum time needed to copy replicas."""
 
     per_broker: Rows[BrokerTime]
-    """Each broker whose rate is bounded, ascending by broker, out before in."""
+    """The time for each throttled broker, sorted by id, outbound before inbound."""
     seconds: int | None
-    """The longest of them; 0 if nothing is bounded, none if one never ends."""
+    """The longest time of any broker in seconds: 0 without throttles, or `None` if a copy never finishes."""

@@ -18,18 +18,18 @@ from .enums import (
 @with_rows
 @dataclass(frozen=True)
 class Diff(Answer):
-    """What two assignments have in common, and what not."""
+    """The differences between two assignments."""
 
     summary: DiffSummary
-    """The counts."""
+    """Change counts across all partitions."""
     partitions: Rows[PartitionChange]
     """The partitions that differ, by topic and partition."""
     brokers: Rows[BrokerChange]
-    """What each broker carries, ascending by id."""
+    """The load on each broker before and after, sorted by id."""
     findings: Rows[Finding] = ()
-    """What keeps the second side from being reached; empty unless brokers were given."""
+    """Problems that prevent reaching the second assignment. Empty unless brokers are given."""
     notes: Rows[Note] = ()
-    """What the readers of the inputs had to say."""
+    """Notes about the input."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -41,14 +41,14 @@ class PartitionChange:
     partition: int
     """The partition's id."""
     change: ChangeKind
-    """What becomes of it."""
+    """The kind of change to a partition."""
     reason: str
-    """Why the partition is listed, in words."""
+    """A human-readable description of the change."""
     before: tuple[int, ...] | None = None
-    """Its replicas on the first side, if it is there."""
+    """The replicas in the first assignment, or `None` if it lacks the partition."""
     after: tuple[int, ...] | None = None
-    """Its replicas on the second side, if it is there."""
+    """The replicas in the second assignment, or `None` if it lacks the partition."""
     adds: tuple[int, ...] = ()
-    """The brokers that get a replica, in the order of the second side, if it is on both."""
+    """The brokers that gain a replica, in the new order. `None` unless both assignments have the partition."""
     removes: tuple[int, ...] = ()
-    """The brokers that lose one, in the order of the first side, if it is on both."""
+    """The brokers that lose a replica, in the old order. `None` unless both assignments have the partition."""

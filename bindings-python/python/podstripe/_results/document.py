@@ -57,42 +57,42 @@ class Document(Answer):
 
 @dataclass(frozen=True, slots=True)
 class PartitionCondition:
-    """A partition that is not as it should be."""
+    """A partition in an abnormal state."""
 
     topic: str
     """The topic."""
     partition: int
     """The partition's id."""
     conditions: tuple[Trouble, ...]
-    """What is the matter: the worst of its health, then whether it is being reassigned."""
+    """The states that apply: the worst health problem first, then any reassignment."""
 
 
 @with_rows
 @dataclass(frozen=True, slots=True)
 class LogDirs:
-    """What brokers say of their log directories. `dirs` names every directory that occurs in `failed` and `sizes`, and
-    `brokers` every broker that occurs in `dirs`."""
+    """The log directories reported by brokers, and the replicas in them. `dirs` names every directory that occurs in
+    `failed` and `sizes`, and `brokers` every broker that occurs in `dirs`."""
 
     brokers: tuple[int, ...]
-    """The brokers that answered, in the order of the source; one may have no replica."""
+    """The brokers that responded, in input order, including those without replicas."""
     dirs: Rows[LogDir]
-    """All directories, in the order of the source; one may have no replica."""
+    """All directories, in input order, including empty ones."""
     failed: Rows[FailedLogDir]
-    """The directories that could not be read, in the order of the source."""
+    """The directories that could not be read, in input order."""
     sizes: Rows[ReplicaSize]
-    """The replicas, in the order of the source."""
+    """The replicas, in input order."""
 
 
 @dataclass(frozen=True, slots=True)
 class BrokerSet:
-    """Brokers that belong together."""
+    """A Cruise Control broker set."""
 
     broker_set_id: str
     """The set's name, which may be blank."""
     broker_ids: tuple[int, ...]
-    """Its brokers."""
+    """The ids of the brokers in the set."""
     doc: str | None = None
-    """What it is for."""
+    """The set's description, or `None` if it has none."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -128,7 +128,7 @@ class FailedLogDir:
     log_dir: str
     """The directory."""
     error: str
-    """The class of the error, as the broker names it."""
+    """The error class reported by the broker."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,12 +140,12 @@ class ReplicaSize:
     partition: int
     """The partition's id."""
     broker: int
-    """The broker that has it."""
+    """The broker that hosts the replica."""
     log_dir: str
     """The directory."""
     size: int
-    """Bytes."""
+    """The size in bytes."""
     offset_lag: int
-    """How many messages it lies behind; -1 where the broker does not know."""
+    """The lag in offsets, or -1 if unknown."""
     is_future: bool
-    """Whether it is a copy being made for a move between directories."""
+    """Whether this is the target of a move between directories."""

@@ -12,12 +12,12 @@ from .common import (
 @with_rows
 @dataclass(frozen=True)
 class Election(Answer):
-    """What `kafka-leader-election --path-to-json-file` takes."""
+    """The input for `kafka-leader-election --path-to-json-file`."""
 
     partitions: Rows[Elected]
     """The partitions, by topic and partition."""
     notes: Rows[Note] = ()
-    """What to know."""
+    """Notes about the result."""
 
 
 @dataclass(frozen=True, slots=True)

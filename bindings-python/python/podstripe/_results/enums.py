@@ -74,13 +74,13 @@ ReadableFormat = Literal[
 """A format that `parse` reads."""
 
 Trouble = Literal["offline", "underMinIsr", "underReplicated", "reassigning", "leaderNotPreferred"]
-"""What can be the matter with a partition, the worst first."""
+"""An abnormal partition state, ordered from most to least severe."""
 
 GroupType = Literal["consumer", "share", "streams", "classic"]
-"""How a group coordinates."""
+"""The protocol that a group uses."""
 
 Algorithm = Literal["striped", "classic"]
-"""Which of Kafka's algorithms places."""
+"""A Kafka placement algorithm."""
 
 Spread = Literal["controller", "grouped"]
 """How partitions are passed to the placer: `"controller"` restarts it for each consecutive run, as Kafka does, and
@@ -107,7 +107,7 @@ WarningCode = Literal[
 """A stable code to match on. See docs/codes.md."""
 
 Verdict = Literal["fine", "findings"]
-"""Whether a check found something, in one word."""
+"""The overall result of a check."""
 
 FindingCode = Literal[
     "BROKER_CORDONED",
@@ -186,19 +186,19 @@ FindingCode = Literal[
 """A stable code to match on. See docs/codes.md."""
 
 Severity = Literal["info", "warning", "error"]
-"""How bad a finding is."""
+"""The severity of a finding."""
 
 RemedyCall = Literal["drain", "fill", "fix", "isolate", "change_replication_factor", "balance_leaders", "elect"]
 """A call that plans a fix."""
 
 ChangeKind = Literal["reordered", "directories", "moved", "added", "removed"]
-"""What becomes of a partition."""
+"""The kind of change to a partition."""
 
 PodState = Literal["now", "allFenced", "allShuttingDown"]
-"""The state of a pod's brokers that is looked at."""
+"""The assumed state of a pod's brokers."""
 
 Outcome = Literal["confined", "fails", "spills"]
-"""What becomes of new partitions."""
+"""The outcome of placing new partitions."""
 
 ErrorCode = Literal[
     "INVALID_REQUEST",
@@ -232,22 +232,22 @@ ErrorCode = Literal[
 """A stable code to match on. See docs/codes.md."""
 
 GroupRule = Literal["exact", "strict"]
-"""Which brokers may be down together."""
+"""The rule for grouping brokers into a restart step."""
 
 SetKind = Literal["pod", "rack", "brokers"]
-"""What the brokers that are asked about have in common."""
+"""How the failing brokers were selected."""
 
 PartitionHealth = Literal["inSync", "underReplicated", "underMinIsr", "offline"]
-"""How many replicas of a partition are in sync, in one word; the worst that applies."""
+"""The health of a partition: the worst state that applies."""
 
 Direction = Literal["out", "in"]
-"""Which way bytes go, seen from a broker."""
+"""The direction of replication traffic, relative to the broker."""
 
 StrayReason = Literal["unknown_topic", "unknown_partition", "not_a_replica", "topic_id_mismatch", "no_topic_id"]
-"""Why a log should not be there."""
+"""The reason that a log is stray."""
 
 MovedState = Literal["deleting", "stray_dir"]
-"""What became of a log that its broker renamed."""
+"""The state of a log that its broker renamed."""
 
 StartRule = Literal[
     "in_local_range",
@@ -257,7 +257,7 @@ StartRule = Literal[
     "truncate_to_leader_end",
     "retry_leader_does_not_know_yet",
 ]
-"""By which rule a follower came to its first offset."""
+"""The rule that determines a follower's start offset."""
 
 Fact = Literal[
     "brokers",
@@ -271,7 +271,7 @@ Fact = Literal[
     "logDirs",
     "groups",
 ]
-"""What a snapshot may lack."""
+"""A fact that may be missing from a snapshot."""
 
 WritableFormat = Literal[
     "brokers",

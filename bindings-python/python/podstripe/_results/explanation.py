@@ -17,53 +17,53 @@ from .enums import (
 @with_rows
 @dataclass(frozen=True)
 class Explanation(Answer):
-    """A placement with its reasons."""
+    """A placement with the reason for each replica."""
 
     seed: int
     """The seed of the random stream."""
     algorithm: Algorithm
-    """What placed."""
+    """The placement algorithm."""
     spread: Spread
-    """What was placed together."""
+    """How partitions were grouped for placement."""
     brokers: Rows[ExplainedBroker]
-    """The brokers, ascending by id."""
+    """The brokers, sorted by id."""
     topics: Rows[ExplainedTopic]
     """The topics, in the order of the request."""
     warnings: Rows[PlacementWarning] = ()
-    """What to know before the placement is used."""
+    """Warnings to review before using the placement."""
 
 
 @dataclass(frozen=True, slots=True)
 class ExplainedBroker:
-    """A broker, as the placement saw it."""
+    """A broker as seen by the placer."""
 
     id: int
     """The id."""
     rack: str | None
-    """Its rack."""
+    """The broker's rack, or `None` if it has none or the rack is unknown."""
     pod: str | None
-    """Its pod."""
+    """The broker's pod, or `None` if it has none."""
     fenced: bool
-    """Whether it is fenced."""
+    """Whether the broker is fenced."""
 
 
 @with_rows
 @dataclass(frozen=True, slots=True)
 class ExplainedTopic:
-    """A topic and the reasons of its placement."""
+    """A topic and the reasons for its placement."""
 
     name: str
     """The topic."""
     replication_factor: int | None = None
-    """Replicas of each partition."""
+    """The replication factor."""
     specs: Rows[ExplainedSpec] = ()
-    """The specs, ascending."""
+    """The runs of partitions that were placed together, in partition order."""
     partitions: Rows[ExplainedPartition] = ()
-    """The new partitions, ascending."""
+    """The new partitions, sorted by id."""
     resonance: Rows[Resonance] = ()
-    """How even other seeds would be: one for each set of eligible brokers, none if it was not asked for."""
+    """The balance across seeds for each set of eligible brokers. Empty unless requested."""
     error: dict[str, Any] | None = None
-    """Why it has no placement."""
+    """The placement error."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,13 +73,13 @@ class ExplainedSpec:
     start: int
     """The id of the first partition."""
     count: int
-    """How many partitions."""
+    """Number of partitions."""
     pod: str | None
-    """The pod they are confined to."""
+    """The pod that the partitions are confined to, or `None` for partitions without a rule."""
     eligible: tuple[int, ...]
-    """The brokers they may use, ascending."""
+    """The eligible brokers, sorted by id."""
     racks: int
-    """In how many racks these are."""
+    """Number of racks with eligible brokers."""
 
 
 @with_rows
@@ -90,9 +90,9 @@ class ExplainedPartition:
     partition: int
     """The id."""
     pod: str | None
-    """The pod it is confined to."""
+    """The pod that the partition is confined to, or `None` if no rule matches it."""
     spec: int
-    """The place of its spec among those of the topic."""
+    """The index of the partition's spec in the topic's `specs`."""
     replicas: Rows[ExplainedReplica]
     """The replicas, the preferred leader first."""
 
@@ -102,47 +102,47 @@ class Resonance:
     """How evenly other seeds would place the partitions of one set of brokers."""
 
     pod: str | None
-    """The pod whose rule the partitions match."""
+    """The pod that the partitions are confined to, or `None` for partitions without a rule."""
     brokers: int
-    """How many brokers the set has."""
+    """Number of brokers in the set."""
     partitions: int
-    """How many partitions of the topic are on it."""
+    """Number of the topic's partitions placed on the set."""
     can_lead: int
-    """How many of the brokers lead in one cycle: as many partitions as there are unfenced brokers."""
+    """Number of brokers that lead in one striping cycle, which has one partition per unfenced broker."""
     leaders: Distribution
-    """How many partitions a broker leads, over all brokers that can lead and all seeds."""
+    """Leaders per broker, across all seeds and all brokers that can lead."""
     replicas: Distribution
-    """How many replicas a broker has, over all brokers and seeds."""
+    """Replicas per broker, across all seeds and brokers."""
     seeds: Seeds
     """The seeds."""
     message: str
-    """The sentence."""
+    """A human-readable description."""
 
 
 @dataclass(frozen=True, slots=True)
 class ExplainedReplica:
-    """A replica, and why it is there."""
+    """A replica and the reason for its placement."""
 
     broker: int
     """The broker."""
     rack: str | None
-    """Its rack."""
+    """The broker's rack, or `None` if it has none or the rack is unknown."""
     why: str
-    """The sentence."""
+    """The reason that this broker was chosen."""
 
 
 @dataclass(frozen=True, slots=True)
 class Distribution:
-    """What brokers carry over many seeds."""
+    """The distribution of broker load across seeds."""
 
     min: int
-    """The least."""
+    """The minimum."""
     median: int
-    """The middle."""
+    """The median."""
     p95: int
-    """What 95 of 100 do not pass."""
+    """The 95th percentile."""
     max: int
-    """The most."""
+    """The maximum."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -150,9 +150,9 @@ class Seeds:
     """Consecutive seeds."""
 
     from_: int
-    """The first."""
+    """The first seed."""
     count: int
-    """How many."""
+    """Number of seeds."""
 
 
 FailedTopic = ExplainedTopic

@@ -11,29 +11,29 @@ from .enums import (
 
 @dataclass(frozen=True)
 class FollowerStart(Answer):
-    """Where it starts, and where it would if it were set otherwise."""
+    """A follower's start position with and without fetching from the last tiered offset."""
 
     chosen: Start
-    """As it is set."""
+    """The start position with the given configuration."""
     full_local: Start
-    """With the last tiered offset disabled."""
+    """The start position when fetching the full local log."""
     last_tiered: Start
-    """With it enabled."""
+    """The start position when fetching from the last tiered offset."""
     saved_bytes: int | None
-    """Bytes that enabling it saves; none while that is not known."""
+    """Bytes saved by fetching from the last tiered offset, or `None` if unknown."""
 
 
 @dataclass(frozen=True, slots=True)
 class Start:
-    """Where a follower starts."""
+    """The position from which a follower starts fetching."""
 
     start: int | None
-    """The offset; none while it has to try again."""
+    """The start offset, or `None` if the follower must retry."""
     via: StartRule
-    """How it came to it."""
+    """The rule that determines a follower's start offset."""
     aux_state: bool
     """Whether leader epochs and producer state are built from remote storage first."""
     bytes: int | None
-    """Bytes that it copies from there; none while it has to try again."""
+    """Bytes to copy, or `None` if the follower must retry."""
     estimated: bool = False
-    """Whether the bytes are a proportion of all local ones."""
+    """Whether the byte count is estimated from offsets because no segments were given."""

@@ -8,9 +8,9 @@ from .._answer import Answer
 
 @dataclass(frozen=True)
 class HashAnswer(Answer):
-    """A hash alone."""
+    """A topic hash or group hash."""
 
     hash: int
-    """The number that Kafka has."""
+    """The hash as Kafka stores it: a signed 64-bit integer."""
     hex: str
-    """The same in hexadecimal."""
+    """The hash as 16 hexadecimal digits."""

@@ -21,183 +21,184 @@ from .enums import (
 @with_rows
 @dataclass(frozen=True)
 class Impact(Answer):
-    """What a plan costs once it runs. Bytes that are not known are none, and left out of sums."""
+    """The cost of executing a plan. Unknown sizes are `None` and are excluded from totals."""
 
     verdict: Verdict
-    """Fine if nothing but info was found."""
+    """The overall result: fine if there are no warnings or errors."""
     counts: Counts
-    """How many findings there are of each severity."""
+    """The number of findings of each severity."""
     findings: Rows[Finding]
-    """Rules that count nowhere, and what keeps partitions from finishing."""
+    """Ignored rules, and problems that block reassignments."""
     unfinished: int
-    """Partitions whose reassignment does not finish."""
+    """Number of partitions whose reassignment cannot finish. The findings give the reasons."""
     moves: Moves
-    """What moves."""
+    """The replica movements in a plan."""
     leaders: LeaderChanges
-    """Leaders that change."""
+    """The leader changes that a plan causes."""
     bytes: CopiedBytes
-    """What new replicas copy."""
+    """The data copied to new replicas."""
     time: PlanTime | None
-    """How long that takes at the least; none without a throttle."""
+    """The minimum copy time, or `None` without a throttle."""
     hashes: Rows[HashChange]
     """The topics whose hash changes, by name."""
     groups: Rows[GroupImpact]
     """The groups, in the order given."""
     exposure: ExposureChange | None
-    """What a set of brokers can hurt; none if no set is given and there are no rules."""
+    """The blast radius before and after the plan, or `None` if neither a broker set nor rules are given."""
     canary: CanaryChange | None
-    """How the rules are kept; none without rules."""
+    """Compliance with the isolation rules, or `None` without rules."""
     directories: DirectoryCost | None
-    """What these moves cost together; none if there are none."""
+    """The total cost of moves between log directories, or `None` if there are none."""
     directory_moves: Rows[DirectoryMove]
     """Replicas that move between log directories of their broker."""
     disk: DiskChange
-    """What happens to disks."""
+    """The change in disk usage."""
     strays_left: Rows[StrayLeft]
-    """Replicas that stay on disks though the plan removes them."""
+    """Replicas that remain on disk although the plan removes them."""
     not_checked: Rows[NotChecked] = ()
-    """What could not be computed."""
+    """Checks that were skipped because of missing input."""
     notes: Rows[Note] = ()
-    """What the readers of the inputs had to say."""
+    """Notes about the input."""
 
 
 @with_rows
 @dataclass(frozen=True, slots=True)
 class Moves:
-    """What moves."""
+    """The replica movements in a plan."""
 
     replica_adds: int
-    """Replicas that are added."""
+    """Number of new replicas to copy."""
     replica_removes: int
-    """Replicas that are removed. Nothing is until a partition's reassignment finishes."""
+    """Number of replicas removed. Removal happens when a partition's reassignment finishes."""
     replica_continues: int
-    """Replicas that a reassignment in flight is copying already, and the plan does not stop."""
+    """Number of replicas already being copied by a reassignment in progress that the plan keeps."""
     order_only: int
-    """Partitions whose replicas only change places."""
+    """Number of partitions whose replicas are only reordered."""
     rack_multiset_changed: int
-    """Partitions whose racks, counted with repetitions, change."""
+    """Number of partitions whose replica count per rack changes."""
     partitions_with_adds: int
-    """Partitions with a replica added."""
+    """Number of partitions that gain a replica."""
     new_rack_adds: int
-    """Replicas that are added in a rack where the partition had none."""
+    """Number of replicas added in a rack that is new to their partition."""
     detail: Rows[ReplicaCopy]
     """Every replica that is added."""
 
 
 @dataclass(frozen=True, slots=True)
 class LeaderChanges:
-    """Leaders that change."""
+    """The leader changes that a plan causes."""
 
     preferred_changed: int
-    """Partitions whose first replica changes: the leader follows only when a preferred election runs."""
+    """Number of partitions whose preferred leader changes. Leadership moves only after a preferred election."""
     forced_changes: int
-    """Partitions whose leader loses its replica, so that an election is certain."""
+    """Number of partitions whose leader is removed, which forces an election."""
     group_coordinators: int
-    """Those of them that are of `__consumer_offsets`: so many group coordinators move."""
+    """Number of forced leader changes in `__consumer_offsets`. Each moves a group coordinator."""
     transaction_coordinators: int
-    """Those of `__transaction_state`: so many transaction coordinators move."""
+    """Number of forced leader changes in `__transaction_state`. Each moves a transaction coordinator."""
     share_coordinators: int
-    """Those of `__share_group_state`: so many share coordinators move."""
+    """Number of forced leader changes in `__share_group_state`. Each moves a share coordinator."""
 
 
 @with_rows
 @dataclass(frozen=True, slots=True)
 class CopiedBytes:
-    """What new replicas copy: sums of what is known, and lists of what is not."""
+    """The data copied to new replicas. Totals cover known sizes only."""
 
     full_local: int | None
-    """Bytes as Kafka has always copied; none if nothing is known."""
+    """Bytes to copy when fetching the full local log, or `None` if unknown."""
     last_tiered: int | None
-    """Bytes from the last tiered offset on; none if nothing is known."""
+    """Bytes to copy when fetching from the last tiered offset, or `None` if the size or offset is unknown."""
     saved: int | None
-    """The difference; none unless both are known of the same replicas."""
+    """Bytes saved by fetching from the last tiered offset, or `None` unless both totals cover the same replicas."""
     retry_first: Rows[ReplicaAt]
-    """Replicas that from the last tiered offset on wait until their leader knows what is tiered."""
+    """Replicas that cannot fetch from the last tiered offset until their leader knows it."""
     thin_replicas: Rows[ThinReplica]
-    """Replicas that hold less than their leader."""
+    """Replicas that start without their leader's older local data."""
     thin_preferred_leaders: int
-    """How many of them are to be preferred leaders."""
+    """Number of thin replicas that become preferred leaders."""
     unknown: Rows[PartitionAt] = ()
-    """Partitions of which a replica is copied or goes away, and whose bytes are not known."""
+    """Partitions of unknown size that gain or lose a replica."""
 
 
 @with_rows
 @dataclass(frozen=True, slots=True)
 class PlanTime:
-    """How long a plan's copying takes at the least."""
+    """The minimum time needed to copy replicas."""
 
     per_broker: Rows[BrokerTime]
-    """Each broker that sends or receives, ascending by broker, out before in."""
+    """The time for each throttled broker, sorted by id, outbound before inbound."""
     seconds: int | None
-    """The longest of them; none if one never ends."""
+    """The longest time of any broker in seconds, or `None` if a copy never finishes."""
 
 
 @dataclass(frozen=True, slots=True)
 class HashChange:
-    """A topic whose hash (KIP-1101) differs before, during or after the plan. No hashes if its id is not known."""
+    """A topic whose hash (KIP-1101) changes during or after a plan."""
 
     topic: str
     """The topic."""
     before: int | None
-    """Before the plan starts."""
+    """The hash before the plan, or `None` if the topic id is unknown."""
     during: int | None
-    """While old and new replicas count together."""
+    """The hash while old and new replicas coexist, or `None` if the topic id is unknown."""
     after: int | None
-    """When it has finished."""
+    """The hash after the plan, or `None` if the topic id is unknown."""
 
 
 @dataclass(frozen=True, slots=True)
 class GroupImpact:
-    """Whether a plan wakes a group."""
+    """Whether a plan triggers a group rebalance."""
 
     group: str
     """The group's id."""
     type: GroupType
-    """How it coordinates."""
+    """The group type."""
     on_start: bool
-    """Whether it notices the start."""
+    """Whether the group sees a metadata change when the reassignment starts."""
     on_finish: bool
-    """Whether it notices the finish."""
+    """Whether the group sees a metadata change when the reassignment finishes."""
     net: bool
-    """Whether there is a difference in the end."""
+    """Whether the group's final metadata differs from its initial metadata."""
     min_bumps: int | None = None
-    """The fewest bumps of its epoch; a classic group has none."""
+    """Minimum number of group epoch bumps, or `None` for a classic group."""
     max_bumps: int | None = None
-    """The most."""
+    """Maximum number of group epoch bumps, or `None` for a classic group."""
     other_bumps: int | None = None
-    """The most bumps by changes beside the plan, if there are any."""
+    """Maximum number of epoch bumps from changes outside the plan. `None` without such changes or for a classic
+    group."""
     missing_topics: tuple[str, ...] = ()
-    """Its topics that the cluster does not have, by name."""
+    """Subscribed topics that do not exist, sorted by name."""
 
 
 @dataclass(frozen=True, slots=True)
 class ExposureChange:
-    """What a set of brokers can hurt, before the plan and after it."""
+    """The blast radius of a broker set before and after a plan."""
 
     brokers: tuple[int, ...]
-    """The set, ascending."""
+    """The brokers, sorted by id."""
     before: BrokersReach
-    """Before."""
+    """The blast radius before the plan."""
     after: BrokersReach
-    """After."""
+    """The blast radius after the plan."""
 
 
 @dataclass(frozen=True, slots=True)
 class CanaryChange:
-    """How the rules are kept before the plan and after it."""
+    """Compliance with the isolation rules before and after a plan."""
 
     before: CanaryCheck
-    """Before."""
+    """Compliance before the plan."""
     after: CanaryCheck
-    """After."""
+    """Compliance after the plan."""
     podless_brokers: tuple[int, ...] = ()
-    """Brokers without a pod, ascending."""
+    """Brokers without a pod, sorted by id."""
 
 
 @dataclass(frozen=True, slots=True)
 class DirectoryMove:
-    """A replica that changes its log directory. Neither leaders nor consumer groups notice; the copy has a throttle of
-    its own, `--replica-alter-log-dirs-throttle`."""
+    """A replica move between log directories, throttled by `--replica-alter-log-dirs-throttle`. It does not affect
+    leaders or consumer groups."""
 
     topic: str
     """The topic."""
@@ -206,43 +207,43 @@ class DirectoryMove:
     broker: int
     """The broker."""
     from_dir: str
-    """The directory it is in."""
+    """The source directory."""
     to_dir: str
-    """The directory it is to be in."""
+    """The destination directory."""
     bytes: int | None
-    """Bytes to copy; none if the size is not known."""
+    """Bytes to copy, or `None` if a size is unknown."""
 
 
 @with_rows
 @dataclass(frozen=True, slots=True)
 class DirectoryCost:
-    """What moves between the directories of a broker cost together."""
+    """The total cost of moves between log directories."""
 
     peaks: Rows[DirectoryPeak]
-    """The directories that get replicas, by broker and name."""
+    """The destination directories, sorted by broker and name."""
     seconds: int | None
-    """How long copying takes at the least: brokers copy side by side. None without a throttle, or if a size is not
-    known."""
+    """The minimum time in seconds, with brokers copying in parallel. `None` without a throttle or if a size is
+    unknown."""
 
 
 @with_rows
 @dataclass(frozen=True, slots=True)
 class DiskChange:
-    """Bytes by broker, as far as they are known: brokers of which nothing is known are left out."""
+    """The change in disk usage by broker. Brokers with no known sizes are omitted."""
 
     peak_extra_by_broker: dict[int, int]
-    """What arrives before anything goes away."""
+    """Bytes added to each broker before any replica is removed."""
     freed_by_broker: dict[int, int]
-    """What is freed."""
+    """Bytes freed on each broker."""
     left_as_stray_by_broker: dict[int, int]
-    """What stays behind as stray."""
+    """Bytes left in stray logs on each broker."""
     over: Rows[DiskOver] = ()
-    """The brokers to which more comes than they have free."""
+    """Brokers without enough free space."""
 
 
 @dataclass(frozen=True, slots=True)
 class StrayLeft:
-    """A replica that stays on a disk though the plan removes it."""
+    """A removed replica that remains on disk because its broker is offline."""
 
     topic: str
     """The topic."""
@@ -251,7 +252,7 @@ class StrayLeft:
     broker: int
     """The broker."""
     size: int | None
-    """Its bytes, if they are known."""
+    """The size in bytes, or `None` if unknown."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -263,13 +264,13 @@ class ReplicaCopy:
     partition: int
     """The partition's id."""
     to: int
-    """The broker that gets it."""
+    """The destination broker."""
     new_rack: bool
-    """Whether no current replica is in that broker's rack."""
+    """Whether the destination rack has no current replica of the partition."""
     bytes_full_local: int | None
-    """Bytes as Kafka has always copied; none if the size is unknown."""
+    """Bytes to copy when fetching the full local log, or `None` if unknown."""
     bytes_last_tiered: int | None
-    """Bytes from the last tiered offset on; none if the size, or what is tiered, is unknown."""
+    """Bytes to copy when fetching from the last tiered offset, or `None` if the size or offset is unknown."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -295,80 +296,79 @@ class ThinReplica:
     broker: int
     """The broker."""
     preferred_leader: bool
-    """Whether it is to be the preferred leader."""
+    """Whether the replica becomes the preferred leader."""
     local_from: int
-    """The first offset on its disk."""
+    """The replica's first local offset."""
 
 
 @dataclass(frozen=True, slots=True)
 class BrokersReach:
-    """How many of all partitions a set of brokers can hurt. All replicas count as in sync: nobody knows who will be
-    when the plan ends."""
+    """The blast radius of a broker set. All replicas are assumed to be in sync, because the future ISR is unknown."""
 
     partitions: int
-    """All partitions."""
+    """Total number of partitions."""
     any_replica: int
-    """Those with a replica in the set."""
+    """Number of partitions with a replica in the broker set."""
     leader: int
-    """Those that it leads."""
+    """Number of partitions led by the broker set."""
     all_replicas: int
-    """Those with all replicas in it."""
+    """Number of partitions with all replicas in the broker set."""
     below_min_isr: int
-    """Those that it takes below the minimum in sync."""
+    """Number of partitions that fall below min ISR if the broker set fails."""
     bytes: BytesReach | None = None
-    """The same in bytes; none if no size is known."""
+    """The blast radius in bytes, or `None` if no size is known."""
 
 
 @with_rows
 @dataclass(frozen=True, slots=True)
 class CanaryCheck:
-    """How the rules are kept."""
+    """Compliance with the isolation rules."""
 
     canary_partitions: int
-    """Partitions that a rule confines to a pod."""
+    """Number of partitions that a rule confines to a pod."""
     canary_outside: Rows[PartitionAt]
-    """Those of them with a replica outside their pod."""
+    """Confined partitions with a replica outside their pod."""
     ordinary_inside: Rows[PartitionAt]
-    """The others with a replica inside a pod that has a rule."""
+    """Ordinary partitions with a replica in an isolated pod."""
 
 
 @dataclass(frozen=True, slots=True)
 class DirectoryPeak:
-    """What comes to one log directory before anything goes away from the others."""
+    """The data added to a log directory before any source log is removed."""
 
     broker: int
     """The broker."""
     log_dir: str
     """The directory."""
     extra: int | None
-    """Bytes; none if a size is not known."""
+    """Bytes added, or `None` if a size is unknown."""
 
 
 @dataclass(frozen=True, slots=True)
 class DiskOver:
-    """A broker to which more bytes come than it has free."""
+    """A broker without enough free space for its incoming replicas."""
 
     broker: int
     """The broker."""
     extra: int
-    """Bytes that come."""
+    """Incoming data in bytes."""
     usable: int
-    """Bytes that are free."""
+    """Free space in bytes."""
 
 
 @dataclass(frozen=True, slots=True)
 class BytesReach:
-    """Bytes on leaders' disks, of the partitions whose size is known."""
+    """The blast radius in bytes on the leaders' disks, for partitions of known size."""
 
     known: int
-    """How many partitions it is of."""
+    """Number of partitions of known size."""
     total: int
-    """Of all of them."""
+    """Bytes in all partitions of known size."""
     any_replica: int
-    """Of those with a replica in the set."""
+    """Bytes in partitions with a replica in the broker set."""
     leader: int
-    """Of those that it leads."""
+    """Bytes in partitions led by the broker set."""
     all_replicas: int
-    """Of those with all replicas in it."""
+    """Bytes in partitions with all replicas in the broker set."""
     below_min_isr: int
-    """Of those that it takes below the minimum in sync."""
+    """Bytes in partitions that fall below min ISR if the broker set fails."""

@@ -13,25 +13,25 @@ from .common import (
 @with_rows
 @dataclass(frozen=True)
 class KeyGrowth(Answer):
-    """What growth of a topic does to keys."""
+    """The effect of adding partitions on the mapping of keys to partitions."""
 
     without_rule: SetGrowth
-    """If the producers know of no canary."""
+    """The effect without a canary rule."""
     canary: SetGrowth
-    """For canary traffic."""
+    """The effect on canary traffic."""
     other: SetGrowth
-    """For all other traffic."""
+    """The effect on non-canary traffic."""
     notes: Rows[Note] = ()
-    """Where the rule does not cut the topic."""
+    """Notes about partition counts at which the rule does not split the topic."""
 
 
 @dataclass(frozen=True, slots=True)
 class SetGrowth:
-    """What growth does to the keys of one kind of traffic."""
+    """The effect of adding partitions on the keys of one kind of traffic."""
 
     before: int
-    """How many partitions the traffic uses before."""
+    """Number of partitions used before the topic grows."""
     after: int
-    """How many it uses after."""
+    """Number of partitions used after the topic grows."""
     moved: Share
-    """The keys that change their partition, in the lowest terms: 1 of 2 for every second key."""
+    """Share of keys that change partition, as a reduced fraction."""

@@ -13,15 +13,15 @@ from .common import (
 @with_rows
 @dataclass(frozen=True)
 class KeyPartitions(Answer):
-    """Where records go, and where they would go without the canary rule."""
+    """The partition of each record, with and without the canary rule."""
 
     used: Share
-    """The partitions that the traffic uses, of all that the topic has."""
+    """The share of the topic's partitions that the traffic uses."""
     partitions: tuple[int | None, ...]
-    """The partition of each record. `None` for one without a key if the random number that picks it is not given."""
+    """The partition of each record, or `None` for a record without a key if no random number is left."""
     without_rule: tuple[int | None, ...]
-    """The partition of each key if the producer knew of no canary. `None` for a record without a key."""
+    """The partition of each record without the canary rule, or `None` for a record without a key."""
     notes: Rows[Note] = ()
-    """Whether all clients share the topic."""
+    """Notes on whether canary traffic and other traffic share partitions."""
     moved: Share = NOT_SET
-    """The share of all keys that change partition when a producer with this hash adopts the partitioner."""
+    """The share of all keys that change partition when a producer with the same hash adopts the partitioner."""

@@ -14,11 +14,11 @@ from .common import (
 @with_rows
 @dataclass(frozen=True)
 class Metadata(Answer):
-    """What `kcat -L -J` shows of a cluster."""
+    """Cluster metadata from `kcat -L -J`."""
 
     brokers: Rows[Broker]
-    """The brokers, of unknown rack."""
+    """The brokers. Their racks are unknown."""
     topics: Rows[TopicState]
-    """The topics, in the text's order, each with its partitions' leaders, replicas and ISR."""
+    """The topics, in input order, each with its partitions' leaders, replicas and ISR."""
     notes: Rows[Note] = ()
-    """What to know about the reading."""
+    """Notes about the input."""

@@ -22,90 +22,91 @@ from .enums import (
 @with_rows
 @dataclass(frozen=True)
 class Preflight(Answer):
-    """All that is known beforehand."""
+    """The result of a preflight check."""
 
     verdict: Verdict
-    """Fine if nothing but info was found."""
+    """The overall result: fine if there are no warnings or errors."""
     counts: Counts
-    """How many findings there are of each severity."""
+    """The number of findings of each severity."""
     findings: Rows[Finding]
-    """What will go wrong."""
+    """The predicted problems."""
     pods: Rows[PodReadiness]
-    """The pods by name; last, the brokers without one."""
+    """The pods, sorted by name, with podless brokers last."""
     replication_factors: Rows[FactorFit]
-    """Each replication factor on the brokers that partitions without a rule may use, and on those of each rule."""
+    """Whether each set of eligible brokers supports each replication factor."""
     scenarios: Rows[Scenario]
-    """What becomes of each pod with a rule."""
+    """The outcome of topic creation for each isolated pod: now, when fenced, and when shutting down."""
     exposure: Rows[TopicExposure]
     """How much of each topic is isolated, by name."""
     load: Rows[PodLoad]
-    """What the topics put on brokers: first that of the partitions without a rule, then each rule's."""
+    """The expected load: first for partitions without a rule, then for each rule."""
     even: Even | None = None
-    """What would make the load even: for one interval as the only rule, topics, and brokers on both sides."""
+    """The settings that would balance load. `None` unless a single interval is the only rule, topics are given, and
+    there are brokers inside and outside the pod."""
     what_if: Rows[WhatIf] = ()
-    """Other intervals and pod sizes, over the topics that were given; empty unless asked for."""
+    """Alternative intervals and pod sizes for the given topics. Empty unless requested."""
     not_checked: Rows[NotChecked] = ()
-    """What could not be checked."""
+    """Checks that were skipped because of missing input."""
     notes: Rows[Note] = ()
-    """What the readers of the inputs had to say."""
+    """Notes about the input."""
 
 
 @dataclass(frozen=True, slots=True)
 class PodReadiness:
-    """A pod, or the brokers without one."""
+    """Broker counts for a pod, or for the brokers without one."""
 
     pod: str | None
-    """The name; none for the brokers without a pod."""
+    """The pod, or `None` for brokers without one."""
     has_rule: bool
-    """Whether a rule names it."""
+    """Whether the pod has a rule."""
     brokers: int
-    """Registered brokers."""
+    """Number of registered brokers."""
     usable: int
-    """Those that take new replicas: neither shutting down nor cordoned."""
+    """Number of brokers that accept new replicas: neither shutting down nor cordoned."""
     unfenced: int
-    """Those of them that may lead."""
+    """Number of usable brokers that are unfenced and can lead."""
     racks: int
-    """The racks of the usable ones; no rack is one more."""
+    """Number of racks with usable brokers. Brokers without a rack count as one rack."""
     share_of_brokers: Share
-    """The brokers of all brokers."""
+    """The pod's share of all brokers."""
 
 
 @dataclass(frozen=True, slots=True)
 class FactorFit:
-    """Whether partitions with a replication factor fit where a rule sends them."""
+    """Whether a set of eligible brokers supports a replication factor."""
 
     replication_factor: int
     """The replication factor."""
     pod: str | None
-    """The pod of the rule; none for partitions without a rule."""
+    """The pod that the partitions are confined to, or `None` for partitions without a rule."""
     eligible: int
-    """Brokers that may take a replica."""
+    """Number of eligible brokers."""
     unfenced: int
-    """Those of them that may lead."""
+    """Number of eligible brokers that are unfenced and can lead."""
     racks: int
-    """Their racks; no rack is one more."""
+    """Number of racks with eligible brokers. Brokers without a rack count as one rack."""
     fits: bool
-    """Whether a partition can be placed there."""
+    """Whether a partition can be placed on the eligible brokers."""
     spare: int | None
-    """Brokers that can be away before a partition cannot be placed there; none if it cannot even now."""
+    """Number of brokers that can be lost without making placement fail, or `None` if it already fails."""
     fails_from_partitions: int | None
-    """Topics of so many partitions or more cannot be created because of it; none if all can."""
+    """The smallest partition count at which topic creation fails, or `None` if it never fails."""
 
 
 @dataclass(frozen=True, slots=True)
 class Scenario:
-    """What becomes of new partitions if a pod's brokers are in some state."""
+    """The outcome of placing new partitions for one state of a pod's brokers."""
 
     pod: str
     """The pod."""
     state: PodState
-    """The state of its brokers."""
+    """The assumed state of a pod's brokers."""
     outcome: Outcome
-    """What becomes of the partitions that the pod's rule matches, or of all."""
+    """The outcome for the partitions that the pod's rule matches, or for all partitions."""
     fails_from_partitions: int | None
-    """Topics of so many partitions or more cannot be created; none if all can."""
+    """The smallest partition count at which topic creation fails, or `None` if it never fails."""
     message: str
-    """The sentence."""
+    """A human-readable description."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -115,61 +116,63 @@ class TopicExposure:
     topic: str
     """The topic."""
     partitions: int
-    """Its partitions."""
+    """Number of partitions in the topic."""
     isolated: Share
-    """Those that a rule matches, of all."""
+    """Share of the topic's partitions that a rule matches."""
     intended: Share | None
-    """One of so many, where one interval is the only rule."""
+    """The share that the interval implies, or `None` unless a single interval is the only rule."""
     internal: bool
-    """Whether it is a topic of Kafka's own."""
+    """Whether the topic is internal."""
 
 
 @dataclass(frozen=True, slots=True)
 class PodLoad:
-    """What the brokers carry that some partitions may use."""
+    """The expected load on a set of eligible brokers."""
 
     pod: str | None
-    """The pod of the rule; none for partitions without a rule."""
+    """The pod that the partitions are confined to, or `None` for partitions without a rule."""
     brokers: int
-    """The brokers that share the load."""
+    """Number of brokers that share the load."""
     partitions: int
-    """The topics' partitions that go there."""
+    """Number of partitions placed on these brokers."""
     replicas: int
-    """Their replicas."""
+    """Number of replicas placed on these brokers."""
     replicas_per_broker: Range
-    """The whole numbers that an even share of the replicas lies between."""
+    """The mean number of replicas per broker, rounded down and up."""
 
 
 @with_rows
 @dataclass(frozen=True, slots=True)
 class Even:
-    """What would make the loads even."""
+    """The interval or pod size that would balance load inside and outside the pod."""
 
     intervals: Rows[IntervalLoad]
-    """The interval there is, and those around the best."""
+    """The load at the current interval and at intervals near the best one."""
     best_interval: int | None
-    """The least interval at which a broker of the pod carries no more than another one."""
+    """The smallest interval at which load per broker is no higher in the pod than outside, or `None` if none is
+    found."""
     best_pod_size: int | None
-    """The least pod, of brokers of this cluster, of which the same holds at the interval there is."""
+    """The smallest pod size at which load per broker is no higher in the pod than outside, for the current interval and
+    cluster size. `None` if there is none."""
 
 
 @dataclass(frozen=True, slots=True)
 class Range:
-    """The least and the most."""
+    """An inclusive range."""
 
     min: int
-    """The least."""
+    """The minimum."""
     max: int
-    """The most."""
+    """The maximum."""
 
 
 @dataclass(frozen=True, slots=True)
 class IntervalLoad:
-    """Loads on both sides at one interval."""
+    """The load inside and outside the pod for one interval."""
 
     interval: int
-    """The interval."""
+    """The canary interval: every Nth partition is a canary."""
     isolated_replicas_per_broker: Share
-    """Canary replicas over the pod's brokers."""
+    """The ratio of canary replicas to brokers in the pod."""
     other_replicas_per_broker: Share
-    """The others over the other brokers."""
+    """The ratio of ordinary replicas to brokers outside the pod."""

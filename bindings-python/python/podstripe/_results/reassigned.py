@@ -24,36 +24,36 @@ class Reassigned(WithPlan, Answer):
     """A plan with the fewest moves."""
 
     verdict: Verdict
-    """Fine if nothing but info was found."""
+    """The overall result: fine if there are no warnings or errors."""
     counts: Counts
-    """How many findings there are of each severity."""
+    """The number of findings of each severity."""
     findings: Rows[Finding]
-    """What cannot be reached, and what was left alone."""
+    """Findings about unreachable goals and skipped partitions."""
     plan: Plan
     """The partitions that change, by topic and partition."""
     rollback: Plan
-    """The same partitions as they are."""
+    """The plan that restores the current assignment of these partitions."""
     summary: DiffSummary
-    """What changes, counted over the partitions of the plan."""
+    """Change counts for the partitions in the plan."""
     brokers: Rows[BrokerChange]
-    """What each broker carries of all topics, before and after."""
+    """The load on each broker across all topics, before and after the plan."""
     remaining: int
-    """Partitions that a limit left for another plan."""
+    """Number of partitions deferred to a later plan because of a limit."""
     unreachable: Rows[Unreachable] = ()
-    """What cannot be reached."""
+    """Partitions with too few eligible brokers to reach the goal."""
     notes: Rows[Note] = ()
-    """What the readers of the inputs had to say."""
+    """Notes about the input."""
 
 
 @dataclass(frozen=True, slots=True)
 class Unreachable:
-    """Partitions that cannot reach the goal."""
+    """Partitions with too few eligible brokers to reach the goal."""
 
     pod: str | None
-    """The pod that a rule confines them to; none for partitions without a rule."""
+    """The pod that the partitions are confined to, or `None` for partitions without a rule."""
     replication_factor: int
-    """How many replicas they need."""
+    """The required replication factor."""
     brokers: int
-    """The brokers that could take them."""
+    """Number of eligible brokers."""
     partitions: int
-    """How many partitions there are."""
+    """Number of affected partitions."""

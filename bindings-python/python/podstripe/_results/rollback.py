@@ -14,9 +14,9 @@ from .common import (
 @with_rows
 @dataclass(frozen=True)
 class Rollback(WithPlan, Answer):
-    """The partitions of a plan as they are now."""
+    """The rollback of a plan."""
 
     plan: Plan
-    """The plan that restores them, with their log directories if these are known."""
+    """The plan that restores the current assignment, including log directories if known."""
     notes: Rows[Note] = ()
-    """What to know before it is used."""
+    """Notes about the result."""

@@ -21,24 +21,24 @@ from .enums import (
 @with_rows
 @dataclass(frozen=True)
 class Rollout(Answer):
-    """The order of a deployment."""
+    """The restart order for a deployment."""
 
     waiting: Rows[WaitingBroker]
-    """Brokers that must wait, ascending."""
+    """Brokers that cannot be restarted yet, sorted by id."""
     steps: Rows[RolloutStep]
-    """The steps, in their order."""
+    """The steps, in order."""
     down: tuple[int, ...]
-    """Brokers that are fenced already, ascending: restarting them changes nothing for any partition."""
+    """Brokers that are already fenced, sorted by id. Restarting them affects no partition."""
     rule: GroupRule
-    """Which brokers may be down together."""
+    """The rule for grouping brokers into a restart step."""
     margin: int
-    """How many more than the minimum stay in sync."""
+    """Number of replicas above min ISR that must stay in sync."""
     not_checked: Rows[NotChecked] = ()
-    """What could not be checked."""
+    """Checks that were skipped because of missing input."""
     notes: Rows[Note] = ()
-    """What the readers of the inputs had to say."""
+    """Notes about the input."""
     verdict: Verdict = NOT_SET
-    """Fine if there are no warnings or errors."""
+    """The overall result: fine if there are no warnings or errors."""
     counts: Counts = field(default=NOT_SET, hash=False)
     """The number of findings of each severity."""
     findings: Rows[Finding] = NOT_SET
@@ -48,15 +48,15 @@ class Rollout(Answer):
 @with_rows
 @dataclass(frozen=True, slots=True)
 class WaitingBroker:
-    """A broker that cannot be restarted as the cluster is."""
+    """A broker that cannot be restarted yet."""
 
     broker: int
     """The broker."""
     count: int
-    """How many partitions its restart would take below their minimum in sync. Zero if it waits for the quorum or the
+    """Number of partitions that a restart would take below min ISR. Zero if the broker waits for the quorum or the
     canary pod."""
     partitions: Rows[PartitionAt]
-    """The first of them, by topic and partition."""
+    """The first few affected partitions, sorted by topic and partition."""
 
 
 @with_rows
@@ -65,27 +65,27 @@ class RolloutStep:
     """Brokers that can be restarted together."""
 
     pod: str | None
-    """The pod; none for brokers without one."""
+    """The pod, or `None` for brokers without one."""
     brokers: tuple[int, ...]
-    """The brokers, ascending."""
+    """The brokers, sorted by id."""
     hosted: Share
-    """Partitions with a replica on them."""
+    """Share of partitions with a replica on these brokers."""
     led: Share
-    """Partitions that they lead: so many leaders move, and move back."""
+    """Share of partitions led by these brokers. Their leadership moves away and back."""
     confined: int
-    """Partitions with a replica on them that a rule confines to their pod."""
+    """Number of partitions on these brokers that a rule confines to the pod."""
     at_min_isr: int
-    """Partitions that have no replica to spare while they are down: one more failure stops their writes."""
+    """Number of partitions at min ISR during this step. One more failure blocks their writes."""
     group_coordinators: int
-    """Group coordinators that run on them."""
+    """Number of group coordinators on these brokers."""
     transaction_coordinators: int
-    """Transaction coordinators that run on them."""
+    """Number of transaction coordinators on these brokers."""
     share_coordinators: int
-    """Share coordinators that run on them."""
+    """Number of share coordinators on these brokers."""
     cannot_create: Rows[BlockedCreation]
-    """What cannot be created while they shut down."""
+    """Partitions that cannot be created during this step because too few brokers remain."""
     ends_wave: bool
-    """Whether it ends a wave: a good moment to look at the new build before it goes on."""
+    """Whether this is the last step of a pod, and so a good time to check the new build."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -93,8 +93,8 @@ class BlockedCreation:
     """Partitions that cannot be created while the brokers of a step shut down."""
 
     pod: str | None
-    """The pod that a rule confines them to; none for partitions without a rule."""
+    """The pod that the partitions are confined to, or `None` for partitions without a rule."""
     replication_factor: int
-    """The highest replication factor that is in use there, and does not fit then."""
+    """The highest replication factor in use that the remaining brokers cannot support."""
     brokers: int
-    """The brokers that are left for them."""
+    """Number of remaining eligible brokers."""

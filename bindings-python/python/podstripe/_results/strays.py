@@ -16,25 +16,25 @@ from .enums import (
 @with_rows
 @dataclass(frozen=True)
 class Strays(Answer):
-    """The logs that brokers hold and the metadata does not have. Logs are listed by broker, directory, topic,
-    partition, current before future."""
+    """Logs on disk that are absent from the metadata. Logs are sorted by broker, directory, topic and partition, with
+    current logs before future logs."""
 
     strays: Rows[FoundLog]
-    """Logs that should not be there."""
+    """The stray logs."""
     already_moved: Rows[FoundLog]
-    """Logs that the broker renamed already: still on disk, and not counted among the strays' bytes."""
+    """Logs that the broker has already renamed. They remain on disk but do not count as stray bytes."""
     unknown: Rows[FoundLog]
-    """Logs of which the metadata says nothing, as its topics are not all."""
+    """Logs that cannot be classified because the topic metadata is incomplete."""
     unscanned: Rows[UnscannedDir]
     """Directories that could not be read."""
     missing: Rows[MissingReplica]
-    """Replicas without a log, on brokers all of whose directories were read; none if the topics are not all."""
+    """Replicas without a log, on fully scanned brokers. Empty if the topic metadata is incomplete."""
     stray_bytes: int
-    """The bytes of all strays."""
+    """Total size of stray logs in bytes."""
     stray_bytes_by_broker: dict[int, int]
-    """The bytes of the strays of each broker that has some."""
+    """Size of stray logs in bytes, for each broker that has any."""
     notes: Rows[Note] = ()
-    """What the readers of the inputs had to say."""
+    """Notes about the input."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,19 +44,19 @@ class FoundLog:
     broker: int
     """The broker."""
     log_dir: str
-    """The log directory that it lies in."""
+    """The log directory."""
     topic: str
-    """The topic that it is called after."""
+    """The topic in the log's name."""
     partition: int
     """The partition's id."""
     future: bool
-    """Whether it is a copy being made for a move between directories."""
+    """Whether this is a future log, created by a move between directories."""
     size: int
-    """Bytes."""
+    """The size in bytes."""
     reason: StrayReason | None = None
-    """Why it is stray, if it is."""
+    """The reason that the log is stray, or `None` if it is not classified as stray."""
     state: MovedState | None = None
-    """What became of it, if the broker renamed it already."""
+    """The state of a log that the broker has renamed, or `None` if it is not renamed."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,12 +68,12 @@ class UnscannedDir:
     log_dir: str
     """The directory."""
     error: str
-    """The error, as the broker names it."""
+    """The error reported by the broker."""
 
 
 @dataclass(frozen=True, slots=True)
 class MissingReplica:
-    """A replica of the metadata of which no log was found."""
+    """An assigned replica with no log on disk."""
 
     broker: int
     """The broker."""

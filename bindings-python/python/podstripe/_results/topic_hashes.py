@@ -19,32 +19,32 @@ class TopicHashes(Answer):
     groups: Rows[GroupHash]
     """The groups, in the order given."""
     notes: Rows[Note] = ()
-    """What the readers of the inputs had to say."""
+    """Notes about the input."""
 
 
 @dataclass(frozen=True, slots=True)
 class TopicHash:
-    """What Kafka 4.1 and later compute of a topic."""
+    """A topic's hash, as computed by Kafka 4.1 and later."""
 
     topic: str
     """The topic."""
     topic_id: str | None
-    """Its id, as the source shows it."""
+    """The topic id from the input, or `None` if unknown."""
     partitions: int
-    """How many partitions are shown."""
+    """Number of partitions in the input."""
     hash: int | None
-    """The hash, a signed number of 64 bits; none if the id is not known."""
+    """The signed 64-bit hash, or `None` if the topic id is unknown."""
     hex: str | None
-    """The same in hexadecimal."""
+    """The hash as 16 hexadecimal digits, or `None` if the topic id is unknown."""
 
 
 @dataclass(frozen=True, slots=True)
 class GroupHash:
-    """What Kafka stores as the metadata hash of a group."""
+    """The metadata hash that Kafka stores for a group."""
 
     group: str
     """The group's id."""
     hash: int | None
-    """The hash; none if that of one of its topics is not known."""
+    """The hash, or `None` if the hash of a subscribed topic is unknown."""
     missing_topics: tuple[str, ...]
-    """Its topics that are not there, by name: Kafka leaves them out."""
+    """Subscribed topics that do not exist, sorted by name. Kafka omits them from the hash."""

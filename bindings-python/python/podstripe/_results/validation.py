@@ -20,19 +20,19 @@ from .enums import (
 @with_rows
 @dataclass(frozen=True)
 class Validation(Answer):
-    """A plan checked."""
+    """The result of validating a plan."""
 
     verdict: Verdict
-    """Fine if nothing but info was found."""
+    """The verdict: `"fine"` if there are no errors or warnings."""
     counts: Counts
-    """How many findings there are of each severity."""
+    """The number of findings of each severity."""
     findings: Rows[Finding]
-    """The findings; `check_plan` has the codes."""
+    """The problems found in the plan."""
     causes: Rows[Cause]
-    """What they come from, the most harmful first."""
+    """The causes of the findings, most harmful first."""
     load: Rows[BrokerLoad]
-    """What the plan's partitions put on each broker of the plan or the cluster, ascending by id."""
+    """The load from the plan's partitions on each broker in the plan or the cluster, sorted by id."""
     not_checked: Rows[NotChecked] = ()
-    """What could not be checked."""
+    """The checks that were skipped."""
     notes: Rows[Note] = ()
-    """What the readers of the inputs had to say."""
+    """Notes about the inputs."""
