@@ -13,7 +13,7 @@ found = audit(brokers, CLUSTER, canary=canary)
 print(f"{found.isolation.violations} of {found.health.partitions} partitions break the rule")
 
 fixed = isolate(brokers, CLUSTER, canary=canary, internal_topics=True)
-print(f"{fixed.summary.replicas_added} new replicas mend them")
+print(f"{fixed.summary.replicas_added} new replicas fix them")
 
 # The plan and its rollback, for kafka-reassign-partitions --execute.
 Path("plan.json").write_text(fixed.to_reassignment_json())

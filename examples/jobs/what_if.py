@@ -14,4 +14,4 @@ print("interval  pod  at risk  replicas on a broker of the pod, and on others")
 for case in blast_radius(placed, brokers=BROKERS, broker_ids=[9], what_if=what_if).what_if:
     inside, outside = case.isolated_replicas_per_broker, case.other_replicas_per_broker
     each = f"{inside.part / inside.whole:5.0f} {outside.part / outside.whole:5.0f}"
-    print(f"{case.interval:8}  {case.pod_size:3}  {case.isolated.percent:>5} %  {each}")
+    print(f"{case.interval:8}  {case.pod_size:3}  {case.isolated.percent:>6}%  {each}")

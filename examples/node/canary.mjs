@@ -13,7 +13,7 @@ const placed = place({
 for (const { name, replicas, exposure } of placed.topics) {
   for (const { pod, confined } of exposure) {
     const { part, whole, percent } = confined;
-    console.log(`${name}: ${part} of ${whole} partitions (${percent} %) confined to pod ${pod}`);
+    console.log(`${name}: ${part} of ${whole} partitions (${percent}%) confined to pod ${pod}`);
   }
   for (const partition of [9, 19]) {
     console.log(`${name}-${partition}: [${replicas[partition].join(", ")}]`);

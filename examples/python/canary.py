@@ -14,7 +14,7 @@ placed = place(
 for name, topic in placed.topics.items():
     for exposure in topic.exposure:
         share = exposure.confined
-        print(f"{name}: {share.part} of {share.whole} partitions ({share.percent} %) confined to pod {exposure.pod}")
+        print(f"{name}: {share.part} of {share.whole} partitions ({share.percent}%) confined to pod {exposure.pod}")
     for partition, replicas in enumerate(topic.replicas):
         if partition % 10 == 9:
             print(f"{name}-{partition}: {replicas}")

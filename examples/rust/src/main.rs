@@ -19,7 +19,7 @@ fn main() -> Result<(), Error> {
         for exposure in placed.exposure(topic) {
             let share = exposure.confined;
             println!(
-                "{name}: {} of {} partitions ({} %) confined to pod {}",
+                "{name}: {} of {} partitions ({}%) confined to pod {}",
                 share.part,
                 share.whole,
                 share.percent(),
