@@ -106,7 +106,8 @@ class TestPreflight:
     def test_without_rules_there_is_little_to_say(self) -> None:
         ended = podstripe("preflight", "--brokers", KIP)
         assert (ended.code, ended.out.splitlines()[0]) == (0, "fine")
-        assert "exposure" not in ended.out and "load" not in ended.out
+        # The load is mentioned only as a skipped check.
+        assert "exposure" not in ended.out and "load" not in ended.out.replace("the load on pods", "", 1)
 
     def test_topics_as_they_stand(self) -> None:
         ended = podstripe("preflight", "--brokers", KIP, *CANARY[:3], 2, "--current", DESCRIBE)
@@ -138,11 +139,11 @@ def test_an_empty_listing_is_accepted_when_it_is_said_to_be_one() -> None:
     refused = podstripe(*job, stdin="")
     assert (refused.code, refused.err) == (
         2,
-        "podstripe: standard input: the text is empty (pass --allow-empty to allow this)\n",
+        "podstripe: standard input: the input is empty (pass --allow-empty to allow this)\n",
     )
     accepted = podstripe(*job, "--allow-empty", stdin="")
     assert (accepted.code, accepted.out.splitlines()[0]) == (0, "fine")
-    assert "the listing has no partition: nothing is known but that its filter found none" in accepted.out
+    assert "no partitions matched, so nothing was checked" in accepted.out
 
 
 class TestBlastRadius:
@@ -187,7 +188,7 @@ class TestBlastRadius:
     def test_groups_need_their_topic(self, placed: str) -> None:
         ended = podstripe(*self.JOB, "--group", "f-re", stdin=placed)
         assert (ended.code, ended.out) == (2, "")
-        assert "the listing has no __consumer_offsets" in ended.err and ended.err.endswith("(--group)\n")
+        assert "the input lacks __consumer_offsets" in ended.err and ended.err.endswith("(--group)\n")
 
     def test_bytes(self) -> None:
         job = ("blast-radius", "--current", DESCRIBE, "--broker-list", "4,5", "--log-dirs", KAFKA / "log-dirs.txt")
@@ -243,7 +244,7 @@ BAD = {
     "nothing to audit": (("audit", "--brokers", BROKERS), "Missing option '--current'"),
     "another text": (
         ("audit", "--brokers", BROKERS, "--current", BROKERS),
-        "list-endpoints.txt: the text holds brokers",
+        "list-endpoints.txt: the input contains brokers",
     ),
     "a minimum of nought": (
         ("audit", "--brokers", BROKERS, "--current", DESCRIBE, "--min-insync-replicas", 0),

@@ -34,6 +34,6 @@ def test_a_members_file_that_is_wrong_is_named(tmp_path: Path) -> None:
     file = tmp_path / "members.json"
     file.write_text('[{"id": "a", "partitions": {"orders": [99]}}]')
     ended = podstripe("assign", "--current", KAFKA / "describe.txt", "--members", file)
-    assert ended.code == 2 and f"{file}: [0].partitions.orders: partition 99 is not there" in ended.err
+    assert ended.code == 2 and f"{file}: [0].partitions.orders: partition 99 does not exist" in ended.err
     ended = podstripe("assign", "--current", KAFKA / "describe.txt", "--members", KAFKA / "describe.txt")
     assert ended.code == 2 and f"{KAFKA / 'describe.txt'}: neither JSON nor the table of" in ended.err

@@ -82,7 +82,7 @@ def test_preflight_looks_at_the_topics_of_a_snapshot() -> None:
 def test_strays_and_show_need_no_other_file() -> None:
     assert podstripe("strays", *CLUSTER).code == 0
     shown = podstripe("show", *CLUSTER)
-    assert shown.out.startswith("a snapshot of a cluster\n") and "orders" in shown.out
+    assert shown.out.startswith("a cluster snapshot\n") and "orders" in shown.out
     assert "\n  billing    consumer  orders, pay-ments.v1\n" in shown.out
 
 

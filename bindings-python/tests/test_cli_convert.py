@@ -68,13 +68,13 @@ BAD = {
     "no format": ((DESCRIBE,), "Missing option '--to'"),
     "another format": ((DESCRIBE, "--to", "yaml"), "'yaml' is not one of 'brokers', 'describe'"),
     "one that is only read": ((DESCRIBE, "--to", "kcat"), "'kcat' is not one of"),
-    "one that cannot hold it": ((DESCRIBE, "--to", "log-dirs"), "to: the text holds topics; expected"),
+    "one that cannot hold it": ((DESCRIBE, "--to", "log-dirs"), "to: the input contains topics; expected"),
     "no topic": ((DESCRIBE, "--to", "replica-assignment"), 'expected the name of one of the topics ("orders", '),
     "a topic that is not there": (
         (DESCRIBE, "--to", "topicctl", "--topic", "x"),
         "--topic: expected the name of one of the topics",
     ),
-    "no half": ((GENERATE, "--to", "reassignment"), "generate.txt: the text holds two plans"),
+    "no half": ((GENERATE, "--to", "reassignment"), "generate.txt: the input contains two plans"),
     "--verify": ((KAFKA / "verify-running.txt", "--to", "describe"), "verify-running.txt: this is the output of"),
     "a missing file": (("missing", "--to", "describe"), "missing: No such file or directory"),
 }

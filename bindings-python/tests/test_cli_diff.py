@@ -24,7 +24,7 @@ leader changes, 6 only in BEFORE, 1 only in AFTER
   new-0      -        ->  [1]      only after
   orders-0   [4,5,0]  ->  [4,5,1]  adds 1; removes 0
   orders-1   [2,3,1]  ->  [3,2,1]  preferred leader 2 -> 3
-  orders-2   [0,4,5]  ->  [0,5,4]  followers in another order
+  orders-2   [0,4,5]  ->  [0,5,4]  followers reordered
 
 brokers: preferred leaders and replicas
   broker  leaders             replicas
@@ -73,9 +73,9 @@ def test_on_a_terminal_a_long_reason_goes_on_below_itself() -> None:
 BAD = {
     "one side": ((DESCRIBE,), "Missing argument 'AFTER'"),
     "standard input twice": (("-", "-"), "only one of the files can be standard input (-)"),
-    "brokers": ((DESCRIBE, BROKERS), "list-endpoints.txt: the text holds brokers; expected"),
-    "two plans": ((DESCRIBE, GENERATE), 'name one, as half "current" or "proposed" (--half)'),
-    "no text of ours": ((KAFKA / "README.md", DESCRIBE), "README.md: this is no text of a known kind"),
+    "brokers": ((DESCRIBE, BROKERS), "list-endpoints.txt: the input contains brokers; expected"),
+    "two plans": ((DESCRIBE, GENERATE), 'select one with half "current" or "proposed" (--half)'),
+    "no text of ours": ((KAFKA / "README.md", DESCRIBE), "README.md: this is an unrecognized format"),
     "a missing file": ((DESCRIBE, "missing"), "podstripe: missing: No such file or directory"),
 }
 

@@ -46,7 +46,7 @@ REFUSED_BY_THE_CORE = {
     "both numbers of partitions": ((*TOPIC, "--total-partitions", 30), "(--total-partitions)"),
     "a negative number": ((*TOPIC, "--partitions", -1), "orders"),
     "a number beyond 32 bits": ((*TOPIC, "--partitions", 2**31), "(--partitions)"),
-    "a seed beyond 64 bits": ((*TOPIC, "--seed", 2**63), "seed: expected an integer of 64 bits"),
+    "a seed beyond 64 bits": ((*TOPIC, "--seed", 2**63), "seed: expected a 64-bit integer"),
     "a replication factor of 0": ((*TOPIC, "--replication-factor", 0), "topic orders: Unable to replicate"),
     "too few brokers": ((*TOPIC, "--replication-factor", 7), "topic orders: Unable to replicate the partition 7"),
     "a name that Kafka refuses": ((*TOPIC, "--topic", "a b"), 'the topic name "a b" contains'),
@@ -66,10 +66,10 @@ REFUSED_BY_THE_CORE = {
 }
 
 BAD_TEXTS = {
-    "empty": (b"", "brokers: the text is empty"),
-    "blank": (b" \n\n", "brokers: the text is empty"),
+    "empty": (b"", "brokers: the input is empty"),
+    "blank": (b" \n\n", "brokers: the input is empty"),
     "no JSON": (b'[{"id": 1},', "brokers: not valid JSON: "),
-    "no brokers": (b"[]", "brokers: there is no broker in it"),
+    "no brokers": (b"[]", "brokers: the input has no brokers"),
     "an id twice": (b'[{"id": 1}, {"id": 1}]', "1"),
     "an unknown field": (b'[{"id": 1, "rak": "a"}]', "rak"),
     "a plan": (b'{"version": 1, "partitions": []}', "brokers: this is a reassignment plan"),

@@ -92,7 +92,9 @@ def test_errors_are_json_for_programs() -> None:
     refused = podstripe("audit", "--brokers", BROKERS, "--current", BROKERS, "--json")
     error = json.loads(refused.err)
     assert (refused.code, refused.out, error["code"]) == (2, "", "UNEXPECTED_FORMAT")
-    assert error["message"].endswith("list-endpoints.txt: the text holds brokers; expected the replicas of partitions")
+    assert error["message"].endswith(
+        "list-endpoints.txt: the input contains brokers; expected the replicas of partitions"
+    )
     usage = json.loads(podstripe("audit", "--json", "--seed", "1").err)
     assert usage["code"] == "BAD_USAGE" and "--seed" in usage["message"]
 

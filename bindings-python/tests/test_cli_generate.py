@@ -136,7 +136,7 @@ REFUSED = {
     "no broker list": ((*JOB, "--broker-list", "0;1"), "'--broker-list': expected an integer, got '0;1'"),
     "another file": ((*JOB, "--log-dirs", DESCRIBE), "this is the output of kafka-topics --describe"),
     "no topics": ((*JOB, "--topics-to-move-json-file", DESCRIBE), "describe.txt: this is the output of kafka-topics"),
-    "brokers as current": ((*JOB, "--current", BROKERS), "list-endpoints.txt: the text holds brokers"),
+    "brokers as current": ((*JOB, "--current", BROKERS), "list-endpoints.txt: the input contains brokers"),
     "part of a topic": ((*JOB, "--current", KAFKA / "describe-under-min-isr.txt"), "partitions 0, 2, 4; expected all"),
     "too many replicas": ((*JOB, "--replication-factor", 7), "replication factor of 7 cannot be reached"),
     "an interval alone that is negative": ((*JOB, "--canary-interval", -1), "(--canary-interval)"),

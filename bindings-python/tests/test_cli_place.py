@@ -129,7 +129,7 @@ def test_added_partitions_have_no_replica_assignment() -> None:
     assert "1 of 10 new partitions (10%) of orders is confined to pod canary" in podstripe(*job).out
     ended = podstripe(*job, "--replica-assignment")
     assert (ended.code, ended.out) == (2, "")
-    assert "expected all partitions from 0 on" in ended.err
+    assert "expected all partitions starting at 0," in ended.err
 
 
 @pytest.mark.parametrize("machine", ["--json", "--reassignment-json"])
@@ -234,7 +234,7 @@ class TestUnknownRacks:
     def test_are_refused(self) -> None:
         ended = podstripe(*self.JOB)
         assert (ended.code, ended.out) == (2, "")
-        assert ended.err.startswith("podstripe: brokers: this input cannot carry racks")
+        assert ended.err.startswith("podstripe: brokers: this input has no rack information")
         assert ended.err.endswith("(pass --racks FILE, or --disable-rack-aware to place without racks)\n")
 
     def test_also_beside_a_machine_format(self) -> None:

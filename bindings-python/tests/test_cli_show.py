@@ -21,7 +21,7 @@ SHOWN = {
     "execute-running.txt": "the assignment before the plan ran: 1 topic, 3 partitions\n",
     "execute.txt": "  pay-ments.v1          3  3,4,5     /var/lib/kafka/b3,/var/lib/kafka/b4,/var/lib/kafka/b5\n",
     "generate.txt": "        0  4,5,0    ->  3,4,5     /var/lib/kafka/b4,/var/lib/kafka/b5,/var/lib/kafka/b0\n",
-    "kcat.json": "note RACKS_UNKNOWN: kcat shows no racks: they are unknown, not none\n",
+    "kcat.json": "note RACKS_UNKNOWN: kcat shows no racks, so racks are unknown\n",
     "kcat.txt": "6 brokers; racks unknown; 0 pods\nbrokers 0,1,2,3,4,5\n",
     "list-endpoints-fenced.txt": "       3  a     x fenced\n",
     "list-endpoints.txt": "  broker  rack\n       0  a\n",
@@ -120,13 +120,13 @@ BAD = {
         (KAFKA / "verify-running.txt",),
         "verify-running.txt: this is the output of kafka-reassign-partitions --verify, which shows no replicas",
     ),
-    "no known kind": ((KAFKA / "README.md",), "README.md: this is no text of a known kind; expected one of snapshot"),
-    "nothing": (("/dev/null",), "/dev/null: the text is empty"),
+    "no known kind": ((KAFKA / "README.md",), "README.md: this is an unrecognized format; expected one of snapshot"),
+    "nothing": (("/dev/null",), "/dev/null: the input is empty"),
     "a missing file": (("missing.txt",), "podstripe: missing.txt: No such file or directory"),
     "no file": ((), "Missing argument 'FILE'"),
     "another format": (("-", "--format", "xml"), "'xml' is not one of 'snapshot', 'brokers', "),
     "another half": (("-", "--half", "third"), "'third' is not one of 'current', 'proposed'"),
-    "a half that is not there": ((KAFKA / "execute.txt", "--half", "proposed"), "holds no proposed plan"),
+    "a half that is not there": ((KAFKA / "execute.txt", "--half", "proposed"), "contains no proposed plan"),
 }
 
 
@@ -195,4 +195,4 @@ class TestOnATerminal:
 
 def test_a_fleet() -> None:
     ended = podstripe("show", FLEET)
-    assert ended.out.startswith("the table of kafka-cluster list-endpoints\n30 brokers, 1 fenced; 3 racks; 0 pods\n")
+    assert ended.out.startswith("the output of kafka-cluster list-endpoints\n30 brokers, 1 fenced; 3 racks; 0 pods\n")

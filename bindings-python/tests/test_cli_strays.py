@@ -70,7 +70,7 @@ def test_the_text_of_kafka_log_dirs_from_standard_input() -> None:
 def test_a_listing_that_may_be_filtered_condemns_nothing() -> None:
     ended = podstripe("strays", "--current", DESCRIBE, "--log-dirs", LISTING)
     assert ended.out.startswith("2 stray replicas, ") and "no such topic" not in ended.out
-    assert "note LISTING_MAY_BE_PARTIAL: the listing does not show the topics or partitions of 1 log" in ended.out
+    assert "note LISTING_MAY_BE_PARTIAL: the listing lacks the topics or partitions of 1 log" in ended.out
 
 
 def test_some_topics_alone() -> None:

@@ -20,17 +20,17 @@ def plan(*replicas: list[int]) -> str:
 
 BAD_PLAN_SHOWN = """\
 findings: 2 errors
-not checked: what the plan changes, and whether it can finish (needs the topics as they stand)
+not checked: what the plan changes, and whether it can finish (needs the current topics)
 not checked: isolation (needs a canary pod and interval, or other rules)
 
   severity  cause
   x error   broker 99 is not registered: 1 partition is in a reassignment that cannot finish; start the broker, \
-or give its replicas to other brokers
-  x error   t-0: broker 1 appears more than once in the replica list; replace the second replica
+or move its replicas to other brokers
+  x error   t-0: broker 1 appears more than once in the replica list; replace the duplicate replica
 
   severity  code               finding
   x error   DUPLICATE_REPLICA  t-0: broker 1 appears more than once in the replica list
-  x error   UNKNOWN_BROKER     t-1: broker 99 is not registered; Kafka refuses a plan that puts a new replica there
+  x error   UNKNOWN_BROKER     t-1: broker 99 is not registered; Kafka rejects a plan that puts a new replica there
 
 load per broker, from the plan only
 """
@@ -54,7 +54,7 @@ def test_infos_alone_are_fine() -> None:
     text += '{"topic": "orders", "partition": 1, "replicas": [2, 3, 4]}]}'
     ended = podstripe("validate", "-", "--current", DESCRIBE, stdin=text)
     assert (ended.code, ended.out.splitlines()[0]) == (0, "fine: 1 info")
-    assert ". info    NO_OP  orders-0: has these replicas already" in ended.out
+    assert ". info    NO_OP  orders-0: already has these replicas" in ended.out
 
 
 def test_warnings_are_findings() -> None:
@@ -120,13 +120,13 @@ class TestOnATerminal:
 BAD = {
     "no plan": ((), "Missing argument 'PLAN'"),
     "standard input twice": (("-", "--current", "-"), "only one of the files can be standard input (-)"),
-    "no half": ((GENERATE,), "generate.txt: the text holds two plans"),
-    "brokers": ((BROKERS,), "list-endpoints.txt: the text holds brokers; expected"),
+    "no half": ((GENERATE,), "generate.txt: the input contains two plans"),
+    "brokers": ((BROKERS,), "list-endpoints.txt: the input contains brokers; expected"),
     "pods without brokers": ((GENERATE, "--pods", KIP), "--pods needs --brokers"),
     "racks without brokers": ((GENERATE, "--racks", KIP), "--racks needs --brokers"),
     "a rule without brokers": ((DESCRIBE, *CANARY), "brokers: missing; expected the brokers with their pods"),
     "a rule without an interval": ((DESCRIBE, "--brokers", KIP, "--canary-name", "x"), "(--canary-interval)"),
-    "another current": ((DESCRIBE, "--current", BROKERS), "list-endpoints.txt: the text holds brokers"),
+    "another current": ((DESCRIBE, "--current", BROKERS), "list-endpoints.txt: the input contains brokers"),
     "a missing file": ((DESCRIBE, "--current", "missing"), "--current missing: No such file or directory"),
 }
 

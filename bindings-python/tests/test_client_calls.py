@@ -117,5 +117,5 @@ def test_what_a_client_cannot_do(created: Placement, client: str, call: str, mes
 
 
 def test_partitions_in_the_middle_create_no_topic(grown: Placement) -> None:
-    with pytest.raises(InvalidRequestError, match="do not start at 0"):
+    with pytest.raises(InvalidRequestError, match="are not consecutive from 0"):
         grown.to_client_call("kafka-python", "create_topics")

@@ -49,7 +49,9 @@ def test_a_file_too_long_is_refused_for_its_length(monkeypatch: pytest.MonkeyPat
 @pytest.mark.parametrize("name", ["describe.txt", "/data/plans/tonight", r"C:\kafka\plan.json"])
 def test_the_name_of_a_file_is_said_to_be_one(name: str) -> None:
     for call in (podstripe.parse, podstripe.read_brokers, lambda text: podstripe.audit([Broker(1)], text)):
-        with pytest.raises(podstripe.UnexpectedFormatError, match="the name of a file, it seems, and not its contents"):
+        with pytest.raises(
+            podstripe.UnexpectedFormatError, match="probably a file name instead of the file's contents"
+        ):
             call(name)
     with pytest.raises(podstripe.UnexpectedFormatError, match="pods: this is the name of a file"):
         podstripe.read_brokers(BROKERS, pods=name)

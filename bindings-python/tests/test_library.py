@@ -44,7 +44,7 @@ def test_answers_are_taken_as_they_are() -> None:
     assert podstripe.diff(document, generated) == podstripe.diff(document, generated.proposed)
     moved = podstripe.change_replication_factor(BROKERS, document, 2, canary=CANARY)
     assert podstripe.validate(moved, brokers=BROKERS) == podstripe.validate(moved.plan, brokers=BROKERS)
-    with pytest.raises(podstripe.UnexpectedFormatError, match=r"brokers: it holds .*; expected brokers"):
+    with pytest.raises(podstripe.UnexpectedFormatError, match=r"brokers: the input contains .*; expected brokers"):
         podstripe.audit(document, document)
 
 
@@ -57,7 +57,9 @@ def test_log_directories_are_taken_as_parse_answers_them() -> None:
         found = podstripe.blast_radius(current, brokers=brokers, broker_ids=[1], log_dirs=log_dirs)
         assert found == podstripe.blast_radius(current, brokers=brokers, broker_ids=[1], log_dirs=data / "log-dirs.txt")
         assert podstripe.find_strays(current, log_dirs) == podstripe.find_strays(current, data / "log-dirs.txt")
-    with pytest.raises(podstripe.UnexpectedFormatError, match=r"log_dirs: it holds .*; expected log directories"):
+    with pytest.raises(
+        podstripe.UnexpectedFormatError, match=r"log_dirs: the input contains .*; expected log directories"
+    ):
         podstripe.find_strays(current, podstripe.parse(current))
 
 

@@ -48,7 +48,7 @@ def test_a_wrong_record_is_refused_by_name() -> None:
         "size: expected an integer from 0 to 2147483647, got true": (b"a", {"size": True}),
         "random: expected an integer from 0 to 2147483647, got 1.5": (None, {"random": 1.5}),
         "available: expected a list of partition ids, got 5": (None, {"available": 5}),
-        "available: partition 10 is not there; the topic has 10": (None, {"available": [3, 10]}),
+        "available: partition 10 does not exist; the topic has 10": (None, {"available": [3, 10]}),
     }
     for message, (key, options) in wrong.items():
         with pytest.raises(podstripe.PlacementError) as caught:

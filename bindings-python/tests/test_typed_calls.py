@@ -156,7 +156,7 @@ def test_a_set_is_refused_where_order_counts() -> None:
     with pytest.raises(podstripe.InvalidRequestError) as caught:
         podstripe.generate(BROKERS, PLAN, broker_ids={1, 3}, broker_order="given")
     assert str(caught.value) == (
-        "broker_ids: expected a list of broker ids, as their order is to count, got a set, which has no order"
+        "broker_ids: expected a list of broker ids, because their order matters, got a set, which has no order"
     )
     with pytest.raises(podstripe.InvalidRequestError, match=r"replicas: expected a list of .*, got a set"):
         podstripe.audit(BROKERS, [{"name": "t", "partitions": [{"partition": 0, "replicas": {1, 2}}]}])

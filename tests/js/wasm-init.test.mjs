@@ -31,7 +31,7 @@ for (const [name, entry, wasm, calls] of [
 
   test(`${name}: what is no .wasm is refused with what to give`, async () => {
     const module = new WebAssembly.Module(bytes);
-    const told = (error) => missing(error) && /takes the \.wasm's .*itself/.test(error.message);
+    const told = (error) => missing(error) && /takes the \.wasm's .*compiled module;/.test(error.message);
     for (const source of [{ module }, undefined, 3]) assert.throws(() => api.initSync(source), told);
     await assert.rejects(api.init({ module }), told);
   });

@@ -101,7 +101,7 @@ fn g11_partitions_in_too_few_racks_are_found_and_nothing_else_is() {
     assert_eq!(json!(partitions(&answer, "RACKS_NARROW")), expect["partitions_with_too_few_racks"]);
     assert_eq!(
         messages(&answer, "RACKS_NARROW")[0],
-        "__canary-1: its replicas are in 2 racks, 3 are possible"
+        "__canary-1: its replicas are in 2 racks but could span 3"
     );
     assert_eq!(answer["racks"], json!({"partitions": 6, "narrow": 4}));
     assert_eq!(answer["counts"], json!({"error": 0, "warning": 4, "info": 0}));
@@ -161,7 +161,7 @@ fn c03_brokers_without_a_pod_are_named_with_what_they_hold() {
     let held = load(&answer)[2];
     assert_eq!(held[0], 3);
     let words = format!(
-        "broker 3 has no pod, so it belongs to every pod; it has {} replicas, the first of t-",
+        "broker 3 has no pod, so it belongs to every pod; it has {} replicas, starting with t-",
         held[2]
     );
     assert!(messages(&answer, "PODLESS_BROKER")[0].starts_with(&words), "{answer}");
@@ -363,9 +363,9 @@ fn three_brokers_down_are_seen_in_every_partition() {
     assert_eq!(
         messages(&answer, "OFFLINE_BROKER"),
         [
-            "broker 3 is fenced; it has 5 replicas, the first of orders-0",
-            "broker 4 is fenced; it has 4 replicas, the first of orders-0",
-            "broker 5 is fenced; it has 5 replicas, the first of orders-0",
+            "broker 3 is fenced; it has 5 replicas, starting with orders-0",
+            "broker 4 is fenced; it has 4 replicas, starting with orders-0",
+            "broker 5 is fenced; it has 5 replicas, starting with orders-0",
         ]
     );
     let mixed = "orders: partitions have different numbers of replicas, {2: [2], 3: [0, 1, 3, 4, 5]}";
@@ -393,7 +393,7 @@ fn a_moving_partition_is_judged_as_what_it_will_be() {
     assert_eq!(partitions(&answer, "REASSIGNMENT_IN_FLIGHT"), [0, 1]);
     assert_eq!(
         messages(&answer, "REASSIGNMENT_IN_FLIGHT")[0],
-        "orders-0: being reassigned; checked as it will be afterwards"
+        "orders-0: being reassigned; the target assignment was checked"
     );
     assert_eq!(findings(&answer, "REASSIGNMENT_IN_FLIGHT")[1]["brokers"], json!([3, 4]));
     let counts = "{2: [2], 3: [0, 3, 4, 5], 4: [1]}";
@@ -445,11 +445,11 @@ fn health_without_an_isr_counts_brokers_that_are_up() {
     );
     assert_eq!(
         messages(&answer, "UNKNOWN_BROKER"),
-        ["broker 9 is not registered; it has 1 replica, the first of t-2"]
+        ["broker 9 is not registered; it has 1 replica, starting with t-2"]
     );
     assert_eq!(
         messages(&answer, "OFFLINE_BROKER"),
-        ["broker 2 is fenced; it has 3 replicas, the first of t-0"]
+        ["broker 2 is fenced; it has 3 replicas, starting with t-0"]
     );
     assert_eq!(load(&answer), [[1, 3, 3], [2, 2, 3], [3, 0, 2], [4, 0, 1], [9, 0, 1]]);
     request["minInsyncReplicas"] = json!(3);
@@ -542,19 +542,19 @@ fn requests_that_cannot_be_answered_are_refused() {
             json!({"brokers": brokers}),
             ErrorCode::InvalidRequest,
             "current",
-            "current: missing; expected topics as they stand",
+            "current: missing; expected the current topics",
         ),
         (
             json!({"brokers": [], "current": current}),
             ErrorCode::InvalidRequest,
             "brokers",
-            "brokers: there is no broker in it; expected at least one",
+            "brokers: the input has no broker; expected at least one",
         ),
         (
             json!({"brokers": brokers, "current": []}),
             ErrorCode::InvalidRequest,
             "current",
-            "current: there is no partition in it; expected at least one",
+            "current: the input has no partition; expected at least one",
         ),
         (
             json!({"brokers": brokers, "current": current, "minInsyncReplicas": 0}),

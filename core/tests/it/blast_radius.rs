@@ -178,8 +178,8 @@ fn a_rack_and_ids_are_sets_too() {
     assert_eq!(of(&gone["radius"]["hosted"]), share(1, 8));
     assert_eq!(
         gone["notes"],
-        json!([{"code": "UNKNOWN_BROKERS", "message": "brokers 2, 3, 4, 5, 6, 7 are not registered, so in no pod \
-                and no rack here, though with replicas"}])
+        json!([{"code": "UNKNOWN_BROKERS", "message": "brokers 2, 3, 4, 5, 6, 7 are assigned replicas but not registered, and so not counted in any pod or \
+         rack"}])
     );
 }
 
@@ -369,13 +369,13 @@ fn wrong_requests_are_told_what_is_wrong() {
             json!({"current": topics(), "whatIf": {}}),
             ErrorCode::InvalidRequest,
             "brokers",
-            "brokers: missing; expected the brokers, whose number whatIf needs",
+            "brokers: missing; expected the brokers, because whatIf needs the broker count",
         ),
         (
             json!({"brokers": brokers()}),
             ErrorCode::InvalidRequest,
             "current",
-            "current: missing; expected the topics as they stand",
+            "current: missing; expected the current topics",
         ),
         (
             with(json!({"pods": "canary"})),

@@ -238,7 +238,7 @@ const LEFT_OUT: [(&str, &str, &str); 14] = [
     ("validate", "racks", "racks"),
     ("impact", "isr", "in-sync replicas"),
     ("impact", "logDirs", "bytes, disks and time"),
-    ("preflight", "topics", "what pods carry"),
+    ("preflight", "topics", "the load on pods"),
     ("preflight", "racks", "racks"),
     ("rollout", "isr", "in-sync replicas"),
 ];

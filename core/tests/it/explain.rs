@@ -64,13 +64,16 @@ fn p01_the_lonely_broker_is_in_every_partition_because_its_rack_has_no_other() {
     assert_eq!(
         why(topic, 0),
         [
-            "leads: rack B is next in turn; place 2 of 2 among its unfenced brokers",
+            "leads: rack B is next in turn; position 2 of 2 among its unfenced brokers",
             "follows: rack C is next in turn; its only unfenced broker",
-            "follows: rack A is next in turn; place 2 of 2 among its unfenced brokers",
+            "follows: rack A is next in turn; position 2 of 2 among its unfenced brokers",
         ]
     );
     // Five brokers: after five partitions the first shuffle.
-    assert_eq!(why(topic, 4)[1], "follows: rack A is next in turn; place 2 of 2 among its unfenced brokers");
+    assert_eq!(
+        why(topic, 4)[1],
+        "follows: rack A is next in turn; position 2 of 2 among its unfenced brokers"
+    );
     assert!(why(topic, 5)[1].ends_with(" among its unfenced brokers after shuffle 1"), "{:?}", why(topic, 5));
     for partition in items(&topic["partitions"]) {
         let replica = items(&partition["replicas"]).iter().find(|replica| replica["broker"] == 3).unwrap();
@@ -161,7 +164,7 @@ fn p08_each_of_many_small_topics_begins_at_a_place_of_its_own() {
     for topic in topics {
         let first = why(topic, 0)[0];
         let place = first
-            .strip_prefix("leads: next in the list; place ")
+            .strip_prefix("leads: next in the list; position ")
             .unwrap()
             .split_once(" of 6 among")
             .unwrap()
@@ -200,8 +203,10 @@ fn a_fenced_broker_follows_when_its_rack_has_no_other_left() {
         assert!(replicas[2]["why"].as_str().unwrap().contains(" again, 1 replica there already"));
         // Every second turn is that of rack b, which has nobody to lead.
         let leads = replicas[0]["why"].as_str().unwrap();
-        after_other_rack +=
-            u32::from(leads.starts_with("leads: rack a is next in turn, after 1 rack with none to give"));
+        after_other_rack += u32::from(
+            leads
+                .starts_with("leads: rack a is next in turn, after skipping 1 rack with no available broker"),
+        );
     }
     assert_eq!(after_other_rack, 2);
     // It counts among the replicas alone: the other two lead two partitions each.
@@ -268,12 +273,12 @@ fn the_classic_walk_says_where_it_began_and_how_far_off_followers_stand() {
     assert_eq!(
         why(topic, 0),
         [
-            "leads: place 2 of 5 in the list, which leaders go round from place 2",
-            "follows: place 4 of 5 in the list, 2 behind the leader (shift 1)",
-            "follows: place 5 of 5 in the list, 3 behind the leader (shift 1)",
+            "leads: position 2 of 5 in the list, where leaders rotate from position 2",
+            "follows: position 4 of 5 in the list, 2 after the leader (shift 1)",
+            "follows: position 5 of 5 in the list, 3 after the leader (shift 1)",
         ]
     );
-    assert_eq!(why(topic, 5)[1], "follows: place 5 of 5 in the list, 3 behind the leader (shift 2)");
+    assert_eq!(why(topic, 5)[1], "follows: position 5 of 5 in the list, 3 after the leader (shift 2)");
     assert_eq!(topic["resonance"][0]["canLead"], 5);
     // Racks of two and one: the second of the larger is passed over for the smaller.
     request["brokers"] = brokers(&[(0, Some("a")), (1, Some("b")), (2, Some("a"))]);
@@ -283,8 +288,8 @@ fn the_classic_walk_says_where_it_began_and_how_far_off_followers_stand() {
     assert_eq!(rows(topic)[2], [2, 1, 0]);
     assert_eq!(
         why(topic, 2)[1],
-        "follows: place 2 of 3 in the list, 2 behind the leader (shift 0), 1 passed over: their racks or they have a \
-         replica already"
+        "follows: position 2 of 3 in the list, 2 after the leader (shift 0), 1 skipped: the broker or its rack \
+         already has a replica"
     );
 }
 

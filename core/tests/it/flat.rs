@@ -137,7 +137,7 @@ fn a_topic_that_failed_stands_without_partitions_and_is_noted() {
     let request = request(&[]);
     for placement in [parsed(&answer("place", &request)), flat(&request)] {
         let radius = parsed(&answer("blastRadius", &json!({"current": placement, "brokerIds": [1]})));
-        let message = "topics that carry an error, and are taken as shown: 1, first wide: \"INVALID_REPLICATION_FACTOR\"";
+        let message = "topics with an error, used as listed: 1, first wide: \"INVALID_REPLICATION_FACTOR\"";
         assert_eq!(radius["notes"], json!([{"code": "TOPIC_ERRORS", "message": message}]));
     }
 }

@@ -451,8 +451,8 @@ fn a_plan_back_over_one_in_flight_never_ends_from_4_3_on() {
     assert_eq!(answer["findings"][0]["code"], "CANCEL_FIRST");
     assert_eq!(
         answer["findings"][0]["message"],
-        "foo-0: with the reassignment that is in flight, brokers 3, 4, 5 would be both added and removed, which Kafka 4.4 \
-         never completes; run kafka-reassign-partitions --cancel first"
+        "foo-0: with the reassignment in progress, brokers 3, 4, 5 would be both added and removed, which Kafka \
+         4.4 never completes; run kafka-reassign-partitions --cancel first"
     );
     assert_eq!((&answer["time"]["seconds"], &answer["disk"]["freedByBroker"]), (&Value::Null, &json!({})));
     assert_eq!(impact(&with(back, json!({"kafkaVersion": "4.2"})))["unfinished"], 0);
@@ -466,15 +466,15 @@ fn a_new_target_drops_the_copies_that_it_does_not_name() {
     // From 4.3 on it ends nothing of what is in flight.
     assert_eq!(impact(&in_flight(&[0, 1, 5]))["moves"]["replicaContinues"], 3);
     assert_eq!(answer["notes"][0]["code"], "REASSIGNMENT_IN_FLIGHT");
-    let words = "1 partition being reassigned, counted with all replicas that are listed: foo-0";
+    let words = "1 partition being reassigned, counted with all listed replicas: foo-0";
     assert_eq!(answer["notes"][0]["message"], words);
 
     let mut asked = in_flight(&[0, 1, 5]);
     asked["current"]["topics"][0]["partitions"][0]["adding"] = json!([0, 1, 2, 3, 4, 5]);
     let (code, field, message) = refused(&asked);
     assert_eq!((code, field.as_str()), (ErrorCode::ReassignmentInProgress, "plan.partitions[0]"));
-    let words = "plan.partitions[0]: topic foo: partition 0 is being reassigned, and no replica that it had before is \
-                 shown";
+    let words = "plan.partitions[0]: topic foo: partition 0 is being reassigned, and the input shows none of its original \
+     replicas";
     assert_eq!(message, words);
 }
 
@@ -499,7 +499,7 @@ fn plans_that_cannot_be_are_refused() {
             ("foo", 0, &[0, 9][..]),
             ErrorCode::BrokerIdNotRegistered,
             Some("9"),
-            "topic foo: partition 0 is to go to",
+            "topic foo: partition 0 is assigned to",
         ),
         (
             ("foo", 0, &[1, 0, 1][..]),
@@ -591,14 +591,14 @@ fn a_topic_without_an_id_has_no_hash_and_still_wakes_its_groups() {
     assert_eq!((code, field.as_str()), (ErrorCode::PartitionIdsNotContiguous, "current"));
     assert_eq!(
         message,
-        "topic foo: partition 1 of 2 is not shown; expected all, numbered from 0, as a hash is over them"
+        "topic foo: partition 1 of 2 is missing; the hash requires all partitions, numbered from 0"
     );
     // Nor may the last ones be missing, as the number of partitions shows.
     asked["current"]["topics"][0]["partitions"][1]["partition"] = json!(1);
     asked["current"]["topics"][0]["partitionCount"] = json!(3);
     let (code, _, message) = refused(&asked);
     assert_eq!(code, ErrorCode::PartitionIdsNotContiguous);
-    assert!(message.starts_with("topic foo: partition 2 of 3 is not shown;"), "{message}");
+    assert!(message.starts_with("topic foo: partition 2 of 3 is missing;"), "{message}");
 }
 
 #[test]

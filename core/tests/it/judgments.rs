@@ -198,11 +198,7 @@ fn a_listing_without_partitions_is_refused_in_the_same_words() {
     for name in ["generate", "audit", "blastRadius", "rollout"] {
         let refused =
             call(&format!("headers without partitions, {name}")).answer().expect_err("nothing to look at");
-        assert_eq!(
-            refused.message(),
-            "current: there is no partition in it; expected at least one",
-            "{name}"
-        );
+        assert_eq!(refused.message(), "current: the input has no partition; expected at least one", "{name}");
     }
 }
 

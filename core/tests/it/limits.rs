@@ -65,7 +65,7 @@ fn assert_limit(error: &Error, field: &str, message: &str) {
 #[test]
 fn too_many_partitions_are_refused_and_the_most_are_placed() {
     let most = i32::try_from(MAX_PARTITIONS).unwrap();
-    let message = "topics[0].partitions: 10000001 new partitions in all, the limit is 10000000";
+    let message = "topics[0].partitions: 10000001 new partitions in total, the limit is 10000000";
     assert_limit(&refused(&one_topic(brokers(3), most + 1, 1)), "topics[0].partitions", message);
     let placed = place(&one_topic(brokers(3), most, 1)).unwrap();
     assert_eq!(placed.topic("t").unwrap().assignment.flat().len() as u64, MAX_PARTITIONS);
@@ -101,7 +101,7 @@ fn a_placement_that_comes_back_has_the_same_most_partitions_in_one_list_as_in_ma
 fn too_many_replicas_are_refused() {
     let factor = 1_000;
     let most = i32::try_from(MAX_REPLICAS / 1_000).unwrap();
-    let message = "topics[0].partitions: 50001000 new replicas in all, the limit is 50000000";
+    let message = "topics[0].partitions: 50001000 new replicas in total, the limit is 50000000";
     assert_limit(&refused(&one_topic(brokers(3), most + 1, factor)), "topics[0].partitions", message);
     // At the limit it is the cluster that is too small.
     let (error, draws) = refused_after(&one_topic(brokers(3), most, factor));
@@ -111,7 +111,7 @@ fn too_many_replicas_are_refused() {
 #[test]
 fn partitions_of_all_topics_count_together() {
     let topics = (0..3).map(|at| TopicRequest::new(format!("t{at}"), 4_000_000, 1)).collect();
-    let message = "topics[2].partitions: 12000000 new partitions in all, the limit is 10000000";
+    let message = "topics[2].partitions: 12000000 new partitions in total, the limit is 10000000";
     assert_limit(&refused(&PlaceRequest::new(brokers(3), topics, 1)), "topics[2].partitions", message);
 }
 
@@ -170,13 +170,13 @@ fn too_long_names_are_refused_and_the_longest_are_taken() {
 #[test]
 fn too_long_texts_are_refused_unread() {
     let json = "[".repeat(MAX_JSON_BYTES + 1);
-    let message = "metadata: the text has 67108865 bytes, the limit is 67108864";
+    let message = "metadata: the input has 67108865 bytes, the limit is 67108864";
     assert_limit(&read_metadata(&json).unwrap_err(), "metadata", message);
-    let message = "brokers: the text has 67108865 bytes, the limit is 67108864";
+    let message = "brokers: the input has 67108865 bytes, the limit is 67108864";
     assert_limit(&parse_brokers("brokers", &json).unwrap_err(), "brokers", message);
 
     let lines = "\n".repeat(MAX_TEXT_BYTES + 1);
-    let message = "brokers: the text has 268435457 bytes, the limit is 268435456";
+    let message = "brokers: the input has 268435457 bytes, the limit is 268435456";
     assert_limit(&parse_brokers("brokers", &lines).unwrap_err(), "brokers", message);
 }
 
@@ -292,7 +292,7 @@ fn subscriptions_are_counted_before_an_assignment_looks_at_them() {
     assert_limit(
         &group(10_001, 1_000).unwrap_err(),
         "members",
-        "members: 10001000 subscriptions of members to topics, the limit is 10000000",
+        "members: 10001000 topic subscriptions, the limit is 10000000",
     );
     let assigned = assign_partitions(&group(10_000, 1_000).unwrap());
     assert!(assigned.members.iter().all(|member| member.count <= 1));
@@ -305,8 +305,5 @@ fn an_answer_longer_than_a_text_of_javascript_says_how_long_it_is() {
     assert_eq!(answer().into_text_within(4).unwrap(), "12🦀");
     let error = answer().into_text_within(3).unwrap_err();
     assert_eq!(error.code(), ErrorCode::LimitExceeded);
-    assert!(
-        error.to_string().starts_with("the answer is a text of 4 characters, the limit is 3;"),
-        "{error}"
-    );
+    assert!(error.to_string().starts_with("the result has 4 characters, the limit is 3;"), "{error}");
 }

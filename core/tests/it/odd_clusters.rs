@@ -63,7 +63,7 @@ fn it_is_said_when_partitions_outgrow_their_rule() {
     assert_eq!((planned(&broken).len(), &broken["verdict"]), (2, &json!("findings")));
     assert_eq!(
         broken["findings"][0]["message"],
-        "1 partition can never keep the rule: the cluster outside isolated pods has 3 brokers, RF 4"
+        "1 partition can never satisfy the rule: the cluster outside isolated pods has 3 brokers, RF 4"
     );
 }
 
@@ -90,7 +90,7 @@ fn a_plan_that_keeps_a_cordoned_broker_is_refused_everywhere() {
     let valid = call("validate", &request);
     assert_eq!(
         valid["findings"][0]["message"],
-        "t-0: broker 1 is cordoned; Kafka refuses a plan with a replica there"
+        "t-0: broker 1 is cordoned; Kafka rejects a plan with a replica there"
     );
     assert_eq!((&valid["verdict"], &valid["counts"]["error"]), (&json!("findings"), &json!(1)));
     let cost = call("impact", &request);
@@ -127,7 +127,7 @@ fn racks_that_cannot_be_used_are_said() {
     let mut brokers = brokers(3, &[Some("a"), Some("b")], &[]);
     brokers[1]["fenced"] = json!(true);
     let fixed = call("fix", &json!({"brokers": brokers, "current": topic(&[on(&[1, 3])])}));
-    let message = "too few racks: t-0: no broker of another rack can take a replica";
+    let message = "too few racks: t-0: no broker in another rack can accept a replica";
     assert_eq!(
         (&fixed["findings"][0]["code"], &fixed["findings"][0]["message"]),
         (&json!("RACKS_NARROW"), &json!(message))

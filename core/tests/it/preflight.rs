@@ -69,7 +69,8 @@ fn c04_a_pod_smaller_than_the_replication_factor_fails_topics_with_a_canary_part
         finding(&answer, "POD_TOO_SMALL"),
         Some((
             "error",
-            "pod canary has 2 brokers, RF 3: creating a topic with at least 10 partitions fails; smaller ones work"
+            "pod canary has 2 brokers, RF 3: creating a topic with at least 10 partitions fails; smaller ones \
+             work; add brokers or lower the RF"
         ))
     );
     assert_eq!(
@@ -109,7 +110,7 @@ fn c03_brokers_without_a_pod_are_named() {
     let input = &case["input"];
     let answer =
         answer(&json!({"brokers": input["brokers"], "canary": input["canary"], "topics": [input["topic"]]}));
-    let message = "brokers 3, 6 have no pod: they are in every pod, so isolation is partial";
+    let message = "brokers 3, 6 have no pod: they are in every pod, so isolation is partial; set their pods";
     assert_eq!(finding(&answer, "PODLESS_BROKERS"), Some(("warning", message)));
     let podless = list(&answer["findings"]).iter().find(|finding| finding["code"] == "PODLESS_BROKERS");
     assert_eq!(podless.expect("it is there")["brokers"], json!([3, 6]));
@@ -204,16 +205,14 @@ fn what_a_topic_is_exposed_is_less_than_one_of_every_interval() {
     );
     assert_eq!(
         finding(&answer, "EXPOSURE_BELOW_INTENDED"),
-        Some((
-            "info",
-            "1 topic with less exposure than 1 of 10 (10 %); the least is orders, 1 of 19 (5.3 %)"
-        ))
+        Some(("info", "1 topic with less exposure than 1 of 10 (10%); the lowest is orders, 1 of 19 (5.3%)"))
     );
     assert_eq!(
         finding(&answer, "NO_ISOLATED_PARTITION"),
         Some((
             "info",
-            "no rule matches a partition of 1 of 3 topics, so isolated pods have nothing of them: few"
+            "no rule matches any partition in 1 of 3 topics, so isolated pods do not cover them: few; add \
+             partitions or widen the rule"
         ))
     );
 }
@@ -234,9 +233,10 @@ fn internal_topics_are_drawn_in_up_to_fifty() {
     assert_eq!(
         messages(10, json!({})),
         [
-            "__consumer_offsets: 5 of 50 partitions (10 %) are isolated, and with them 5 group coordinators, one in 10",
-            "__transaction_state: 5 of 50 partitions (10 %) are isolated, and with them 5 transaction coordinators, one \
-             in 10",
+            "__consumer_offsets: 5 of 50 partitions (10%) are isolated, and with them 5 group coordinators, one \
+             in 10; reassign them if clients must not depend on the pod",
+            "__transaction_state: 5 of 50 partitions (10%) are isolated, and with them 5 transaction \
+             coordinators, one in 10; reassign them if clients must not depend on the pod",
         ]
     );
     assert_eq!(messages(50, json!({})).len(), 2);
@@ -249,7 +249,8 @@ fn internal_topics_are_drawn_in_up_to_fifty() {
     assert_eq!(
         found,
         [
-            "__consumer_offsets: 1 of 12 partitions (8.3 %) are isolated, and with them 1 group coordinators, one in 10"
+            "__consumer_offsets: 1 of 12 partitions (8.3%) are isolated, and with them 1 group coordinators, one \
+             in 10; reassign them if clients must not depend on the pod"
         ]
     );
 }
@@ -266,7 +267,8 @@ fn a_fenced_pod_fails_and_a_stopping_one_spills() {
         finding(&fenced, "POD_ALL_FENCED"),
         Some((
             "error",
-            "pod canary: all 3 brokers are fenced: creating a topic with at least 4 partitions fails; smaller ones work"
+            "pod canary: all 3 brokers are fenced: creating a topic with at least 4 partitions fails; smaller \
+             ones work; start the brokers"
         ))
     );
     assert_eq!(
@@ -289,8 +291,8 @@ fn a_fenced_pod_fails_and_a_stopping_one_spills() {
         finding(&stopping, "RULE_IGNORED"),
         Some((
             "error",
-            "pod canary: all its brokers (4, 5, 6) are shutting down or cordoned, so its rule is ignored: new partitions \
-             that it matches spill over 3 other brokers"
+            "pod canary: all its brokers (4, 5, 6) are shutting down or cordoned, so its rule is ignored: new \
+             partitions that it matches spill over 3 other brokers; restart or uncordon its brokers"
         ))
     );
     let outcomes: Vec<&Value> = list(&stopping["scenarios"]).iter().map(|row| &row["outcome"]).collect();
@@ -326,10 +328,10 @@ fn kips_own_cluster_has_no_spare_broker_and_a_fourth_would_be_one() {
     assert_eq!(
         of("NO_SPARE_BROKER"),
         [
-            "the rest of the cluster, outside pods with a rule, has 3 brokers, RF 3: while any one of them shuts \
-             down, creating any topic fails; one broker more or RF 2 would leave a spare",
+            "the cluster outside isolated pods has 3 brokers, RF 3: while any one of them shuts down, creating \
+             any topic fails; one more broker or RF 2 would leave a spare",
             "pod canary has 3 brokers, RF 3: while any one of them shuts down, creating a topic with at least 10 \
-             partitions fails; one broker more or RF 2 would leave a spare",
+             partitions fails; one more broker or RF 2 would leave a spare",
         ]
     );
     // The placer agrees, for each of the six.
@@ -353,7 +355,8 @@ fn enough_brokers_only_with_fenced_ones_is_said() {
         brokers[fenced]["fenced"] = json!(true);
     }
     let answer = answer(&json!({"brokers": brokers, "replicationFactors": [6]}));
-    let message = "the cluster has 6 brokers, 4 of them fenced, RF 6: topics are created with replicas on fenced brokers";
+    let message = "the cluster has 6 brokers, 4 of them fenced, RF 6: topics are created with replicas on fenced brokers; \
+     start those brokers first";
     assert_eq!(finding(&answer, "FENCED_BROKERS_NEEDED"), Some(("warning", message)));
 }
 
@@ -375,7 +378,10 @@ fn racks_within_a_pod_count() {
     let answer = answer(&request);
     assert_eq!(
         finding(&answer, "POD_RACKS_NARROW"),
-        Some(("warning", "pod canary is in 2 of 3 racks, RF 3: replicas of one partition share a rack"))
+        Some((
+            "warning",
+            "pod canary is in 2 of 3 racks, RF 3: replicas of one partition share a rack; add brokers in other racks"
+        ))
     );
     let racks: Vec<&Value> = list(&answer["replicationFactors"]).iter().map(|row| &row["racks"]).collect();
     assert_eq!(racks, [3, 2, 3, 2]);
@@ -402,8 +408,8 @@ fn rules_that_cannot_stand_are_named() {
     assert_eq!(unknown["scenarios"], json!([]));
     let all = brokers(&["canary", "canary", "canary"]);
     let vacuous = answer(&json!({"brokers": all, "canary": {"pod": "canary", "interval": 10}}));
-    let message = "every broker is in an isolated pod, so ordinary partitions may use all of them: isolation is \
-                   vacuous";
+    let message = "every broker is in an isolated pod, so ordinary partitions may use any broker and isolation has no effect; \
+                   leave at least one pod without a rule";
     assert_eq!(finding(&vacuous, "VACUOUS_ISOLATION"), Some(("warning", message)));
     let outcomes: Vec<Value> = list(&vacuous["scenarios"])
         .iter()
@@ -421,7 +427,10 @@ fn rules_that_cannot_stand_are_named() {
     let none = answer(&json!({"brokers": [], "topics": [topic("t", 1, 3)]}));
     assert_eq!(
         finding(&none, "POD_TOO_SMALL"),
-        Some(("error", "the cluster has 0 brokers, RF 3: creating any topic fails"))
+        Some((
+            "error",
+            "the cluster has 0 brokers, RF 3: creating any topic fails; add brokers or lower the RF"
+        ))
     );
 }
 
@@ -446,8 +455,8 @@ fn loads_are_compared_and_evened_out() {
         finding(&busy, "POD_OVERLOADED"),
         Some((
             "warning",
-            "pod canary: replicas per broker: 56.7 in the pod, 24.3 elsewhere; interval 4 or a pod of 5 would be most \
-             even"
+            "pod canary: replicas per broker: 56.7 in the pod, 24.3 elsewhere; interval 4 or a pod of 5 would \
+             give the best balance"
         ))
     );
     let steps: Vec<Value> = list(&busy["even"]["intervals"])

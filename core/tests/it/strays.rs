@@ -186,7 +186,7 @@ fn names_are_read_as_kafka_writes_them() {
 fn the_directory_of_a_file_system_is_no_log() {
     let answer = found(&listing(&json!([{"dir": "lost+found", "size": 16384}, {"dir": "foo-1", "size": 5}])));
     assert_eq!(answer["strayBytes"], json!("5"));
-    let message = "/d of broker 1 has lost+found: the broker will not start again until it is gone";
+    let message = "/d of broker 1 has lost+found: the broker will not start again until it is removed";
     assert_eq!(answer["notes"], json!([{"code": "NO_LOG", "message": message}]));
 }
 
@@ -283,7 +283,7 @@ fn errors_say_what_to_do() {
     let empty = json!({"current": [], "logDirs": []});
     assert_eq!(
         call(&empty).expect_err("no topics").message(),
-        "current: no partition, so that every log would be stray; give all topics, or set containsAllReplicas to \
+        "current: no partitions, so every log would be stray; give all topics, or set containsAllReplicas to \
          false, or allowEmptyMetadata to true if the cluster has none"
     );
 }

@@ -142,7 +142,7 @@ fn wrong_offsets_are_named() {
             "segments",
             json!([[100, 1], [100, 1]]),
             "OFFSETS_OUT_OF_ORDER",
-            "leader.segments: expected offsets that ascend, from 0 to logEnd 200, got 100",
+            "leader.segments: expected ascending offsets from 0 to logEnd 200, got 100",
         ),
         (
             "segments",
@@ -154,7 +154,7 @@ fn wrong_offsets_are_named() {
             "segments",
             json!([[100, i64::MAX], [150, i64::MAX]]),
             "LIMIT_EXCEEDED",
-            "leader.segments: 18446744073709551614 bytes together, the limit is 9223372036854775807",
+            "leader.segments: 18446744073709551614 bytes in total, the limit is 9223372036854775807",
         ),
         (
             "segments",
@@ -166,8 +166,8 @@ fn wrong_offsets_are_named() {
             "localBytes",
             json!(1.5),
             "INVALID_REQUEST",
-            "leader.localBytes: expected an integer of 64 bits (in JSON, as decimal text where it may pass 2^53), \
-             got 1.5",
+            "leader.localBytes: expected a 64-bit integer (in JSON, as decimal text where it may pass 2^53), got \
+             1.5",
         ),
     ];
     for (name, number, code, message) in rows {

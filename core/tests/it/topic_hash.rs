@@ -117,7 +117,7 @@ fn topics_and_groups_of_a_state() {
                 {"group": "none", "hash": "0", "missingTopics": ["away", "gone"]},
             ],
             "notes": [{"code": "TOPIC_ID_UNKNOWN",
-                       "message": "topics without an id of 22 letters, and so without a hash: 1, first bar"}],
+                       "message": "topics without a 22-character id have no hash: 1, first bar"}],
         })
     );
 }
@@ -159,8 +159,8 @@ fn holes_in_partition_ids_are_refused() {
         assert_eq!((error.topic(), error.field()), (Some("foo"), Some("current")));
         assert_eq!(error.numbers(), [("partition", missing)]);
         let message = format!(
-            "topic foo: partition {missing} of {count} is not shown; expected all, numbered from 0, as a hash is over \
-             them"
+            "topic foo: partition {missing} of {count} is missing; the hash requires all partitions, numbered \
+             from 0"
         );
         assert_eq!(error.message(), message);
     }
@@ -206,8 +206,8 @@ fn racks_that_would_take_all_memory_are_refused() {
     assert_eq!((error.code(), error.topic()), (ErrorCode::LimitExceeded, Some("t")));
     assert_eq!(
         error.message(),
-        "topic t: its racks, one for each replica, have 640080040 bytes; the limit is 268435456, and 4000000000 for \
-         all topics"
+        "topic t: the rack names of its replicas total 640080040 bytes; the limit is 268435456 per topic and \
+         4000000000 for all topics"
     );
 }
 

@@ -46,7 +46,7 @@ export const numbers = (api) => ({
     for (const seed of [2n ** 63n, -(2n ** 63n) - 1n, String(2n ** 63n), 2 ** 63]) {
       holds(caught(() => api.place(kip({ seed }))).message.includes(range), String(seed));
     }
-    holds(caught(() => api.place(kip({ seed: 2 ** 53 }))).message.includes("not exact: give text or"));
+    holds(caught(() => api.place(kip({ seed: 2 ** 53 }))).message.includes("not exact: pass a string or"));
     for (const seed of [2 ** 53 - 1, 2n ** 53n, -(2n ** 63n)]) same(api.place(kip({ seed })).seed, String(seed));
   },
   "B03: interval 0 is legal, replication factors 0 and -1 get Kafka's error": () => {

@@ -48,7 +48,7 @@ export const partitioner = (api) =>
       );
       same(fault(null, { size: 1.5 }), "size: expected an integer from 0 to 2147483647, got 1.5");
       same(fault(null, { available: 5 }), "available: expected a list of partition ids, got 5");
-      same(fault(null, { available: [10] }), "available: partition 10 is not there; the topic has 10");
+      same(fault(null, { available: [10] }), "available: partition 10 does not exist; the topic has 10");
       same(fault(null, { avail: [5] }), "avail: unknown field; a record has key, size, available, random");
     },
     "plug-ins keep an explicit partition, and survive cleared metadata": () => {

@@ -68,7 +68,10 @@ fn c03_a_broker_without_a_pod_takes_canary_and_other_partitions_and_is_named() {
 
         let podless = warning(&answer, "PODLESS_BROKERS");
         assert_eq!(podless.brokers, [3, 6]);
-        assert_eq!(podless.message, "brokers 3, 6: no pod, so in every pod; isolation is partial");
+        assert_eq!(
+            podless.message,
+            "brokers 3, 6: no pod, and therefore part of every pod; isolation is partial"
+        );
     }
     assert_eq!(used, [true, true], "brokers 3 and 6 serve both kinds");
 }

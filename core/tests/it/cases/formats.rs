@@ -193,8 +193,8 @@ fn g03_five_mistakes_have_five_messages() {
     let said = [
         ("trailing comma (line 2, column 46)", ErrorCode::ParseError),
         ("trailing comma (line 1, column 26)", ErrorCode::ParseError),
-        ("the text is empty", ErrorCode::ParseError),
-        ("the text is empty", ErrorCode::ParseError),
+        ("the input is empty", ErrorCode::ParseError),
+        ("the input is empty", ErrorCode::ParseError),
         ("the partition list is empty", ErrorCode::InvalidRequest),
         ("expected a reassignment plan {version, partitions}, got [1, 2]", ErrorCode::InvalidRequest),
     ];

@@ -44,7 +44,7 @@ fn g04_a_plan_in_place_of_the_topics_is_named_and_the_other_way_round() {
     assert!(error.message().contains("this is a reassignment plan"), "{error}");
     let error = denied("G04 the other way round");
     assert_eq!((error.code(), error.field()), (ErrorCode::UnexpectedFormat, Some("plan")));
-    assert!(error.message().contains("names of topics"), "{error}");
+    assert!(error.message().contains("topic names"), "{error}");
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn g11_partitions_in_too_few_racks_are_found() {
     let partitions: Vec<Value> = narrow.iter().map(|finding| finding["partition"].clone()).collect();
     assert_eq!(json!(partitions), expect["partitions_with_too_few_racks"]);
     assert_eq!(list(&answer["findings"]).len(), partitions.len(), "only racks are wrong");
-    assert!(narrow.iter().all(|finding| text(&finding["message"]).contains("3 are possible")));
+    assert!(narrow.iter().all(|finding| text(&finding["message"]).contains("could span 3")));
 }
 
 #[test]

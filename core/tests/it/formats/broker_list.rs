@@ -35,7 +35,7 @@ fn what_is_no_id_is_named() {
         let message = format!("brokers: expected a broker id from 0 to 2147483647, got {piece}");
         assert_eq!(error.message(), message);
     }
-    assert_eq!(parse_broker_list("brokers", " ").unwrap_err().message(), "brokers: the text is empty");
+    assert_eq!(parse_broker_list("brokers", " ").unwrap_err().message(), "brokers: the input is empty");
 }
 
 #[test]

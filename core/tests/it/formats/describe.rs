@@ -235,7 +235,7 @@ fn a_broker_twice_in_a_replica_list_is_kept_and_noted() {
     );
     let (state, notes) = read(&text);
     assert_eq!(state.topics[0].partitions[0].replicas, [1, 2, 1]);
-    let wanted = "replicas name a broker twice: t-0 (broker 1), t-2-4 (broker 7)";
+    let wanted = "replica lists contain a broker twice: t-0 (broker 1), t-2-4 (broker 7)";
     assert_eq!(message(&notes, "DUPLICATE_REPLICAS"), wanted);
 }
 
@@ -384,11 +384,11 @@ fn what_is_said_twice_is_refused_with_both_lines() {
 #[test]
 fn texts_of_another_kind_are_named() {
     for (text, wanted) in [
-        (example("kcat.txt"), "the text of kcat -L"),
+        (example("kcat.txt"), "the output of kcat -L"),
         (example("generate.txt"), "the output of kafka-reassign-partitions --generate"),
         (example("log-dirs.txt"), "the output of kafka-log-dirs"),
         (r#"{"version":1,"partitions":[]}"#.into(), "JSON"),
-        ("hello".into(), "no text of a known kind"),
+        ("hello".into(), "an unrecognized format"),
     ] {
         let error = refused(&text);
         assert_eq!((error.code(), error.value()), (ErrorCode::UnexpectedFormat, Some(wanted)));

@@ -56,7 +56,7 @@ fn samples() -> Vec<(&'static str, String)> {
             r#"{"proposals":[{"topicPartition":"t-0","oldLeader":1,"oldReplicas":[1],"newReplicas":[2]}]}"#,
         ),
         (
-            "a topic config of topicctl, as JSON",
+            "a topicctl topic config, as JSON",
             r#"{"meta":{"name":"t"},"spec":{"placement":{"strategy":"static","staticAssignments":[[1]]}}}"#,
         ),
         ("`--replica-assignment` of `kafka-topics`", "1:2,2:1"),

@@ -43,8 +43,8 @@ fn a_whole_output_saved_as_the_plan_has_to_be_told_which() {
     assert_eq!((error.code(), error.field()), (ErrorCode::UnexpectedFormat, Some("plan")));
     assert_eq!(
         error.message(),
-        "plan: the text holds two plans, the current assignment and the proposed one; name one, as half \"current\" \
-         or \"proposed\""
+        "plan: the input contains two plans, the current assignment and the proposed one; select one with half \
+         \"current\" or \"proposed\""
     );
     assert_eq!(read(&text, Some(Half::Current)).unwrap().entries[0].replicas, [0, 2, 1]);
     assert_eq!(read(&text, Some(Half::Proposed)).unwrap().entries[0].replicas, [2, 3, 0]);
@@ -58,13 +58,13 @@ fn what_an_execution_prints_is_the_assignment_before_it() {
         assert_eq!(error.code(), ErrorCode::UnexpectedFormat);
         assert_eq!(
             error.message(),
-            "plan: the text holds the assignment before the plan ran, which is good for a rollback; name it, as half \
-             \"current\""
+            "plan: the input contains the assignment before the plan ran, which serves as a rollback; select it \
+             with half \"current\""
         );
         let error = read(&text, Some(Half::Proposed)).unwrap_err();
         assert_eq!(
             error.message(),
-            "plan: the text holds no proposed plan, only the assignment before the plan ran"
+            "plan: the input contains no proposed plan, only the assignment before the plan ran"
         );
         let mut notes = Vec::new();
         let plan = parse_reassignment("plan", &text, Some(Half::Current), &mut notes).unwrap();
@@ -106,8 +106,8 @@ fn different_mistakes_have_different_messages() {
         [
             "plan: not valid JSON: trailing comma (line 2, column 46)",
             "plan: not valid JSON: trailing comma (line 1, column 26)",
-            "plan: the text is empty",
-            "plan: the text is empty",
+            "plan: the input is empty",
+            "plan: the input is empty",
             "plan.partitions: the partition list is empty; expected at least one partition",
             "plan: expected a reassignment plan {version, partitions}, got [1, 2]",
         ]
@@ -119,10 +119,10 @@ fn files_of_another_kind_are_named() {
     for (text, kind) in [
         (r#"{"topics":[{"topic":"a"}],"version":1}"#, "a list of topics to move"),
         (r#"{"proposals":[]}"#, "a Cruise Control proposal"),
-        (r#"{"meta":{"name":"t"},"spec":{}}"#, "a topic config of topicctl"),
+        (r#"{"meta":{"name":"t"},"spec":{}}"#, "a topicctl topic config"),
         (r#"{"version":2,"observers":[{"count":1}]}"#, "Confluent's placement constraints"),
         ("No partition reassignments found.\n", "the output of kafka-reassign-partitions --list"),
-        ("hello\n", "no text of a known kind"),
+        ("hello\n", "an unrecognized format"),
     ] {
         let error = read(text, None).unwrap_err();
         assert_eq!(error.code(), ErrorCode::UnexpectedFormat, "{error}");
@@ -160,9 +160,9 @@ fn an_output_that_is_not_whole_is_refused_with_the_line() {
         (format!("{current}\n{proposed}{plan}"), 1, "no plan comes after this line"),
         (format!("{current}{plan}{proposed}"), 3, "no plan comes after this line"),
         (format!("{current}{plan}{current}{plan}"), 3, "this line appears twice; expected one output"),
-        (format!("{plan}{current}{plan}"), 1, "a piece of JSON without a heading"),
-        (format!("{current}{plan}{plan}"), 3, "expected one piece of JSON; a second begins here"),
-        (format!("{plan}{plan}"), 2, "expected one piece of JSON; a second begins here"),
+        (format!("{plan}{current}{plan}"), 1, "JSON without a heading"),
+        (format!("{current}{plan}{plan}"), 3, "expected one JSON document; a second begins here"),
+        (format!("{plan}{plan}"), 2, "expected one JSON document; a second begins here"),
     ] {
         let error = read(&text, Some(Half::Proposed)).unwrap_err();
         assert_eq!(error.code(), ErrorCode::ParseError, "{error}");
@@ -170,9 +170,12 @@ fn an_output_that_is_not_whole_is_refused_with_the_line() {
         assert_eq!(error.numbers(), [("line", line)]);
     }
     let error = read(&format!("{proposed}{plan}"), Some(Half::Current)).unwrap_err();
-    assert_eq!(error.message(), "plan: the text holds no current assignment, only the proposed plan");
+    assert_eq!(error.message(), "plan: the input contains no current assignment, only the proposed plan");
     let error = read(&format!("{proposed}{plan}"), None).unwrap_err();
-    assert_eq!(error.message(), "plan: the text holds the proposed plan only; name it, as half \"proposed\"");
+    assert_eq!(
+        error.message(),
+        "plan: the input contains only the proposed plan; select it with half \"proposed\""
+    );
 }
 
 #[test]

@@ -98,7 +98,7 @@ fn a_partition_without_a_leader_has_none() {
         "topics":[{"topic":"t","partitions":[{"partition":0,"error":"Broker: Leader not available","leader":-1,"replicas":[{"id":1}],"isrs":[]}]}]}"#;
     let metadata = read_metadata(text).unwrap();
     assert_eq!(metadata.topics[0].partitions[0].leader, Leader::None);
-    let message = "partitions that carry an error, and are taken as shown: 1, first t-0: \"Broker: Leader not available\"";
+    let message = "partitions with an error, used as listed: 1, first t-0: \"Broker: Leader not available\"";
     assert!(
         metadata
             .notes

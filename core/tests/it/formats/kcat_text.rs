@@ -86,7 +86,7 @@ fn one_topic_without_controller_pasted_between_log_lines() {
         "MIXED_REPLICATION_FACTORS",
     ];
     assert_eq!(codes(&notes), wanted);
-    assert_eq!(notes[3].message, "brokers answered with errors: line 7: Broker: Leader not available");
+    assert_eq!(notes[3].message, "brokers returned errors: line 7: Broker: Leader not available");
 }
 
 #[test]
@@ -95,16 +95,16 @@ fn an_error_of_a_topic_is_noted() {
         " 0 brokers:\n 1 topics:\n  topic \"nope\" with 0 partitions: Broker: Unknown topic or partition\n";
     let (_, state, notes) = read(text);
     assert_eq!((state.topics[0].partition_count, state.topics[0].partitions.len()), (Some(0), 0));
-    assert_eq!(notes[2].message, "brokers answered with errors: line 3: Broker: Unknown topic or partition");
+    assert_eq!(notes[2].message, "brokers returned errors: line 3: Broker: Unknown topic or partition");
 }
 
 #[test]
 fn a_paste_that_was_cut_off_is_refused() {
     let text = example("kcat.txt");
     for (piece, at, wanted) in [
-        ("broker 5", 2, "6 brokers are announced, 5 are there"),
-        ("partition 4", 15, "6 partitions are announced, 5 are there"),
-        ("partition 3, leader 3", 10, "4 partitions are announced, 3 are there"),
+        ("broker 5", 2, "expected 6 brokers, found 5"),
+        ("partition 4", 15, "expected 6 partitions, found 5"),
+        ("partition 3, leader 3", 10, "expected 4 partitions, found 3"),
     ] {
         let error = refused(&without(&text, &[piece]));
         assert_eq!((error.code(), error.field()), (ErrorCode::ParseError, Some("metadata")), "{error}");
@@ -112,9 +112,9 @@ fn a_paste_that_was_cut_off_is_refused() {
         assert_eq!(line(&error), Some(at), "{error}");
     }
     let error = refused(&text.lines().take(14).collect::<Vec<_>>().join("\n"));
-    assert!(error.message().starts_with("metadata: line 9: 2 topics are announced, 1 are there"), "{error}");
+    assert!(error.message().starts_with("metadata: line 9: expected 2 topics, found 1"), "{error}");
     let error = refused(&text.replace(" 2 topics", " 1 topics"));
-    assert!(error.message().starts_with("metadata: line 9: 1 topics are announced, 2 are there"), "{error}");
+    assert!(error.message().starts_with("metadata: line 9: expected 1 topics, found 2"), "{error}");
 }
 
 #[test]

@@ -25,7 +25,7 @@ fn what_kafkas_tools_print_is_told_apart() {
         assert_kind(&parse_brokers("brokers", &example(name)).unwrap_err(), kind);
     }
     let error = parse_kcat_json("metadata", &example("kcat.txt"), &mut Vec::new()).unwrap_err();
-    assert_kind(&error, "the text of kcat -L");
+    assert_kind(&error, "the output of kcat -L");
 }
 
 #[test]

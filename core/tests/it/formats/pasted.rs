@@ -102,8 +102,8 @@ fn a_line_break_in_a_text_of_json_is_named() {
         "[{\"id\":1,\"rack\":\"eu-\nwest\"}]",
     ] {
         let error = parse(&ParseRequest::new(text)).unwrap_err();
-        let message =
-            "text: not valid JSON: a text has a line break in it; was a long line broken? (line 2, column 0)";
+        let message = "text: not valid JSON: a string contains a line break; a long line may have been wrapped (line 2, \
+             column 0)";
         assert_eq!((error.code(), error.message()), (ErrorCode::ParseError, message), "{text}");
     }
 }
@@ -114,7 +114,7 @@ fn an_empty_listing_is_one_if_the_caller_says_so() {
     let read = parse(&ParseRequest::new("").with_format(Format::Describe)).unwrap();
     assert_eq!(read.content, Content::State(ClusterState::default()));
     assert_eq!(read.notes[0].message, "nothing is listed: no partition matches, or the tool has failed");
-    assert_eq!(parse(&ParseRequest::new("")).unwrap_err().message(), "text: the text is empty");
+    assert_eq!(parse(&ParseRequest::new("")).unwrap_err().message(), "text: the input is empty");
 }
 
 /// What a terminal shows after one tool and another.
@@ -140,8 +140,8 @@ fn the_outputs_of_several_tools_are_read_as_one_cluster() {
     assert_eq!(parse_brokers("brokers", &text).unwrap().brokers, part(endpoints).brokers().unwrap());
     assert_eq!(
         read.notes.last().unwrap().message,
-        "the text holds the table of kafka-cluster list-endpoints, then the output of kafka-topics --describe, then the \
-         output of kafka-log-dirs"
+        "the input contains the output of kafka-cluster list-endpoints, then the output of kafka-topics \
+         --describe, then the output of kafka-log-dirs"
     );
 }
 
@@ -163,7 +163,7 @@ fn a_plan_beside_a_listing_is_to_be_given_by_itself() {
     let text = terminal(&[("kafka-topics --describe", "describe.txt"), ("cat plan.json", "generate.txt")]);
     let error = parse(&ParseRequest::new(&text)).unwrap_err();
     assert!(
-        error.message().ends_with("it does not say how a cluster stands; give it by itself"),
+        error.message().ends_with("it does not describe the state of a cluster; pass it separately"),
         "{}",
         error.message()
     );

@@ -49,7 +49,7 @@ fn faults_have_kafkas_words() {
         ("0:1,,1:2", ErrorCode::ParseError, "expected a broker id from 0 to 2147483647, got \"\""),
         ("0:1,1:-2", ErrorCode::ParseError, "expected a broker id from 0 to 2147483647, got \"-2\""),
         ("0:1:", ErrorCode::ParseError, "expected a broker id from 0 to 2147483647, got \"\""),
-        ("", ErrorCode::ParseError, "the text is empty"),
+        ("", ErrorCode::ParseError, "the input is empty"),
     ] {
         let error = parse_replica_assignment("assignment", text).unwrap_err();
         assert_eq!((error.code(), error.field()), (code, Some("assignment")), "{text}");

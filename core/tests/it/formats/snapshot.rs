@@ -126,8 +126,8 @@ fn what_could_not_be_read_is_said_by_the_reports_that_need_it() {
         notes,
         [
             "not read from the cluster: topics that this user may not describe: 1 topic: secret",
-            "not read from the cluster: configs of topics, such as min.insync.replicas: 1 topic: payments",
-            "not read from the cluster: reassignments in flight: not authorized",
+            "not read from the cluster: topic configs, such as min.insync.replicas: 1 topic: payments",
+            "not read from the cluster: reassignments in progress: not authorized",
         ]
     );
 }

@@ -214,8 +214,8 @@ fn what_is_shown_with_an_error_is_kept_and_noted() {
     assert_eq!(
         notes,
         [
-            ("TOPIC_ERRORS", "topics that carry an error, and are taken as shown: 1, first gone: 3"),
-            ("PARTITION_ERRORS", "partitions that carry an error, and are taken as shown: 2, first t-1: 5"),
+            ("TOPIC_ERRORS", "topics with an error, used as listed: 1, first gone: 3"),
+            ("PARTITION_ERRORS", "partitions with an error, used as listed: 2, first t-1: 5"),
         ]
     );
 }
@@ -293,7 +293,7 @@ fn ids_come_from_one_place() {
         (json!({"3": {"id": 4, "replicas": [1]}}), ".3.id: 4 is not the record's key"),
         (
             json!({"03": {"replicas": [1]}}),
-            ".03: the key is no partition id; expected an integer from 0 to 2147483647, got \"03\"",
+            ".03: the key is not a partition id; expected an integer from 0 to 2147483647, got \"03\"",
         ),
         (
             json!([{"id": 2, "replicas": [1]}, {"id": 1, "replicas": [1]}, {"id": 2, "replicas": [1]}]),

@@ -55,7 +55,8 @@ fn kafka_broker_api_versions_shows_racks() {
 fn a_controllers_api_versions_are_refused() {
     let text =
         "kc1.test:9093 (id: 1000 rack: null isFenced: false) -> (\n\tFetch(1): 4 to 17 [usable: 17]\n)\n";
-    let message = "brokers: line 1: this node does not take records, so it is a controller; expected brokers";
+    let message =
+        "brokers: line 1: this node does not accept records, so it is a controller; expected brokers";
     assert_eq!(refused(text).message(), message);
     let twice = refused(&API_VERSIONS.replace("id: 2", "id: 1"));
     assert_eq!(twice.message(), "brokers: line 5: broker 1 is given twice, first in line 1");
@@ -165,7 +166,7 @@ fn a_node_of_zookeeper_without_its_name_says_what_is_missing() {
         r#"{"version":1,"partitions":{"1":[2],"0":[1]}}"#,
         r#"{"listener_security_protocol_map":{},"host":"k","version":5}"#,
     ] {
-        let message = "line 1: a node of ZooKeeper does not hold its own name; put the command that printed it above it, get \
+        let message = "line 1: a ZooKeeper node does not contain its own name; put the command that printed it above it, get \
                        /brokers/ids/ID or get /brokers/topics/NAME";
         assert_eq!(refused(text).message(), format!("brokers: {message}"));
         assert_eq!(parse(&ParseRequest::new(text)).unwrap_err().message(), format!("text: {message}"));
@@ -201,7 +202,7 @@ fn one_topic_of_a_console_or_a_client_is_read() {
 
 #[test]
 fn tools_that_sort_replicas_are_named() {
-    let rest = "topics of Confluent's REST API, which shows the replicas of one partition at a time";
+    let rest = "a topic list from Confluent's REST API, which shows the replicas of one partition at a time";
     for (text, kind) in [
         (
             "PARTITION  LEADER  EPOCH  REPLICAS\n0          1       2      [0 1 2]\n",
@@ -211,8 +212,14 @@ fn tools_that_sort_replicas_are_named() {
             r#"[{"summary":{"name":"t"},"configs":[],"partitions":[{"partition":0}]}]"#,
             "the output of rpk topic describe, ",
         ),
-        (r#"{"Name":"t","Partitions":[{"ID":0,"oldestOffset":0,"Replicas":[1,2]}]}"#, "topics of kafkactl, "),
-        (r#"{"t":{"Topic":"t","ID":"","Partitions":{"0":{"Replicas":[1]}}}}"#, "topics of franz-go, "),
+        (
+            r#"{"Name":"t","Partitions":[{"ID":0,"oldestOffset":0,"Replicas":[1,2]}]}"#,
+            "a topic list from kafkactl, ",
+        ),
+        (
+            r#"{"t":{"Topic":"t","ID":"","Partitions":{"0":{"Replicas":[1]}}}}"#,
+            "a topic list from franz-go, ",
+        ),
         (r#"{"kind":"KafkaPartitionList","data":[{"topic_name":"t","partition_id":0}]}"#, rest),
         (r#"{"kind":"KafkaReplicaList","data":[{"broker_id":1,"partition_id":0}]}"#, rest),
     ] {

@@ -117,13 +117,17 @@ fn rows_that_a_static_assignment_cannot_say_are_refused() {
         topicctl_json(topic, &plan.rows())
     };
     for (topic, rows, what) in [
-        ("u", vec![(0, vec![1])], "no partition of it is there; expected all of them"),
-        ("t", vec![(1, vec![1])], "a static assignment has all partitions from 0 on, in order"),
-        ("t", vec![(0, vec![1]), (2, vec![1])], "a static assignment has all partitions from 0 on, in order"),
+        ("u", vec![(0, vec![1])], "the topic has no partitions in the input; expected all of them"),
+        ("t", vec![(1, vec![1])], "a static assignment must list all partitions in order, starting at 0"),
+        (
+            "t",
+            vec![(0, vec![1]), (2, vec![1])],
+            "a static assignment must list all partitions in order, starting at 0",
+        ),
         (
             "t",
             vec![(0, vec![1]), (1, vec![1, 2])],
-            "a static assignment has the same number of replicas for every partition",
+            "a static assignment must have the same number of replicas for every partition",
         ),
     ] {
         assert_eq!(print(topic, &rows).unwrap_err().message(), format!("topic {topic}: {what}"));

@@ -33,8 +33,8 @@ fn six_mistakes_have_six_messages() {
         [
             "topics: not valid JSON: trailing comma (line 2, column 46)",
             "topics: not valid JSON: trailing comma (line 1, column 26)",
-            "topics: the text is empty",
-            "topics: the text is empty",
+            "topics: the input is empty",
+            "topics: the input is empty",
             "topics: this is a reassignment plan; expected topics to move",
             "topics: expected an object {version, topics}, got [1, 2]",
         ]
@@ -75,8 +75,8 @@ fn versions_and_unknown_fields_are_as_kafka_has_them() {
         [
             r#"["a"] []"#,
             r#"["a"] []"#,
-            "INVALID_REQUEST topics.version: expected the number 1, the only version there is, got 2",
-            "INVALID_REQUEST topics.version: expected the number 1, the only version there is, got \"1\"",
+            "INVALID_REQUEST topics.version: expected the number 1, the only supported version, got 2",
+            "INVALID_REQUEST topics.version: expected the number 1, the only supported version, got \"1\"",
             r#"["a"] ["ignored fields: replication-factor"]"#,
             "INVALID_REQUEST topics.topics[1]: topic a is listed twice; expected it once",
             "INVALID_TOPIC_EXCEPTION topics.topics[0].topic: the topic name \"a/b\" contains characters other than \
@@ -96,7 +96,7 @@ fn other_texts_are_named() {
         let error = read(&example(name)).unwrap_err();
         // Two plans are one too many already.
         if name == "generate.txt" {
-            assert_eq!(error.message(), "topics: line 5: expected one piece of JSON; a second begins here");
+            assert_eq!(error.message(), "topics: line 5: expected one JSON document; a second begins here");
         } else {
             assert_eq!(error.code(), ErrorCode::UnexpectedFormat, "{error}");
             assert!(error.value().unwrap().starts_with(kind), "{error}");
