@@ -20,7 +20,7 @@ def plan(*replicas: list[int]) -> str:
 
 BAD_PLAN_SHOWN = """\
 findings: 2 errors
-not checked: what the plan changes, and whether it can finish (needs the current topics)
+not checked: what the plan changes, and whether it can finish (needs the current assignment)
 not checked: isolation (needs a canary pod and interval, or other rules)
 
   severity  cause

@@ -53,5 +53,5 @@ def test_the_name_of_a_file_is_said_to_be_one(name: str) -> None:
             podstripe.UnexpectedFormatError, match="probably a file name instead of the file's contents"
         ):
             call(name)
-    with pytest.raises(podstripe.UnexpectedFormatError, match="pods: this is the name of a file"):
+    with pytest.raises(podstripe.UnexpectedFormatError, match="pods: this is probably a file name"):
         podstripe.read_brokers(BROKERS, pods=name)

@@ -119,7 +119,7 @@ def test_help_lists_the_options_that_calls_share() -> None:
     assert "max_moves: 'int | None' = None" in pydoc.plain(pydoc.render_doc(podstripe.isolate))
     options = {name: inspect.signature(getattr(podstripe, name)).parameters for name in ("generate", "generate_text")}
     assert options["generate"] == options["generate_text"]
-    assert "`racks` and `pods` say which broker has which" in pydoc.plain(pydoc.render_doc(podstripe.read_brokers))
+    assert "`racks` and `pods` are keyed by broker id" in pydoc.plain(pydoc.render_doc(podstripe.read_brokers))
 
 
 def test_what_a_call_requires_goes_by_position_in_one_order() -> None:
