@@ -15,7 +15,7 @@ use alloc::{string::String, vec, vec::Vec};
 use core::ops::Range;
 
 use super::{
-    IsolationRule, IsolationRules, PlacementSpec, TopicSpecs,
+    IsolationRule, IsolationRules, Matcher, PlacementSpec, TopicSpecs,
     rules::{conflict, matching_runs},
 };
 use crate::{
@@ -116,11 +116,39 @@ impl<'r> Eligibility<'r> {
         self.vacuous
     }
 
-    /// Returns the specs that partitions `range` fall into.
+    /// Returns the specs that partitions `range` fall into, for a topic that no rule exempts.
     ///
     /// # Errors
     /// Returns [`Error::ConflictingRules`].
     pub fn specs(&self, range: Range<u32>) -> Result<TopicSpecs, Error> {
+        self.specs_under(&self.active, range)
+    }
+
+    /// Like [`specs`](Self::specs), but honours exemptions.
+    ///
+    /// # Errors
+    /// Returns [`Error::ConflictingRules`].
+    pub fn specs_for(&self, topic: &str, range: Range<u32>) -> Result<TopicSpecs, Error> {
+        if self.active.iter().any(|rule| rule.exempts(topic)) {
+            self.specs_under(&self.rules_for(topic), range)
+        } else {
+            self.specs(range)
+        }
+    }
+
+    /// Returns whether there are rules in effect, and all of them exempt the topic.
+    #[must_use]
+    pub fn exempts(&self, topic: &str) -> bool {
+        !self.active.is_empty() && self.active.iter().all(|rule| rule.exempts(topic))
+    }
+
+    /// Returns the active rules in order, with one that matches nothing in place of each that exempts the topic.
+    fn rules_for(&self, topic: &str) -> Vec<&'r IsolationRule> {
+        static NEVER: IsolationRule = IsolationRule { pod: String::new(), matcher: Matcher::interval(0) };
+        self.active.iter().map(|rule| if rule.exempts(topic) { &NEVER } else { *rule }).collect()
+    }
+
+    fn specs_under(&self, rules: &[&IsolationRule], range: Range<u32>) -> Result<TopicSpecs, Error> {
         let mut topic =
             TopicSpecs { start: range.start, specs: Vec::new(), confined: vec![0; self.active.len()] };
         if self.active.is_empty() {
@@ -134,7 +162,7 @@ impl<'r> Eligibility<'r> {
             return Ok(topic);
         }
         let mut at = range.start;
-        matching_runs(&self.active, &range, |matched, rule| {
+        matching_runs(rules, &range, |matched, rule| {
             topic.add(at..matched.start, 0);
             at = matched.end;
             if let Some(confined) = topic.confined.get_mut(rule) {
@@ -146,7 +174,7 @@ impl<'r> Eligibility<'r> {
         Ok(topic)
     }
 
-    /// Returns the index of a partition's set in [`sets`](Self::sets). Does not allocate.
+    /// Returns the index of a partition's set in [`sets`](Self::sets), for a topic that no rule exempts. Does not allocate.
     ///
     /// # Errors
     /// Returns [`Error::ConflictingRules`].
@@ -155,5 +183,16 @@ impl<'r> Eligibility<'r> {
             self.active.iter().zip(&self.set_of_rule).filter(|(rule, _)| rule.matches(partition));
         let set = matching.next().map_or(0, |(_, set)| *set);
         if matching.next().is_some() { Err(conflict(&self.active, partition)) } else { Ok(set) }
+    }
+
+    /// Like [`set_of`](Self::set_of), but honours exemptions.
+    ///
+    /// # Errors
+    /// Returns [`Error::ConflictingRules`].
+    pub fn set_for(&self, topic: &str, partition: u32) -> Result<usize, Error> {
+        let rules = self.active.iter().zip(&self.set_of_rule);
+        let mut matching = rules.filter(|(rule, _)| rule.matches(partition) && !rule.exempts(topic));
+        let set = matching.next().map_or(0, |(_, set)| *set);
+        if matching.next().is_some() { Err(conflict(&self.rules_for(topic), partition)) } else { Ok(set) }
     }
 }

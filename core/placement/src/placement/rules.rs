@@ -7,11 +7,14 @@ use alloc::{
 };
 use core::{cmp::Reverse, ops::Range};
 
+use super::Exemptions;
 use crate::{error::Error, java::compare_strings};
 
 /// Selects the partitions that a rule applies to, by absolute id.
+///
+/// Its methods answer for a topic that is not among its [`exemptions`](Self::exemptions).
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Matcher(Kind);
+pub struct Matcher(Kind, Exemptions);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Kind {
@@ -25,7 +28,10 @@ impl Matcher {
     /// Matches every `interval`th partition, the last of each group. An interval of 0 matches nothing.
     #[must_use]
     pub const fn interval(interval: u32) -> Self {
-        Self(if interval == 0 { Kind::Ranges(Vec::new()) } else { Kind::Interval(interval) })
+        Self(
+            if interval == 0 { Kind::Ranges(Vec::new()) } else { Kind::Interval(interval) },
+            Exemptions::NONE,
+        )
     }
 
     /// Matches the partitions in these ranges, which may be unordered, overlapping or empty.
@@ -41,13 +47,25 @@ impl Matcher {
                 _ => ranges.push(range),
             }
         }
-        Self(Kind::Ranges(ranges))
+        Self(Kind::Ranges(ranges), Exemptions::NONE)
     }
 
     /// Matches the given partitions.
     #[must_use]
     pub fn partitions(partitions: impl IntoIterator<Item = u32>) -> Self {
         Self::ranges(partitions.into_iter().map(|partition| partition..partition.saturating_add(1)))
+    }
+
+    /// Sets the topics of which no partition matches.
+    #[must_use]
+    pub fn with_exemptions(self, exemptions: Exemptions) -> Self {
+        Self(self.0, exemptions)
+    }
+
+    /// Returns the topics of which no partition matches.
+    #[must_use]
+    pub const fn exemptions(&self) -> &Exemptions {
+        &self.1
     }
 
     /// Returns whether the partition matches.
@@ -209,7 +227,13 @@ pub struct IsolationRule {
 }
 
 impl IsolationRule {
-    /// Returns whether this partition is confined to the pod.
+    /// Returns whether the whole topic stays out of the pod.
+    #[must_use]
+    pub fn exempts(&self, topic: &str) -> bool {
+        self.matcher.exemptions().contains(topic)
+    }
+
+    /// Returns whether this partition is confined to the pod, unless its topic is exempt.
     #[must_use]
     pub fn matches(&self, partition: u32) -> bool {
         self.matcher.matches(partition)
