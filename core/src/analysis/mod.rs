@@ -30,6 +30,8 @@ pub use balance::{Extent, SetBalance};
 pub(crate) use balance::{set_words, times};
 pub use blast_radius::counts::{Radius, SetRadius, TouchedTopic};
 pub use blast_radius::group_coordinators::{GroupCoordinator, group_coordinators};
+pub use blast_radius::indirect::{CoordinatorReach, GroupReach, IndirectReach, QuorumReach};
+pub(crate) use blast_radius::report::blast_radius_under;
 pub use blast_radius::report::{BlastOptions, BlastRadius, FailingSet, SetKind, blast_radius};
 pub use blast_radius::topic_conditions::{TopicConditions, topic_conditions};
 pub(crate) use brokers::by_label::{NamedBrokers, brokers_by_pod, brokers_by_rack, unknown_name};
@@ -71,6 +73,7 @@ pub use plan_checks::directory_moves::{DirectoryCost, DirectoryMove, DirectoryPe
 pub(crate) use plan_checks::unfinishable::unfinishable;
 pub(crate) use plan_checks::validate::leaders_left_skewed;
 pub use plan_checks::validate::{PlanOptions, check_plan};
+pub(crate) use preflight::preflight_requiring;
 pub use preflight::{
     Even, FactorFit, IntervalLoad, Outcome, PlannedTopic, PodLoad, PodReadiness, PodState, Preflight, Range,
     Scenario, TopicExposure, preflight,

@@ -15,7 +15,10 @@ use core::cmp::Ordering;
 use serde::Serialize;
 
 use super::Share;
-use crate::state::{PartitionState, TopicState};
+use crate::{
+    placement::IsolationRule,
+    state::{PartitionState, TopicState},
+};
 
 /// One choice of interval and pod size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -29,7 +32,7 @@ pub struct WhatIf {
     pub pod_size: u64,
     /// Share of partitions that are canaries.
     pub isolated: Share,
-    /// Share of topics with fewer partitions than the interval, and therefore no canary.
+    /// Share of non-exempt topics with fewer partitions than the interval, and therefore no canary.
     pub topics_without: Share,
     /// The ratio of canary replicas to brokers in the pod.
     pub isolated_replicas_per_broker: Share,
@@ -37,11 +40,15 @@ pub struct WhatIf {
     pub other_replicas_per_broker: Share,
     /// Whether there are enough brokers inside and outside the pod for the largest replication factor on each side.
     pub fits: bool,
-    /// Whether this row fits and, among those that do, loads brokers inside and outside the pod most evenly.
+    /// Whether this row loads brokers inside and outside the pod most evenly, among those that fit and have a canary.
     pub most_even: bool,
 }
 
 impl WhatIf {
+    const fn is_usable(&self) -> bool {
+        self.fits && self.isolated.part > 0
+    }
+
     /// Returns the difference in replicas per broker between the two sides, as a numerator and a denominator.
     fn imbalance(&self) -> (u128, u128) {
         let [(inside, pod), (outside, others)] =
@@ -79,64 +86,102 @@ struct Kind {
     partitions: u64,
     /// Replicas of each partition.
     replicas: u64,
+    exempt: bool,
 }
 
 impl TopicKinds {
-    /// A topic of so many partitions, with so many replicas each. One without partitions is none.
-    pub(crate) fn add(&mut self, partitions: u64, replicas: u64) {
+    /// Adds a topic with so many replicas per partition. One without partitions does not count.
+    pub(crate) fn add(&mut self, partitions: u64, replicas: u64, exempt: bool) {
         if partitions > 0 {
-            *self.0.entry(Kind { partitions, replicas }).or_default() += 1;
+            *self.0.entry(Kind { partitions, replicas, exempt }).or_default() += 1;
         }
     }
+
+    /// Divides the topics between the pod and the other brokers.
+    pub(crate) fn split(&self, interval: u64) -> Split {
+        let mut split = Split { interval, ..Split::default() };
+        for (kind, topics) in &self.0 {
+            let canaries = if kind.exempt { 0 } else { kind.partitions / interval.max(1) };
+            split.inside.add(canaries * topics, kind.replicas);
+            split.outside.add((kind.partitions - canaries) * topics, kind.replicas);
+            if !kind.exempt {
+                split.topics_without.whole += topics;
+                split.topics_without.part += topics * u64::from(canaries == 0);
+            }
+        }
+        split
+    }
+}
+
+/// Returns whether the rule that the rows vary, the first with an interval, exempts a topic.
+pub(crate) fn canary_exempts(rules: &[IsolationRule], topic: &str) -> bool {
+    rules.iter().find(|rule| rule.matcher.every().is_some()).is_some_and(|rule| rule.exempts(topic))
+}
+
+/// The partitions inside or outside the pod.
+#[derive(Default)]
+struct Side {
+    partitions: u64,
+    replicas: u64,
+    largest_factor: u64,
+}
+
+impl Side {
+    fn add(&mut self, partitions: u64, factor: u64) {
+        if partitions > 0 {
+            self.partitions += partitions;
+            self.replicas += partitions * factor;
+            self.largest_factor = self.largest_factor.max(factor);
+        }
+    }
+}
+
+/// The topics as one interval divides them.
+#[derive(Default)]
+pub(crate) struct Split {
+    interval: u64,
+    inside: Side,
+    outside: Side,
+    topics_without: Share,
+}
+
+impl Split {
+    /// Returns the row for so many brokers inside and outside the pod.
+    pub(crate) const fn on(&self, pod_size: u64, others: u64) -> WhatIf {
+        let Self { inside, outside, .. } = self;
+        WhatIf {
+            interval: self.interval,
+            pod_size,
+            isolated: Share { part: inside.partitions, whole: inside.partitions + outside.partitions },
+            topics_without: self.topics_without,
+            isolated_replicas_per_broker: Share { part: inside.replicas, whole: pod_size },
+            other_replicas_per_broker: Share { part: outside.replicas, whole: others },
+            fits: inside.largest_factor <= pod_size && outside.largest_factor <= others,
+            most_even: false,
+        }
+    }
+}
+
+/// Returns the first usable row with the least difference in replicas per broker. Every report's "most even" is this.
+pub(crate) fn most_even(rows: impl IntoIterator<Item = WhatIf>) -> Option<WhatIf> {
+    rows.into_iter().filter(WhatIf::is_usable).min_by(WhatIf::cmp_imbalance)
 }
 
 /// The rows, by interval and pod size in the order given. Where no intervals are given, 2, 5, 10, 20, 50 and 100; where
 /// no sizes, the multiples of the largest replication factor that leave a broker for the others, eight at most.
-pub(crate) fn what_if(TopicKinds(kinds): &TopicKinds, brokers: u64, choices: &WhatIfChoices) -> Vec<WhatIf> {
-    let (mut all_topics, mut all, mut all_replicas, mut largest) = (0, 0, 0, 1);
-    for (kind, topics) in kinds {
-        all_topics += topics;
-        all += kind.partitions * topics;
-        all_replicas += kind.partitions * kind.replicas * topics;
-        largest = largest.max(kind.replicas);
-    }
+pub(crate) fn what_if(kinds: &TopicKinds, brokers: u64, choices: &WhatIfChoices) -> Vec<WhatIf> {
+    let largest = kinds.0.keys().map(|kind| kind.replicas).fold(1, u64::max);
     let multiples: Vec<u64> =
         (1..).map(|times| times * largest).take_while(|size| *size < brokers).take(SIZES).collect();
     let mut rows = Vec::new();
     for interval in choices.intervals.as_deref().unwrap_or(&INTERVALS) {
-        // Canary partitions, their replicas, and the largest factor of a topic with a canary and with another one.
-        let (mut isolated, mut isolated_replicas, mut factor, mut others_factor) = (0, 0, 0, 0);
-        let mut without = 0;
-        for (kind, topics) in kinds {
-            let canaries = kind.partitions / (*interval).max(1);
-            isolated += canaries * topics;
-            isolated_replicas += canaries * kind.replicas * topics;
-            if canaries > 0 {
-                factor = kind.replicas.max(factor);
-            } else {
-                without += topics;
-            }
-            if canaries < kind.partitions {
-                others_factor = kind.replicas.max(others_factor);
-            }
-        }
-        for pod_size in choices.pod_sizes.as_deref().unwrap_or(&multiples) {
-            let others = brokers.saturating_sub(*pod_size);
-            rows.push(WhatIf {
-                interval: *interval,
-                pod_size: *pod_size,
-                isolated: Share { part: isolated, whole: all },
-                topics_without: Share { part: without, whole: all_topics },
-                isolated_replicas_per_broker: Share { part: isolated_replicas, whole: *pod_size },
-                other_replicas_per_broker: Share { part: all_replicas - isolated_replicas, whole: others },
-                fits: factor <= *pod_size && others_factor <= others,
-                most_even: false,
-            });
-        }
+        let split = kinds.split(*interval);
+        let sizes = choices.pod_sizes.as_deref().unwrap_or(&multiples);
+        rows.extend(sizes.iter().map(|size| split.on(*size, brokers.saturating_sub(*size))));
     }
-    if let Some(best) = rows.iter().filter(|row| row.fits).copied().min_by(WhatIf::cmp_imbalance) {
+    if let Some(best) = most_even(rows.iter().copied()) {
         for row in &mut rows {
-            row.most_even = row.fits && row.cmp_imbalance(&best).is_eq();
+            row.most_even = row.is_usable() && row.cmp_imbalance(&best).is_eq();
         }
     }
     rows
@@ -154,7 +199,7 @@ mod tests {
     #[test]
     fn most_even_marks_the_best_rows_that_fit() {
         let mut topics = TopicKinds::default();
-        topics.add(60, 3);
+        topics.add(60, 3, false);
         let marked = |intervals: &[u64], sizes: &[u64]| -> Vec<(u64, u64)> {
             let choices = WhatIfChoices { intervals: Some(intervals.into()), pod_sizes: Some(sizes.into()) };
             let rows = what_if(&topics, 12, &choices);

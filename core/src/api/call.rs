@@ -55,7 +55,7 @@ macro_rules! calls {
 }
 
 calls! { it:
-    "place" => data(api::place(&api::PlaceRequest::from_input(it.request())?)?),
+    "place" => data(api::place_input(it.request())?),
     "readBrokers" => data(api::read_brokers(&api::BrokersRequest::from_values(it.at(0), it.at(1))?)?),
     "readMetadata" => data(api::read_metadata(text_from("metadata", "the metadata", it.at(0))?)?),
     "toReassignmentJson" => text(api::reassignment_json(it.at(0))?),

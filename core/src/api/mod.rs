@@ -95,6 +95,7 @@ pub use hashes::single::{GroupHashRequest, HashAnswer, TopicHashRequest, group_h
 pub use impact::copy_time::{CopyTimeRequest, copy_time};
 pub use impact::follower_start::{FollowerStartRequest, follower_start};
 pub use impact::request::{ImpactRequest, impact};
+pub use placement::existing::place_input;
 pub use placement::export::{client_call, plan_json, reassignment_json, replica_assignment};
 pub use placement::flat::{FlatPlacement, FlatTopic, place_flat};
 pub use plan_checks::diff::{DiffRequest, diff};

@@ -78,7 +78,7 @@ pub fn what_if(
 ) -> Vec<WhatIf> {
     let mut kinds = TopicKinds::default();
     for topic in &state.topics {
-        kinds.add(topic.partitions.len() as u64, largest_factor(topic) as u64);
+        kinds.add(topic.partitions.len() as u64, largest_factor(topic) as u64, false);
     }
     let choices = WhatIfChoices { intervals: intervals.map(Vec::from), pod_sizes: pod_sizes.map(Vec::from) };
     what_if_rows(&kinds, brokers, &choices)

@@ -2,6 +2,8 @@
 
 use alloc::{collections::BTreeSet, string::String};
 
+use crate::placement::Exemptions;
+
 /// A filter that selects topics.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -26,5 +28,5 @@ impl TopicFilter {
 
 /// Whether a topic is one of those that Kafka makes for itself (`org.apache.kafka.common.internals.Topic.isInternal`).
 pub(crate) fn is_internal(topic: &str) -> bool {
-    matches!(topic, "__consumer_offsets" | "__transaction_state" | "__share_group_state")
+    Exemptions::INTERNAL.contains(topic)
 }

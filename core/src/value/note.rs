@@ -88,6 +88,8 @@ codes! {
         TopicsMissing = "TOPICS_MISSING",
         /// Brokers with replicas are not registered, so they are in no pod and no rack.
         UnknownBrokers = "UNKNOWN_BROKERS",
+        /// A topic to create already exists in the cluster.
+        TopicExists = "TOPIC_EXISTS",
     }
 }
 

@@ -382,7 +382,7 @@ fn wrong_requests_are_told_what_is_wrong() {
             ErrorCode::InvalidRequest,
             "pods",
             "pods: unknown field; a blast radius request has current, brokers, pod, rack, brokerIds, minInsyncReplicas, \
-             logDirs, whatIf, listPartitions, groupIds, canary, rules, rackAware",
+             logDirs, whatIf, listPartitions, groupIds, groups, voters, canary, rules, rackAware",
         ),
         (
             with(json!({"brokerIds": [-1]})),

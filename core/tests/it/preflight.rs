@@ -205,7 +205,10 @@ fn what_a_topic_is_exposed_is_less_than_one_of_every_interval() {
     );
     assert_eq!(
         finding(&answer, "EXPOSURE_BELOW_INTENDED"),
-        Some(("info", "1 topic with less exposure than 1 of 10 (10%); the lowest is orders, 1 of 19 (5.3%)"))
+        Some((
+            "info",
+            "1 topic would have less exposure than 1 of 10 (10%); the lowest is orders, 1 of 19 (5.3%)"
+        ))
     );
     assert_eq!(
         finding(&answer, "NO_ISOLATED_PARTITION"),
@@ -233,10 +236,12 @@ fn internal_topics_are_drawn_in_up_to_fifty() {
     assert_eq!(
         messages(10, json!({})),
         [
-            "__consumer_offsets: 5 of 50 partitions (10%) are isolated, and with them 5 group coordinators, one \
-             in 10; reassign them if clients must not depend on the pod",
-            "__transaction_state: 5 of 50 partitions (10%) are isolated, and with them 5 transaction \
-             coordinators, one in 10; reassign them if clients must not depend on the pod",
+            "__consumer_offsets: the rule would isolate 5 of 50 partitions (10%), \
+             and with them 5 group coordinators, one \
+             in 10; set exempt.internal (--exempt-internal-topics) if clients must not depend on the pod",
+            "__transaction_state: the rule would isolate 5 of 50 partitions (10%), \
+             and with them 5 transaction \
+             coordinators, one in 10; set exempt.internal (--exempt-internal-topics) if clients must not depend on the pod",
         ]
     );
     assert_eq!(messages(50, json!({})).len(), 2);
@@ -248,10 +253,9 @@ fn internal_topics_are_drawn_in_up_to_fifty() {
     let found = messages(10, json!({"current": current, "topics": [topic("__transaction_state", 9, 1)]}));
     assert_eq!(
         found,
-        [
-            "__consumer_offsets: 1 of 12 partitions (8.3%) are isolated, and with them 1 group coordinators, one \
-             in 10; reassign them if clients must not depend on the pod"
-        ]
+        ["__consumer_offsets: the rule would isolate 1 of 12 partitions (8.3%), \
+             and with them 1 group coordinators, one \
+             in 10; set exempt.internal (--exempt-internal-topics) if clients must not depend on the pod"]
     );
 }
 
@@ -455,7 +459,7 @@ fn loads_are_compared_and_evened_out() {
         finding(&busy, "POD_OVERLOADED"),
         Some((
             "warning",
-            "pod canary: replicas per broker: 56.7 in the pod, 24.3 elsewhere; interval 4 or a pod of 5 would \
+            "pod canary: replicas per broker would be 56.7 in the pod, 24.3 elsewhere; interval 3 or a pod of 5 would \
              give the best balance"
         ))
     );
@@ -475,15 +479,14 @@ fn loads_are_compared_and_evened_out() {
             json!([3, 111, 3, 229, 7]),
             // 75 + 10 = 85 on 3 is 28.3; 255 on 7 is 36.4.
             json!([4, 85, 3, 255, 7]),
-            json!([5, 68, 3, 272, 7]),
         ]
     );
-    assert_eq!([&busy["even"]["bestInterval"], &busy["even"]["bestPodSize"]], [4, 5]);
+    assert_eq!([&busy["even"]["bestInterval"], &busy["even"]["bestPodSize"]], [3, 5]);
     request["canary"]["interval"] = json!(50);
     let idle = answer(&request);
     assert_eq!(
         finding(&idle, "POD_IDLE"),
-        Some(("info", "pod canary: replicas per broker: 2 in the pod, 47.7 elsewhere"))
+        Some(("info", "pod canary: replicas per broker would be 2 in the pod, 47.7 elsewhere"))
     );
     assert_eq!(finding(&idle, "POD_OVERLOADED"), None);
     request["topics"] = json!([]);
@@ -700,17 +703,16 @@ proptest! {
         let found = ["replicas"; 2].map(|name| [&answer["load"][1][name], &answer["load"][0][name]]);
         prop_assert_eq!(found[0], [isolated, others]);
         let most = topics.iter().map(|topic| topic.0).max().expect("there is one");
-        let best = (1..=most).find(|interval| {
-            let [isolated, others] = replicas(*interval);
-            isolated * rest <= others * pod
-        });
-        prop_assert_eq!(answer["even"]["bestInterval"].as_u64(), best.map(u64::from));
-        let largest = |canary: bool| {
-            let has = |topic: &&(u32, u32)| (0..topic.0).any(|id| is_canary(id, interval) == canary);
-            topics.iter().filter(has).map(|topic| u64::from(topic.1)).max().unwrap_or(0)
+        // The difference in replicas per broker, times a multiple of every broker count.
+        let gap = |interval: u32, size: u64| {
+            let room = |id| if is_canary(id, interval) { size } else { pod + rest - size };
+            let fits = topics.iter().all(|topic| (0..topic.0).all(|id| u64::from(topic.1) <= room(id)));
+            let [isolated, others] = replicas(interval);
+            (fits && isolated > 0).then(|| (isolated * 840 / size).abs_diff(others * 840 / (pod + rest - size)))
         };
-        let size = (1..=pod + rest).find(|size| isolated * (pod + rest - size) <= others * size && *size >= largest(true));
-        let size = size.filter(|size| isolated > 0 && pod + rest - size >= largest(false));
+        let best = (1..=most).find(|interval| answer["even"]["bestInterval"] == *interval);
+        prop_assert_eq!(best.map(|best| gap(best, pod)), (1..=most).filter_map(|interval| gap(interval, pod)).min().map(Some));
+        let size = (1..pod + rest).rev().filter(|size| gap(interval, *size).is_some()).min_by_key(|size| gap(interval, *size));
         prop_assert_eq!(answer["even"]["bestPodSize"].as_u64(), size);
     }
 

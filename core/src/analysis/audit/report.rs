@@ -238,7 +238,7 @@ impl<'a> Walk<'a> {
 
     fn placement(&mut self, row: &Row<'_>) -> Result<(), Error> {
         let (judge, out) = (self.judge, &mut *self.out);
-        let set = judge.set_of(row.partition)?;
+        let set = judge.set_for(row.topic, row.partition)?;
         let inside = self.sets.get_mut(set).is_some_and(|set| set.add(row.replicas));
         if let Some(most) = self.most_replicas.get_mut(set) {
             *most = row.replicas.len().max(*most);

@@ -59,9 +59,8 @@ pub fn group_coordinators(
             .with_value(&count_of("group", groups.len())));
     };
     check_whole(topic)?;
-    let count = i32::try_from(topic.partitions.len()).unwrap_or(i32::MAX);
     let coordinator_of = |group: &String| {
-        let id = string_hash(group).checked_abs().unwrap_or(0).checked_rem(count).unwrap_or(0);
+        let id = partition_of(group, topic.partitions.len());
         let partition = topic.partitions.iter().find(|partition| partition.partition == id);
         let leader = partition.and_then(|partition| leader_of(partition, &partition.replicas));
         let broker = leader.and_then(|id| brokers.iter().find(|broker| broker.id == id));
@@ -73,4 +72,10 @@ pub fn group_coordinators(
         }
     };
     Ok(groups.iter().map(coordinator_of).collect())
+}
+
+/// Returns a group's partition of `__consumer_offsets`.
+pub(super) fn partition_of(group: &str, partitions: usize) -> i32 {
+    let count = i32::try_from(partitions).unwrap_or(i32::MAX);
+    string_hash(group).checked_abs().unwrap_or(0).checked_rem(count).unwrap_or(0)
 }

@@ -19,6 +19,7 @@ use serde::Serialize;
 use super::{
     counts::{Tally, Totals},
     disjoint_sets::{DisjointSets, Hosting},
+    indirect::IndirectReach,
 };
 use crate::{
     analysis::{
@@ -27,11 +28,12 @@ use crate::{
         leader_of, min_isr,
         partitions::condition::in_sync,
         place_of,
-        what_if::{TopicKinds, what_if},
+        what_if::{TopicKinds, canary_exempts, what_if},
         with_replicas,
     },
     cluster::{Broker, BrokerId},
     error::{are, named},
+    placement::IsolationRule,
     state::{ClusterState, LogDirs, TopicState},
     value::{Note, NoteCode},
 };
@@ -122,11 +124,24 @@ pub struct BlastRadius {
     pub groups: Vec<GroupCoordinator>,
     /// Notes about the input.
     pub notes: Vec<Note>,
+    /// What the selected brokers affect through coordinators and the quorum, or `None` if none were selected.
+    pub indirect: Option<IndirectReach>,
 }
 
-/// Computes the blast radius of a set of brokers.
+/// Computes the blast radius of a set of brokers. Only the call in `api` sets [`BlastRadius::indirect`].
 #[must_use]
 pub fn blast_radius(
+    current: &ClusterState,
+    brokers: &[Broker],
+    failing: Option<FailingSet>,
+    options: BlastOptions<'_>,
+) -> BlastRadius {
+    blast_radius_under(&[], current, brokers, failing, options)
+}
+
+/// Like [`blast_radius`], with rules whose exemptions apply to the what-if rows.
+pub(crate) fn blast_radius_under(
+    rules: &[IsolationRule],
     current: &ClusterState,
     brokers: &[Broker],
     failing: Option<FailingSet>,
@@ -151,7 +166,7 @@ pub fn blast_radius(
         strangers: (!brokers.is_empty()).then(strangers),
     };
     let topics = by_name(&current.topics);
-    walk.partitions(&topics, options.min_isr);
+    walk.partitions(&topics, options.min_isr, rules);
     if let Some(dirs) = options.log_dirs {
         walk.bytes(dirs, &topics);
     }
@@ -177,6 +192,7 @@ pub fn blast_radius(
         topics,
         partitions: Vec::new(),
         groups: Vec::new(),
+        indirect: None,
         notes: strangers
             .as_ref()
             .filter(|strangers| !strangers.is_empty())
@@ -216,7 +232,7 @@ struct Walk<'a> {
 }
 
 impl Walk<'_> {
-    fn partitions(&mut self, topics: &[&TopicState], given_min_isr: Option<u32>) {
+    fn partitions(&mut self, topics: &[&TopicState], given_min_isr: Option<u32>, rules: &[IsolationRule]) {
         let (mut replicas, mut live) = (Vec::new(), Vec::new());
         for topic in topics {
             let coordinates = Coordinates::of(&topic.name);
@@ -256,7 +272,7 @@ impl Walk<'_> {
                     sets.add(&now);
                 }
             }
-            self.kinds.add(count, factor as u64);
+            self.kinds.add(count, factor as u64, canary_exempts(rules, &topic.name));
             let after = self.asked();
             if after.hosted > before.hosted {
                 self.topics.push(TouchedTopic {

@@ -60,7 +60,8 @@ pub fn topic_conditions(
         for partition in &topic.partitions {
             let now = Condition::of(partition, min_isr, is_live);
             let without = Condition::of(partition, min_isr, |id| is_live(id) && !fails(id));
-            let rule = judge.set(judge.set_of(partition.partition)?).and_then(|set| set.pod.clone());
+            let rule =
+                judge.set(judge.set_for(&topic.name, partition.partition)?).and_then(|set| set.pod.clone());
             let health = now.health();
             let is_known = now.shows_isr || health > PartitionHealth::InSync;
             columns.partitions.push(partition.partition);

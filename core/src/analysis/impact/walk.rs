@@ -173,7 +173,7 @@ impl Walk<'_> {
         let size = self.sizes.local(place, leader, &settled);
         let log = self.logs.get(place);
         let bytes = log.and_then(|log| log.local).or(size);
-        let set = judge.set_of(partition.partition)?;
+        let set = judge.set_for(&of.name, partition.partition)?;
         let is_confined = judge.confines(set);
         let is_live = |id: BrokerId| self.facts.get(id).is_some_and(|fact| !fact.offline);
         let condition = Condition::of(partition, of.min_isr, is_live);

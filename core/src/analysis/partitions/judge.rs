@@ -13,7 +13,7 @@ use crate::{
     cluster::{Broker, BrokerId, Cluster},
     error::Error,
     placement::{Eligibility, EligibleSet},
-    state::is_stopped_in_unknown_rack,
+    state::{ClusterState, Quorum, is_stopped_in_unknown_rack},
 };
 
 /// Up to so many replicas are compared with each other, more are sorted.
@@ -129,6 +129,18 @@ impl<'a> Judge<'a> {
         self.member(id).is_some_and(|member| !member.fenced)
     }
 
+    /// Returns the voters that are not known to be stopped or behind.
+    pub(crate) fn healthy_voters(&self, current: &ClusterState, quorum: &Quorum) -> Vec<BrokerId> {
+        let mut down: BTreeSet<BrokerId> = quorum.lagging.iter().flatten().copied().collect();
+        if !self.members.is_empty() {
+            // An unlisted voter is a stopped broker if it holds replicas, and otherwise a dedicated controller.
+            let partitions = current.topics.iter().flat_map(|topic| &topic.partitions);
+            let replicas = partitions.flat_map(|partition| &partition.replicas);
+            down.extend(replicas.chain(self.index.ids()).filter(|id| !self.is_up(**id)));
+        }
+        quorum.voters.iter().filter(|id| !down.contains(id)).copied().collect()
+    }
+
     /// Returns the status of a broker.
     #[must_use]
     pub fn status(&self, id: BrokerId) -> BrokerStatus {
@@ -177,6 +189,14 @@ impl<'a> Judge<'a> {
     }
 
     /// Returns the index of a partition's set of eligible brokers.
+    ///
+    /// # Errors
+    /// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
+    pub fn set_for(&self, topic: &str, partition: i32) -> Result<usize, Error> {
+        Ok(self.eligibility.set_for(topic, partition.unsigned_abs())?)
+    }
+
+    /// Like [`set_for`](Self::set_for), for a topic that no rule exempts.
     ///
     /// # Errors
     /// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.

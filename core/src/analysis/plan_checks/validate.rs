@@ -71,7 +71,7 @@ pub fn check_plan(
         }
         if let Some(judge) = judge {
             brokers(&mut about, judge, &before, &mut podless);
-            let set = judge.set_of(row.partition)?;
+            let set = judge.set_for(row.topic, row.partition)?;
             about.misplaced(judge, set, [FindingCode::IsolationBroken; 2]);
             about.narrow(judge, set);
         }
@@ -339,7 +339,7 @@ fn carried<'j>(
         .collect();
     for topic in &current.topics {
         for now in &topic.partitions {
-            let Some(set) = sets.get_mut(judge.set_of(now.partition)?) else { continue };
+            let Some(set) = sets.get_mut(judge.set_for(&topic.name, now.partition)?) else { continue };
             let target = now.target();
             set.before.add(&target);
             let planned = plan.get(&(topic.name.as_str(), now.partition));
@@ -397,7 +397,7 @@ fn leader_skew(
 ) -> Result<(), Error> {
     let mut sets: BTreeMap<usize, Vec<&[BrokerId]>> = BTreeMap::new();
     for row in plan {
-        let set = judge.map_or(Ok(0), |judge| judge.set_of(row.partition))?;
+        let set = judge.map_or(Ok(0), |judge| judge.set_for(row.topic, row.partition))?;
         sets.entry(set).or_default().push(row.replicas);
     }
     for rows in sets.into_values() {

@@ -1,13 +1,14 @@
 //! What the brokers that partitions may use can hold, counted once for each rule, and where creating topics fails.
 
 use alloc::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     format,
     string::{String, ToString as _},
     vec::Vec,
 };
 use serde::Serialize;
 
+use super::exposure::PlannedTopic;
 use crate::{
     cluster::{BrokerId, BrokerSet, ClusterView},
     placement::{Eligibility, TopicSpecs},
@@ -58,9 +59,16 @@ pub(super) struct Capacity<'a> {
     pub(super) own: Count,
     /// Whether there are rules at all.
     ruled: bool,
+    /// The replication factors that only exempt topics have.
+    exempt_factors: BTreeSet<u32>,
 }
 
 impl Capacity<'_> {
+    /// Returns whether these brokers must support a replication factor.
+    pub(super) fn needs(&self, factor: u32) -> bool {
+        !self.exempt_factors.contains(&factor)
+    }
+
     /// What a sentence calls these brokers.
     pub(super) fn named(&self) -> String {
         match self.pod {
@@ -109,6 +117,7 @@ impl<'a> Capacities<'a> {
                 first,
                 own: Count::default(),
                 ruled: !rules.is_empty(),
+                exempt_factors: BTreeSet::new(),
             };
             for broker in view.brokers() {
                 let own = broker.pod.and_then(|pod| view.pods().get(pod as usize));
@@ -144,6 +153,31 @@ impl<'a> Capacities<'a> {
         Self { all, racks: view.racks().len() as u64, conflict, vacuous: eligibility.is_vacuous() }
     }
 
+    /// Accounts for exempt topics, which need nothing of a pod. The `required` factors apply to every pod regardless.
+    pub(super) fn exempt(
+        &mut self,
+        eligibility: &Eligibility<'_>,
+        topics: &[PlannedTopic],
+        required: &[u32],
+    ) {
+        let [others, pods @ ..] = self.all.as_mut_slice() else { return };
+        if topics.iter().any(|topic| eligibility.exempts(&topic.name)) {
+            others.first = Some(0);
+        }
+        let named = || topics.iter().filter(|topic| !topic.assumed);
+        for (pod, rule) in pods.iter_mut().zip(eligibility.active_rules()) {
+            let factors = |exempt| {
+                named()
+                    .filter(move |topic| rule.exempts(&topic.name) == exempt)
+                    .map(|topic| topic.replication_factor)
+            };
+            pod.exempt_factors.extend(factors(true));
+            for factor in factors(false).chain(required.iter().copied()) {
+                pod.exempt_factors.remove(&factor);
+            }
+        }
+    }
+
     /// All of them, that of the partitions without a rule first.
     pub(super) fn all(&self) -> &[Capacity<'a>] {
         &self.all
@@ -162,7 +196,10 @@ impl<'a> Capacities<'a> {
     /// From how many partitions on a topic fails with one of these factors, for whatever reason.
     pub(super) fn fails_from(&self, factors: &[u32]) -> Option<u64> {
         let conflict = self.conflict.as_ref().map(|conflict| conflict.partition);
-        let unfit = self.all.iter().filter(|of| factors.iter().any(|factor| !of.count.fits(*factor)));
+        let unfit = self
+            .all
+            .iter()
+            .filter(|of| factors.iter().any(|factor| of.needs(*factor) && !of.count.fits(*factor)));
         let least = conflict.into_iter().chain(unfit.filter_map(|of| of.first)).min();
         least.map(|first| u64::from(first) + 1)
     }

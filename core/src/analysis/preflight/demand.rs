@@ -7,7 +7,7 @@ use super::{
     super::{Coordinates, Finding, FindingCode, Severity, Share},
     capacity::Capacities,
     even::{Even, less},
-    exposure::{PlannedTopic, TopicExposure},
+    exposure::{PlannedTopic, TopicExposure, kinds_of},
 };
 use crate::{
     error::{count_of, listed},
@@ -98,7 +98,9 @@ impl<'t> Demand<'t> {
             .collect();
         for (rule, load) in rules.iter().zip(load.iter_mut().skip(1)) {
             let counts = rule.matcher.counts_below(&ends);
-            for (topic, isolated) in topics.iter().zip(&mut isolated) {
+            for (topic, isolated) in
+                topics.iter().zip(&mut isolated).filter(|(topic, _)| !rule.exempts(&topic.name))
+            {
                 let at = ends.binary_search(&topic.partitions).unwrap_or_default();
                 let count = u64::from(counts.get(at).copied().unwrap_or(0));
                 *isolated += count;
@@ -114,12 +116,16 @@ impl<'t> Demand<'t> {
             if let Some(load) = load.first_mut() {
                 load.add(topic, isolated.whole - isolated.part);
             }
+            let exempt = eligibility.exempts(&topic.name);
             exposure.push(TopicExposure {
                 topic: topic.name.clone(),
                 partitions,
                 isolated,
-                intended: interval.map(|interval| Share { part: 1, whole: interval.into() }),
+                intended: interval
+                    .filter(|_| !exempt)
+                    .map(|interval| Share { part: 1, whole: interval.into() }),
                 internal: Coordinates::of(&topic.name).is_some(),
+                exempt,
             });
         }
         for load in &mut load {
@@ -130,8 +136,8 @@ impl<'t> Demand<'t> {
         let vacuous = eligibility.is_vacuous();
         let even = match (interval, load.as_slice()) {
             (Some(interval), [others, pod]) if !vacuous && others.replicas + pod.replicas > 0 => {
-                let named: Vec<_> = topics.iter().copied().filter(|topic| !topic.assumed).collect();
-                Some(Even::new(interval, &named, pod.brokers, others.brokers, capacities.podless()))
+                let kinds = kinds_of(topics.iter().copied(), |topic| eligibility.exempts(topic));
+                Some(Even::new(interval, &kinds, pod.brokers, others.brokers, capacities.podless()))
             }
             _ => None,
         };
@@ -162,8 +168,8 @@ impl<'t> Demand<'t> {
             };
             let one_in = intended.map(|share| format!(", one in {}", share.whole)).unwrap_or_default();
             let message = format!(
-                "{topic}: {part} of {} partitions ({}%) are isolated, and with them {part} {what}{one_in}; \
-                 reassign them if clients must not depend on the pod",
+                "{topic}: the rule would isolate {part} of {} partitions ({}%), and with them {part} {what}{one_in}; \
+                 set exempt.internal (--exempt-internal-topics) if clients must not depend on the pod",
                 isolated.whole,
                 isolated.percent()
             );
@@ -177,8 +183,10 @@ impl<'t> Demand<'t> {
     /// The topics without an isolated partition.
     fn not_isolated(&self, findings: &mut Vec<Finding>) {
         let named = self.topics.iter().zip(&self.exposure).filter(|(topic, _)| !topic.assumed);
-        let named: Vec<_> =
-            named.map(|(_, exposure)| exposure).filter(|topic| topic.partitions > 0).collect();
+        let named: Vec<_> = named
+            .map(|(_, exposure)| exposure)
+            .filter(|topic| topic.partitions > 0 && !topic.exempt)
+            .collect();
         let without = named.iter().filter(|topic| topic.isolated.part == 0);
         let without: Vec<&str> = without.map(|topic| topic.topic.as_str()).collect();
         if without.is_empty() {
@@ -211,7 +219,7 @@ impl<'t> Demand<'t> {
         let Some((topic, intended)) = least else { return };
         let name = &topic.topic;
         let message = format!(
-            "{} with less exposure than {}; the lowest is {name}, {}",
+            "{} would have less exposure than {}; the lowest is {name}, {}",
             count_of("topic", below),
             share_words(intended),
             share_words(topic.isolated)
@@ -234,7 +242,9 @@ impl<'t> Demand<'t> {
         let name = pod.pod.as_deref().unwrap_or_default();
         // A light canary pod is a choice, and a shorter interval would raise what the canary can hurt.
         let even = self.even.as_ref().filter(|_| code == FindingCode::PodOverloaded);
-        let interval = even.and_then(|even| even.best_interval).map(|best| format!("interval {best}"));
+        let now = self.exposure.iter().find_map(|topic| topic.intended).map_or(0, |share| share.whole);
+        let interval = even.and_then(|even| even.best_interval).filter(|best| u64::from(*best) > now);
+        let interval = interval.map(|best| format!("interval {best}"));
         let size = even.and_then(|even| even.best_pod_size).filter(|size| *size > pod.brokers);
         let size = size.map(|size| format!("a pod of {size}"));
         let ways: Vec<String> = interval.into_iter().chain(size).collect();
@@ -246,7 +256,7 @@ impl<'t> Demand<'t> {
             format!("; {} would give the best balance", ways.join(" or "))
         };
         let message = format!(
-            "pod {}: replicas per broker: {} in the pod, {} elsewhere{nearest}",
+            "pod {}: replicas per broker would be {} in the pod, {} elsewhere{nearest}",
             brief(name),
             quotient(own),
             quotient(other),

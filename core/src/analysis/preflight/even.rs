@@ -1,13 +1,16 @@
 //! Which interval, and which size of the pod, would load all brokers alike.
 //!
 //! A longer interval isolates fewer partitions, or as many, never more. So the least interval at which a pod broker
-//! carries no more replicas than another one is found by halving, and the pod is then as loaded as it can be from
-//! below. Two loads are compared by cross multiplication, never by dividing.
+//! carries no more replicas than another one is found by halving. The most even interval is that one or the one
+//! before it. Two loads are compared by cross multiplication, never by dividing.
 
 use alloc::{vec, vec::Vec};
 use serde::Serialize;
 
-use super::{super::Share, exposure::PlannedTopic};
+use super::super::{
+    Share,
+    what_if::{TopicKinds, most_even},
+};
 
 /// The load inside and outside the pod for one interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -31,74 +34,51 @@ pub struct IntervalLoad {
 pub struct Even {
     /// The load at the current interval and at intervals near the best one.
     pub intervals: Vec<IntervalLoad>,
-    /// The smallest interval at which load per broker is no higher in the pod than outside, or `None` if none is found.
+    /// The interval with the most even load for the current pod, or `None` if none fits.
     pub best_interval: Option<u32>,
-    /// The smallest pod size at which load per broker is no higher in the pod than outside, for the current interval
-    /// and cluster size. `None` if there is none.
+    /// The pod size with the most even load for the current interval and cluster size, or `None` if none fits.
     pub best_pod_size: Option<u64>,
 }
 
 impl Even {
     /// For the topics under this interval, on so many brokers of the pod and others. Those without a pod are in both.
-    pub(super) fn new(interval: u32, topics: &[&PlannedTopic], pod: u64, others: u64, podless: u64) -> Self {
-        let all = replicas(topics, 1);
-        let load = |interval| {
-            let isolated = replicas(topics, interval);
-            IntervalLoad {
-                interval,
-                isolated_replicas_per_broker: Share { part: isolated, whole: pod },
-                other_replicas_per_broker: Share { part: all - isolated, whole: others },
-            }
-        };
-        let most = topics.iter().map(|topic| topic.partitions).max().unwrap_or(0);
-        let (mut low, mut high) = (1, most.saturating_add(1));
+    pub(super) fn new(interval: u32, topics: &TopicKinds, pod: u64, others: u64, podless: u64) -> Self {
+        let row = |interval: u32| topics.split(interval.into()).on(pod, others);
+        let (mut low, mut high) = (1, u32::MAX);
         while low < high {
             let middle = low + (high - low) / 2;
-            let at = load(middle);
-            if less(at.other_replicas_per_broker, at.isolated_replicas_per_broker) {
+            let at = row(middle);
+            let is_overloaded = less(at.other_replicas_per_broker, at.isolated_replicas_per_broker);
+            if at.isolated.part > 0 && (is_overloaded || !at.fits) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
         }
+        // A tie goes to the lighter pod. Only interval 1 can fit if there are too few other brokers.
+        let best = most_even([low, (low - 1).max(1), 1].map(row));
+        let best_interval = best.and_then(|best| u32::try_from(best.interval).ok());
         let mut shown = vec![interval];
-        shown
-            .extend((low.saturating_sub(1)..=low.saturating_add(1)).filter(|near| (1..=most).contains(near)));
+        let near = best_interval.into_iter().flat_map(|best| (best - 1).max(1)..=best.saturating_add(1));
+        shown.extend(near.filter(|near| row(*near).isolated.part > 0));
         shown.sort_unstable();
         shown.dedup();
+        let load = |interval| {
+            let at = row(interval);
+            IntervalLoad {
+                interval,
+                isolated_replicas_per_broker: at.isolated_replicas_per_broker,
+                other_replicas_per_broker: at.other_replicas_per_broker,
+            }
+        };
+        let (split, brokers) = (topics.split(interval.into()), pod + others - podless);
+        let sizes = (1..brokers).rev().map(|size| split.on(size, brokers - size));
         Self {
             intervals: shown.into_iter().map(load).collect(),
-            best_interval: Some(low).filter(|low| *low <= most),
-            best_pod_size: best_size(interval, topics, all, pod + others - podless),
+            best_interval,
+            best_pod_size: most_even(sizes).map(|best| best.pod_size),
         }
     }
-}
-
-/// The least size of a pod at which its brokers carry no more than the others, if both sides then hold every topic.
-fn best_size(interval: u32, topics: &[&PlannedTopic], all: u64, brokers: u64) -> Option<u64> {
-    let isolated = replicas(topics, interval);
-    // The largest factors of a topic with a canary, and of one with another partition.
-    let (mut factor, mut others_factor) = (0, 0);
-    for topic in topics {
-        if topic.partitions >= interval {
-            factor = topic.replication_factor.max(factor);
-        }
-        if topic.partitions / interval < topic.partitions {
-            others_factor = topic.replication_factor.max(others_factor);
-        }
-    }
-    let even = (u128::from(isolated) * u128::from(brokers)).div_ceil(u128::from(all.max(1)));
-    let size = u64::try_from(even).ok()?.max(factor.into());
-    let left = brokers.checked_sub(size)?;
-    (isolated > 0 && left >= others_factor.into()).then_some(size)
-}
-
-/// Replicas of the canary partitions at an interval.
-fn replicas(topics: &[&PlannedTopic], interval: u32) -> u64 {
-    let of = |topic: &&PlannedTopic| {
-        u64::from(topic.partitions / interval.max(1)) * u64::from(topic.replication_factor)
-    };
-    topics.iter().map(of).sum()
 }
 
 /// Whether one load is less than another. On no brokers, something is more than anything.

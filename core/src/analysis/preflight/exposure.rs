@@ -6,7 +6,7 @@
 use alloc::string::String;
 use serde::Serialize;
 
-use super::super::Share;
+use super::super::{Share, what_if::TopicKinds};
 
 /// An existing or planned topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,6 +36,18 @@ impl PlannedTopic {
     }
 }
 
+/// Counts the topics that are not assumed.
+pub(super) fn kinds_of<'t>(
+    topics: impl IntoIterator<Item = &'t PlannedTopic>,
+    is_exempt: impl Fn(&str) -> bool,
+) -> TopicKinds {
+    let mut kinds = TopicKinds::default();
+    for topic in topics.into_iter().filter(|topic| !topic.assumed) {
+        kinds.add(topic.partitions.into(), topic.replication_factor.into(), is_exempt(&topic.name));
+    }
+    kinds
+}
+
 /// How much of a topic is isolated.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -48,8 +60,10 @@ pub struct TopicExposure {
     pub partitions: u64,
     /// Share of the topic's partitions that a rule matches.
     pub isolated: Share,
-    /// The share that the interval implies, or `None` unless a single interval is the only rule.
+    /// The share that the interval implies, or `None` unless a single interval is the only rule and applies.
     pub intended: Option<Share>,
     /// Whether the topic is internal.
     pub internal: bool,
+    /// Whether every rule in effect exempts the topic.
+    pub exempt: bool,
 }

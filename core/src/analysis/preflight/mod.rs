@@ -37,6 +37,7 @@ use serde::Serialize;
 use self::{
     capacity::{Capacities, Capacity, fails_from},
     demand::Demand,
+    exposure::kinds_of,
     scenario::PodScenarios,
 };
 use super::{
@@ -44,7 +45,7 @@ use super::{
     brokers_by_pod,
     partitions::checks::pod_racks_narrow,
     unknown_name,
-    what_if::{TopicKinds, what_if},
+    what_if::{self, canary_exempts},
 };
 use crate::{
     analysis::with_advice,
@@ -117,9 +118,23 @@ pub fn preflight(
     factors: &[u32],
     what_if: Option<&WhatIfChoices>,
 ) -> Preflight {
+    preflight_requiring(cluster, rules, rack_aware, topics, factors, factors, what_if)
+}
+
+/// Like [`preflight`], but a pod need not support a factor that only exempt topics have, unless it is `required`.
+pub(crate) fn preflight_requiring(
+    cluster: &Cluster,
+    rules: &IsolationRules,
+    rack_aware: bool,
+    topics: &[PlannedTopic],
+    factors: &[u32],
+    required: &[u32],
+    what_if: Option<&WhatIfChoices>,
+) -> Preflight {
     let view = cluster.as_controller(BrokerOrder::Controller, rack_aware);
     let (eligibility, sets) = Eligibility::new(&view, rules);
-    let capacities = Capacities::new(&view, &eligibility, &sets);
+    let mut capacities = Capacities::new(&view, &eligibility, &sets);
+    capacities.exempt(&eligibility, topics, required);
     let pods = PodReadiness::of_all(cluster, rules);
     let demand = Demand::new(&eligibility, &capacities, topics);
     let mut findings = ignored(cluster, &eligibility, &capacities);
@@ -132,7 +147,8 @@ pub fn preflight(
         lacking(&mut findings, capacity, &capacities, factors);
     }
     for capacity in capacities.all() {
-        let fitting = factors.iter().rev().find(|factor| capacity.count.fits(**factor));
+        let fitting =
+            factors.iter().rev().find(|factor| capacity.needs(**factor) && capacity.count.fits(**factor));
         if let Some(factor) = fitting {
             spare::add_findings(&mut findings, capacity, *factor);
         }
@@ -155,17 +171,23 @@ pub fn preflight(
         findings.push(with_advice(Finding::new(FindingCode::VacuousIsolation, Severity::Warning, VACUOUS)));
     }
     demand.add_findings(&mut findings);
+    let largest =
+        factors.iter().rfind(|factor| capacities.all().iter().skip(1).any(|pod| pod.needs(**factor)));
     let mut scenarios = Vec::new();
     for PodScenarios { now, all_fenced, all_shutting_down } in
-        PodScenarios::of_all(&capacities, &pods, factors.last().copied().unwrap_or(1))
+        PodScenarios::of_all(&capacities, &pods, largest.or(factors.last()).copied().unwrap_or(1))
     {
         let message = format!("{}; {}", all_fenced.message, all_shutting_down.message);
         findings.push(Finding::new(FindingCode::Fragile, Severity::Info, message));
         scenarios.extend([now, all_fenced, all_shutting_down]);
     }
-    let fits = factors
-        .iter()
-        .flat_map(|factor| capacities.all().iter().map(|capacity| FactorFit::new(*factor, capacity)));
+    let fits = factors.iter().flat_map(|factor| {
+        capacities
+            .all()
+            .iter()
+            .filter(|capacity| capacity.needs(*factor))
+            .map(|capacity| FactorFit::new(*factor, capacity))
+    });
     let lacks = [
         (rules.as_slice().is_empty(), NotChecked::ISOLATION),
         (rack_aware && cluster.racks_unknown(), NotChecked::RACKS),
@@ -183,18 +205,20 @@ pub fn preflight(
         exposure: demand.exposure,
         load: demand.load,
         even: demand.even,
-        what_if: what_if.map(|choices| other_choices(cluster, topics, choices)).unwrap_or_default(),
+        what_if: what_if.map(|choices| other_choices(cluster, rules, topics, choices)).unwrap_or_default(),
         not_checked,
         notes: Vec::new(),
     }
 }
 
-fn other_choices(cluster: &Cluster, topics: &[PlannedTopic], choices: &WhatIfChoices) -> Vec<WhatIf> {
-    let mut kinds = TopicKinds::default();
-    for topic in topics.iter().filter(|topic| !topic.assumed) {
-        kinds.add(topic.partitions.into(), topic.replication_factor.into());
-    }
-    what_if(&kinds, cluster.brokers().len() as u64, choices)
+fn other_choices(
+    cluster: &Cluster,
+    rules: &IsolationRules,
+    topics: &[PlannedTopic],
+    choices: &WhatIfChoices,
+) -> Vec<WhatIf> {
+    let kinds = kinds_of(topics, |topic| canary_exempts(rules.as_slice(), topic));
+    what_if::what_if(&kinds, cluster.brokers().len() as u64, choices)
 }
 
 /// Rules that do nothing: the pod is misspelt, or gone for the moment.
@@ -239,6 +263,7 @@ fn lacking(
         findings.push(Finding::new(code, severity, message).with_brokers(ids.clone()));
     };
     let brokers = capacity.count.brokers;
+    let factors: Vec<u32> = factors.iter().copied().filter(|factor| capacity.needs(*factor)).collect();
     // The factors ascend.
     let (fitting, too_many) =
         factors.split_at(factors.partition_point(|factor| u64::from(*factor) <= brokers));

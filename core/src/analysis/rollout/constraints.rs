@@ -130,13 +130,7 @@ impl<'a> Constraints<'a> {
         current: &ClusterState,
         quorum: &Quorum,
     ) -> Option<Finding> {
-        let partitions = current.topics.iter().flat_map(|topic| &topic.partitions);
-        let replicas = partitions.flat_map(|partition| &partition.replicas);
-        // An unlisted voter is a stopped broker if it holds replicas, and otherwise a dedicated controller.
-        let mut down: BTreeSet<BrokerId> =
-            replicas.chain(judge.index().ids()).filter(|id| !judge.is_up(**id)).copied().collect();
-        down.extend(quorum.lagging.iter().flatten());
-        let healthy: Vec<BrokerId> = quorum.voters.iter().filter(|id| !down.contains(id)).copied().collect();
+        let healthy = judge.healthy_voters(current, quorum);
         let brokers: Vec<BrokerId> = healthy.iter().filter(|id| judge.is_up(**id)).copied().collect();
         let (up, all) = (healthy.len(), quorum.voters.len());
         let spare = up.saturating_sub(all / 2 + 1);

@@ -304,7 +304,7 @@ fn described(
                 coordinates: Coordinates::of(&topic.name),
             };
             all.add(&now);
-            let set = judge.set_of(partition.partition)?;
+            let set = judge.set_for(&topic.name, partition.partition)?;
             factors.add(set, partition.target_count());
             if judge.confines(set) {
                 confined.add(&now);

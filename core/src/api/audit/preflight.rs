@@ -148,8 +148,15 @@ pub fn preflight(request: &PreflightRequest) -> Result<Preflight, Error> {
     if request.internal_topics {
         add_internal(&mut topics);
     }
-    let mut found =
-        analysis::preflight(cluster, rules, *rack_aware, &topics, &factors, request.what_if.as_ref());
+    let mut found = analysis::preflight_requiring(
+        cluster,
+        rules,
+        *rack_aware,
+        &topics,
+        &factors,
+        &request.replication_factors,
+        request.what_if.as_ref(),
+    );
     found.notes.clone_from(&request.notes);
     (found.verdict, found.counts) =
         InputFindings::take(&mut found.notes, cluster).add_to(&mut found.findings);

@@ -9,6 +9,7 @@ use crate::{
             version_from,
         },
         object::requested,
+        place::exemptions_in,
     },
     cluster::Cluster,
     error::{Error, ErrorCode},
@@ -23,7 +24,7 @@ use crate::{
     value::{Field, Note, Value},
 };
 
-const KNOWN: [&str; 9] = [
+const KNOWN: [&str; 10] = [
     "current",
     "choices",
     "brokers",
@@ -33,6 +34,7 @@ const KNOWN: [&str; 9] = [
     "minInsyncReplicas",
     "logDirs",
     "kafkaVersion",
+    "exempt",
 ];
 
 /// The most choices of one call.
@@ -43,7 +45,8 @@ impl CompareRequest {
     ///
     /// Requires `current` and `choices`: `{"interval", "podSize", "replicationFactor", "seed", "bestOf", "spread",
     /// "plan"}` each, of which only the interval is needed. Accepts `brokers` and `logDirs`, which are otherwise taken
-    /// from `current` if that shows them; `pod`, `rackAware`, `internalTopics`, `minInsyncReplicas` and `kafkaVersion`.
+    /// from `current` if that shows them; `pod`, `exempt`, `rackAware`, `internalTopics`,
+    /// `minInsyncReplicas` and `kafkaVersion`.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
@@ -73,6 +76,7 @@ impl CompareRequest {
                 request.log_dirs = log_dirs_from_input(&dirs, &mut notes)?;
             }
             request.kafka_version = version_from(&object)?;
+            request.exempt = exemptions_in(&object)?;
             request.notes = notes;
             Ok(request)
         })

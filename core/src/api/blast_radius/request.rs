@@ -3,22 +3,24 @@
 use alloc::{string::String, vec::Vec};
 
 use crate::{
-    analysis::{self, BlastOptions, BlastRadius, WhatIfChoices},
+    analysis::{self, BlastOptions, BlastRadius, IndirectReach, WhatIfChoices},
     api::request::{
         broker_set::Failing,
-        inputs::{log_dirs_from_input, state_from_input},
+        inputs::{
+            groups_from_input, has_all_topics, log_dirs_from_input, quorum_from_input, state_from_input,
+        },
         object::requested,
         place::RULES,
         what_if::what_if_from,
     },
     cluster::Cluster,
     error::{Error, ErrorCode},
-    formats::nothing,
+    formats::{SnapshotText, nothing},
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, LogDirs},
-    value::{Field, Note, Value},
+    state::{ClusterState, Group, LogDirs, Quorum},
+    value::{Field, Note, Object, Value},
 };
 
 /// Request for [`blast_radius`].
@@ -47,7 +49,7 @@ use crate::{
 pub struct BlastRadiusRequest {
     /// The current topics.
     pub current: ClusterState,
-    /// The brokers, which supply pods and racks, and the rules, which affect only the listed partitions.
+    /// The brokers, which supply pods and racks, and the rules, which affect only listed partitions and what-if rows.
     pub cluster: RuledCluster,
     /// The brokers to analyse, in addition to every pod and every rack.
     pub failing: Option<Failing>,
@@ -63,6 +65,10 @@ pub struct BlastRadiusRequest {
     pub group_ids: Vec<String>,
     /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
+    /// The cluster's groups, which are named if they are affected.
+    pub groups: Vec<Group>,
+    /// The controller quorum, if known.
+    pub quorum: Option<Quorum>,
 }
 
 impl BlastRadiusRequest {
@@ -79,6 +85,8 @@ impl BlastRadiusRequest {
             list_partitions: false,
             group_ids: Vec::new(),
             notes: Vec::new(),
+            groups: Vec::new(),
+            quorum: None,
         }
     }
 
@@ -89,13 +97,16 @@ impl BlastRadiusRequest {
     setter!(fn with_what_if, what_if: WhatIfChoices);
     setter!(const fn with_list_partitions, list_partitions: bool);
     setter!(fn with_group_ids, group_ids: Vec<String>);
+    setter!(fn with_groups, groups: Vec<Group>);
+    setter!(fn with_quorum, quorum: Some(Quorum));
 
     /// Reads a request from plain data.
     ///
     /// Requires `current`, and optionally `brokers`, one of `pod`, `rack` and `brokerIds`, `minInsyncReplicas`,
     /// `logDirs` (the output of `kafka-log-dirs`), `groupIds`, `listPartitions` and `whatIf`:
     /// `{"intervals": [10], "podSizes": [3]}`. The blast radius depends only on replica locations: `canary` and `rules`
-    /// only determine which pod each listed partition is confined to.
+    /// only determine which pod each listed partition is confined to, and which topics the what-if rows exempt.
+    /// `groups` and `voters` default to those of a snapshot given as `current`.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
@@ -120,6 +131,7 @@ impl BlastRadiusRequest {
                 None => Vec::new(),
             };
             let list_partitions = object.flag_or("listPartitions", false)?;
+            let groups = groups_in(&object, &mut notes)?;
             Ok(Self {
                 current,
                 cluster,
@@ -130,12 +142,14 @@ impl BlastRadiusRequest {
                 list_partitions,
                 group_ids,
                 notes,
+                groups,
+                quorum: quorum_from_input(&object)?,
             })
         })
     }
 }
 
-const KNOWN: [&str; 10] = [
+const KNOWN: [&str; 12] = [
     "current",
     "brokers",
     "pod",
@@ -146,7 +160,21 @@ const KNOWN: [&str; 10] = [
     "whatIf",
     "listPartitions",
     "groupIds",
+    "groups",
+    "voters",
 ];
+
+/// Reads `groups`, or else the groups of a snapshot in `current`.
+fn groups_in(object: &Object<'_>, notes: &mut Vec<Note>) -> Result<Vec<Group>, Error> {
+    if !object.has("groups")?
+        && let Some(field) = object.get("current")?
+        && let Value::Text(text) = field.value()
+        && has_all_topics(&field)?.is_some()
+    {
+        return Ok(SnapshotText::open(&field.path(), text)?.groups_if_read(notes)?.unwrap_or_default());
+    }
+    groups_from_input(object, notes)
+}
 
 fn group_id(field: Field<'_>) -> Result<String, Error> {
     field.text("the group's id", MAX_NAME_BYTES).map(Into::into)
@@ -172,7 +200,15 @@ pub fn blast_radius(request: &BlastRadiusRequest) -> Result<BlastRadius, Error> 
         what_if: &request.what_if,
     };
     let asked = failing.as_ref().map_or_else(Vec::new, |set| set.brokers.clone());
-    let mut found = analysis::blast_radius(current, brokers, failing, options);
+    let mut found = analysis::blast_radius_under(ruled.rules.as_slice(), current, brokers, failing, options);
+    if found.set.is_some() {
+        let ids = request.groups.iter().map(|group| &group.id).chain(&request.group_ids);
+        let (ids, quorum) = (ids.map(String::as_str).collect(), request.quorum.as_ref());
+        found.indirect =
+            Some(ruled.judged(|judge| {
+                Ok(IndirectReach::new(judge, current, &asked, options.min_isr, &ids, quorum))
+            })?);
+    }
     if request.list_partitions {
         found.partitions = ruled.judged(|judge| {
             analysis::topic_conditions(current, judge, &asked, request.min_insync_replicas)

@@ -17,7 +17,7 @@ use crate::{
     error::{Error, ErrorCode},
     formats::{group_members, names_from},
     limits::{MAX_MEMBERS, MAX_NAME_BYTES, MAX_PARTITIONS, MAX_SUBSCRIPTIONS, MAX_TOPICS},
-    placement::CanarySpec,
+    placement::{CanarySpec, Exemptions},
     planning::place::checks::{check_unique, over},
     setter::setter,
     state::{ClusterState, TopicId},
@@ -55,6 +55,8 @@ pub struct AssignPartitionsRequest {
     pub canary_members: CanaryMembers,
     /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
+    /// The topics that have no canary partitions.
+    pub exempt: Exemptions,
 }
 
 impl AssignPartitionsRequest {
@@ -65,6 +67,7 @@ impl AssignPartitionsRequest {
     }
 
     setter!(fn with_canary, canary: CanarySpec);
+    setter!(fn with_exempt, exempt: Exemptions);
     setter!(fn with_canary_members, canary_members: CanaryMembers);
     setter!(const fn with_assignor, assignor: Assignor);
 
@@ -85,16 +88,18 @@ impl AssignPartitionsRequest {
             let topics = topics_in(&object, &mut notes)?;
             let members = object.required("members", "the members of the group")?;
             let members = members_in(&members, &topics, &mut notes)?;
+            let (canary, exempt) = canary_in(&object)?.unwrap_or_default();
             Ok(Self {
                 members,
                 topics,
                 assignor: object.optional_choice("assignor", &Assignor::NAMES)?.unwrap_or_default(),
-                canary: canary_in(&object)?.unwrap_or_default(),
+                canary,
                 canary_members: CanaryMembers::new(
                     texts_in(&object, "canaryClientIds")?,
                     texts_in(&object, "canaryInstanceIds")?,
                 ),
                 notes,
+                exempt,
             })
         })
     }
@@ -205,8 +210,9 @@ fn members_from(
 /// Assigns partitions as the group coordinator would, restricting canary members to canary partitions.
 #[must_use]
 pub fn assign_partitions(request: &AssignPartitionsRequest) -> Assigned {
-    let AssignPartitionsRequest { members, topics, assignor, canary, canary_members, notes } = request;
-    let mut assigned = client::assign(members, topics, *assignor, canary, canary_members);
+    let AssignPartitionsRequest { members, topics, assignor, canary, canary_members, notes, exempt } =
+        request;
+    let mut assigned = client::assign_exempting(members, topics, *assignor, canary, exempt, canary_members);
     assigned.notes.splice(0..0, notes.iter().cloned());
     assigned
 }

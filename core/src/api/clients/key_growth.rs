@@ -1,6 +1,6 @@
 //! `keyGrowth`: which share of the keys changes partition when a topic grows.
 
-use super::partitioner::{canary_in, partitions_from, partitions_in};
+use super::partitioner::{partitions_from, partitions_in, topic_canary_in};
 use crate::{
     api::request::object::requested,
     client::{self, KeyGrowth},
@@ -36,7 +36,7 @@ impl KeyGrowthRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST`, `INVALID_PARTITIONS`, `INVALID_CONFIG`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let known = ["partitions", "totalPartitions", "canary"];
+        let known = ["partitions", "totalPartitions", "canary", "topic"];
         requested(request, "a key growth request", &[&known], |object| {
             let partitions = partitions_in(&object, "partitions")?;
             let total = object.required("totalPartitions", "the new partition count")?;
@@ -49,7 +49,8 @@ impl KeyGrowthRequest {
                     ),
                 ));
             }
-            Ok(Self { partitions, total_partitions, canary: canary_in(&object)?.unwrap_or_default() })
+            let (canary, _) = topic_canary_in(&object, total_partitions)?;
+            Ok(Self { partitions, total_partitions, canary: canary.unwrap_or_default() })
         })
     }
 }

@@ -57,7 +57,7 @@ impl PartitionForRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST`, `INVALID_PARTITIONS`, `INVALID_CONFIG`, `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let own = ["keys", "sizes", "random", "available"];
+        let own = ["keys", "sizes", "random", "available", "topic"];
         requested(request, "a partition-for request", &[&PRODUCER, &own], |object| {
             let most = MAX_VALUES as usize;
             let (partitioner, note) = partitioner_from(&object)?;

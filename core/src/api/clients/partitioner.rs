@@ -7,8 +7,8 @@ use crate::{
     client::{DEFAULT_BATCH_SIZE, Draw, KeyHash, PartitionSet, Partitioner, Traffic},
     error::{Error, ErrorCode},
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_VALUES},
-    placement::CanarySpec,
-    value::{Field, Note, Object, Value},
+    placement::{CanarySpec, Exemptions},
+    value::{Field, Note, NoteCode, Object, Value},
 };
 
 /// The fields that say what a producer sends to a topic.
@@ -103,7 +103,7 @@ pub(crate) fn key_from(field: &Field<'_>) -> Result<Option<Vec<u8>>, Error> {
 /// The partitioner, and what there is to say if the rule does not cut the topic.
 pub(crate) fn partitioner_from(object: &Object<'_>) -> Result<(Partitioner, Option<Note>), Error> {
     let partitions = partitions_in(object, "partitions")?;
-    let canary = canary_in(object)?;
+    let (canary, exempt) = topic_canary_in(object, partitions)?;
     let traffic = object.optional_choice("traffic", &Traffic::NAMES)?;
     let set = PartitionSet::new(
         partitions,
@@ -117,7 +117,7 @@ pub(crate) fn partitioner_from(object: &Object<'_>) -> Result<(Partitioner, Opti
     let partitioner = Partitioner::new(set, batch_size.unwrap_or(DEFAULT_BATCH_SIZE))
         .with_hash(object.optional_choice("hash", KeyHash::NAMES)?.unwrap_or_default())
         .with_preserve_keys(object.flag_or("preserveKeys", false)?);
-    Ok((partitioner, note))
+    Ok((partitioner, exempt.or(note)))
 }
 
 /// How many partitions a topic has.
@@ -132,6 +132,27 @@ pub(crate) fn partitions_from(field: &Field<'_>) -> Result<u32, Error> {
 }
 
 /// The canary rule, of which only the interval is of use to clients.
-pub(crate) fn canary_in(object: &Object<'_>) -> Result<Option<CanarySpec>, Error> {
+pub(crate) fn canary_in(object: &Object<'_>) -> Result<Option<(CanarySpec, Exemptions)>, Error> {
     object.get("canary")?.map(|canary| canary_from(&canary)).transpose()
+}
+
+/// Reads the canary rule as it applies to the field `topic`. An exempt topic has no rule, and a note that says so.
+pub(crate) fn topic_canary_in(
+    object: &Object<'_>,
+    partitions: u32,
+) -> Result<(Option<CanarySpec>, Option<Note>), Error> {
+    let topic = object.optional_text("topic", "the topic's name", MAX_NAME_BYTES)?;
+    let Some((canary, exempt)) = canary_in(object)? else { return Ok((None, None)) };
+    match topic {
+        Some(topic) if exempt.contains(topic) => {
+            let message =
+                "the topic is exempt from the canary rule: canary and other traffic share all partitions";
+            Ok((None, Some(Note::new(NoteCode::NoCanaryPartition, message))))
+        }
+        // The name cannot matter for a single partition, and clients do not write to internal topics.
+        None if partitions > 1 && exempt != Exemptions::NONE && exempt != Exemptions::INTERNAL => {
+            Err(object.missing("topic", "the topic's name, because the canary rule exempts topics"))
+        }
+        _ => Ok((Some(canary), None)),
+    }
 }

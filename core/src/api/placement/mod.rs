@@ -1,5 +1,6 @@
 //! The calls that place topics and export placements.
 
+pub(super) mod existing;
 mod explain;
 pub(super) mod export;
 pub(super) mod flat;

@@ -8,9 +8,9 @@ use super::inputs::brokers_from_input;
 use crate::{
     cluster::{Broker, BrokerOrder},
     error::{Error, ErrorCode},
-    formats::brokers_from,
+    formats::{brokers_from, topic_name},
     limits::{MAX_NAME_BYTES, MAX_RULE_ITEMS, MAX_RULES, MAX_TOPICS},
-    placement::{CanarySpec, DEFAULT_CANARY_POD, IsolationRule, Matcher, Spread},
+    placement::{CanarySpec, DEFAULT_CANARY_POD, Exemptions, IsolationRule, Matcher, Spread},
     planning::place::request::{Algorithm, OnError, Partitions, PlaceRequest, TopicRequest},
     spelling::Name,
     value::{Field, Object, Top, Value},
@@ -52,8 +52,22 @@ impl PlaceRequest {
 
     fn read(value: &Value, brokers: BrokersReader) -> Result<Self, Error> {
         let top = Top::new("", value);
-        let object = top.field().object("a place request", &Self::known(&["bestOf"]))?;
-        let mut request = Self::from_object(&object, brokers)?;
+        let object = Self::open(&top.field())?;
+        if let Some(current) = object.get("current")? {
+            let what = format_args!("supported only by place in the full library");
+            return Err(current.error(ErrorCode::InvalidRequest, what));
+        }
+        Self::read_whole(&object, brokers)
+    }
+
+    /// Checks that a place request has only known fields.
+    pub(crate) fn open<'a>(field: &Field<'a>) -> Result<Object<'a>, Error> {
+        field.object("a place request", &Self::known(&["bestOf", "current"]))
+    }
+
+    /// Reads every field except `current`.
+    pub(crate) fn read_whole(object: &Object<'_>, brokers: BrokersReader) -> Result<Self, Error> {
+        let mut request = Self::from_object(object, brokers)?;
         let best_of = object.optional_number("bestOf", i32::MAX, ErrorCode::InvalidRequest)?;
         request.best_of = best_of.unwrap_or(request.best_of);
         Ok(request)
@@ -98,7 +112,12 @@ impl PlaceRequest {
     /// Reads the fields named in [`RULES`].
     pub(crate) fn read_rules(&mut self, object: &Object<'_>) -> Result<(), Error> {
         if let Some(canary) = object.get("canary")? {
-            self.canary = Some(canary_from(&canary)?);
+            let (canary, exempt) = canary_from(&canary)?;
+            // A `CanarySpec` cannot hold exemptions, so such a canary becomes the first rule.
+            match canary.rule().filter(|_| exempt != Exemptions::NONE) {
+                Some(rule) => self.rules.push(exempting(rule, exempt)),
+                None => self.canary = Some(canary),
+            }
         }
         if let Some(rules) = object.get("rules")? {
             for rule in rules.list("rules", MAX_RULES)? {
@@ -162,15 +181,36 @@ fn topic_from(field: &Field<'_>) -> Result<TopicRequest, Error> {
     })
 }
 
-/// Reads the canary rule: `{interval, pod}`.
-pub(crate) fn canary_from(field: &Field<'_>) -> Result<CanarySpec, Error> {
-    let object = field.object("a canary rule", &["pod", "interval"])?;
-    Ok(CanarySpec {
+/// Reads the canary rule: `{interval, pod, exempt}`.
+pub(crate) fn canary_from(field: &Field<'_>) -> Result<(CanarySpec, Exemptions), Error> {
+    let object = field.object("a canary rule", &["pod", "interval", "exempt"])?;
+    let canary = CanarySpec {
         pod: object.optional_text("pod", "the pod", MAX_NAME_BYTES)?.unwrap_or(DEFAULT_CANARY_POD).to_owned(),
         interval: interval_from(
             &object.required("interval", "an integer N: every Nth partition is a canary")?,
         )?,
-    })
+    };
+    Ok((canary, exemptions_in(&object)?))
+}
+
+/// Reads the field `exempt`: `{topics, prefixes, internal}`.
+pub(crate) fn exemptions_in(object: &Object<'_>) -> Result<Exemptions, Error> {
+    let Some(field) = object.get("exempt")? else { return Ok(Exemptions::NONE) };
+    let object = field.object("an exemption", &["topics", "prefixes", "internal"])?;
+    let (mut topics, mut prefixes) = (Vec::new(), Vec::new());
+    for (name, names) in [("topics", &mut topics), ("prefixes", &mut prefixes)] {
+        if let Some(list) = object.get(name)? {
+            for item in list.list(name, MAX_TOPICS)? {
+                names.push(topic_name(&item)?);
+            }
+        }
+    }
+    let exempt = if object.flag_or("internal", false)? { Exemptions::INTERNAL } else { Exemptions::NONE };
+    Ok(exempt.with_topics(&topics).with_prefixes(&prefixes))
+}
+
+fn exempting(rule: IsolationRule, exempt: Exemptions) -> IsolationRule {
+    IsolationRule { matcher: rule.matcher.with_exemptions(exempt), ..rule }
 }
 
 fn interval_from(field: &Field<'_>) -> Result<i32, Error> {
@@ -180,12 +220,14 @@ fn interval_from(field: &Field<'_>) -> Result<i32, Error> {
 
 /// One rule; none for an interval of 0, which switches the rule off.
 fn rule_from(field: &Field<'_>) -> Result<Option<IsolationRule>, Error> {
-    let object = field.object("a rule", &["pod", "interval", "ranges", "partitions"])?;
+    let object = field.object("a rule", &["pod", "interval", "ranges", "partitions", "exempt"])?;
     let pod = object.required("pod", "the pod's name")?.text("the pod", MAX_NAME_BYTES)?.to_owned();
+    let exempt = exemptions_in(&object)?;
     let mut given = Vec::new();
     match (object.get("interval")?, object.get("ranges")?, object.get("partitions")?) {
         (Some(interval), None, None) => {
-            return Ok(CanarySpec { pod, interval: interval_from(&interval)? }.rule());
+            let rule = CanarySpec { pod, interval: interval_from(&interval)? }.rule();
+            return Ok(rule.map(|rule| exempting(rule, exempt)));
         }
         (None, Some(ranges), None) => {
             for range in ranges.list("ranges", MAX_RULE_ITEMS)? {
@@ -204,7 +246,7 @@ fn rule_from(field: &Field<'_>) -> Result<Option<IsolationRule>, Error> {
             )));
         }
     }
-    Ok(Some(IsolationRule { pod, matcher: Matcher::ranges(given) }))
+    Ok(Some(IsolationRule { pod, matcher: Matcher::ranges(given).with_exemptions(exempt) }))
 }
 
 fn range_from(field: &Field<'_>) -> Result<Range<u32>, Error> {

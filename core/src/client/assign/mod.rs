@@ -28,7 +28,7 @@ use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
 use self::group::{Group, Owners, TopicPart, lists_of};
 use super::{CanaryMembers, GroupTopic, Member};
 use crate::{
-    placement::CanarySpec,
+    placement::{CanarySpec, Exemptions},
     value::{Note, NoteCode, brief},
 };
 
@@ -66,7 +66,22 @@ pub fn assign(
     canary: &CanarySpec,
     canaries: &CanaryMembers,
 ) -> Assigned {
+    assign_exempting(members, topics, assignor, canary, &Exemptions::NONE, canaries)
+}
+
+/// Like [`assign`], but exempt topics have no canary partitions.
+pub(crate) fn assign_exempting(
+    members: &[Member],
+    topics: &[GroupTopic],
+    assignor: Assignor,
+    canary: &CanarySpec,
+    exempt: &Exemptions,
+    canaries: &CanaryMembers,
+) -> Assigned {
     let rule = canary.rule();
+    let matches = |topic: &GroupTopic, id| {
+        rule.as_ref().is_some_and(|rule| rule.matches(id)) && !exempt.contains(&topic.name)
+    };
     let place_of: BTreeMap<&str, usize> =
         topics.iter().enumerate().map(|(place, topic)| (topic.name.as_str(), place)).collect();
     let is_canary: Vec<bool> = members.iter().map(|member| rule.is_some() && canaries.has(member)).collect();
@@ -83,7 +98,7 @@ pub fn assign(
         }
     }
     let side_of = |topic: usize, partition: u32| match subscribed.get(topic) {
-        Some([true, true]) => rule.as_ref().is_some_and(|rule| rule.matches(partition)),
+        Some([true, true]) => topics.get(topic).is_some_and(|topic| matches(topic, partition)),
         Some([_, has_canaries]) => *has_canaries,
         None => false,
     };
@@ -121,8 +136,8 @@ pub fn assign(
     }
     let is_read: Vec<bool> = subscribed.iter().map(|sides| sides.contains(&true)).collect();
     let mut notes = notes(members, topics, assignor, &place_of, &is_read);
-    if let Some(rule) = &rule {
-        let has = |topic: &GroupTopic, wanted| (0..topic.partitions).any(|id| rule.matches(id) == wanted);
+    if rule.is_some() {
+        let has = |topic: &GroupTopic, wanted| (0..topic.partitions).any(|id| matches(topic, id) == wanted);
         let of = |sides: [bool; 2], wanted| {
             let topics =
                 topics.iter().zip(&subscribed).filter(|(topic, own)| **own == sides && has(topic, wanted));
@@ -135,7 +150,7 @@ pub fn assign(
             format!("only canary members read {topics}: they get all partitions")
         }));
     }
-    let radius = reach::radius(topics, canary, &is_read, &is_canary, members, &owners);
+    let radius = reach::radius(topics, canary, exempt, &is_read, &is_canary, members, &owners);
     answer::assigned(members, topics, &is_canary, &owners, radius, notes)
 }
 

@@ -6,7 +6,7 @@ use serde::Serialize;
 use crate::{
     analysis::Share,
     client::{GroupTopic, Member, PartitionSet, Traffic},
-    placement::CanarySpec,
+    placement::{CanarySpec, Exemptions},
 };
 
 /// The blast radius of a faulty canary client build, for producers and consumers.
@@ -37,13 +37,16 @@ pub struct ClientReach {
 pub(super) fn radius(
     topics: &[GroupTopic],
     canary: &CanarySpec,
+    exempt: &Exemptions,
     is_read: &[bool],
     is_canary: &[bool],
     members: &[Member],
     owners: &[Vec<Option<usize>>],
 ) -> ClientRadius {
+    let off = CanarySpec::default();
+    let rule = |topic: &GroupTopic| if exempt.contains(&topic.name) { &off } else { canary };
     let sets = |traffic| -> Vec<PartitionSet> {
-        topics.iter().map(|topic| PartitionSet::new(topic.partitions, canary, traffic)).collect()
+        topics.iter().map(|topic| PartitionSet::new(topic.partitions, rule(topic), traffic)).collect()
     };
     let (written, others) = (sets(Traffic::Canary), sets(Traffic::Other));
     let reach = |is_reached: &dyn Fn(&PartitionSet, u32, Option<usize>) -> bool| {

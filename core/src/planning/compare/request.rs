@@ -5,7 +5,7 @@ use alloc::{borrow::ToOwned, string::String, vec::Vec};
 use crate::{
     analysis::KafkaVersion,
     cluster::Cluster,
-    placement::{DEFAULT_CANARY_POD, Spread},
+    placement::{DEFAULT_CANARY_POD, Exemptions, Spread},
     setter::setter,
     state::{ClusterState, LogDirs, Plan},
     value::Note,
@@ -52,6 +52,8 @@ pub struct CompareRequest {
     pub kafka_version: KafkaVersion,
     /// Notes about the input, copied to the result.
     pub notes: Vec<Note>,
+    /// The topics that stay out of the pod in every choice.
+    pub exempt: Exemptions,
 }
 
 /// A canary interval, pod size and migration method. The default method uses the fewest moves.
@@ -107,6 +109,7 @@ impl CompareRequest {
             log_dirs: LogDirs::default(),
             kafka_version: KafkaVersion::NEWEST,
             notes: Vec::new(),
+            exempt: Exemptions::NONE,
         }
     }
 }

@@ -23,7 +23,7 @@ use crate::{
     cluster::{Broker, BrokerId, Cluster},
     error::{Error, ErrorCode, count_of},
     formats::nothing,
-    placement::{CanarySpec, Eligibility, IsolationRules},
+    placement::{CanarySpec, Eligibility, IsolationRule, IsolationRules},
     planning::{
         generate::{request::GenerateRequest, run::generate},
         place::{
@@ -112,14 +112,18 @@ fn fill(
     row.pod_brokers.sort_unstable();
     row.pod_size = Some(row.pod_brokers.len() as u64);
     row.pod_racks = racks_of(&cluster, is_member);
-    let rule = IsolationRules::new(canary.rule().into_iter().collect())?;
+    let exempting = |rule: IsolationRule| IsolationRule {
+        matcher: rule.matcher.with_exemptions(request.exempt.clone()),
+        ..rule
+    };
+    let rule = IsolationRules::new(canary.rule().map(exempting).into_iter().collect())?;
     let ruled = RuledCluster::new(cluster).with_rules(rule).with_rack_aware(request.rack_aware);
     let view = ruled.view();
     let (eligibility, _) = Eligibility::new(&view, &ruled.rules);
     let judge = Judge::new(&ruled.cluster, &eligibility, ruled.rack_aware);
     let made = match (&choice.plan, choice.seed) {
         (Some(plan), _) => Made::new(&request.current, plan.clone()),
-        (None, Some(seed)) => placed_anew(request, choice, seed, &ruled.cluster, canary)?,
+        (None, Some(seed)) => placed_anew(request, choice, seed, &ruled)?,
         (None, None) => fewest_moves(request, choice, &judge)?,
     };
     row.seed = made.seed.map(Decimal::from);
@@ -232,11 +236,11 @@ fn placed_anew(
     request: &CompareRequest,
     choice: &Choice,
     seed: i64,
-    cluster: &Cluster,
-    canary: CanarySpec,
+    ruled: &RuledCluster,
 ) -> Result<Made, Error> {
-    let mut place = PlaceRequest::new(cluster.brokers().to_vec(), Vec::new(), seed);
-    (place.canary, place.spread, place.rack_aware) = (Some(canary), choice.spread, request.rack_aware);
+    let mut place = PlaceRequest::new(ruled.cluster.brokers().to_vec(), Vec::new(), seed);
+    (place.rules, place.spread, place.rack_aware) =
+        (ruled.rules.as_slice().to_vec(), choice.spread, request.rack_aware);
     let names = request.current.topics.iter().map(|topic| &topic.name);
     let names = names.filter(|name| request.internal_topics || !is_internal(name)).cloned().collect();
     let mut asked = GenerateRequest::new(place, request.current.clone()).with_topics(names);
@@ -276,7 +280,7 @@ fn outcome(
         side.map(|load| load.replicas_after).max().unwrap_or(0)
     };
     let is_short = |partitions: usize| i32::try_from(partitions).is_ok_and(|count| count < choice.interval);
-    let topics = request.current.topics.iter();
+    let topics = request.current.topics.iter().filter(|topic| !request.exempt.contains(&topic.name));
     ChoiceOutcome {
         verdict,
         findings: codes,

@@ -1,6 +1,6 @@
 //! What a placement calls for to be known before it is used. Nothing here changes it.
 
-use alloc::{format, vec::Vec};
+use alloc::{format, vec, vec::Vec};
 
 use super::{
     request::{Algorithm, PlaceRequest},
@@ -9,7 +9,7 @@ use super::{
     warning::{PlacementWarning, WarningCode},
 };
 use crate::{
-    analysis::{VACUOUS, brokers_by_pod, unknown_name},
+    analysis::{BrokerIndex, VACUOUS, brokers_by_pod, unknown_name},
     cluster::{Broker, Cluster},
     error::{listed, plural},
     placement::{Eligibility, IsolationRules},
@@ -83,7 +83,7 @@ pub(crate) fn of_placement(
         let Ok(outcome) = &topic.outcome else { continue };
         if outcome.specs.iter().all(|spec| spec.count == 0) {
             empty.push(topic.name.clone());
-        } else if outcome.confined.iter().all(|count| *count == 0) {
+        } else if outcome.confined.iter().all(|count| *count == 0) && !eligibility.exempts(&topic.name) {
             unmatched.push(topic.name.clone());
         }
     }
@@ -109,4 +109,25 @@ pub(crate) fn of_placement(
         warnings.extend(sets.filter_map(|(at, set)| uneven_racks(request, (at, set), has_more, topics)));
     }
     warnings
+}
+
+/// Warns of the fenced brokers that received replicas.
+pub(crate) fn on_fenced(cluster: &Cluster, topics: &[TopicAnswer]) -> Option<PlacementWarning> {
+    let fenced = BrokerIndex::of(ids_where(cluster.brokers(), |broker: &Broker| broker.fenced));
+    let mut used = vec![false; fenced.ids().len()];
+    let mut left = used.len();
+    for id in topics.iter().flat_map(|topic| &topic.outcome).flat_map(|placed| placed.assignment.flat()) {
+        if left == 0 {
+            break;
+        }
+        if let Some(used) = fenced.place(*id).and_then(|at| used.get_mut(at)) {
+            left -= usize::from(!*used);
+            *used = true;
+        }
+    }
+    PlacementWarning::about_brokers(
+        WarningCode::UnavailableBrokersListed,
+        fenced.ids().iter().zip(used).filter(|(_, used)| *used).map(|(id, _)| *id).collect(),
+        "fenced, but assigned replicas; those partitions start under-replicated",
+    )
 }

@@ -35,7 +35,7 @@ use crate::{
     cluster::BrokerId,
     error::Error,
     placement::{Assignment, EligibleSet, Spread},
-    value::Decimal,
+    value::{Decimal, Note},
 };
 
 impl Serialize for Placement {
@@ -81,6 +81,9 @@ pub(crate) struct PlacementData<'a> {
     load: Option<Vec<BrokerLoad>>,
     /// Warnings to review before using the result.
     warnings: &'a [PlacementWarning],
+    /// Notes about the input. Omitted if there are none.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    notes: &'a [Note],
 }
 
 impl<'a> PlacementData<'a> {
@@ -95,6 +98,7 @@ impl<'a> PlacementData<'a> {
             topics: topics.iter().map(|topic| TopicData::new(placement, topic, &pods, lists)).collect(),
             load: (lists == Lists::Within).then(|| placement.load()),
             warnings,
+            notes: &placement.notes,
         }
     }
 }

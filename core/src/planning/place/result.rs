@@ -16,6 +16,7 @@ use crate::{
     formats::{self, check_whole, one_topic},
     placement::{EligibleSet, Spread},
     state::Row,
+    value::Note,
 };
 
 /// The assignment of each topic, the seed that reproduces it, and any warnings.
@@ -53,6 +54,8 @@ pub struct Placement {
     pub topics: Vec<TopicAnswer>,
     /// Warnings to review before using the placement.
     pub warnings: Vec<PlacementWarning>,
+    /// Notes about the input.
+    pub notes: Vec<Note>,
     pub(crate) brokers: Cluster,
 }
 

@@ -7,7 +7,7 @@ use core::fmt;
 
 use super::{
     checks::{check_racks, check_stopped_racks, check_topics, checked_rules, over},
-    diagnostics::{of_cluster, of_placement},
+    diagnostics::{of_cluster, of_placement, on_fenced},
     request::{Algorithm, OnError, PlaceRequest, TopicRequest},
     result::Placement,
     topic::{TopicAnswer, TopicPlacement},
@@ -181,7 +181,10 @@ pub(crate) fn plans(request: &PlaceRequest, placer: &PodPlacer<'_, KafkaPlacer>)
             let range = topic.range(request.algorithm).map_err(|error| {
                 error.with_field(format_args!("topics[{index}].{}", Name(topic.partitions.field())))
             })?;
-            placer.eligibility().specs(range).map_err(|error| Error::from(error).with_field("rules"))
+            placer
+                .eligibility()
+                .specs_for(&topic.name, range)
+                .map_err(|error| Error::from(error).with_field("rules"))
         })
         .collect();
     check_steps("topics", steps(request, placer, &plans), "a larger interval")?;
@@ -210,6 +213,9 @@ pub(crate) fn run(
     let eligibility = placer.eligibility();
     let mut warnings = of_cluster(request, &ready.cluster, &ready.rules);
     warnings.append(&mut of_placement(request, eligibility, &topics));
+    if program == Program::Controller {
+        warnings.extend(on_fenced(&ready.cluster, &topics));
+    }
     Ok(Placement {
         seed: None,
         algorithm: request.algorithm,
@@ -218,6 +224,7 @@ pub(crate) fn run(
         isolated_pods: eligibility.active_rules().iter().map(|rule| rule.pod.clone()).collect(),
         topics,
         warnings,
+        notes: Vec::new(),
         brokers: Cluster::default(),
     })
 }
@@ -256,7 +263,9 @@ fn place_topic(
     let confined_of_all = (topic.start_partition > 0).then(|| {
         let end = plan.specs.last().map_or(plan.start, |spec| spec.start + spec.count);
         let rules = placer.eligibility().active_rules().iter();
-        rules.flat_map(|rule| rule.matcher.counts_below(&[end])).collect()
+        rules
+            .flat_map(|rule| rule.matcher.counts_below(&[if rule.exempts(&topic.name) { 0 } else { end }]))
+            .collect()
     });
     Ok(TopicPlacement {
         replication_factor: factor,

@@ -26,7 +26,7 @@ codes! {
         EmptyTopic = "EMPTY_TOPIC",
         /// Rack sizes differ by 25% or more, so brokers in smaller racks have more load.
         UnevenRacks = "UNEVEN_RACKS",
-        /// The broker list includes fenced, stopping or cordoned brokers, which the plan treats as live.
+        /// Replicas are placed on fenced brokers, or a plan's broker list includes fenced, stopping or cordoned ones.
         UnavailableBrokersListed = "UNAVAILABLE_BROKERS_LISTED",
         /// Topics have a reassignment in progress.
         ReassignmentInFlight = "REASSIGNMENT_IN_FLIGHT",
