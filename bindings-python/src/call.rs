@@ -2,7 +2,7 @@
 
 use podstripe::{
     Error,
-    api::{self, PlaceRequest, Receive, call_with},
+    api::{self, Receive, call_with},
     value::{ToJson, Value},
 };
 use pyo3::{
@@ -67,7 +67,7 @@ pub(crate) fn place_json(py: Python<'_>, request: &str) -> PyResult<Placement> {
 }
 
 fn placed(py: Python<'_>, request: Value) -> PyResult<Placement> {
-    let answer = guarded(py, || api::place(&PlaceRequest::from_input(&request)?))?;
+    let answer = guarded(py, || api::place_input(&request))?;
     Ok(Placement::new(Arc::new(Placed { request, answer })))
 }
 

@@ -115,6 +115,12 @@ impl Placement {
         self.warnings.get(py, || object_of(py, || &self.answer().warnings))
     }
 
+    /// Notes about the input.
+    #[getter]
+    fn notes<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
+        object_of(py, || &self.answer().notes)
+    }
+
     /// The load of this placement on each broker, sorted by id.
     #[getter]
     fn load<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {

@@ -108,3 +108,23 @@ def test_bad_input(kip_brokers: list[Broker], options: dict[str, Any], field: st
     with pytest.raises(podstripe.PlacementError) as caught:
         podstripe.blast_radius(TOPICS, brokers=kip_brokers, **options)
     assert caught.value.field == field
+
+
+def test_coordinators_fail_over_or_become_unavailable() -> None:
+    isrs = [[1, 2, 3], [4, 1, 2], [1, 4, 5], [4, 5], [1]]
+    rows = [{"partition": id, "replicas": [1, 2, 3, 4, 5], "leader": isr[0], "isr": isr} for id, isr in enumerate(isrs)]
+    current = [{"name": "__consumer_offsets", "partitions": rows}]
+    # These ids hash to partitions 0 to 4.
+    reach = podstripe.blast_radius(current, broker_ids=[4, 5], min_insync_replicas=2, group_ids=list("defgh")).indirect
+    assert reach.groups == podstripe.GroupReach(
+        known=5, unavailable=("f", "g"), failover=("e",), already_unavailable=("h",)
+    )
+    assert (reach.group_coordinators.unavailable.part, reach.group_coordinators.failover.part) == (2, 1)
+    assert reach.transaction_coordinators is reach.quorum is None
+
+
+@pytest.mark.parametrize(("voters", "kept"), [([1, 2, 4], True), ([1, 4, 5], False), ([1, 4, 99], None), ([], None)])
+def test_the_quorum(kip_brokers: list[podstripe.Broker], voters: list[int], kept: bool | None) -> None:
+    current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1]}]}]
+    reach = podstripe.blast_radius(current, brokers=kip_brokers, pod="canary", voters=voters).indirect
+    assert reach.quorum.keeps_majority is kept

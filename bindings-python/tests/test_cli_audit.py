@@ -152,10 +152,11 @@ class TestBlastRadius:
     def test_the_numbers_come_first(self, placed: str) -> None:
         ended = podstripe(*self.JOB, stdin=placed)
         assert (ended.code, ended.err) == (0, "")
-        first, brokers, *_ = ended.out.splitlines()
+        first, indirect, brokers, *_ = ended.out.splitlines()
         assert first == (
             "pod canary can affect 2 of 20 partitions (10%): leader of 2; 2 offline and 2 below min ISR if it fails"
         )
+        assert indirect == "indirectly: group and transaction coordinators unknown; quorum unknown"
         assert brokers == "3 brokers: 4,5,6"
         assert re.search(r"^  partitions currently led +2  20   10$", ended.out, re.M)
         assert re.search(r"^  partitions as preferred leader +2  20   10$", ended.out, re.M)

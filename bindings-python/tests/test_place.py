@@ -162,3 +162,17 @@ def test_200_000_partitions_on_300_brokers_are_even() -> None:
     placed = place(brokers, [Topic("big", 200_000, 3)], seed=3)
     assert {load.replicas for load in placed.load} == {2000}
     assert len(json.loads(placed.to_json())["topics"][0]["replicas"]) == 200_000
+
+
+@pytest.mark.parametrize(("factor", "warned"), [(1, []), (3, [("UNAVAILABLE_BROKERS_LISTED", (2,))])])
+def test_replicas_on_fenced_brokers_are_reported(factor: int, warned: list[object]) -> None:
+    brokers = [podstripe.Broker(id, None, fenced=id == 2) for id in range(3)]
+    placed = podstripe.place(brokers, [podstripe.Topic("t", 6, factor)])
+    assert [(warning.code, warning.brokers) for warning in placed.warnings] == warned
+
+
+def test_an_existing_topic_is_reported(root) -> None:
+    snapshot = (root / "examples/data/kafka-4.4/snapshot.json").read_text()
+    name = podstripe.parse(snapshot).topics[0].name
+    assert [note.code for note in podstripe.place(snapshot, [podstripe.Topic(name, 1, 1)]).notes] == ["TOPIC_EXISTS"]
+    assert podstripe.place(snapshot, [podstripe.Topic(name, 1, 1, 50), podstripe.Topic("new", 1, 1)]).notes == ()

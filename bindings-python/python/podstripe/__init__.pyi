@@ -94,8 +94,12 @@ from ._results.audit import (
 from ._results.batches import Batch as Batch, Batches as Batches
 from ._results.blast_radius import (
     BlastRadius as BlastRadius,
+    CoordinatorReach as CoordinatorReach,
     FailingSet as FailingSet,
     GroupCoordinator as GroupCoordinator,
+    GroupReach as GroupReach,
+    IndirectReach as IndirectReach,
+    QuorumReach as QuorumReach,
     Radius as Radius,
     SetRadius as SetRadius,
     TopicConditions as TopicConditions,
@@ -214,6 +218,7 @@ from ._types import (
     Broker as Broker,
     Canary as Canary,
     Counts as Counts,
+    Exemptions as Exemptions,
     Group as Group,
     Member as Member,
     PartitionLog as PartitionLog,

@@ -13,7 +13,7 @@ if TYPE_CHECKING:
     from ._results.audit import Audit
     from ._results.blast_radius import BlastRadius
     from ._results.preflight import Preflight
-    from .typing import BrokersLike, CanaryLike, CurrentLike, IdsLike, LogDirsLike, RulesLike, TopicsLike
+    from .typing import BrokersLike, CanaryLike, CurrentLike, GroupsLike, IdsLike, LogDirsLike, RulesLike, TopicsLike
 
 
 def audit(
@@ -93,12 +93,15 @@ def blast_radius(
     what_if: Mapping[str, Sequence[int]] | None = None,
     list_partitions: bool | None = None,
     group_ids: Sequence[str] | None = None,
+    groups: GroupsLike | None = None,
+    voters: Sequence[int] | str | None = None,
 ) -> BlastRadius:
     """Count the partitions exposed to a given pod, rack or set of brokers, and to every pod and rack.
 
     `log_dirs` adds byte counts. `what_if` compares `{"intervals": [...], "pod_sizes": [...]}`. `list_partitions` lists
     each partition's condition with and without these brokers. `group_ids` looks up group coordinators, which requires
-    `__consumer_offsets` in the listing.
+    `__consumer_offsets` in the listing. The result's `indirect` covers coordinators, `groups` and the quorum's
+    `voters`; the last two default to those of a snapshot given as `current`.
 
     >>> topics = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1]}, {"partition": 1, "replicas": [3]}]}]
     >>> blast_radius(topics, broker_ids=[1]).radius.led

@@ -7,6 +7,7 @@ from typing import Any
 
 from . import _native
 from ._results.comparison import Comparison
+from ._types import Exemptions
 from .typing import BrokersLike, CurrentLike, LogDirsLike
 
 
@@ -21,6 +22,7 @@ def compare(
     min_insync_replicas: int | None = None,
     log_dirs: LogDirsLike | None = None,
     kafka_version: str | None = None,
+    exempt: Exemptions | Mapping[str, Any] | None = None,
 ) -> Comparison:
     """Compare the exposure and cost of canary intervals, pod sizes and plans on one cluster.
 
@@ -28,6 +30,7 @@ def compare(
     declared pod. Topics are reassigned with the fewest moves, after any change to `replication_factor`. With a `seed`,
     they are placed from scratch as by `generate`, using `spread` and the most balanced of `best_of` seeds. A `plan` is
     evaluated unchanged. Brokers and sizes default to those in `current`. For many clusters, use `podstripe.fleet`.
+    Topics in `exempt` stay out of the pod in every choice.
 
     >>> brokers = [{"id": id, "rack": "abc"[id % 3]} for id in range(6)]
     >>> rows = [{"partition": at, "replicas": [at % 6, (at + 1) % 6]} for at in range(12)]

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, final, overload
 
 from ._errors import PlacementError
-from ._results.common import BrokerLoad, Exposure, PlacementWarning
+from ._results.common import BrokerLoad, Exposure, Note, PlacementWarning
 from ._types import Spec
 
 __all__ = [
@@ -62,6 +62,8 @@ class Placement:
     def errors(self) -> Mapping[str, PlacementError]: ...
     @property
     def warnings(self) -> tuple[PlacementWarning, ...]: ...
+    @property
+    def notes(self) -> tuple[Note, ...]: ...
     @property
     def load(self) -> tuple[BrokerLoad, ...]: ...
     def to_json(self) -> str: ...

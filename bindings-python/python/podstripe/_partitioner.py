@@ -28,6 +28,7 @@ def partitioner(
 
     Canary traffic goes to canary partitions and other traffic to the rest, using Kafka's partitioning within each set.
     Keyless records stick to a partition for `batch_size` bytes, which defaults to 16384. `topic` appears in errors.
+    It is required if the rule exempts topics by name or prefix, as it is for `partition_for` and `key_growth`.
 
     With `preserve_keys`, a key keeps the partition that the stock partitioner with this `hash` (default "murmur2")
     gives it, unless that partition belongs to the other traffic.
@@ -51,6 +52,7 @@ def partition_for(
     available: Sequence[int] | None = None,
     hash: KeyHash | None = None,
     preserve_keys: bool | None = None,
+    topic: str | None = None,
 ) -> KeyPartitions:
     """Return the partition for each key. Use `None` for a keyless record.
 
@@ -68,7 +70,9 @@ def partition_for(
     return answer
 
 
-def key_growth(partitions: int, total_partitions: int, *, canary: CanaryLike | None = None) -> KeyGrowth:
+def key_growth(
+    partitions: int, total_partitions: int, *, canary: CanaryLike | None = None, topic: str | None = None
+) -> KeyGrowth:
     """Compute how many keys change partition when a topic grows, with and without the canary rule.
 
     >>> growth = key_growth(10, 12, canary={"interval": 5})

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Any, Literal
 from . import _native
 
 if TYPE_CHECKING:
-    from .typing import Algorithm, BrokerOrder, BrokersLike, CanaryLike, RulesLike, Spread, TopicsLike
+    from .typing import Algorithm, BrokerOrder, BrokersLike, CanaryLike, CurrentLike, RulesLike, Spread, TopicsLike
 
 SEED_BITS = 48
 """How many bits of a seed `java.util.Random` looks at."""
@@ -35,12 +35,14 @@ def place(
     rack_aware: bool | None = None,
     require_racks: bool | None = None,
     fixed_start_index: int | None = None,
+    current: CurrentLike | None = None,
 ) -> _native.Placement:
     """Place topics with Kafka's placement algorithm, extended with pods and canary partitions (KIP-1095).
 
     Topics are placed in order, from one random stream. `seed` defaults to a random seed, included in the result.
     `best_of` tries that many consecutive seeds and returns the most balanced placement: the one with the lowest sum of
-    squared leader counts per broker, then of replica counts.
+    squared leader counts per broker, then of replica counts. The result's `notes` name the topics to create that
+    already exist in `current`, or in a snapshot given as `brokers`.
 
     >>> import podstripe
     >>> brokers = [podstripe.Broker(i, pod="stable" if i <= 3 else "canary", rack=None) for i in range(1, 7)]
@@ -70,6 +72,7 @@ def place(
         "rack_aware": rack_aware,
         "require_racks": require_racks,
         "fixed_start_index": fixed_start_index,
+        "current": current,
     }
     return _native.place(request)
 

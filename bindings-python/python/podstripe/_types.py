@@ -5,7 +5,7 @@ from __future__ import annotations
 import enum
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import Final, Literal
+from typing import Any, Final, Literal
 
 from ._ids import IdsLike
 
@@ -51,11 +51,21 @@ class Topic:
 
 
 @dataclass(frozen=True, slots=True)
+class Exemptions:
+    """Topics that stay entirely out of a rule's pod: by name, by prefix, and Kafka's internal topics."""
+
+    topics: Sequence[str] | None = None
+    prefixes: Sequence[str] | None = None
+    internal: bool | None = None
+
+
+@dataclass(frozen=True, slots=True)
 class Canary:
     """The canary rule: every `interval`th partition of each topic goes to the pod, all others stay out of it."""
 
     pod: str | None = None
     interval: int | None = None
+    exempt: Exemptions | Mapping[str, Any] | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,6 +76,7 @@ class Rule:
     interval: int | None = None
     ranges: Sequence[tuple[int, int]] | None = None
     partitions: Sequence[int] | None = None
+    exempt: Exemptions | Mapping[str, Any] | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .common import (
     Note,
     Share,
@@ -40,6 +40,8 @@ class BlastRadius(Answer):
     """The coordinator of each requested group."""
     notes: Rows[Note] = ()
     """Notes about the input."""
+    indirect: IndirectReach | None = NOT_SET
+    """What the selected brokers affect through coordinators and the quorum, or `None` if none were selected."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,3 +148,55 @@ class GroupCoordinator:
     """The broker that leads the partition; `None` if none does."""
     pod: str | None
     """The coordinator's pod, or `None` if it has none or is unknown."""
+
+
+@dataclass(frozen=True, slots=True)
+class IndirectReach:
+    """What failing brokers affect through coordinators and the controller quorum."""
+
+    group_coordinators: CoordinatorReach | None
+    """The group coordinators, or `None` unless the input has all of `__consumer_offsets`."""
+    transaction_coordinators: CoordinatorReach | None
+    """The transaction coordinators, or `None` unless the input has all of `__transaction_state`."""
+    share_coordinators: CoordinatorReach | None
+    """The share coordinators, or `None` unless the input has all of `__share_group_state`."""
+    groups: GroupReach | None
+    """The affected groups, or `None` if no group is known or the group coordinators are unknown."""
+    quorum: QuorumReach | None
+    """The controller quorum, or `None` if its voters are unknown."""
+
+
+@dataclass(frozen=True, slots=True)
+class CoordinatorReach:
+    """The effect on the coordinators of one internal topic. The shares do not overlap."""
+
+    unavailable: Share
+    """Coordinators whose partition goes offline or below min ISR, so that their clients cannot commit."""
+    failover: Share
+    """Coordinators that move to another broker and keep working."""
+    already_unavailable: Share
+    """Coordinators whose partition is already offline or below min ISR."""
+
+
+@dataclass(frozen=True, slots=True)
+class GroupReach:
+    """The effect on the known groups. Each list is sorted by id."""
+
+    known: int
+    """Number of known groups."""
+    unavailable: tuple[str, ...]
+    """Groups that can no longer commit, whichever topics they read."""
+    failover: tuple[str, ...]
+    """Groups whose coordinator moves to another broker and keeps working."""
+    already_unavailable: tuple[str, ...]
+    """Groups that already cannot commit."""
+
+
+@dataclass(frozen=True, slots=True)
+class QuorumReach:
+    """The effect on the controller quorum."""
+
+    failing: Share
+    """Share of the voters that are among the failing brokers."""
+    keeps_majority: bool | None
+    """Whether a majority remains. `None` if there are no voters, or if it depends on voters whose state is unknown."""

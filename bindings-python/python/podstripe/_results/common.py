@@ -290,7 +290,7 @@ class WhatIf:
     isolated: Share
     """Share of partitions that are canaries."""
     topics_without: Share
-    """Share of topics with fewer partitions than the interval, and therefore no canary."""
+    """Share of non-exempt topics with fewer partitions than the interval, and therefore no canary."""
     isolated_replicas_per_broker: Share
     """The ratio of canary replicas to brokers in the pod."""
     other_replicas_per_broker: Share
@@ -298,7 +298,7 @@ class WhatIf:
     fits: bool
     """Whether there are enough brokers inside and outside the pod for the largest replication factor on each side."""
     most_even: bool = NOT_SET
-    """Whether this row fits and, among those that do, loads brokers inside and outside the pod most evenly."""
+    """Whether this row loads brokers inside and outside the pod most evenly, among those that fit and have a canary."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -43,6 +43,7 @@ NoteCode = Literal[
     "TOPIC_RECREATED",
     "TOPICS_MISSING",
     "UNKNOWN_BROKERS",
+    "TOPIC_EXISTS",
 ]
 """A stable code to match on. See docs/codes.md."""
 

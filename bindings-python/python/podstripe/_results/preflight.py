@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._types import Counts
 from .common import (
     Finding,
@@ -120,9 +120,11 @@ class TopicExposure:
     isolated: Share
     """Share of the topic's partitions that a rule matches."""
     intended: Share | None
-    """The share that the interval implies, or `None` unless a single interval is the only rule."""
+    """The share that the interval implies, or `None` unless a single interval is the only rule and applies."""
     internal: bool
     """Whether the topic is internal."""
+    exempt: bool = NOT_SET
+    """Whether every rule in effect exempts the topic."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -149,11 +151,9 @@ class Even:
     intervals: Rows[IntervalLoad]
     """The load at the current interval and at intervals near the best one."""
     best_interval: int | None
-    """The smallest interval at which load per broker is no higher in the pod than outside, or `None` if none is
-    found."""
+    """The interval with the most even load for the current pod, or `None` if none fits."""
     best_pod_size: int | None
-    """The smallest pod size at which load per broker is no higher in the pod than outside, for the current interval and
-    cluster size. `None` if there is none."""
+    """The pod size with the most even load for the current interval and cluster size, or `None` if none fits."""
 
 
 @dataclass(frozen=True, slots=True)

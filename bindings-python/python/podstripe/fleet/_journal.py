@@ -9,6 +9,7 @@ from __future__ import annotations
 import json
 import os
 import warnings
+from dataclasses import asdict
 from hashlib import blake2b
 from typing import IO, Any
 
@@ -22,7 +23,7 @@ TYPES = {name: KINDS[kind] for name, kind, _ in COLUMNS}
 
 def key_of(digest: str, *asked: Any) -> str:
     """The key of a row."""
-    text = json.dumps([SHAPE, digest, asked], sort_keys=True)
+    text = json.dumps([SHAPE, digest, asked], sort_keys=True, default=asdict)
     return blake2b(text.encode(), digest_size=16).hexdigest()
 
 

@@ -10,6 +10,7 @@ from tempfile import TemporaryDirectory
 from typing import Any, TypedDict, Unpack
 
 from .._compare import compare as compare_one
+from .._types import Exemptions
 from ._engines import Engine, Threads
 from ._journal import Journal
 from ._overview import Fleet, Overview
@@ -26,6 +27,7 @@ class Options(TypedDict, total=False):
     internal_topics: bool | None
     min_insync_replicas: int | None
     kafka_version: str | None
+    exempt: Exemptions | Mapping[str, Any] | None
 
 
 def compare(

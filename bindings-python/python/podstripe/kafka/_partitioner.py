@@ -57,7 +57,7 @@ class CanaryPartitioner(Base):  # type: ignore[misc]
     of them; this warns once unless `preserve_keys` is `False`.
 
     `hash` defaults to the client's own with `preserve_keys=True`, and otherwise to "murmur2". `traffic` defaults to
-    "other".
+    "other". aiokafka does not pass the topic to a partitioner, so it cannot exempt topics by name or prefix.
     """
 
     def __init__(
@@ -88,7 +88,7 @@ class CanaryPartitioner(Base):  # type: ignore[misc]
                 self._create(
                     partitions, topic=topic, hash=self._hash_for(client_hash), preserve_keys=self._preserve_keys
                 ),
-                self._create(partitions, hash=self._hash or client_hash, preserve_keys=True),
+                self._create(partitions, topic=topic, hash=self._hash or client_hash, preserve_keys=True),
             )
         return route
 

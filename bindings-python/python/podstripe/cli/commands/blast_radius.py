@@ -9,7 +9,7 @@ import typer
 from ... import blast_radius as count
 from ..errors import CommandError, only_one_of
 from ..framework.command import Result, command
-from ..framework.options import RULES, TOPICS, WHAT_IF, Plot
+from ..framework.options import RULES, TOPICS, WHAT_IF, Plot, Voters
 from ..framework.request import Given
 
 Groups = Annotated[
@@ -23,15 +23,16 @@ Groups = Annotated[
         *("broker_list", "pod", "rack", "brokers", "racks", "pods", "log_dirs"),
         *(*TOPICS, *RULES, "min_insync_replicas", *WHAT_IF),
     ),
-    cluster=("current", "brokers", "log_dirs"),
+    cluster=("current", "brokers", "log_dirs", "groups"),
     ending=("as_json", "everything"),
 )
-def blast_radius(given: Given, *, group: Groups = None, plot: Plot = None) -> Result:
+def blast_radius(given: Given, *, group: Groups = None, voters: Voters = None, plot: Plot = None) -> Result:
     """Show the blast radius of a set of brokers.
 
     Select the brokers by pod, rack or id. Counts the partitions that they host or lead, and those that would be offline
-    or below min ISR if they failed. With --brokers, also reports on every pod and rack and can compare other canary
-    intervals and pod sizes. Use - as a FILE to read standard input.
+    or below min ISR if they failed, and the coordinators, groups and quorum voters affected. With --brokers, also
+    reports on every pod and rack and can compare other canary intervals and pod sizes. Use - as a FILE to read
+    standard input.
 
     \b
     Examples:
@@ -58,7 +59,9 @@ def blast_radius(given: Given, *, group: Groups = None, plot: Plot = None) -> Re
     if plot is not None:
         # It draws the comparison.
         request.setdefault("what_if", {})
-    answer = count(**request, group_ids=group or None)
+    answer = count(
+        **request, group_ids=group or None, groups=given.snapshot, voters=given.snapshot if voters is None else voters
+    )
     if plot is not None:
         from ..reports.plot import plot_exposure
 

@@ -11,7 +11,7 @@ from ... import assign_partitions, key_growth, partition_for as partitions_of
 from ...typing import KeyHash
 from ..errors import CommandError
 from ..framework.command import Result, command
-from ..framework.options import TOPICS, integer
+from ..framework.options import EXEMPT, TOPICS, integer
 from ..framework.request import Given
 from ..io.files import name_of, read_text
 
@@ -40,12 +40,13 @@ Hash = Annotated[
         help="Key hash: murmur2 (Java), crc32 (librdkafka) or murmur2-unsigned (Platformatic). [default: murmur2]",
     ),
 ]
+Topic = Annotated[str | None, typer.Option("--topic", metavar="NAME", help="Topic name, to check for an exemption.")]
 PreserveKeys = Annotated[
     bool, typer.Option("--preserve-keys", help="Redirect only the keys whose partition belongs to the other traffic.")
 ]
 
 
-@command(takes=("canary_interval",), ending=("as_json", "everything"))
+@command(takes=("canary_interval", *EXEMPT), ending=("as_json", "everything"))
 def partition_for(
     given: Given,
     *,
@@ -55,6 +56,7 @@ def partition_for(
     grow_to: GrowTo = None,
     hash: Hash = None,
     preserve_keys: PreserveKeys = False,
+    topic: Topic = None,
 ) -> Result:
     """Show the partition for each key.
 
@@ -74,11 +76,13 @@ def partition_for(
             raise CommandError("--grow-to covers all keys and all traffic; omit the keys and --traffic")
         if preserve_keys:
             raise CommandError("--grow-to and --preserve-keys cannot be used together")
-        growth = key_growth(partitions, grow_to, **given.request)
+        growth = key_growth(partitions, grow_to, topic=topic, **given.request)
         return Result(growth, lambda page: write_growth(page, growth))
     if not key:
         raise CommandError("Missing argument 'KEY' or option '--grow-to'; see podstripe partition-for --help")
-    answer = partitions_of(key, partitions, traffic=traffic, hash=hash, preserve_keys=preserve_keys, **given.request)
+    answer = partitions_of(
+        key, partitions, traffic=traffic, hash=hash, preserve_keys=preserve_keys, topic=topic, **given.request
+    )
     return Result(answer, lambda page: write_keys(page, answer, key, traffic or "other"))
 
 
@@ -107,7 +111,12 @@ InstanceIds = Annotated[
 ]
 
 
-@command(needs=("current",), takes=("canary_interval", *TOPICS), cluster=("current",), ending=("as_json", "everything"))
+@command(
+    needs=("current",),
+    takes=("canary_interval", *EXEMPT, *TOPICS),
+    cluster=("current",),
+    ending=("as_json", "everything"),
+)
 def assign(
     given: Given,
     *,

@@ -10,7 +10,7 @@ import typer
 from ... import PlacementError
 from ..errors import CommandError, only_one_of
 from ..framework.command import Result, command
-from ..framework.options import integer, integers
+from ..framework.options import EXEMPT, integer, integers
 from ..framework.request import Given
 
 if TYPE_CHECKING:
@@ -83,7 +83,7 @@ FailOn = Annotated[
 
 @command(
     needs=("intervals",),
-    takes=("pod_sizes", "canary_name", "spread", "disable_rack_aware", "min_insync_replicas", "kafka_version"),
+    takes=("pod_sizes", "canary_name", *EXEMPT, "spread", "disable_rack_aware", "min_insync_replicas", "kafka_version"),
     ending=("everything",),
 )
 def fleet(
@@ -132,6 +132,8 @@ def fleet(
         best_of=best_of,
         spreads=None if spread is None else [spread],
     )
+    if given.exempt:
+        request["exempt"] = given.exempt
     canary = request.pop("canary", None)
     try:
         engine = _engine(threads, dask, ray)

@@ -51,7 +51,7 @@ BestOf = Annotated[
 @command(
     needs=("brokers",),
     takes=("racks", "pods", *RULES, "algorithm", "spread", "seed"),
-    cluster=("brokers",),
+    cluster=("brokers", "current"),
     ending=("as_json", "as_reassignment", "as_argument", "everything"),
 )
 def place(
@@ -86,7 +86,9 @@ def place(
         raise CommandError(f"--replica-assignment supports one topic; --topic is given {len(topic)} times")
     topics = [Topic(name, partitions, replication_factor, start_partition, total_partitions) for name in topic]
     # The user can be asked for racks.
-    placement = place_topics(topics=topics, best_of=best_of, require_racks=True, **given.request)
+    placement = place_topics(
+        topics=topics, best_of=best_of, require_racks=True, current=given.snapshot, **given.request
+    )
     is_known = "seed" in given.request and best_of is None
     return Result(
         placement,

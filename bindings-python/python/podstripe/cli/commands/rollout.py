@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import Annotated
 
 import typer
 
 from ... import rollout as order_of
 from ..framework.command import Result, command
-from ..framework.options import CANARY, Plot, integer, integers
+from ..framework.options import CANARY, Plot, Voters, integer
 from ..framework.request import Given
 
 Strict = Annotated[
@@ -32,15 +32,6 @@ PodOrder = Annotated[
 Controller = Annotated[
     int | None,
     typer.Option("--controller", metavar="ID", parser=integer, help="Active controller, which restarts last."),
-]
-Voters = Annotated[
-    Any,
-    typer.Option(
-        "--voters",
-        metavar="IDS",
-        parser=lambda text: [] if text == "none" else integers(text),
-        help="KRaft quorum voters, such as 1,2,3, or none for ZooKeeper. [default: read from the cluster]",
-    ),
 ]
 AllowDowntime = Annotated[
     bool,

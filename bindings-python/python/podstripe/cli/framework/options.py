@@ -17,7 +17,8 @@ import typer
 from ..io.settings import SETTINGS, variable
 from .completion import brokers as known_brokers, topics as known_topics
 
-CANARY = ("canary_name", "canary_interval", "rule", "rules", "ignore_unknown_pod")
+EXEMPT = ("exempt_topic", "exempt_prefix", "exempt_internal_topics")
+CANARY = ("canary_name", "canary_interval", "rule", "rules", *EXEMPT, "ignore_unknown_pod")
 RULES = (*CANARY, "disable_rack_aware")
 WHAT_IF = ("intervals", "pod_sizes")
 TOPICS = ("topic", "topic_regex", "exclude_topic", "exclude_internal")
@@ -85,6 +86,15 @@ def _svg(path: Path | None) -> Path | None:
     return path
 
 
+Voters = Annotated[
+    Any,
+    typer.Option(
+        "--voters",
+        metavar="IDS",
+        parser=lambda text: [] if text == "none" else integers(text),
+        help="KRaft quorum voters, such as 1,2,3, or none for ZooKeeper. [default: read from the cluster]",
+    ),
+]
 Plot = Annotated[
     Path | None,
     typer.Option("--plot", metavar="FILE.svg", callback=_svg, help="Also write an SVG plot.", rich_help_panel="Output"),
@@ -152,6 +162,20 @@ _DECLARED = (
         metavar="POD=PARTITIONS",
     ),
     _file("rules", 'Rules as JSON: [{"pod": "canary", "interval": 10}, {"pod": "b", "ranges": [[0, 100]]}].'),
+    option(
+        list[str] | None,
+        "exempt_topic",
+        "Keep this topic out of isolated pods. Can be repeated.",
+        metavar="TOPIC",
+        autocompletion=known_topics,
+    ),
+    option(
+        list[str] | None,
+        "exempt_prefix",
+        "Keep topics with this prefix out of isolated pods. Can be repeated.",
+        metavar="PREFIX",
+    ),
+    _flag("exempt_internal_topics", "Keep Kafka's internal topics, and so all coordinators, out of isolated pods."),
     _flag("ignore_unknown_pod", "Ignore a rule whose pod has no brokers, instead of failing."),
     _flag("disable_rack_aware", "Ignore racks."),
     _number("min_insync_replicas", "min.insync.replicas for topics that do not set it. [default: 1]"),

@@ -10,13 +10,13 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from ... import Broker, BrokersText, Canary, Note
+from ... import Broker, BrokersText, Canary, Exemptions, Note
 from ..errors import CommandError
 from ..io.cluster import CLUSTER_OPTIONS, PARTS, cluster_text
 from ..io.files import check_standard_input, keep_text, name_of, read_document, read_json, read_text
 from ..io.inventory import read_cluster
 from ..io.settings import is_typed
-from .options import WHAT_IF, rule_of
+from .options import EXEMPT, WHAT_IF, rule_of
 from .topic_filter import TopicFilter
 
 TEXTS = {"file": "text", "plan": "plan", "before": "before", "after": "after", "current": "current"}
@@ -47,6 +47,8 @@ class Given:
     """Shows what is being done, if it takes longer than a moment."""
     snapshot: str | None = None
     """The live or saved cluster, if one was read."""
+    exempt: Exemptions | None = None
+    """The topics that the options exempt from the rules."""
 
     @property
     def texts(self) -> dict[str, str]:
@@ -96,7 +98,14 @@ def read_given(
             given.names[name] = name_of(path)
             request[name] = read_json(f"--{name}", path)
     _read_brokers(given, options)
+    given.exempt = _exemptions(options)
+    # Without these options, the command makes its own rules.
+    takes_rules = "rule" in options or "canary_interval" in options
     _read_rules(given, options)
+    if takes_rules and not request.keys() & {"canary", "rules"}:
+        for name in EXEMPT:
+            if is_typed(f"--{_flag(name)}"):
+                raise CommandError(f"--{_flag(name)} needs a rule, such as --canary-interval")
     what_if = {name: options.pop(name) for name in WHAT_IF if options.get(name) is not None}
     if what_if:
         request["what_if"] = what_if
@@ -107,12 +116,14 @@ def _flag(name: str) -> str:
     return name.replace("_", "-")
 
 
-def _add_cluster(options: dict[str, Any], inputs: Iterable[str]) -> str | None:
-    """Let the cluster that the options name stand for the files that are not given."""
+def _add_cluster(options: dict[str, Any], inputs: Sequence[str]) -> str | None:
+    """Let the cluster that the options name stand for the files that are not given.
+
+    An input that the command has no option for is read only if the cluster is read anyway."""
     source = {name: options.pop(name, None) for name in CLUSTER_OPTIONS}
-    missing = [name for name in inputs if options[name] is None]
-    parts = [part for name in missing for part in PARTS[name]]
-    text = cluster_text(parts, **source) if parts else None
+    missing = [name for name in inputs if name in options and options[name] is None]
+    parts = [part for name in inputs if options.get(name) is None for part in PARTS[name]]
+    text = cluster_text(parts, **source) if missing else None
     if text is not None:
         path = keep_text(source["snapshot"] or Path(source["bootstrap_server"]), text)
         options |= dict.fromkeys(missing, path)
@@ -139,16 +150,24 @@ def _read_brokers(given: Given, options: dict[str, Any]) -> None:
                 options.pop(name, None)
 
 
+def _exemptions(options: dict[str, Any]) -> Exemptions | None:
+    *lists, internal = (options.pop(name, None) for name in EXEMPT)
+    topics, prefixes = ([name for value in values or () for name in value.split(",")] for values in lists)
+    return Exemptions(topics, prefixes, internal) if topics or prefixes or internal else None
+
+
 def _read_rules(given: Given, options: dict[str, Any]) -> None:
     """The canary rule and others. The core reports what is missing."""
     name, interval = options.pop("canary_name", None), options.pop("canary_interval", None)
     if name is not None or interval is not None:
-        given.request["canary"] = Canary(name, interval)
+        given.request["canary"] = Canary(name, interval, given.exempt)
         given.isolated |= {name} if name else set()
     from_file = given.request.pop("rules", [])
     if not isinstance(from_file, list):
         raise CommandError(f"{given.names['rules']}: expected a list of rules")
     rules = [*map(rule_of, options.pop("rule", None) or ()), *from_file]
+    if given.exempt:
+        rules = [{"exempt": given.exempt} | rule if isinstance(rule, dict) else rule for rule in rules]
     if rules:
         given.request["rules"] = rules
         given.isolated |= {rule["pod"] for rule in rules if isinstance(rule, dict) and isinstance(rule.get("pod"), str)}

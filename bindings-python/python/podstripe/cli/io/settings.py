@@ -22,9 +22,11 @@ MAX_BYTES = 16 << 10
 """The parser takes quadratic time and memory on long dotted keys."""
 
 FILES = ("command-config", "brokers", "racks", "pods")
+LISTS = ("exempt-topic", "exempt-prefix")
+FLAGS = ("exempt-internal-topics",)
 SETTINGS = (
     *("bootstrap-server", *FILES, "canary-name", "canary-interval"),
-    *("min-insync-replicas", "kafka-version"),
+    *("min-insync-replicas", "kafka-version", *LISTS, *FLAGS),
 )
 CONFIG = "PODSTRIPE_CONFIG"
 DEFAULT = Path("podstripe.toml")
@@ -77,8 +79,17 @@ def _read(path: Path) -> dict[str, str]:
     for name, value in found.items():
         if name not in SETTINGS:
             raise CommandError(f"{path}: unknown setting {name!r}; expected one of {', '.join(SETTINGS)}")
-        if not isinstance(value, (str, int)) or isinstance(value, bool):
+        if name in FLAGS:
+            if not isinstance(value, bool):
+                raise CommandError(f"{path}: {name}: expected true or false, got {reprlib.repr(value)}")
+            found[name] = str(value).lower()
+        elif name in LISTS:
+            names = value if isinstance(value, list) else [value]
+            if not all(isinstance(each, str) and each.split() == [each] for each in names):
+                raise CommandError(f"{path}: {name}: expected a list of names, got {reprlib.repr(value)}")
+            found[name] = ",".join(names)
+        elif not isinstance(value, (str, int)) or isinstance(value, bool):
             raise CommandError(f"{path}: {name}: expected a string or an integer, got {reprlib.repr(value)}")
-        if "\0" in str(value):
+        if "\0" in str(found[name]):
             raise CommandError(f"{path}: {name}: expected a string without NUL characters")
     return {name: str(value) for name, value in found.items()}

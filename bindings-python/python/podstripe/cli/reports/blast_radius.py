@@ -4,7 +4,17 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from ... import BlastRadius, FailingSet, GroupCoordinator, Radius, SetRadius, Share, TouchedTopic
+from ... import (
+    BlastRadius,
+    FailingSet,
+    GroupCoordinator,
+    IndirectReach,
+    QuorumReach,
+    Radius,
+    SetRadius,
+    Share,
+    TouchedTopic,
+)
 from ..layout.byte_counts import size_cell, size_heading, size_text
 from ..layout.grid import Column, counted
 from ..layout.listing import ids, numbers, write_listing
@@ -14,13 +24,15 @@ from .sections.shares import Counted, count_cell, name_cell, share_columns, writ
 from .sections.what_if import write_what_if
 
 IDS_SHOWN = 24
-"""So many brokers are named on a terminal."""
+"""So many brokers or groups are named on a terminal."""
 
 
 def write_radius(page: Page, answer: BlastRadius, isolated: Collection[str]) -> None:
     """The set first, in a sentence and in numbers; each pod and rack; other intervals and sizes; the topics."""
     if answer.set is not None and answer.radius is not None:
         page.paragraph(_sentence(answer.set, answer.radius), Tone.TITLE)
+        if answer.indirect is not None:
+            _write_indirect(page, answer.indirect)
         page.paragraph(_brokers(page, answer.set.brokers), Tone.QUIET)
         page.lines([BLANK])
         write_counts(page, "if these brokers fail", _facts(page, answer.radius))
@@ -55,6 +67,42 @@ def _sentence(failing: FailingSet, radius: Radius) -> str:
     without = "if it fails" if failing.name is not None or len(failing.brokers) == 1 else "if they fail"
     harm = f"{radius.offline.part} offline and {radius.below_min_isr.part} below min ISR {without}"
     return f"{name_of_set(failing)} can affect {share}: leader of {radius.led.part}; {harm}"
+
+
+def _write_indirect(page: Page, reach: IndirectReach) -> None:
+    kinds = {"group": reach.group_coordinators, "transaction": reach.transaction_coordinators}
+    if reach.share_coordinators is not None:
+        kinds["share"] = reach.share_coordinators
+    parts = []
+    for kind, found in kinds.items():
+        if found is not None:
+            lost, already = found.unavailable, found.already_unavailable.part
+            text = f"{lost.part} of {lost.whole} {kind} coordinators unavailable, {found.failover.part} failing over"
+            parts.append(text + (f", {already} already unavailable" if already else ""))
+    if unknown := [kind for kind, found in kinds.items() if found is None]:
+        parts.append(f"{' and '.join(unknown)} coordinators unknown")
+    page.paragraph(f"indirectly: {'; '.join(parts)}; {_quorum(reach.quorum)}", Tone.TITLE)
+    if (groups := reach.groups) is None:
+        return
+    for what, names, tone in (
+        ("could not commit", groups.unavailable, Tone.BAD),
+        ("already cannot commit", groups.already_unavailable, Tone.BAD),
+        ("would change coordinator", groups.failover, Tone.WARNING),
+    ):
+        if names:
+            shown = names if page.plain else names[:IDS_SHOWN]
+            rest = f" and {len(names) - len(shown)} more" if len(shown) < len(names) else ""
+            share = f"{len(names)} of {counted('known group', groups.known)}"
+            page.paragraph(f"{share} {what}: {printable(', '.join(shown))}{rest}", tone)
+
+
+def _quorum(quorum: QuorumReach | None) -> str:
+    if quorum is None:
+        return "quorum unknown"
+    if not quorum.failing.whole:
+        return "no KRaft quorum"
+    majority = {True: "kept", False: "lost", None: "unknown"}[quorum.keeps_majority]
+    return f"{quorum.failing.part} of {counted('quorum voter', quorum.failing.whole)} down, majority {majority}"
 
 
 def _brokers(page: Page, brokers: Sequence[int]) -> str:

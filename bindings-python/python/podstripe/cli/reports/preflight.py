@@ -37,11 +37,11 @@ def write_preflight(page: Page, looked: Preflight) -> None:
             sentence=lambda row: Span(printable(row.message)),
             about="meaning",
         )
-    if any(row.intended or row.isolated.part for row in looked.exposure):
-        write_title(page, "exposure", "isolated partitions")
+    if any(row.intended or row.isolated.part or row.exempt for row in looked.exposure):
+        write_title(page, "exposure", "partitions that the rules would isolate")
         write_listing(page, looked.exposure, _exposure, noun="topic")
     if any(row.replicas for row in looked.load):
-        write_title(page, "load from these topics")
+        write_title(page, "load from these topics", "once they follow the rules" if ruled else "")
         write_table(page, _load(looked.load, ruled))
     if looked.what_if:
         write_what_if(page, looked.what_if)
@@ -101,7 +101,7 @@ def _exposure(rows: Sequence[TopicExposure]) -> list[Column]:
         Column("partitions", numbers(row.partitions for row in rows), right=True),
         *share_columns("isolated", rows, lambda row: row.isolated, Tone.ISOLATED),
         Column("target %", [percent_cell(row.intended) for row in rows], right=True),
-        Column("", [Span("internal" if row.internal else "", Tone.QUIET) for row in rows]),
+        Column("", [Span("exempt" if row.exempt else "internal" if row.internal else "", Tone.QUIET) for row in rows]),
     ]
 
 
