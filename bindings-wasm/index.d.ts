@@ -56,10 +56,19 @@ export interface Topic {
   startPartition?: number | null;
 }
 
+/** Topics that stay entirely out of a rule's pod. */
+export interface Exemptions {
+  topics?: readonly string[] | null;
+  prefixes?: readonly string[] | null;
+  /** Whether Kafka's internal topics are exempt. Defaults to false. */
+  internal?: boolean | null;
+}
+
 /** Every `interval`th partition of each topic goes to the pod, all others stay out of it. */
 export interface Canary {
   pod?: string | null;
   interval: number;
+  exempt?: Exemptions | null;
 }
 
 /** An isolation rule: exactly one of `interval`, `ranges` and `partitions`. */
@@ -69,6 +78,7 @@ export interface Rule {
   /** Partition id ranges. The end is exclusive. */
   ranges?: Iterable<readonly [first: number, end: number]> | null;
   partitions?: readonly number[] | Int32Array | Uint32Array | null;
+  exempt?: Exemptions | null;
 }
 
 /** A seed of `java.util.Random`: a safe integer, a bigint, or decimal text. */
@@ -111,6 +121,11 @@ export interface PlaceRequest {
   rackAware?: boolean | null;
   requireRacks?: boolean | null;
   fixedStartIndex?: number | null;
+  /**
+   * The existing topics. A topic to create that is among them gets the note `TOPIC_EXISTS`.
+   * @remarks Not supported by `placeFlat` and `podstripe/place`.
+   */
+  current?: CurrentLike | null;
 }
 
 /** @deprecated Use `PlacementWarning`. */
@@ -378,7 +393,7 @@ export function convert(
  */
 export type CurrentLike = string | object;
 
-export interface GenerateRequest extends Omit<PlaceRequest, "topics" | "errors" | "brokers" | "bestOf"> {
+export interface GenerateRequest extends Omit<PlaceRequest, "topics" | "errors" | "brokers" | "bestOf" | "current"> {
   /** The brokers, as objects or text. */
   brokers: PlaceRequest["brokers"] | string;
   current: CurrentLike;
@@ -600,6 +615,7 @@ export function compare(request: {
   internalTopics?: boolean | null;
   minInsyncReplicas?: number | null;
   kafkaVersion?: string | null;
+  exempt?: Exemptions | null;
 }): Comparison;
 
 export interface BlastRadiusRequest extends RulesOptions {
@@ -618,6 +634,10 @@ export interface BlastRadiusRequest extends RulesOptions {
   listPartitions?: boolean | null;
   /** Groups whose coordinators to look up. Requires `__consumer_offsets` in the listing. */
   groupIds?: readonly string[] | null;
+  /** Groups to name if they are affected. Defaults to those of a snapshot given as `current`. */
+  groups?: readonly GroupLike[] | string | null;
+  /** The voters of the KRaft quorum, or `[]` for ZooKeeper. Defaults to those of a snapshot among the inputs. */
+  voters?: readonly number[] | string | null;
 }
 
 /** Finds the partitions exposed to a pod, rack or set of brokers. */
@@ -649,7 +669,7 @@ export interface RolloutRequest extends RulesOptions, RolloutSafeguards {
 /** Orders brokers for a deployment: canary pod first, in groups that can restart together. */
 export function rollout(request: RolloutRequest): Rollout;
 
-export interface ExplainRequest extends Omit<PlaceRequest, "bestOf"> {
+export interface ExplainRequest extends Omit<PlaceRequest, "bestOf" | "current"> {
   /** The number of seeds to sample for the leader distribution, or 0 for none. Defaults to 100. */
   resonance?: { seeds?: number | null } | null;
 }
@@ -835,7 +855,7 @@ export interface Partitioner {
 /** Creates a partitioner for one topic, using Kafka's algorithm within the traffic's partitions. Recreate it when the topic grows. */
 export function partitioner(
   producer: Producer & {
-    /** The topic name used in errors. */
+    /** The topic name, used in errors. Required if the rule exempts topics by name or prefix. */
     topic?: string | null;
   },
 ): Partitioner;
@@ -873,11 +893,19 @@ export function partitionFor(
     random?: readonly number[] | Int32Array | null;
     /** The partitions that have a leader. */
     available?: readonly number[] | Int32Array | null;
+    /** Required if the rule exempts topics by name or prefix. */
+    topic?: string | null;
   },
 ): KeyPartitions;
 
 /** Computes how many keys change partition when a topic grows. */
-export function keyGrowth(request: { partitions: number; totalPartitions: number; canary?: Canary | null }): KeyGrowth;
+export function keyGrowth(request: {
+  partitions: number;
+  totalPartitions: number;
+  canary?: Canary | null;
+  /** Required if the rule exempts topics by name or prefix. */
+  topic?: string | null;
+}): KeyGrowth;
 
 /** A member of a consumer group. */
 export interface Member {

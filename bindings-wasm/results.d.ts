@@ -109,7 +109,8 @@ export type NoteCode =
   | "TOPIC_ID_UNKNOWN"
   | "TOPIC_RECREATED"
   | "TOPICS_MISSING"
-  | "UNKNOWN_BROKERS";
+  | "UNKNOWN_BROKERS"
+  | "TOPIC_EXISTS";
 /** A format that `parse` reads. */
 export type ReadableFormat =
   | "snapshot"
@@ -471,6 +472,8 @@ export interface Placement {
   load: BrokerLoad[];
   /** Warnings to review before using the result. */
   warnings: PlacementWarning[];
+  /** Notes about the input. Omitted if there are none. */
+  notes?: Note[];
 }
 /** The brokers that may host a group of partitions. */
 export interface EligibleSet {
@@ -601,19 +604,19 @@ export interface PlacementWarning {
   /** The affected brokers. */
   brokers?: number[];
 }
-/** The brokers parsed from an input. */
-export interface BrokersText {
-  /** The brokers, in input order. */
-  brokers: Broker[];
-  /** Notes about the input. */
-  notes: Note[];
-}
 /** A note about an input, such as skipped lines or missing information. */
 export interface Note {
   /** The code to match on. */
   code: NoteCode;
   /** A human-readable message. */
   message: string;
+}
+/** The brokers parsed from an input. */
+export interface BrokersText {
+  /** The brokers, in input order. */
+  brokers: Broker[];
+  /** Notes about the input. */
+  notes: Note[];
 }
 /** Cluster metadata from `kcat -L -J`. */
 export interface Metadata {
@@ -1116,10 +1119,12 @@ export interface Preflight {
     partitions: number;
     /** Share of the topic's partitions that a rule matches. */
     isolated: Share;
-    /** The share that the interval implies, or `null` unless a single interval is the only rule. */
+    /** The share that the interval implies, or `null` unless a single interval is the only rule and applies. */
     intended: Share | null;
     /** Whether the topic is internal. */
     internal: boolean;
+    /** Whether every rule in effect exempts the topic. */
+    exempt: boolean;
   }[];
   /** The expected load: first for partitions without a rule, then for each rule. */
   load: {
@@ -1150,9 +1155,9 @@ export interface Preflight {
       /** The ratio of ordinary replicas to brokers outside the pod. */
       otherReplicasPerBroker: Share;
     }[];
-    /** The smallest interval at which load per broker is no higher in the pod than outside, or `null` if none is found. */
+    /** The interval with the most even load for the current pod, or `null` if none fits. */
     bestInterval: number | null;
-    /** The smallest pod size at which load per broker is no higher in the pod than outside, for the current interval and cluster size. `null` if there is none. */
+    /** The pod size with the most even load for the current interval and cluster size, or `null` if none fits. */
     bestPodSize: number | null;
   } | null;
   /** Alternative intervals and pod sizes for the given topics. Empty unless requested. */
@@ -1170,7 +1175,7 @@ export interface WhatIf {
   podSize: number;
   /** Share of partitions that are canaries. */
   isolated: Share;
-  /** Share of topics with fewer partitions than the interval, and therefore no canary. */
+  /** Share of non-exempt topics with fewer partitions than the interval, and therefore no canary. */
   topicsWithout: Share;
   /** The ratio of canary replicas to brokers in the pod. */
   isolatedReplicasPerBroker: Share;
@@ -1178,7 +1183,7 @@ export interface WhatIf {
   otherReplicasPerBroker: Share;
   /** Whether there are enough brokers inside and outside the pod for the largest replication factor on each side. */
   fits: boolean;
-  /** Whether this row fits and, among those that do, loads brokers inside and outside the pod most evenly. */
+  /** Whether this row loads brokers inside and outside the pod most evenly, among those that fit and have a canary. */
   mostEven: boolean;
 }
 /** A cluster summary and the outcome of each choice. */
@@ -1368,6 +1373,8 @@ export interface BlastRadius {
   }[];
   /** Notes about the input. */
   notes: Note[];
+  /** What the selected brokers affect through coordinators and the quorum, or `null` if none were selected. */
+  indirect: IndirectReach | null;
 }
 /** The blast radius of a set of brokers. Shares are relative to all partitions unless stated otherwise. */
 export interface Radius {
@@ -1457,6 +1464,46 @@ export interface TopicConditions {
   without: PartitionHealth[];
   /** Whether a selected broker leads each partition. */
   led: boolean[];
+}
+/** What failing brokers affect through coordinators and the controller quorum. */
+export interface IndirectReach {
+  /** The group coordinators, or `null` unless the input has all of `__consumer_offsets`. */
+  groupCoordinators: CoordinatorReach | null;
+  /** The transaction coordinators, or `null` unless the input has all of `__transaction_state`. */
+  transactionCoordinators: CoordinatorReach | null;
+  /** The share coordinators, or `null` unless the input has all of `__share_group_state`. */
+  shareCoordinators: CoordinatorReach | null;
+  /** The affected groups, or `null` if no group is known or the group coordinators are unknown. */
+  groups: GroupReach | null;
+  /** The controller quorum, or `null` if its voters are unknown. */
+  quorum: QuorumReach | null;
+}
+/** The effect on the coordinators of one internal topic. The shares do not overlap. */
+export interface CoordinatorReach {
+  /** Coordinators whose partition goes offline or below min ISR, so that their clients cannot commit. */
+  unavailable: Share;
+  /** Coordinators that move to another broker and keep working. */
+  failover: Share;
+  /** Coordinators whose partition is already offline or below min ISR. */
+  alreadyUnavailable: Share;
+}
+/** The effect on the known groups. Each list is sorted by id. */
+export interface GroupReach {
+  /** Number of known groups. */
+  known: number;
+  /** Groups that can no longer commit, whichever topics they read. */
+  unavailable: string[];
+  /** Groups whose coordinator moves to another broker and keeps working. */
+  failover: string[];
+  /** Groups that already cannot commit. */
+  alreadyUnavailable: string[];
+}
+/** The effect on the controller quorum. */
+export interface QuorumReach {
+  /** Share of the voters that are among the failing brokers. */
+  failing: Share;
+  /** Whether a majority remains. `null` if there are no voters, or if it depends on voters whose state is unknown. */
+  keepsMajority: boolean | null;
 }
 /** A placement with the reason for each replica. */
 export interface Explanation {

@@ -50,7 +50,9 @@ export function partitionersOf(enter) {
       let known = topics.get(topic);
       if (known?.partitions !== partitions.length) {
         const own = made(withFields(producer, { topic, partitions: partitions.length }));
-        const preserving = made(withFields(producer, { partitions: partitions.length, hash, preserveKeys: true }));
+        const preserving = made(
+          withFields(producer, { topic, partitions: partitions.length, hash, preserveKeys: true }),
+        );
         known = { partitions: partitions.length, own, preserving };
         topics.set(topic, known);
       }

@@ -1,7 +1,7 @@
 // <podstripe-placement>: which brokers hold which partitions, and what they can hurt, in a sentence and a picture.
 import { LitElement, css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { BlastRadius, BlastRadiusRequest, Broker, Document } from "podstripe";
+import type { BlastRadius, BlastRadiusRequest, Broker, Document, Exemptions } from "podstripe";
 import { EMPTY, columnsOfRows, type Grid } from "./grid.js";
 import { inRows } from "./in-rows.js";
 import "./matrix.js";
@@ -50,6 +50,8 @@ export class PodstripePlacement extends LitElement {
   @property() pod = "";
   /** Every so many partitions are to be in that pod; 0: there is no rule. */
   @property({ type: Number }) interval = 0;
+  /** The topics that the rule does not apply to. */
+  @property({ type: Object }) exempt: Exemptions | null = null;
   /** That of each topic, if none is given. */
   @property({ type: Number, attribute: "min-isr" }) minIsr: number | undefined;
   @property({ type: Array }) broken: readonly number[] = [];
@@ -117,7 +119,7 @@ export class PodstripePlacement extends LitElement {
   }
 
   private async answer(): Promise<Shown> {
-    const { brokers, assignment, pod, interval, minIsr, broken } = this;
+    const { brokers, assignment, pod, interval, exempt, minIsr, broken } = this;
     if (assignment === undefined || assignment === "") return { topic: "", sentence: "", grid: EMPTY };
     const { parse, blastRadius } = this.engine ?? (await load());
     const current = typeof assignment === "string" ? assignmentOf(await parse(assignment)) : assignment;
@@ -127,7 +129,7 @@ export class PodstripePlacement extends LitElement {
       current,
       brokerIds: broken.length > 0 ? broken : null,
       minInsyncReplicas: minIsr ?? null,
-      ...(pod === "" ? {} : { canary: { pod, interval } }),
+      ...(pod === "" ? {} : { canary: { pod, interval, exempt } }),
       whatIf: { intervals: [], podSizes: [] },
       listPartitions: true,
     });
@@ -165,7 +167,7 @@ export class PodstripePlacement extends LitElement {
 }
 
 /** What an answer depends on. */
-const ASKED = ["brokers", "assignment", "topic", "pod", "interval", "minIsr", "broken", "engine"];
+const ASKED = ["brokers", "assignment", "topic", "pod", "interval", "exempt", "minIsr", "broken", "engine"];
 
 interface Shown {
   topic: string;

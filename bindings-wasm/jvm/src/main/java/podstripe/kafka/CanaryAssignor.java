@@ -18,7 +18,6 @@ import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.TopicPartition;
 import podstripe.AssignPartitionsRequest;
 import podstripe.AssignPartitionsRequestTopic;
-import podstripe.Canary;
 import podstripe.Member;
 import podstripe.Podstripe;
 
@@ -101,7 +100,7 @@ public final class CanaryAssignor implements ConsumerPartitionAssignor, Configur
         .map(name -> new AssignPartitionsRequestTopic(name, cluster.partitionCountForTopic(name)))
         .toList();
     Map<String, Assignment> assignments = new HashMap<>();
-    var request = new AssignPartitionsRequest(members).withTopics(topics).withCanary(new Canary(canary.interval()));
+    var request = new AssignPartitionsRequest(members).withTopics(topics).withCanary(canary.rule());
     for (var member : podstripe.assignPartitions(request).members()) {
       List<TopicPartition> partitions = new ArrayList<>();
       member.partitions().forEach((topic, ids) -> ids.forEach(id -> partitions.add(new TopicPartition(topic, id))));

@@ -16,7 +16,6 @@ import org.apache.kafka.coordinator.group.api.assignor.PartitionAssignorExceptio
 import org.apache.kafka.coordinator.group.api.assignor.SubscribedTopicDescriber;
 import podstripe.AssignPartitionsRequest;
 import podstripe.AssignPartitionsRequestTopic;
-import podstripe.Canary;
 import podstripe.Member;
 import podstripe.Podstripe;
 import podstripe.PodstripeException;
@@ -61,7 +60,7 @@ public final class CanaryGroupAssignor implements ConsumerGroupPartitionAssignor
         .filter(topic -> describer.numPartitions(topic) > 0)
         .map(topic -> new AssignPartitionsRequestTopic(topic.toString(), describer.numPartitions(topic)))
         .toList();
-    var request = new AssignPartitionsRequest(members).withTopics(topics).withCanary(new Canary(settings.interval()));
+    var request = new AssignPartitionsRequest(members).withTopics(topics).withCanary(settings.rule());
     Map<String, MemberAssignment> assignments = new HashMap<>();
     try {
       for (var member : podstripe.assignPartitions(request).members()) {

@@ -26,14 +26,15 @@ public final class CanaryPartitioner implements Partitioner {
 
   private final Map<String, Batch> batches = new ConcurrentHashMap<>();
   private final AtomicBoolean shouldWarn = new AtomicBoolean();
-  private int interval;
+  private final Map<String, Integer> intervals = new ConcurrentHashMap<>();
+  private CanarySettings canary;
   private boolean preserveKeys;
   private boolean isCanary;
 
   @Override
   public void configure(Map<String, ?> settings) {
-    CanarySettings canary = CanarySettings.of(settings);
-    interval = canary.interval();
+    canary = CanarySettings.of(settings);
+    intervals.clear();
     isCanary = canary.isCanary();
     preserveKeys = Boolean.TRUE.equals(canary.preserveKeys());
     shouldWarn.set(canary.preserveKeys() == null);
@@ -42,19 +43,21 @@ public final class CanaryPartitioner implements Partitioner {
   @Override
   public int partition(String topic, Object key, byte[] keyBytes, Object value, byte[] valueBytes, Cluster cluster) {
     int partitions = cluster.partitionCountForTopic(topic);
+    int interval = intervals.computeIfAbsent(topic, canary::intervalOf);
     if (keyBytes != null) {
-      return forHash(partitions, hash(keyBytes));
+      return forHash(interval, partitions, hash(keyBytes));
     }
     int size = valueBytes == null ? 0 : valueBytes.length;
-    return batches.compute(topic, (name, batch) -> next(batch, size, partitions, cluster.availablePartitionsForTopic(name))).partition;
+    return batches.compute(topic, (name, batch) -> next(batch, size, interval, partitions, cluster.availablePartitionsForTopic(name)))
+        .partition;
   }
 
-  private int forHash(int partitions, int hash) {
+  private int forHash(int interval, int partitions, int hash) {
     if (preserveKeys) {
-      return preserved(partitions, hash);
+      return preserved(interval, partitions, hash);
     }
-    int partition = own(partitions, hash);
-    if (shouldWarn.get() && partition != preserved(partitions, hash) && shouldWarn.getAndSet(false)) {
+    int partition = own(interval, partitions, hash);
+    if (shouldWarn.get() && partition != preserved(interval, partitions, hash) && shouldWarn.getAndSet(false)) {
       System.getLogger(CanaryPartitioner.class.getName()).log(System.Logger.Level.WARNING,
           "CanaryPartitioner maps most keys differently from the default partitioner. Set canary.preserve.keys to true to adopt it on "
               + "an existing topic, or to false if the topic already uses this mapping");
@@ -62,22 +65,22 @@ public final class CanaryPartitioner implements Partitioner {
     return partition;
   }
 
-  private int preserved(int partitions, int hash) {
+  private int preserved(int interval, int partitions, int hash) {
     int stock = hash % partitions;
-    return isOwn(partitions, stock) ? stock : own(partitions, hash(ByteBuffer.allocate(Integer.BYTES).putInt(hash).array()));
+    return isOwn(interval, partitions, stock) ? stock : own(interval, partitions, hash(ByteBuffer.allocate(Integer.BYTES).putInt(hash).array()));
   }
 
   private static int hash(byte[] bytes) {
     return Utils.toPositive(Utils.murmur2(bytes));
   }
 
-  private boolean isOwn(int partitions, int partition) {
-    return partition < partitions && (isShared(partitions) || (partition % interval == interval - 1) == isCanary);
+  private boolean isOwn(int interval, int partitions, int partition) {
+    return partition < partitions && (isShared(interval, partitions) || (partition % interval == interval - 1) == isCanary);
   }
 
   /** Returns the traffic's partition with this index, modulo their number. */
-  private int own(int partitions, int place) {
-    if (isShared(partitions)) {
+  private int own(int interval, int partitions, int place) {
+    if (isShared(interval, partitions)) {
       return place % partitions;
     }
     int canaries = partitions / interval;
@@ -89,20 +92,20 @@ public final class CanaryPartitioner implements Partitioner {
   }
 
   /** Records without a key stay with a partition for a batch, then go to another one that has a leader. */
-  private Batch next(Batch batch, int size, int partitions, List<PartitionInfo> available) {
-    if (batch != null && batch.bytes < BATCH_SIZE && isOwn(partitions, batch.partition)) {
+  private Batch next(Batch batch, int size, int interval, int partitions, List<PartitionInfo> available) {
+    if (batch != null && batch.bytes < BATCH_SIZE && isOwn(interval, partitions, batch.partition)) {
       return new Batch(batch.partition, batch.bytes + size);
     }
     int[] led = available.stream()
         .mapToInt(PartitionInfo::partition)
-        .filter(id -> isOwn(partitions, id))
+        .filter(id -> isOwn(interval, partitions, id))
         .toArray();
     int random = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE);
-    return new Batch(led.length == 0 ? own(partitions, random) : led[random % led.length], size);
+    return new Batch(led.length == 0 ? own(interval, partitions, random) : led[random % led.length], size);
   }
 
   /** Whether a topic is shared by all traffic: it is too small to have a canary partition, or has no other. */
-  private boolean isShared(int partitions) {
+  private boolean isShared(int interval, int partitions) {
     return interval == 0 || partitions < interval || interval == 1;
   }
 
