@@ -74,7 +74,8 @@ def log_of(folder: Path) -> dict[str, Any]:
 class Cluster:
     """Use it in a `with` statement: that ends every process and removes the folder."""
 
-    def __init__(self) -> None:
+    def __init__(self, overrides: dict[str, str] | None = None) -> None:
+        self.common_settings = SETTINGS | (overrides or {})
         self.home = Path(tempfile.mkdtemp(prefix="podstripe-live-"))
         self.ports = {node: free_port() for node in (CONTROLLER, *RACKS)}
         self.bootstrap = ",".join(f"127.0.0.1:{self.ports[broker]}" for broker in RACKS)
@@ -135,7 +136,7 @@ class Cluster:
 
     def write_settings(self, node: int) -> Path:
         address = f"127.0.0.1:{self.ports[node]}"
-        settings = SETTINGS | {
+        settings = self.common_settings | {
             "node.id": str(node),
             "log.dirs": ",".join(map(str, self.log_dirs(node))),
             "controller.quorum.voters": f"{CONTROLLER}@127.0.0.1:{self.ports[CONTROLLER]}",
