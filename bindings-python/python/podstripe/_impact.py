@@ -48,6 +48,7 @@ def impact(
     usable_bytes: Mapping[int, int] | None = None,
     kafka_version: str | None = None,
     cancel: bool | None = None,
+    max_disk_percent: int | None = None,
 ) -> Impact:
     """Estimate a plan's cost: replicas and bytes to copy, minimum duration, leader changes, group epoch bumps, exposure
     to the canary pod before and after, and stray logs.

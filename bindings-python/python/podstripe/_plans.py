@@ -151,6 +151,8 @@ def validate(
     half: Half | None = None,
     min_insync_replicas: int | None = None,
     kafka_version: str | None = None,
+    log_dirs: LogDirsLike | None = None,
+    max_disk_percent: int | None = None,
 ) -> Validation:
     """Check a plan against brokers, rules and current topics. Omitted inputs are not checked.
 

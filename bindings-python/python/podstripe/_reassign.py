@@ -26,6 +26,7 @@ class LeaderOptions(TypedDict, total=False):
     topics: Sequence[str] | None
     exclude_topics: Sequence[str] | None
     internal_topics: bool | None
+    min_insync_replicas: int | None
 
 
 class FillOptions(LeaderOptions, total=False):
@@ -36,6 +37,7 @@ class FillOptions(LeaderOptions, total=False):
     max_moves_per_broker: int | None
     max_bytes: int | None
     log_dirs: LogDirsLike | None
+    max_disk_percent: int | None
 
 
 class PlanOptions(FillOptions, total=False):
@@ -55,6 +57,9 @@ def isolate(
     `max_moves` limits replica moves, and `max_bytes` limits bytes copied, using the sizes in `log_dirs`. `topics`
     defaults to all non-internal topics. If some partitions cannot reach the goal, no plan is returned unless `partial`
     is set, which plans the rest.
+
+    With `log_dirs`, brokers are balanced by bytes. If these include capacities, as a snapshot does, taking a disk over
+    `max_disk_percent` is an error. The findings include those of `validate`. See docs/moves.md for the objective.
 
     >>> brokers = [{"id": id, "rack": None, "pod": "canary" if id > 2 else "stable"} for id in range(1, 5)]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 3]}]}]
@@ -99,7 +104,7 @@ def fill(
     **options: Unpack[FillOptions],
 ) -> Reassigned:
     """Move replicas onto the given brokers, such as new ones, until they match the others. Options are as for
-    `isolate`; with `log_dirs`, the smallest replicas move first.
+    `isolate`; they get their share of each topic and, with `log_dirs`, of the bytes.
 
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 4)]
     >>> rows = [{"partition": at, "replicas": [at % 2 + 1]} for at in range(6)]
@@ -149,14 +154,32 @@ def change_replication_factor(
     return answer
 
 
+@with_options(FillOptions)
+def rebalance(brokers: BrokersLike, current: CurrentLike, **options: Unpack[FillOptions]) -> Reassigned:
+    """Even out bytes and topics within each pod, within `max_moves` and `max_bytes`. Options are as for `isolate`.
+
+    Without `log_dirs`, replica counts stand in for bytes. `progress` shows what each part of the budget achieves.
+
+    >>> current = [{"name": "t", "partitions": [{"partition": at, "replicas": [1]} for at in range(4)]}]
+    >>> [step.percent_above_mean for step in rebalance([{"id": 1}, {"id": 2}], current).progress]
+    ['100', '50', '0']
+    """
+    answer: Reassigned = _native.call("rebalance", {"brokers": brokers, "current": current, **options})
+    return answer
+
+
 @with_options(LeaderOptions)
 def balance_leaders(
     brokers: BrokersLike,
     current: CurrentLike,
+    *,
+    broker_ids: IdsLike | None = None,
+    rack: str | None = None,
+    pod: str | None = None,
     **options: Unpack[LeaderOptions],
 ) -> Reassigned:
-    """Balance preferred leaders within each pod by reordering replicas. No data is copied. Options are as for
-    `isolate`.
+    """Balance preferred leaders within each pod by reordering replicas. No data is copied. Brokers selected by
+    `broker_ids`, `rack` or `pod` are demoted to the end of each list. Options are as for `isolate`.
 
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 4)]
     >>> rows = [{"partition": at, "replicas": [1, 2, 3]} for at in range(6)]
@@ -164,7 +187,7 @@ def balance_leaders(
     >>> [broker.leaders_after for broker in planned.brokers]
     [2, 2, 2]
     """
-    request = {"brokers": brokers, "current": current, **options}
+    request = {"brokers": brokers, "current": current, "broker_ids": broker_ids, "rack": rack, "pod": pod, **options}
     answer: Reassigned = _native.call("balanceLeaders", request)
     return answer
 
@@ -186,11 +209,13 @@ def batches(
     max_moves_per_broker: int | None = None,
     max_bytes: int | None = None,
     isolated: Literal["first", "last"] | None = None,
+    max_disk_percent: int | None = None,
 ) -> Batches:
     """Split any plan into sequential batches, each with a rollback plan.
 
     `max_moves_per_broker` limits both the replicas a broker receives and those it sends per batch. Sizes, and durations
     under `throttle` (bytes per second), require `log_dirs`. With `brokers`, the whole plan is also validated.
+    Where capacities are known, space is freed before it is filled, and no batch passes `max_disk_percent` unreported.
 
     >>> current = [{"name": "t", "partitions": [{"partition": at, "replicas": [1]} for at in range(3)]}]
     >>> rows = [{"topic": "t", "partition": at, "replicas": [2]} for at in range(3)]

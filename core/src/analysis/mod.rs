@@ -18,6 +18,7 @@ mod preflight;
 mod replication;
 mod rollout;
 mod share;
+mod storage;
 mod strays;
 mod what_if;
 
@@ -70,6 +71,7 @@ pub(crate) use plan_checks::diff::diff_with_recreated;
 pub use plan_checks::diff::{BrokerChange, ChangeKind, Diff, DiffSummary, PartitionChange, diff};
 pub(crate) use plan_checks::directory_moves::DirectoryMoves;
 pub use plan_checks::directory_moves::{DirectoryCost, DirectoryMove, DirectoryPeak};
+pub(crate) use plan_checks::review::Review;
 pub(crate) use plan_checks::unfinishable::unfinishable;
 pub(crate) use plan_checks::validate::leaders_left_skewed;
 pub use plan_checks::validate::{PlanOptions, check_plan};
@@ -85,6 +87,11 @@ pub use replication::follower::{
 pub use rollout::{BlockedCreation, GroupRule, Rollout, RolloutOptions, RolloutStep, WaitingBroker, rollout};
 pub(crate) use rollout::{Safeguards, guarded_rollout};
 pub use share::Share;
+pub use storage::{capacity::DiskLimits, ledger::BrokerDisk};
+pub(crate) use storage::{
+    ledger::{Ledger, Transfer},
+    sizes::Sizes,
+};
 pub use strays::missing::MissingReplica;
 pub use strays::report::{Completeness, FoundLog, StrayReason, Strays, find_strays};
 pub(crate) use what_if::{TopicKinds, largest_factor, what_if as what_if_rows};

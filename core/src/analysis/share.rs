@@ -24,6 +24,12 @@ pub struct Share {
 }
 
 impl Share {
+    /// Returns the ratio of two amounts of any size, in millionths.
+    pub(crate) fn of_wide(part: i128, whole: i128) -> Self {
+        let part = part.max(0).saturating_mul(1_000_000) / whole.max(1);
+        Self { part: u64::try_from(part).unwrap_or(u64::MAX), whole: 1_000_000 }
+    }
+
     /// Returns the percentage rounded to one decimal place, without a trailing `.0`.
     #[must_use]
     pub fn percent(&self) -> String {

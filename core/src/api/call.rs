@@ -72,6 +72,7 @@ calls! { it:
     "fix" => data(plan(api::Purpose::Fix, it)?),
     "changeReplicationFactor" => data(plan(api::Purpose::ChangeReplicationFactor, it)?),
     "balanceLeaders" => data(plan(api::Purpose::BalanceLeaders, it)?),
+    "rebalance" => data(api::rebalance(&api::RebalanceRequest::from_value(it.request())?)?),
     "batches" => data(api::batches(&api::BatchesRequest::from_value(it.request())?)?),
     "rollback" => data(api::rollback(&api::RollbackRequest::from_value(it.request())?)?),
     "elect" => data(api::elect(&api::ElectRequest::from_value(it.request())?)),

@@ -9,6 +9,7 @@
 //! | [`reassignment_json`], [`replica_assignment`], [`client_call`] | a placement or plan as plain data | text |
 //! | [`generate`] | [`GenerateRequest`] | [`Generated`] |
 //! | [`reassign`](reassign()) | [`ReassignRequest`] | [`Reassigned`](crate::reassign::Reassigned) |
+//! | [`rebalance`] | [`RebalanceRequest`] | [`Reassigned`](crate::reassign::Reassigned) |
 //! | [`batches`](batches()) | [`BatchesRequest`] | [`Batches`] |
 //! | [`rollback`](rollback()) | [`RollbackRequest`] | [`Rollback`](crate::reassign::Rollback) |
 //! | [`elect`](elect()) | [`ElectRequest`] | [`Election`](crate::reassign::Election) |
@@ -103,6 +104,7 @@ pub use plan_checks::validate::{ValidateRequest, Validation, validate};
 pub use reassign::batches::{Batches, BatchesRequest, batches};
 pub use reassign::elect::{ElectRequest, elect};
 pub use reassign::planners::{Purpose, ReassignRequest, reassign};
+pub use reassign::rebalance::{RebalanceRequest, rebalance};
 pub use reassign::rollback::{RollbackRequest, rollback};
 pub use reply::{Receive, Reply};
 pub use request::broker_set::Failing;

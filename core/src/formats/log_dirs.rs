@@ -16,14 +16,14 @@
 use alloc::{borrow::ToOwned as _, collections::BTreeSet, format, string::String, vec::Vec};
 
 use super::{
-    records::{Ignored, ToolLogDirs, topic_partition, versioned},
+    records::{Ignored, ToolLogDirs, capacities_from, topic_partition, versioned},
     text::{Format, Joined, Piece, Wanted, error_at, listed_twice, read_as, unexpected},
 };
 use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_PARTITIONS},
-    state::{FailedLogDir, LogDir, LogDirs, ReplicaSize},
+    state::{DiskCapacity, FailedLogDir, LogDir, LogDirs, ReplicaSize},
     value::{Field, Note, ToJson as _, quoted},
 };
 
@@ -38,8 +38,19 @@ const NAME: &str = "the output of kafka-log-dirs --describe";
 /// `INVALID_REQUEST` for an invalid field, and for a broker, a directory or a replica that is listed twice. A broker
 /// may have a replica twice in two directories if one of them is the copy being made.
 pub fn parse_log_dirs(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<LogDirs, Error> {
+    Ok(parse_with_capacities(source, text, notes)?.0)
+}
+
+/// Also returns the capacities, which `kafka-log-dirs` does not print but other tools add.
+pub(crate) fn parse_with_capacities(
+    source: &str,
+    text: &str,
+    notes: &mut Vec<Note>,
+) -> Result<(LogDirs, Vec<DiskCapacity>), Error> {
     check_failed(source, text)?;
-    read_as(source, text, &WANTED, notes, log_dirs_from)
+    read_as(source, text, &WANTED, notes, |field, notes| {
+        Ok((log_dirs_from(field, notes)?, capacities_from(field)?))
+    })
 }
 
 pub(crate) const WANTED: Wanted<'_> = Wanted { key: "brokers", name: NAME, known_lines: &HEADINGS };
@@ -88,7 +99,7 @@ fn dir_from(
     read: &mut LogDirs,
     ignored: &mut Ignored,
 ) -> Result<(), Error> {
-    let known = ["logDir", "error", "partitions"];
+    let known = ["logDir", "error", "partitions", "totalBytes", "usableBytes"];
     let dir = field.open_object("a log directory {logDir, error, partitions}")?;
     ignored.all_but(&dir, &known);
     let log_dir = dir.required("logDir", "the directory's path")?.text("the path", MAX_NAME_BYTES)?;

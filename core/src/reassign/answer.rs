@@ -4,9 +4,9 @@ use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use crate::{
-    analysis::{BrokerChange, Counts, DiffSummary, Finding, Verdict},
+    analysis::{BrokerChange, BrokerDisk, Cause, Counts, DiffSummary, Finding, NotChecked, Verdict},
     state::Plan,
-    value::Note,
+    value::{Decimal, Note},
 };
 
 /// Partitions with too few eligible brokers to reach the goal.
@@ -44,7 +44,7 @@ pub struct Reassigned {
     pub verdict: Verdict,
     /// The number of findings of each severity.
     pub counts: Counts,
-    /// Findings about unreachable goals and skipped partitions.
+    /// Unreachable goals, skipped partitions, and everything that `validate` reports for the plan.
     pub findings: Vec<Finding>,
     /// The partitions that change, by topic and partition.
     pub plan: Plan,
@@ -60,4 +60,29 @@ pub struct Reassigned {
     pub unreachable: Vec<Unreachable>,
     /// Notes about the input.
     pub notes: Vec<Note>,
+    /// The root causes of the findings that `validate` also reports, most harmful first.
+    pub causes: Vec<Cause>,
+    /// The checks that were skipped for lack of input.
+    pub not_checked: Vec<NotChecked>,
+    /// The data and disk use of each broker that reported its log directories.
+    pub disks: Vec<BrokerDisk>,
+    /// For `rebalance`, the balance before the plan and after each tenth of its moves, most useful first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub progress: Vec<BalanceStep>,
+}
+
+/// The balance that part of a rebalance achieves.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct BalanceStep {
+    /// The replicas moved so far.
+    pub moves: u64,
+    /// The bytes copied so far, or `None` if sizes are unknown.
+    pub bytes: Option<Decimal>,
+    /// How far the fullest broker is above the mean of its pod, in percent. Without sizes, this counts replicas.
+    pub percent_above_mean: String,
+    /// The replicas that exceed an even share of their topic within their pod.
+    pub surplus_replicas: u64,
 }

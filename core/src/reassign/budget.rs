@@ -1,42 +1,26 @@
 //! How much a plan may still move.
 
-use super::{goal::Limits, sizes::Sizes};
-use crate::state::{LogDirs, PartitionState, TopicState};
+use super::{change::Change, goal::Limits};
 
 /// The new replicas and the bytes that are left of the limits.
-#[derive(Clone, Debug)]
-pub(super) struct Budget<'a> {
-    pub(super) sizes: Sizes<'a>,
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Budget {
     moves: u64,
     bytes: Option<u64>,
 }
 
-impl<'a> Budget<'a> {
-    pub(super) fn new(limits: &Limits, log_dirs: Option<&'a LogDirs>) -> Self {
-        Self {
-            sizes: log_dirs.map(Sizes::new).unwrap_or_default(),
-            moves: limits.max_moves.unwrap_or(u64::MAX),
-            bytes: limits.max_bytes,
-        }
+impl Budget {
+    pub(super) fn new(limits: &Limits) -> Self {
+        Self { moves: limits.max_moves.unwrap_or(u64::MAX), bytes: limits.max_bytes }
     }
 
-    /// One that is never spent.
-    pub(super) fn without_limits(&self) -> Self {
-        Self { moves: u64::MAX, bytes: None, ..self.clone() }
-    }
-
-    /// Spends so many new replicas of a partition, or nothing if that is too much. Of an unknown size, everything is too
-    /// much where bytes are limited.
-    pub(super) fn spend(&mut self, topic: &TopicState, now: &PartitionState, moves: u64) -> bool {
+    /// Returns what is left after a change, or `None` if it does not fit. An unknown size never fits a byte limit.
+    pub(super) fn after(self, change: &Change<'_>) -> Option<Self> {
+        let moves = change.moves() as u64;
         let bytes = match self.bytes {
-            Some(left) if moves > 0 => {
-                let size = self.sizes.of(topic, now).map(|size| size.saturating_mul(moves));
-                size.and_then(|size| left.checked_sub(size)).map(Some)
-            }
-            unlimited => Some(unlimited),
+            Some(left) if moves > 0 => Some(left.checked_sub(change.size?.saturating_mul(moves))?),
+            unchanged => unchanged,
         };
-        let (Some(moves), Some(bytes)) = (self.moves.checked_sub(moves), bytes) else { return false };
-        (self.moves, self.bytes) = (moves, bytes);
-        true
+        Some(Self { moves: self.moves.checked_sub(moves)?, bytes })
     }
 }

@@ -48,12 +48,28 @@ pub(super) struct Change<'a> {
     /// Its eligible set.
     pub(super) set: usize,
     pub(super) slots: Vec<Slot>,
+    /// The bytes that a new replica copies.
+    pub(super) size: Option<u64>,
+    /// Whether the goal leaves open which replicas are removed.
+    pub(super) may_choose: bool,
 }
 
 impl<'a> Change<'a> {
     /// A partition all of whose replicas stay.
-    pub(super) fn none(topic: &'a TopicState, now: &'a PartitionState, set: usize) -> Self {
-        Self { topic, now, set, slots: now.target().iter().copied().map(Slot::Kept).collect() }
+    pub(super) fn none(
+        topic: &'a TopicState,
+        now: &'a PartitionState,
+        set: usize,
+        size: Option<u64>,
+    ) -> Self {
+        Self {
+            topic,
+            now,
+            set,
+            size,
+            may_choose: false,
+            slots: now.target().iter().copied().map(Slot::Kept).collect(),
+        }
     }
 
     /// The replicas as they are.
@@ -82,8 +98,13 @@ impl<'a> Change<'a> {
         Standing {
             is_kept_out: judge.members(self.set).is_none_or(|set| set.place(broker).is_none()),
             is_down: !judge.is_up(broker),
-            lags: self.now.isr.as_ref().is_some_and(|isr| !isr.contains(&broker)),
+            lags: !self.is_in_sync(broker),
         }
+    }
+
+    /// Returns whether a replica is in the ISR, or the ISR is unknown.
+    pub(super) fn is_in_sync(&self, broker: BrokerId) -> bool {
+        self.now.isr.as_ref().is_none_or(|isr| isr.contains(&broker))
     }
 
     /// The brokers that lose their replica because fewer are wanted.
@@ -111,15 +132,15 @@ impl<'a> Change<'a> {
         self.slots.iter().position(|slot| slot.broker() == Some(broker))
     }
 
-    /// The replicas as they are, but for the preferred leader, which comes first.
-    pub(super) fn keep_order_behind_leader(&mut self) {
-        let leader = self.slots.first().copied();
-        self.slots = self.before();
-        if let Some(up_to_it) =
-            self.slots.iter().position(|slot| Some(*slot) == leader).and_then(|at| self.slots.get_mut(..=at))
-        {
-            up_to_it.rotate_right(1);
-        }
+    /// Moves a replica to the front, and keeps the order of the others.
+    pub(super) fn promote(&mut self, leader: BrokerId) {
+        self.slots.sort_by_key(|slot| slot.broker() != Some(leader));
+    }
+
+    /// Returns a sort key that interleaves topics, so that any run of changes has its share of each.
+    pub(super) fn interleaved(&self) -> u64 {
+        ((2 * u64::from(self.now.partition.unsigned_abs()) + 1) << 30)
+            / self.topic.partitions.len().max(1) as u64
     }
 
     /// If the preferred leader is new, it is the new replica whose broker has the fewest.

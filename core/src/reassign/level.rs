@@ -102,9 +102,12 @@ impl Leveller<'_, '_, '_> {
                 if self.amount(*from) as usize <= even {
                     break;
                 }
-                let Some(change) = self.changes.get(at) else { continue };
+                let Some(change) = self.changes.get(at).filter(|change| change.place(*from) == Some(0))
+                else {
+                    continue;
+                };
                 let mut followers = change.brokers();
-                followers.retain(|to| to != from && self.pools.has(change.set, *to));
+                followers.retain(|to| to != from && self.pools.may_lead(change, *to));
                 let least = followers.into_iter().min_by_key(|to| (self.amount(*to), *to));
                 if let Some(to) = least.filter(|to| (self.amount(*to) as usize) < even) {
                     self.take(Step { change: at, from: *from, back: None }, to);
@@ -188,7 +191,7 @@ impl Leveller<'_, '_, '_> {
         }
         if self.share == Share::Leaders {
             let followers = change.slots.iter().skip(1).filter_map(|slot| slot.broker());
-            return followers.filter(|to| self.pools.has(change.set, *to)).map(|to| (to, step)).collect();
+            return followers.filter(|to| self.pools.may_lead(change, *to)).map(|to| (to, step)).collect();
         }
         let followers = change.slots.iter().skip(1).filter(|slot| slot.is_new());
         let mut steps: Vec<_> = followers.filter_map(|slot| Some((slot.broker()?, step))).collect();
@@ -278,7 +281,6 @@ impl Leveller<'_, '_, '_> {
             change.slots.swap(first, other);
             self.pools.lead(to, step.from);
             if self.share == Share::Leaders {
-                self.held.entry(step.from).or_default().retain(|at| *at != step.change);
                 self.held.entry(to).or_default().push(step.change);
             }
         }

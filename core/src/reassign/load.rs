@@ -4,9 +4,11 @@ use alloc::{vec, vec::Vec};
 
 use crate::{analysis::BrokerIndex, cluster::BrokerId};
 
-/// Replicas, then preferred leaders: the order in which brokers are filled. No input has 2^32 replicas.
+/// Disk use, replicas, then preferred leaders: the order in which brokers are filled. No input has 2^32 replicas.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Load {
+    /// The rounded disk use, or 0 if sizes are unknown.
+    pub(super) rank: u32,
     pub(super) replicas: u32,
     pub(super) leaders: u32,
 }
@@ -14,7 +16,7 @@ pub(super) struct Load {
 impl Load {
     /// With one replica more.
     pub(super) fn more(self, leader: bool) -> Self {
-        Self { replicas: self.replicas + 1, leaders: self.leaders + u32::from(leader) }
+        Self { replicas: self.replicas + 1, leaders: self.leaders + u32::from(leader), ..self }
     }
 
     /// With one replica less.
@@ -22,6 +24,7 @@ impl Load {
         Self {
             replicas: self.replicas.saturating_sub(1),
             leaders: self.leaders.saturating_sub(u32::from(leader)),
+            ..self
         }
     }
 }

@@ -12,15 +12,15 @@
 //! | fill | enough to give the given brokers an even share |
 //! | balance leaders | none; replicas are reordered |
 //!
-//! # Fewest moves
-//! The number of replicas to replace is independent for each partition, so the total is minimal. A new replica goes to
-//! the partition's least used rack, then to the broker with the fewest replicas, then to the one with the fewest
-//! preferred leaders. The most constrained partitions are placed first. Finally, chains of moves improve the balance
-//! where a single move cannot.
+//! # Method
+//! `docs/moves.md` defines the objective. The number of replicas to replace is independent for each partition, so the total
+//! is minimal. New replicas are placed largest first, in the partition's least used rack, on the emptiest broker. A local
+//! search then improves bytes, topics, counts and leader succession without adding moves. Without sizes, every replica
+//! counts the same, and chains of moves first make the counts optimal.
 //!
 //! # Plan quality
 //! The Python package's `test_reassign.py` compares these plans with integer programming solutions on 2,400 random
-//! clusters:
+//! clusters without sizes:
 //!
 //! | Metric | Optimal | Worst case |
 //! |---|---|---|
@@ -41,27 +41,36 @@
 //! # Skipped partitions
 //! A partition is skipped if it is being reassigned, has observers, belongs to a topic being deleted, or its
 //! reassignment [could not finish](crate::analysis::Feasibility). Each is reported with the reason. Planning is
-//! deterministic: ties go to the lowest broker id, and input order does not matter.
+//! deterministic: the same input gives the same plan, in any order.
 
 mod answer;
+mod balance;
 mod batches;
 mod budget;
 mod change;
+mod dense;
 mod election;
-mod fill;
+mod fullness;
 mod goal;
 mod level;
 mod load;
 mod obstacles;
 mod planner;
 mod pools;
+mod replace;
 mod rollback;
-mod sizes;
+mod run;
+mod search;
+mod urgency;
 
-pub use answer::{Reassigned, Unreachable};
-pub use batches::{Batch, BatchLimits, Turn, batches};
+pub use answer::{BalanceStep, Reassigned, Unreachable};
+pub(crate) use batches::split::Splitter;
+pub use batches::{
+    limits::{BatchLimits, Turn},
+    split::{Batch, batches},
+};
 pub use election::{Elected, Election, election};
 pub use goal::{Goal, Limits};
-pub(crate) use planner::broker_changes;
-pub use planner::{PlanFor, reassign};
 pub use rollback::{Rollback, rollback};
+pub(crate) use run::{Extras, broker_changes, plan, rejected_rollback};
+pub use run::{PlanFor, reassign};

@@ -5,7 +5,7 @@ use core::fmt;
 
 use super::{answer::Unreachable, change::Change, pools::Pools};
 use crate::{
-    analysis::{Feasibility, Finding, FindingCode, Judge, KafkaVersion, Severity, VACUOUS, ignored_rules},
+    analysis::{Feasibility, Finding, FindingCode, Judge, KafkaVersion, Severity, VACUOUS},
     cluster::BrokerId,
     error::count_of,
     state::{PartitionState, TopicState},
@@ -86,6 +86,22 @@ impl Obstacles {
         self.narrow.get_or_insert_with(|| LeftAlone::new(topic, now)).count += 1;
     }
 
+    /// Records a partition that alone exceeds a limit.
+    pub(super) fn exceed_limit(&mut self, change: &Change<'_>, max_bytes: Option<u64>) {
+        let why = if max_bytes.is_some() && change.size.is_none() {
+            "its size is unknown, so it never fits the byte limit. Give its size, or remove the limit"
+        } else {
+            "it is larger than the limit on its own, so no further run will move it. Raise the limit"
+        };
+        self.leave(change.topic, change.now, (FindingCode::LimitTooLow, why.to_owned()));
+    }
+
+    /// Records a partition that only a demoted broker can lead.
+    pub(super) fn lack_leader(&mut self, change: &Change<'_>) {
+        let why = "no other replica is in sync, so a demoted broker stays its preferred leader. Use drain to move it";
+        self.leave(change.topic, change.now, (FindingCode::NoOtherLeader, why.to_owned()));
+    }
+
     fn leave(&mut self, topic: &TopicState, now: &PartitionState, reason: (FindingCode, String)) {
         self.left_alone.entry(reason).or_insert_with(|| LeftAlone::new(topic, now)).count += 1;
     }
@@ -114,7 +130,6 @@ impl Obstacles {
     /// All of it in sentences, and which rules do not count.
     pub(super) fn findings(&self, judge: &Judge<'_>, unreachable: &[Unreachable]) -> Vec<Finding> {
         let mut findings = Vec::new();
-        ignored_rules(judge, &mut findings);
         if judge.eligibility().is_vacuous() {
             findings.push(Finding::new(FindingCode::VacuousIsolation, Severity::Warning, VACUOUS));
         }

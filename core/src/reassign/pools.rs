@@ -117,9 +117,9 @@ impl<'j> Pools<'j> {
         Self { judge, loads, by_set: all, members, most_received: most_received.unwrap_or(u32::MAX) }
     }
 
-    /// The same where brokers may get any number of new replicas.
-    pub(super) fn without_limit(&self) -> Self {
-        Self { most_received: u32::MAX, ..self.clone() }
+    /// Updates the disk use by which a broker is ordered.
+    pub(super) fn set_rank(&mut self, broker: BrokerId, rank: u32) {
+        self.reload(broker, Load { rank, ..self.load(broker) });
     }
 
     /// What a broker carries.
@@ -135,6 +135,11 @@ impl<'j> Pools<'j> {
     /// Whether a broker is one of them.
     pub(super) fn has(&self, set: usize, broker: BrokerId) -> bool {
         self.members.get(&broker).is_some_and(|member| member.sets.contains(&set))
+    }
+
+    /// Returns whether a replica may become the preferred leader.
+    pub(super) fn may_lead(&self, change: &Change<'_>, broker: BrokerId) -> bool {
+        self.has(change.set, broker) && change.is_in_sync(broker)
     }
 
     /// Whether it may get one more.

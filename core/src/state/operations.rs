@@ -44,6 +44,19 @@ pub struct DiskCapacity {
     pub usable_bytes: Decimal,
 }
 
+impl DiskCapacity {
+    /// Creates the capacity of a log directory, in bytes.
+    #[must_use]
+    pub fn new(broker: BrokerId, log_dir: impl Into<String>, total_bytes: u64, usable_bytes: u64) -> Self {
+        Self {
+            broker,
+            log_dir: log_dir.into(),
+            total_bytes: total_bytes.into(),
+            usable_bytes: usable_bytes.into(),
+        }
+    }
+}
+
 /// A broker's replication throttles, in bytes per second. `None` means that the throttle is not set.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]

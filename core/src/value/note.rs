@@ -50,6 +50,8 @@ codes! {
         OnlyCanaryMembers = "ONLY_CANARY_MEMBERS",
         /// Every partition is a canary partition, so canary traffic and all other traffic share them.
         OnlyCanaryPartitions = "ONLY_CANARY_PARTITIONS",
+        /// Some partitions move out of the requested order, to free disk space first.
+        OrderChanged = "ORDER_CHANGED",
         /// Partitions exceed the batch limits or have an unknown size, so each gets its own batch.
         OverLimit = "OVER_LIMIT",
         /// Topics or their settings may be missing from the snapshot.
@@ -68,6 +70,8 @@ codes! {
         ReassignmentInFlight = "REASSIGNMENT_IN_FLIGHT",
         /// The input does not show logs that the broker has renamed in order to delete or move them.
         RenamedLogsNotShown = "RENAMED_LOGS_NOT_SHOWN",
+        /// The rollback names unregistered or cordoned brokers, so Kafka would reject it.
+        RollbackRejected = "ROLLBACK_REJECTED",
         /// A rule has no effect, because no broker declares its pod.
         RuleIgnored = "RULE_IGNORED",
         /// The input contains the outputs of several tools, which were read as one cluster.

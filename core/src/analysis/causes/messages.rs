@@ -9,7 +9,7 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::RuleIgnored => ("rule", "are ignored, as no broker declares their pods"),
         FindingCode::DuplicateReplica => ("partition", "have several replicas on one broker"),
         FindingCode::IsolationBroken => ("partition", "break the isolation rules"),
-        FindingCode::RacksNarrow => ("partition", "are in fewer racks than they could be"),
+        FindingCode::RacksNarrow => ("partition", "could be spread better over racks"),
         FindingCode::ReassignmentInFlight => ("partition", "are being reassigned"),
         FindingCode::ReassignmentStuck => ("partition", "are in a reassignment that cannot finish"),
         FindingCode::OfflinePartition => ("partition", "are offline, though no broker is known to be down"),
@@ -30,6 +30,9 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::TopicMarkedForDeletion => ("topic", "in the plan are marked for deletion"),
         FindingCode::DirectoryMove => ("partition", "have replicas that move to another log directory"),
         FindingCode::SimilarLabels => ("name", "of pods or racks are blank or look like another name"),
+        FindingCode::DiskFull => ("broker", "would run out of disk space"),
+        FindingCode::DiskNearlyFull => ("broker", "would use more than 90% of their disks"),
+        FindingCode::DiskPeak => ("broker", "could run out of disk space if all moves run at once"),
         FindingCode::NoOp => ("partition", "in the plan are unchanged"),
         _ => return None,
     })

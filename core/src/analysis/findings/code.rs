@@ -27,6 +27,12 @@ codes! {
         DirectoriesUnknown = "DIRECTORIES_UNKNOWN",
         /// A replica moves to another log directory of its broker.
         DirectoryMove = "DIRECTORY_MOVE",
+        /// The plan takes a broker's disk over its capacity, or over the given limit.
+        DiskFull = "DISK_FULL",
+        /// The plan takes a broker's disk over 90%, and no limit is given.
+        DiskNearlyFull = "DISK_NEARLY_FULL",
+        /// The end state fits, but a disk could overflow if all moves run at once.
+        DiskPeak = "DISK_PEAK",
         /// A broker appears twice in a replica list, which Kafka rejects in a plan.
         DuplicateReplica = "DUPLICATE_REPLICA",
         /// Topics have a smaller share of partitions in the canary pod than the interval implies.
@@ -49,6 +55,10 @@ codes! {
         LeaderSkew = "LEADER_SKEW",
         /// Partitions move out of their current pod, and no rule is given.
         LeavesPod = "LEAVES_POD",
+        /// A limit cut the plan short, so another plan is needed after it.
+        LimitReached = "LIMIT_REACHED",
+        /// A partition alone exceeds a limit, so no plan with that limit will move it.
+        LimitTooLow = "LIMIT_TOO_LOW",
         /// Partitions are skipped because their topic is being deleted.
         MarkedForDeletion = "MARKED_FOR_DELETION",
         /// Writes with acks=all require every replica, so a single broker failure blocks them.
@@ -67,6 +77,8 @@ codes! {
         NoIsolatedPartition = "NO_ISOLATED_PARTITION",
         /// The plan lists a partition without changing it.
         NoOp = "NO_OP",
+        /// A demoted broker stays the preferred leader, because no other replica can lead.
+        NoOtherLeader = "NO_OTHER_LEADER",
         /// A pod's size equals the replication factor, so topic creation fails while any of its brokers shuts down.
         NoSpareBroker = "NO_SPARE_BROKER",
         /// Topic creation fails while a whole rack is unavailable.
@@ -107,7 +119,7 @@ codes! {
         PreferredLeaderUnavailable = "PREFERRED_LEADER_UNAVAILABLE",
         /// Restarting a voter would leave the controller quorum without a majority.
         QuorumAtRisk = "QUORUM_AT_RISK",
-        /// The replicas of a partition span fewer racks than they could.
+        /// A partition uses fewer racks than it could, or has more replicas in one rack than necessary.
         RacksNarrow = "RACKS_NARROW",
         /// The input has no rack information, so rack spread is not checked.
         RacksUnknown = "RACKS_UNKNOWN",
@@ -168,6 +180,7 @@ impl FindingCode {
             | Self::ReplicasLagging => &[],
             Self::CanaryOutsidePod
             | Self::ConflictingPodRules
+            | Self::DiskFull
             | Self::DuplicateReplica
             | Self::IsolationBroken
             | Self::OfflinePartition
@@ -194,6 +207,7 @@ impl FindingCode {
             | Self::ExposureBelowIntended
             | Self::Fragile
             | Self::LeadersNotPreferred
+            | Self::LimitReached
             | Self::NoOp
             | Self::NoSpareRack
             | Self::PlanWithheld

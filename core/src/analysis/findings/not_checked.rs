@@ -48,6 +48,10 @@ impl NotChecked {
     pub(crate) const MIN_ISR: Self =
         Self { what: "min.insync.replicas", needs: "the cluster's setting, or topics with their configs" };
     /// How many bytes are copied.
+    pub(crate) const CAPACITY: Self =
+        Self { what: "disk capacity", needs: "a snapshot or live cluster of Kafka 3.3 or later" };
+    pub(crate) const DISKS: Self =
+        Self { what: "disk space", needs: "the current assignment and log directories" };
     pub(crate) const SIZES: Self =
         Self { what: "bytes, disks and time", needs: "the sizes of replicas, as kafka-log-dirs shows them" };
 }

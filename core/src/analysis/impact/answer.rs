@@ -14,7 +14,7 @@ use super::{
     topic_epochs::HashChange,
 };
 use crate::{
-    analysis::{Counts, DirectoryCost, DirectoryMove, Finding, NotChecked, Verdict},
+    analysis::{BrokerDisk, Cause, Counts, DirectoryCost, DirectoryMove, Finding, NotChecked, Verdict},
     value::Note,
 };
 
@@ -83,4 +83,8 @@ pub struct Impact {
     pub not_checked: Vec<NotChecked>,
     /// Notes about the input.
     pub notes: Vec<Note>,
+    /// The root causes of the findings that `validate` also reports, most harmful first.
+    pub causes: Vec<Cause>,
+    /// The data and disk use of each broker that reported its log directories.
+    pub disks: Vec<BrokerDisk>,
 }

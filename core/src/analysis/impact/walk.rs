@@ -311,6 +311,8 @@ impl Walk<'_> {
             verdict: counts.verdict(),
             counts,
             findings: self.findings.into_iter().map(with_advice).collect(),
+            causes: Vec::new(),
+            disks: Vec::new(),
             unfinished: self.unfinished,
             moves: self.moves,
             leaders: self.leaders,

@@ -124,7 +124,14 @@ impl About<'_> {
 
     /// Replicas in fewer racks than they could be in. Says whether that is so.
     pub(crate) fn narrow(&mut self, judge: &Judge<'_>, set: usize) -> bool {
-        let Some((has, could)) = judge.narrow(set, self.row.replicas) else { return false };
+        let Some((has, could)) = judge.narrow(set, self.row.replicas) else {
+            let Some((most, limit)) = judge.crowded(set, self.row.replicas) else { return false };
+            let message = format!(
+                "{most} replicas share one rack and would fail together; {limit} per rack is possible"
+            );
+            self.add(FindingCode::RacksNarrow, Severity::Warning, message, self.row.replicas);
+            return true;
+        };
         self.add(
             FindingCode::RacksNarrow,
             Severity::Warning,

@@ -51,6 +51,8 @@ struct Set {
     brokers: BrokerIndex,
     /// How many racks they are in.
     racks: usize,
+    /// The number of brokers in each of those racks, ascending.
+    rack_sizes: Vec<usize>,
 }
 
 impl<'a> Judge<'a> {
@@ -81,8 +83,9 @@ impl<'a> Judge<'a> {
         };
         judge.racks = judge.racks_of(&judge.located(judge.index.ids()));
         for set in eligibility.sets() {
-            let racks = judge.racks_of(&judge.located(&set.brokers));
-            judge.sets.push(Set { brokers: BrokerIndex::of(set.brokers.clone()), racks });
+            let rack_sizes = judge.per_rack(&judge.located(&set.brokers));
+            let racks = rack_sizes.len();
+            judge.sets.push(Set { brokers: BrokerIndex::of(set.brokers.clone()), racks, rack_sizes });
         }
         judge
     }
@@ -241,6 +244,31 @@ impl<'a> Judge<'a> {
         let racks = self.sets.get(set).filter(|_| self.racks_known)?.racks;
         let (has, could) = (self.racks_of(replicas), racks.min(replicas.len()));
         (has < could).then_some((has, could))
+    }
+
+    pub(crate) fn set_for(&self, _topic: &str, partition: i32) -> Result<usize, Error> {
+        self.set_of(partition)
+    }
+
+    /// Returns the most replicas that one rack needs to hold, or `None` if every replica can have its own rack.
+    pub(crate) fn rack_limit(&self, set: usize, replicas: usize) -> Option<usize> {
+        let sizes = &self.sets.get(set).filter(|set| self.racks_known && set.racks < replicas)?.rack_sizes;
+        (2..replicas).find(|limit| sizes.iter().map(|size| size.min(limit)).sum::<usize>() >= replicas)
+    }
+
+    /// Returns the replicas in the fullest rack and the rack limit, if that is lower: 3 + 1 where 2 + 2 is possible.
+    pub(crate) fn crowded(&self, set: usize, replicas: &[BrokerId]) -> Option<(usize, usize)> {
+        let limit = self.rack_limit(set, replicas.len())?;
+        Some((self.per_rack(&self.located(replicas)).pop()?, limit)).filter(|(most, limit)| most > limit)
+    }
+
+    /// Returns how many of these brokers each rack has, ascending.
+    pub(crate) fn per_rack(&self, brokers: &[BrokerId]) -> Vec<usize> {
+        let mut racks: Vec<u32> = brokers.iter().filter_map(|id| Some(self.member(*id)?.rack)).collect();
+        racks.sort_unstable();
+        let mut counts: Vec<usize> = racks.chunk_by(u32::eq).map(<[u32]>::len).collect();
+        counts.sort_unstable();
+        counts
     }
 
     /// Returns the brokers whose racks count towards the possible spread.

@@ -2,5 +2,6 @@
 
 pub(super) mod diff;
 pub(super) mod directory_moves;
+pub(super) mod review;
 pub(super) mod unfinishable;
 pub(super) mod validate;

@@ -1,18 +1,23 @@
 //! `impact`: what a plan costs once it runs.
 
-use alloc::{collections::BTreeMap, format, vec::Vec};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    vec::Vec,
+};
 use core::num::NonZeroU64;
 
 use super::{copy_time::amount, other_changes::other_changes_from, partition_logs::logs_from};
 use crate::{
     analysis::{
-        self, Group, InputFindings, Judge, KafkaVersion, OtherChanges,
+        self, DiskLimits, Finding, FindingCode, Group, InputFindings, Judge, KafkaVersion, Ledger,
+        NotChecked, OtherChanges, PlanOptions, Review, Severity, Sizes,
         impact::{Impact, Input, PartitionLog},
     },
     api::request::{
         inputs::{
-            groups_from_input, half_from, ids_from_input, log_dirs_from_input, plan_from_input,
-            state_from_input, version_from,
+            groups_from_input, half_from, ids_from_input, plan_from_input, state_from_input, storage_from,
+            version_from,
         },
         object::requested,
         place::RULES,
@@ -44,6 +49,7 @@ const KNOWN: &[&str] = &[
     "usableBytes",
     "kafkaVersion",
     "cancel",
+    "maxDiskPercent",
 ];
 
 /// Request for [`impact()`].
@@ -100,6 +106,8 @@ pub struct ImpactRequest {
     pub usable_bytes: BTreeMap<BrokerId, u64>,
     /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
+    /// The disk capacities, and the limit on their use.
+    pub disks: DiskLimits,
     /// Whether the plan was plain data, so that an error can name its row.
     has_rows: bool,
 }
@@ -125,6 +133,7 @@ impl ImpactRequest {
             last_tiered_enabled: false,
             usable_bytes: BTreeMap::new(),
             notes: Vec::new(),
+            disks: DiskLimits::default(),
             has_rows: true,
         }
     }
@@ -137,6 +146,7 @@ impl ImpactRequest {
     setter!(const fn with_min_insync_replicas, min_insync_replicas: Some(u32));
     setter!(const fn with_throttle, throttle: Some(NonZeroU64));
     setter!(const fn with_directory_throttle, directory_throttle: Some(NonZeroU64));
+    setter!(fn with_disks, disks: DiskLimits);
     setter!(const fn with_kafka_version, kafka_version: KafkaVersion);
     setter!(const fn with_cancel, cancel: bool);
     setter!(const fn with_last_tiered_enabled, last_tiered_enabled: bool);
@@ -168,9 +178,8 @@ impl ImpactRequest {
             };
             let mut request = Self::new(cluster, current, plan);
             request.has_rows = matches!(field.value(), Value::Map(_));
-            if let Some(dirs) = object.get("logDirs")? {
-                request.log_dirs = log_dirs_from_input(&dirs, &mut notes)?;
-            }
+            let (log_dirs, disks) = storage_from(&object, &mut notes)?;
+            (request.log_dirs, request.disks) = (log_dirs.unwrap_or_default(), disks);
             request.logs = logs_from(&object)?;
             request.groups = groups_from_input(&object, &mut notes)?;
             request.other_changes = other_changes_from(&object)?;
@@ -256,8 +265,39 @@ pub fn impact(request: &ImpactRequest) -> Result<Impact, Error> {
             impact.other_bumps = changes.most_bumps(group);
         }
     }
+    if !request.cancel {
+        add_review(request, &judge, &mut found)?;
+    }
     found.notes.splice(..0, request.notes.iter().cloned());
     (found.verdict, found.counts) =
         InputFindings::take(&mut found.notes, &request.cluster.cluster).add_to(&mut found.findings);
     Ok(found)
+}
+
+/// Adds the findings of `validate`. They replace the report's own findings about the same problem.
+fn add_review(request: &ImpactRequest, judge: &Judge<'_>, found: &mut Impact) -> Result<(), Error> {
+    let ImpactRequest { current, log_dirs, disks, .. } = request;
+    let options = PlanOptions { min_isr: request.min_insync_replicas, kafka_version: request.kafka_version };
+    let (rows, sizes) = (request.plan.rows(), Sizes::new(Some(log_dirs)));
+    let mut review = Review::new(&rows, Some(judge), Some(current), options)?;
+    review.check_disks(&rows, current, &sizes, Ledger::new(current, Some(log_dirs), &sizes, disks));
+    found.causes = review.causes(Some(judge));
+    let known: BTreeSet<_> =
+        review.findings.iter().map(|each| (each.code, each.topic.as_deref(), each.partition)).collect();
+    found.findings.retain(|each| !known.contains(&(each.code, each.topic.as_deref(), each.partition)));
+    found.findings.append(&mut review.findings);
+    for over in &found.disk.over {
+        let message = format!(
+            "broker {} receives {} bytes but has only {} free. Free disk space first",
+            over.broker, over.extra, over.usable
+        );
+        found.findings.push(
+            Finding::new(FindingCode::DiskFull, Severity::Error, message).with_brokers([over.broker].into()),
+        );
+    }
+    if request.usable_bytes.is_empty() && review.not_checked.contains(&NotChecked::CAPACITY) {
+        found.not_checked.push(NotChecked::CAPACITY);
+    }
+    found.disks = review.disks;
+    Ok(())
 }

@@ -7,7 +7,7 @@ use crate::{
         PlaceRequest,
         request::{
             inputs::{
-                brokers_from_input, ids_from_input, log_dirs_from_input, state_from_input, topics_from_input,
+                brokers_from_input, ids_from_input, state_from_input, storage_from, topics_from_input,
                 version_from,
             },
             object::requested,
@@ -39,6 +39,7 @@ impl GenerateRequest {
             "replicationFactor",
             "logDirs",
             "kafkaVersion",
+            "maxDiskPercent",
         ];
         // Known only where it is used, so that error messages do not suggest it.
         let alias =
@@ -49,8 +50,9 @@ impl GenerateRequest {
             let brokers = brokers_from_input(&brokers, &mut notes)?;
             let current = object.required("current", "the current topics, as data or text")?;
             let mut current = state_from_input(&current, &mut notes)?;
-            if let Some(log_dirs) = object.get("logDirs")? {
-                log_dirs_from_input(&log_dirs, &mut notes)?.show_in(&mut current);
+            let (log_dirs, disks) = storage_from(&object, &mut notes)?;
+            if let Some(log_dirs) = &log_dirs {
+                log_dirs.show_in(&mut current);
             }
             let mut place = PlaceRequest::new(brokers, Vec::new(), 0);
             place.read_options(&object)?;
@@ -76,7 +78,7 @@ impl GenerateRequest {
                 request.replication_factor = Some(factor.count(i16::MAX.into(), outside)?);
             }
             request.kafka_version = version_from(&object)?;
-            request.notes = notes;
+            (request.notes, request.log_dirs, request.disks) = (notes, log_dirs, disks);
             Ok(request)
         })
     }

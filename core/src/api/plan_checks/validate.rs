@@ -5,11 +5,11 @@ use serde::Serialize;
 
 use crate::{
     analysis::{
-        BrokerLoad, Cause, Counts, Finding, InputFindings, KafkaVersion, NotChecked, PlanOptions, Verdict,
-        causes, check_plan, ignored_rules,
+        BrokerDisk, BrokerLoad, Cause, Counts, DiskLimits, Finding, InputFindings, Judge, KafkaVersion,
+        Ledger, NotChecked, PlanOptions, Review, Sizes, Verdict,
     },
     api::request::{
-        inputs::{half_from, parsed_note, plan_from_input, state_from_input, version_from},
+        inputs::{half_from, parsed_note, plan_from_input, state_from_input, storage_from, version_from},
         object::requested,
         place::RULES,
     },
@@ -18,7 +18,7 @@ use crate::{
     formats::{Format, nothing, read_document},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, Plan},
+    state::{ClusterState, LogDirs, Plan},
     value::{Note, NoteCode, Object, Value},
 };
 
@@ -54,6 +54,10 @@ pub struct ValidateRequest {
     pub kafka_version: KafkaVersion,
     /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
+    /// The replica sizes. With them and the current topics, disks are checked.
+    pub log_dirs: Option<LogDirs>,
+    /// The disk capacities, and the limit on their use.
+    pub disks: DiskLimits,
 }
 
 impl ValidateRequest {
@@ -67,18 +71,23 @@ impl ValidateRequest {
             min_insync_replicas: None,
             kafka_version: KafkaVersion::NEWEST,
             notes: Vec::new(),
+            log_dirs: None,
+            disks: DiskLimits::new(Vec::new()),
         }
     }
 
     setter!(fn with_cluster, cluster: Some(RuledCluster));
     setter!(fn with_current, current: Some(ClusterState));
     setter!(const fn with_min_insync_replicas, min_insync_replicas: Some(u32));
+    setter!(fn with_disks, disks: DiskLimits);
+    setter!(fn with_log_dirs, log_dirs: Some(LogDirs));
     setter!(const fn with_kafka_version, kafka_version: KafkaVersion);
 
     /// Reads a request from plain data.
     ///
     /// Requires `plan`, and optionally `half`, `brokers`, `current`, `canary`, `rules`, `rackAware`,
-    /// `minInsyncReplicas` and `kafkaVersion`. `plan`, `current` and `brokers` may be text or plain data.
+    /// `minInsyncReplicas`,
+    /// `logDirs`, `maxDiskPercent` and `kafkaVersion`. `plan`, `current` and `brokers` may be text or plain data.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
@@ -95,8 +104,16 @@ impl ValidateRequest {
     }
 
     /// The fields of a request, but for those of the rules.
-    pub(crate) const FIELDS: [&'static str; 6] =
-        ["plan", "half", "brokers", "current", "minInsyncReplicas", "kafkaVersion"];
+    pub(crate) const FIELDS: [&'static str; 8] = [
+        "plan",
+        "half",
+        "brokers",
+        "current",
+        "minInsyncReplicas",
+        "kafkaVersion",
+        "logDirs",
+        "maxDiskPercent",
+    ];
 
     /// Reads the fields of an object that may have others.
     pub(crate) fn from_object(object: &Object<'_>) -> Result<Self, Error> {
@@ -111,7 +128,8 @@ impl ValidateRequest {
         let invalid = ErrorCode::InvalidRequest;
         let min_insync_replicas = object.optional_number("minInsyncReplicas", i32::MAX, invalid)?;
         let kafka_version = version_from(object)?;
-        Ok(Self { plan, cluster, current, min_insync_replicas, kafka_version, notes })
+        let (log_dirs, disks) = storage_from(object, &mut notes)?;
+        Ok(Self { plan, cluster, current, min_insync_replicas, kafka_version, notes, log_dirs, disks })
     }
 }
 
@@ -144,6 +162,8 @@ pub struct Validation {
     pub not_checked: Vec<NotChecked>,
     /// Notes about the inputs.
     pub notes: Vec<Note>,
+    /// The data and disk use of each broker that reported its log directories.
+    pub disks: Vec<BrokerDisk>,
 }
 
 /// Checks a plan.
@@ -151,36 +171,44 @@ pub struct Validation {
 /// # Errors
 /// Returns `INVALID_REQUEST` for a plan without partitions; `CONFLICTING_POD_RULES`.
 pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
+    validate_with(request, |review, _| {
+        if let Some((current, dirs)) = request.current.as_ref().zip(request.log_dirs.as_ref()) {
+            let sizes = Sizes::new(Some(dirs));
+            review.check_disks(
+                &request.plan.rows(),
+                current,
+                &sizes,
+                Ledger::new(current, Some(dirs), &sizes, &request.disks),
+            );
+        } else {
+            review.not_checked.push(NotChecked::DISKS);
+        }
+        Ok(())
+    })
+}
+
+/// Like [`validate`], with the caller's check of the disks.
+pub(crate) fn validate_with(
+    request: &ValidateRequest,
+    check_disks: impl FnOnce(&mut Review, Option<&Judge<'_>>) -> Result<(), Error>,
+) -> Result<Validation, Error> {
     let ValidateRequest { plan, cluster, current, notes, .. } = request;
     let options = PlanOptions { min_isr: request.min_insync_replicas, kafka_version: request.kafka_version };
     let rows = plan.rows();
     if rows.is_empty() {
         return Err(nothing("plan", "partition"));
     }
-    let current = current.as_ref();
-    let mut not_checked = Vec::new();
-    match current {
-        None => not_checked.push(NotChecked::CURRENT),
-        Some(current) if !current.shows_isr() => not_checked.push(NotChecked::IN_SYNC),
-        Some(_) => {}
-    }
-    let (mut findings, mut causes) =
-        match cluster.as_ref().filter(|cluster| !cluster.cluster.brokers().is_empty()) {
-            None => {
-                not_checked.extend([NotChecked::BROKERS, NotChecked::RACKS, NotChecked::ISOLATION]);
-                let mut findings = check_plan(&rows, None, current, options)?;
-                let causes = causes(&mut findings, None, None);
-                (findings, causes)
-            }
-            Some(cluster) => cluster.judged(|judge| {
-                let mut findings = Vec::new();
-                ignored_rules(judge, &mut findings);
-                not_checked.extend(judge.not_checked());
-                findings.append(&mut check_plan(&rows, Some(judge), current, options)?);
-                let causes = causes(&mut findings, Some(judge), None);
-                Ok((findings, causes))
-            })?,
-        };
+    let check = |judge: Option<&Judge<'_>>| {
+        let mut review = Review::new(&rows, judge, current.as_ref(), options)?;
+        check_disks(&mut review, judge)?;
+        Ok((review.causes(judge), review))
+    };
+    let (mut causes, Review { mut findings, not_checked, disks }) = match cluster {
+        Some(cluster) if !cluster.cluster.brokers().is_empty() => {
+            cluster.judged(|judge| check(Some(judge)))?
+        }
+        _ => check(None)?,
+    };
     let no_brokers = Cluster::default();
     let brokers = cluster.as_ref().map_or(&no_brokers, |cluster| &cluster.cluster);
     let mut notes = notes.clone();
@@ -194,6 +222,7 @@ pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
         load: BrokerLoad::of_plan(plan, brokers),
         not_checked,
         notes,
+        disks,
     })
 }
 

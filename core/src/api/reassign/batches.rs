@@ -5,15 +5,15 @@ use core::num::NonZeroU64;
 use serde::Serialize;
 
 use crate::{
-    analysis::{Cause, Counts, Finding, NotChecked, Verdict},
+    analysis::{BrokerDisk, Cause, Counts, Finding, NotChecked, Verdict},
     api::{
         ValidateRequest,
         impact::request::positive,
-        request::{inputs::log_dirs_from_input, object::requested, place::RULES},
-        validate,
+        plan_checks::validate::validate_with,
+        request::{object::requested, place::RULES},
     },
     error::{Error, ErrorCode},
-    reassign::{self, Batch, BatchLimits, Turn},
+    reassign::{Batch, BatchLimits, Splitter, Turn, rejected_rollback},
     setter::setter,
     spelling::Name,
     state::{ClusterState, LogDirs},
@@ -50,14 +50,11 @@ impl BatchesRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let own = ["logDirs", "throttle", "maxPartitions", "maxMovesPerBroker", "maxBytes", "isolated"];
+        let own = ["throttle", "maxPartitions", "maxMovesPerBroker", "maxBytes", "isolated"];
         requested(request, "a batches request", &[&ValidateRequest::FIELDS, &own, &RULES], |object| {
             object.required("current", "the current topics")?;
             let mut checked = ValidateRequest::from_object(&object)?;
-            let log_dirs = match object.get("logDirs")? {
-                Some(dirs) => Some(log_dirs_from_input(&dirs, &mut checked.notes)?),
-                None => None,
-            };
+            let log_dirs = checked.log_dirs.take();
             let number = |name| object.optional_number(name, i32::MAX, ErrorCode::InvalidRequest);
             let wide = |name, what| object.get(name)?.map(|field| positive(&field, what)).transpose();
             if log_dirs.is_none() && object.has("maxBytes")? {
@@ -109,26 +106,40 @@ pub struct Batches {
     pub not_checked: Vec<NotChecked>,
     /// Notes about the inputs.
     pub notes: Vec<Note>,
+    /// The data and disk use of each broker that reported its log directories.
+    pub disks: Vec<BrokerDisk>,
 }
 
 /// Splits a plan into batches.
 ///
 /// # Errors
-/// Returns the errors of [`validate()`]; `UNKNOWN_TOPIC_OR_PARTITION` for a partition that the listing does not show.
+/// Returns the errors of [`validate()`](crate::api::validate()); `UNKNOWN_TOPIC_OR_PARTITION` for a partition that the listing does not show.
 pub fn batches(request: &BatchesRequest) -> Result<Batches, Error> {
     let BatchesRequest { checked, log_dirs, limits } = request;
-    let found = validate(checked)?;
     let none = ClusterState::default();
-    let current = checked.current.as_ref().unwrap_or(&none);
-    let part = |is_isolated: &dyn Fn(i32) -> bool| {
-        reassign::batches(current, &checked.plan, log_dirs.as_ref(), *limits, is_isolated)
-    };
-    let (batches, more) = match &checked.cluster {
-        None => part(&|_| false)?,
-        Some(cluster) => cluster.judged(|judge| {
-            part(&|partition| judge.set_of(partition).is_ok_and(|set| judge.confines(set)))
-        })?,
-    };
+    let (mut batches, mut more) = (Vec::new(), Vec::new());
+    let found = validate_with(checked, |review, judge| {
+        let splitter = Splitter {
+            current: checked.current.as_ref().unwrap_or(&none),
+            plan: &checked.plan,
+            log_dirs: log_dirs.as_ref().or(checked.log_dirs.as_ref()),
+            disks: &checked.disks,
+            limits: *limits,
+            judge,
+            min_isr: checked.min_insync_replicas,
+        };
+        let ledger;
+        (batches, more, ledger) = splitter.split(&|entry| {
+            judge.is_some_and(|judge| {
+                judge.set_for(&entry.topic, entry.partition).is_ok_and(|set| judge.confines(set))
+            })
+        })?;
+        review.add_disks(&ledger, true);
+        more.extend(
+            judge.and_then(|judge| rejected_rollback(judge, batches.iter().map(|batch| &batch.rollback))),
+        );
+        Ok(())
+    })?;
     let mut notes = found.notes;
     notes.extend(more);
     Ok(Batches {
@@ -139,5 +150,6 @@ pub fn batches(request: &BatchesRequest) -> Result<Batches, Error> {
         batches,
         not_checked: found.not_checked,
         notes,
+        disks: found.disks,
     })
 }

@@ -3,20 +3,21 @@
 use alloc::{format, string::String, vec::Vec};
 
 use crate::{
-    analysis::{InputFindings, KafkaVersion},
+    analysis::{DiskLimits, InputFindings, KafkaVersion},
     api::{
         impact::request::positive,
         request::{
             broker_set::Failing,
-            inputs::{log_dirs_from_input, state_from_input, version_from},
+            inputs::{state_from_input, storage_from, version_from},
             object::requested,
             place::RULES,
         },
     },
+    cluster::BrokerId,
     error::{Error, ErrorCode, listed},
     formats::{names_from, nothing},
     planning::{place::checks::check_racks, ruled_cluster::RuledCluster},
-    reassign::{self, Goal, Limits, PlanFor, Reassigned},
+    reassign::{self, Extras, Goal, Limits, PlanFor, Reassigned},
     setter::setter,
     spelling::Name,
     state::{ClusterState, LogDirs},
@@ -70,12 +71,18 @@ pub struct ReassignRequest {
     pub goal: Goal,
     /// Limits on replica moves.
     pub limits: Limits,
-    /// Replica sizes, used for `max_bytes` and to move small ones first when brokers are filled.
+    /// The replica sizes, by which brokers are balanced. `max_bytes` needs them.
     pub log_dirs: Option<LogDirs>,
     /// The Kafka release that runs the plan. Defaults to the newest known release.
     pub kafka_version: KafkaVersion,
     /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
+    /// The disk capacities, and the limit on their use.
+    pub disks: DiskLimits,
+    /// The cluster's `min.insync.replicas`, for topics that do not show their own. Defaults to 1.
+    pub min_insync_replicas: Option<u32>,
+    /// With [`Goal::BalanceLeaders`], the brokers to put last in every replica list.
+    pub demote: Vec<BrokerId>,
 }
 
 impl ReassignRequest {
@@ -83,11 +90,25 @@ impl ReassignRequest {
     #[must_use]
     pub fn new(cluster: RuledCluster, current: ClusterState, goal: Goal) -> Self {
         let (limits, kafka_version) = (Limits::default(), KafkaVersion::NEWEST);
-        Self { cluster, current, goal, limits, log_dirs: None, kafka_version, notes: Vec::new() }
+        Self {
+            cluster,
+            current,
+            goal,
+            limits,
+            log_dirs: None,
+            kafka_version,
+            notes: Vec::new(),
+            disks: DiskLimits::default(),
+            min_insync_replicas: None,
+            demote: Vec::new(),
+        }
     }
 
     setter!(fn with_limits, limits: Limits);
     setter!(fn with_log_dirs, log_dirs: Some(LogDirs));
+    setter!(fn with_disks, disks: DiskLimits);
+    setter!(const fn with_min_insync_replicas, min_insync_replicas: Some(u32));
+    setter!(fn with_demote, demote: Vec<BrokerId>);
     setter!(const fn with_kafka_version, kafka_version: KafkaVersion);
 
     /// Reads a request from plain data.
@@ -96,6 +117,8 @@ impl ReassignRequest {
     /// `rackAware`, `kafkaVersion`, `topics`, `excludeTopics` and `internalTopics`. Where replicas may move, it takes
     /// `maxMoves`, `maxMovesPerBroker`, `maxBytes`, `logDirs`, `partial` and `requireRacks` too. Draining and filling
     /// require one of `pod`, `rack` and `brokerIds`; changing the replication factor requires `replicationFactor`.
+    /// All accept `minInsyncReplicas`, and with `logDirs` also `maxDiskPercent`. Leader balancing demotes the brokers
+    /// that `pod`, `rack` or `brokerIds` selects.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
@@ -106,8 +129,17 @@ impl ReassignRequest {
             Purpose::Drain => ("a drain request", &BROKERS),
             Purpose::Fill => ("a fill request", &BROKERS),
             Purpose::ChangeReplicationFactor => ("a changeReplicationFactor request", &["replicationFactor"]),
-            Purpose::BalanceLeaders => ("a balanceLeaders request", &[]),
+            Purpose::BalanceLeaders => ("a balanceLeaders request", &BROKERS),
         };
+        Self::read(purpose, what, own, request)
+    }
+
+    pub(super) fn read(
+        purpose: Purpose,
+        what: &str,
+        own: &[&'static str],
+        request: &Value,
+    ) -> Result<Self, Error> {
         let moves: &[&str] = if purpose == Purpose::BalanceLeaders { &[] } else { &MOVES };
         requested(request, what, &[&KNOWN, moves, own, &RULES], |object| {
             let mut notes = Vec::new();
@@ -131,19 +163,19 @@ impl ReassignRequest {
                 check_racks(&cluster.cluster)?;
             }
             let limits = limits_from(&object, &current)?;
-            let log_dirs = match object.get("logDirs")? {
-                Some(dirs) => Some(log_dirs_from_input(&dirs, &mut notes)?),
-                None if limits.max_bytes.is_some() => {
-                    return Err(object.missing(
-                        "logDirs",
-                        format_args!(
-                            "the output of kafka-log-dirs, because {} needs replica sizes",
-                            Name("maxBytes")
-                        ),
-                    ));
-                }
-                None => None,
-            };
+            let (log_dirs, disks) = storage_from(&object, &mut notes)?;
+            if log_dirs.is_none() && limits.max_bytes.is_some() {
+                return Err(object.missing(
+                    "logDirs",
+                    format_args!(
+                        "the output of kafka-log-dirs, because {} needs replica sizes",
+                        Name("maxBytes")
+                    ),
+                ));
+            }
+            let demotes = purpose == Purpose::BalanceLeaders
+                && Failing::from_object(&object, &cluster.cluster)?.is_some();
+            let demote = if demotes { brokers_from(&object, &cluster, &current)? } else { Vec::new() };
             Ok(Self {
                 cluster,
                 current,
@@ -152,15 +184,24 @@ impl ReassignRequest {
                 log_dirs,
                 kafka_version: version_from(&object)?,
                 notes,
+                disks,
+                min_insync_replicas: object.optional_number(
+                    "minInsyncReplicas",
+                    i32::MAX,
+                    ErrorCode::InvalidRequest,
+                )?,
+                demote,
             })
         })
     }
 }
 
 const BROKERS: [&str; 3] = ["pod", "rack", "brokerIds"];
-const KNOWN: [&str; 6] = ["brokers", "current", "kafkaVersion", "topics", "excludeTopics", "internalTopics"];
+const KNOWN: [&str; 7] =
+    ["brokers", "current", "kafkaVersion", "topics", "excludeTopics", "internalTopics", "minInsyncReplicas"];
 /// What is of use where replicas may move.
-const MOVES: [&str; 6] = ["maxMoves", "maxMovesPerBroker", "maxBytes", "logDirs", "partial", "requireRacks"];
+const MOVES: [&str; 7] =
+    ["maxMoves", "maxMovesPerBroker", "maxBytes", "logDirs", "partial", "requireRacks", "maxDiskPercent"];
 
 /// The brokers that are to be drained or filled, ascending.
 fn brokers_from(
@@ -206,7 +247,18 @@ fn limits_from(object: &Object<'_>, current: &ClusterState) -> Result<Limits, Er
 /// Returns `INVALID_REQUEST` without brokers or partitions, and without rules where the goal is to follow them;
 /// `BROKER_ID_NOT_REGISTERED` for an unregistered broker to fill; `CONFLICTING_POD_RULES`.
 pub fn reassign(request: &ReassignRequest) -> Result<Reassigned, Error> {
-    let ReassignRequest { cluster, current, goal, limits, log_dirs, kafka_version, notes } = request;
+    plan(request, false)
+}
+
+pub(super) fn plan(request: &ReassignRequest, rebalances: bool) -> Result<Reassigned, Error> {
+    let ReassignRequest { cluster, current, goal, limits, log_dirs, kafka_version, notes, .. } = request;
+    let mut extras = Extras {
+        disks: request.disks.clone(),
+        min_isr: request.min_insync_replicas,
+        demote: request.demote.clone(),
+        rebalances,
+    };
+    extras.demote.sort_unstable();
     if cluster.cluster.brokers().is_empty() {
         return Err(nothing("brokers", "broker"));
     }
@@ -229,17 +281,21 @@ pub fn reassign(request: &ReassignRequest) -> Result<Reassigned, Error> {
                     .with_value(id));
             }
         }
-        let mut planned = reassign::reassign(&PlanFor {
-            current,
-            judge,
-            goal,
-            limits,
-            log_dirs: log_dirs.as_ref(),
-            kafka_version: *kafka_version,
-        })?;
-        planned.notes.clone_from(notes);
-        (planned.verdict, planned.counts) =
-            InputFindings::take(&mut planned.notes, &cluster.cluster).add_to(&mut planned.findings);
+        let mut planned = reassign::plan(
+            &PlanFor {
+                current,
+                judge,
+                goal,
+                limits,
+                log_dirs: log_dirs.as_ref(),
+                kafka_version: *kafka_version,
+            },
+            &extras,
+        )?;
+        planned.notes.splice(..0, notes.iter().cloned());
+        (planned.verdict, planned.counts) = InputFindings::take(&mut planned.notes, &cluster.cluster)
+            .explained_in(&mut planned.causes)
+            .add_to(&mut planned.findings);
         Ok(planned)
     })
 }

@@ -6,16 +6,16 @@
 use alloc::{string::String, vec::Vec};
 
 use crate::{
-    analysis::{Group, KafkaVersion},
+    analysis::{DiskLimits, Group, KafkaVersion},
     cluster::{Broker, BrokerId},
     error::{Error, ErrorCode},
     formats::{
-        Content, DiskReader, Format, Half, Note, NoteCode, SnapshotText, brokers_from, groups_from,
-        parse_broker_list, parse_log_dirs, parse_topics_to_move, plan_from, read_document, refused,
-        state_from, topic_name, topics_to_move_from,
+        Content, DiskReader, Format, Half, Note, NoteCode, SnapshotText, brokers_from, capacities_from,
+        groups_from, parse_broker_list, parse_topics_to_move, parse_with_capacities, plan_from,
+        read_document, refused, state_from, topic_name, topics_to_move_from,
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_REPLICAS, MAX_TEXT_BYTES, MAX_TOPICS},
-    state::{ClusterState, FailedLogDir, LogDir, LogDirs, Plan, Quorum, ReplicaSize, Row},
+    state::{ClusterState, DiskCapacity, FailedLogDir, LogDir, LogDirs, Plan, Quorum, ReplicaSize, Row},
     value::{Field, Object, Top, Value, opens_json},
 };
 
@@ -210,21 +210,44 @@ pub(crate) fn topics_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Res
 /// Sizes of replicas and where they lie: text, what a client gives, or a listing of directories; none if a snapshot has
 /// none.
 pub(crate) fn log_dirs_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<LogDirs, Error> {
-    if let Some(log_dirs) = of_snapshot(field, |snapshot| snapshot.log_dirs_if_read(notes))? {
-        return Ok(log_dirs.unwrap_or_default());
+    Ok(with_capacities(field, notes)?.0)
+}
+
+/// Reads the optional fields `logDirs` and `maxDiskPercent`.
+pub(crate) fn storage_from(
+    object: &Object<'_>,
+    notes: &mut Vec<Note>,
+) -> Result<(Option<LogDirs>, DiskLimits), Error> {
+    let (dirs, capacities) =
+        object.get("logDirs")?.map(|field| with_capacities(&field, notes)).transpose()?.unzip();
+    let capacities = capacities.unwrap_or_default();
+    let max_percent = object.optional_number("maxDiskPercent", 100, ErrorCode::InvalidRequest)?;
+    if let Some(limit) = object.get("maxDiskPercent")?.filter(|_| capacities.is_empty()) {
+        let what = format_args!(
+            "no disk capacity is known, so the limit cannot be checked; use a snapshot or live cluster of Kafka 3.3 or later"
+        );
+        return Err(limit.error(ErrorCode::InvalidRequest, what));
     }
+    Ok((dirs, DiskLimits { capacities, max_percent }))
+}
+
+fn with_capacities(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<(LogDirs, Vec<DiskCapacity>), Error> {
+    let stored = |snapshot: &SnapshotText<'_>| {
+        Ok((snapshot.log_dirs_if_read(notes)?.unwrap_or_default(), snapshot.disks()?))
+    };
+    if let Some(found) = of_snapshot(field, stored)? {
+        return Ok(found);
+    }
+    let mut listed =
+        |field: &Field<'_>| Ok((DiskReader::read_log_dirs(field, notes)?.0, capacities_from(field)?));
     let Value::Text(text) = field.value() else {
-        return match log_dirs_of_answer(field)? {
-            Some(log_dirs) => Ok(log_dirs),
-            None => Ok(DiskReader::read_log_dirs(field, notes)?.0),
-        };
+        return log_dirs_of_answer(field)?.map_or_else(|| listed(field), |dirs| Ok((dirs, Vec::new())));
     };
     let path = field.path();
     if is_json_list(text) {
-        let value = Value::from_json(&path, text)?;
-        return Ok(DiskReader::read_log_dirs(&Top::of_text(&path, &value).field(), notes)?.0);
+        return listed(&Top::of_text(&path, &Value::from_json(&path, text)?).field());
     }
-    parse_log_dirs(&path, field.text("the output of kafka-log-dirs", MAX_TEXT_BYTES)?, notes)
+    parse_with_capacities(&path, field.text("the output of kafka-log-dirs", MAX_TEXT_BYTES)?, notes)
 }
 
 /// Log directories that `parse` answered: the answer, or its part. `None` for everything else.

@@ -28,7 +28,10 @@ use crate::{
         text::{refused, state_notes},
     },
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
-    state::{ClusterState, Fact, Group, LogDirs, Part, Quorum, Snapshot, Unknown, add_stopped_brokers},
+    state::{
+        ClusterState, DiskCapacity, Fact, Group, LogDirs, Part, Quorum, Snapshot, Unknown,
+        add_stopped_brokers,
+    },
     value::{Field, Note, NoteCode, Top, Value, json_parts, quoted},
 };
 
@@ -154,6 +157,11 @@ impl<'t> SnapshotText<'t> {
         self.read("quorum", quorum_from)
     }
 
+    /// Returns the known disk capacities.
+    pub(crate) fn disks(&self) -> Result<Vec<DiskCapacity>, Error> {
+        Ok(self.read("disks", disks_from)?.unwrap_or_default())
+    }
+
     /// The topics.
     pub(crate) fn topics(&self, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
         let topics = self.part(Part::Topics, notes, |field, notes| {
@@ -216,7 +224,7 @@ impl<'t> SnapshotText<'t> {
             groups: self.groups_if_read(notes)?,
             unknown: self.unknown.clone(),
             quorum: self.quorum()?,
-            disks: self.read("disks", disks_from)?.unwrap_or_default(),
+            disks: self.disks()?,
             throttles: self.read("throttles", throttles_from)?.unwrap_or_default(),
         })
     }

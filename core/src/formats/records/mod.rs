@@ -37,7 +37,9 @@ pub(super) use fields::{
 pub(crate) use groups::{groups_from, names_from};
 pub(super) use ignored::Ignored;
 pub(super) use members::id_in_key;
-pub(crate) use operations::{described_quorum_from, disks_from, quorum_from, throttles_from};
+pub(crate) use operations::{
+    capacities_from, described_quorum_from, disks_from, quorum_from, throttles_from,
+};
 pub(crate) use placed_rows::placed_rows;
 pub(crate) use plan::plan_from;
 pub use plan::reassignment_json;

@@ -6,7 +6,7 @@ use crate::{
     error::Error,
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_VALUES},
     state::{BrokerThrottle, DiskCapacity, Quorum},
-    value::{Decimal, Field},
+    value::{Decimal, Field, Value},
 };
 
 /// How far a voter may be behind the leader: Kafka's default `controller.quorum.fetch.timeout.ms`.
@@ -80,6 +80,33 @@ pub(crate) fn throttles_from(field: &Field<'_>) -> Result<Vec<BrokerThrottle>, E
     }
     throttles.sort_by_key(|throttle| throttle.broker);
     Ok(throttles)
+}
+
+/// Reads `totalBytes` and `usableBytes` from any listing of log directories by broker.
+pub(crate) fn capacities_from(field: &Field<'_>) -> Result<Vec<DiskCapacity>, Error> {
+    let brokers = match field.value() {
+        Value::Map(_) => field.open_object("log directories")?.required("brokers", "a list of brokers")?,
+        _ => *field,
+    };
+    let mut capacities = Vec::new();
+    for broker in brokers.list("brokers", MAX_BROKERS)? {
+        let broker = broker.open_object("a broker")?;
+        let Some(dirs) = broker.first_of(&["logDirs", "results"])? else { continue };
+        for dir in dirs.list("log directories", MAX_BROKERS)? {
+            let dir = dir.open_object("a log directory")?;
+            // Kafka sends -1 if it does not know.
+            if let (Some(total @ 0..), Some(usable @ 0..)) =
+                (dir.optional_wide("totalBytes")?, dir.optional_wide("usableBytes")?)
+            {
+                let (id, path) = (
+                    broker.id("broker", "the broker's id")?,
+                    dir.text("logDir", "the directory's path", MAX_NAME_BYTES)?,
+                );
+                capacities.push(DiskCapacity::new(id, path, total.unsigned_abs(), usable.unsigned_abs()));
+            }
+        }
+    }
+    Ok(capacities)
 }
 
 fn bytes_from(field: &Field<'_>) -> Result<Decimal, Error> {

@@ -25,7 +25,7 @@ use crate::{
     formats::nothing,
     placement::{CanarySpec, Eligibility, IsolationRule, IsolationRules},
     planning::{
-        generate::{request::GenerateRequest, run::generate},
+        generate::{request::GenerateRequest, run::propose},
         place::{
             request::PlaceRequest,
             run::{check_steps, unevenness},
@@ -248,7 +248,7 @@ fn placed_anew(
     let mut best: Option<(_, i64, Plan)> = None;
     for at in 0..i64::from(choice.best_of.max(1)) {
         asked.place.seed = seed.wrapping_add(at);
-        let generated = generate(asked.clone())?;
+        let generated = propose(&mut asked.clone())?;
         let rank = unevenness(&generated.proposed);
         if best.as_ref().is_none_or(|(least, ..)| rank < *least) {
             best = Some((rank, asked.place.seed, Plan::of(&generated.planned())));

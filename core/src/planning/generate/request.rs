@@ -3,8 +3,12 @@
 use alloc::{string::String, vec::Vec};
 
 use crate::{
-    analysis::KafkaVersion, cluster::BrokerId, planning::place::request::PlaceRequest, setter::setter,
-    state::ClusterState, value::Note,
+    analysis::{DiskLimits, KafkaVersion},
+    cluster::BrokerId,
+    planning::place::request::PlaceRequest,
+    setter::setter,
+    state::{ClusterState, LogDirs},
+    value::Note,
 };
 
 /// Request for [`generate`](crate::api::generate()).
@@ -25,6 +29,10 @@ pub struct GenerateRequest {
     pub kafka_version: KafkaVersion,
     /// Notes about the input, copied to the result.
     pub notes: Vec<Note>,
+    /// The replica sizes. They do not affect the proposal, but its disk use is checked.
+    pub log_dirs: Option<LogDirs>,
+    /// The disk capacities, and the limit on their use.
+    pub disks: DiskLimits,
 }
 
 impl GenerateRequest {
@@ -39,6 +47,8 @@ impl GenerateRequest {
             replication_factor: None,
             kafka_version: KafkaVersion::NEWEST,
             notes: Vec::new(),
+            log_dirs: None,
+            disks: DiskLimits::new(Vec::new()),
         }
     }
 

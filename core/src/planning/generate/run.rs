@@ -26,8 +26,11 @@ use serde::{Serialize, Serializer};
 
 use super::request::GenerateRequest;
 use crate::{
-    analysis::{BlockKind, BrokerStatus, Feasibility, KafkaVersion},
-    cluster::{Broker, BrokerId},
+    analysis::{
+        BlockKind, BrokerStatus, Cause, Feasibility, Finding, InputFindings, KafkaVersion, Ledger,
+        PlanOptions, Review, Sizes,
+    },
+    cluster::{Broker, BrokerId, Cluster},
     error::{Error, ErrorCode, listed, named},
     formats::{self, nothing},
     placement::Spread,
@@ -37,6 +40,7 @@ use crate::{
         run::{Program, Source, place_as},
         warning::{PlacementWarning, WarningCode},
     },
+    planning::{place::checks::checked_rules, ruled_cluster::RuledCluster},
     spelling::Name,
     state::{ClusterState, Leader, PartitionState, PrintedPlan, Row, TopicState, ids_where},
     value::{Decimal, Note, brief, quoted},
@@ -65,6 +69,10 @@ pub struct Generated {
     pub warnings: Vec<PlacementWarning>,
     /// Notes about the input.
     pub notes: Vec<Note>,
+    /// The findings that `validate` reports for the proposed plan.
+    pub findings: Vec<Finding>,
+    /// The root causes of the findings that `validate` also reports, most harmful first.
+    pub causes: Vec<Cause>,
 }
 
 /// Proposes an assignment.
@@ -77,6 +85,31 @@ pub struct Generated {
 /// - `INVALID_REQUEST` if no partition's reassignment could finish.
 /// - Any error from [`place`](crate::api::place()).
 pub fn generate(mut request: GenerateRequest) -> Result<Generated, Error> {
+    let (brokers, whole) =
+        (request.place.brokers.clone(), request.topics.as_ref().map(|_| request.current.clone()));
+    let mut generated = propose(&mut request)?;
+    let cluster = RuledCluster::new(Cluster::new(brokers)?)
+        .with_rules(checked_rules(&request.place)?)
+        .with_rack_aware(request.place.rack_aware);
+    (generated.causes, generated.findings) = cluster.judged(|judge| {
+        let (rows, current, dirs) =
+            (generated.planned(), whole.as_ref().unwrap_or(&generated.current), request.log_dirs.as_ref());
+        let options = PlanOptions { min_isr: None, kafka_version: request.kafka_version };
+        let mut review = Review::new(&rows, Some(judge), Some(current), options)?;
+        if dirs.is_some() {
+            let sizes = Sizes::new(dirs);
+            review.check_disks(&rows, current, &sizes, Ledger::new(current, dirs, &sizes, &request.disks));
+        }
+        Ok((review.causes(Some(judge)), review.findings))
+    })?;
+    InputFindings::take(&mut generated.notes.clone(), &cluster.cluster)
+        .explained_in(&mut generated.causes)
+        .add_to(&mut generated.findings);
+    Ok(generated)
+}
+
+/// Like [`generate`], without validating the plan. Takes the topics and notes out of the request.
+pub(crate) fn propose(request: &mut GenerateRequest) -> Result<Generated, Error> {
     let current = mem::take(&mut request.current);
     let current = ClusterState { topics: topics_to_move(current, request.topics.as_deref())? };
     if current.topics.is_empty() {
@@ -88,9 +121,9 @@ pub fn generate(mut request: GenerateRequest) -> Result<Generated, Error> {
     }
     let all: BTreeMap<BrokerId, Broker> =
         request.place.brokers.iter().map(|broker| (broker.id, broker.clone())).collect();
-    request.place.brokers = listed_brokers(&request)?;
+    request.place.brokers = listed_brokers(request)?;
     check_racks(&request.place)?;
-    let mut warnings = warnings_of(&request, &current);
+    let mut warnings = warnings_of(request, &current);
     let place = &mut request.place;
     for broker in &mut place.brokers {
         // The tool knows no state of a broker.
@@ -145,7 +178,15 @@ pub fn generate(mut request: GenerateRequest) -> Result<Generated, Error> {
         topics.dedup();
         warnings.push(PlacementWarning::new(WarningCode::CannotFinish, message).with_topics(topics));
     }
-    Ok(Generated { current, proposed, left_out, warnings, notes: request.notes })
+    Ok(Generated {
+        current,
+        proposed,
+        left_out,
+        warnings,
+        notes: mem::take(&mut request.notes),
+        findings: Vec::new(),
+        causes: Vec::new(),
+    })
 }
 
 impl Generated {
@@ -170,7 +211,7 @@ impl Generated {
 
 impl Serialize for Generated {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let Self { current, proposed, warnings, notes, .. } = self;
+        let Self { current, proposed, warnings, notes, findings, causes, .. } = self;
         GeneratedData {
             seed: proposed.seed.map(Decimal::from),
             algorithm: proposed.algorithm,
@@ -179,6 +220,8 @@ impl Serialize for Generated {
             proposed: PrintedPlan::new(self.planned()),
             warnings,
             notes,
+            findings,
+            causes,
         }
         .serialize(serializer)
     }
@@ -209,6 +252,10 @@ struct GeneratedData<'a> {
     warnings: &'a [PlacementWarning],
     /// Notes about the input.
     notes: &'a [Note],
+    /// The findings that `validate` reports for the proposed plan.
+    findings: &'a [Finding],
+    /// The root causes of the findings, most harmful first.
+    causes: &'a [Cause],
 }
 
 /// "; partitions would leave it: orders-9, orders-19", if there are any.

@@ -1,0 +1,262 @@
+//! Tracks each broker's disk use while plans run. Kafka deletes an old replica only after the new one has caught up, so a
+//! broker may receive everything in a plan before it frees anything.
+
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+use serde::Serialize;
+
+use super::{
+    capacity::{DiskLimits, Volumes, broker_volumes},
+    sizes::Sizes,
+};
+use crate::{
+    analysis::{Finding, FindingCode, NotChecked, Severity, Share},
+    cluster::BrokerId,
+    state::{ClusterState, LogDirs, PartitionState, TopicState, missing},
+    value::Decimal,
+};
+
+/// The disk use that plans stay below where they can, unless the caller sets a limit.
+const COMFORTABLE_PERCENT: u32 = 90;
+
+/// The data and disk use of one broker, before and after a plan.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct BrokerDisk {
+    /// The broker id.
+    pub broker: BrokerId,
+    /// The size of its replicas before the plan, in bytes.
+    pub bytes_before: Decimal,
+    /// The size of its replicas after the plan, in bytes, or `None` if it receives a replica of unknown size.
+    pub bytes_after: Option<Decimal>,
+    /// The size of its volumes in bytes, or `None` if unknown.
+    pub capacity: Option<Decimal>,
+    /// The disk use before the plan in percent, including other files, or `None` if unknown.
+    pub percent_before: Option<String>,
+    /// The highest possible disk use while the plan runs, in percent, or `None` if unknown.
+    pub percent_peak: Option<String>,
+    /// The disk use after the plan in percent, or `None` if unknown.
+    pub percent_after: Option<String>,
+}
+
+/// The bytes that the reassignment of one partition adds and frees.
+#[derive(Clone, Debug)]
+pub(crate) struct Transfer {
+    /// The size of each new replica.
+    pub(crate) size: Option<u64>,
+    pub(crate) adds: Vec<BrokerId>,
+    pub(crate) frees: Vec<(BrokerId, u64)>,
+}
+
+impl Transfer {
+    pub(crate) fn new(
+        sizes: &Sizes<'_>,
+        topic: &TopicState,
+        now: &PartitionState,
+        target: &[BrokerId],
+    ) -> Self {
+        let sizes = sizes.of(topic);
+        let frees =
+            missing(&now.replicas, target).into_iter().filter_map(|id| Some((id, sizes.replica(now, id)?)));
+        Self { size: sizes.partition(now), adds: missing(target, &now.replicas), frees: frees.collect() }
+    }
+}
+
+/// The replica bytes of one broker.
+#[derive(Clone, Copy, Debug, Default)]
+struct Account {
+    volumes: Option<Volumes>,
+    before: i128,
+    now: i128,
+    peak: i128,
+    freed: i128,
+    largest_received: i128,
+    receives_unknown: bool,
+}
+
+/// The disk use of the brokers that reported their log directories.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Ledger {
+    accounts: BTreeMap<BrokerId, Account>,
+    max_percent: Option<u32>,
+    lacks_sizes: bool,
+    lacks_capacity: bool,
+}
+
+impl Ledger {
+    /// Starts from the current use, plus what reassignments in progress have yet to copy.
+    pub(crate) fn new(
+        current: &ClusterState,
+        dirs: Option<&LogDirs>,
+        sizes: &Sizes<'_>,
+        limits: &DiskLimits,
+    ) -> Self {
+        let brokers = dirs.map(|dirs| broker_volumes(dirs, &limits.capacities)).unwrap_or_default();
+        let account = |(bytes, volumes)| Account {
+            volumes,
+            before: bytes,
+            now: bytes,
+            peak: bytes,
+            ..Account::default()
+        };
+        let mut accounts: BTreeMap<_, _> =
+            brokers.into_iter().map(|(id, disk)| (id, account(disk))).collect();
+        for topic in &current.topics {
+            for (now, id) in
+                topic.partitions.iter().flat_map(|now| now.adding.iter().map(move |id| (now, *id)))
+            {
+                let sizes = sizes.of(topic);
+                if let Some((account, size)) = accounts.get_mut(&id).zip(sizes.partition(now)) {
+                    account.now += i128::from(size.saturating_sub(sizes.replica(now, id).unwrap_or(0)));
+                    account.peak = account.now;
+                }
+            }
+        }
+        Self { accounts, max_percent: limits.max_percent, ..Self::default() }
+    }
+
+    /// Returns the disk use to stay below where possible, in percent.
+    pub(crate) fn preferred_percent(&self) -> u32 {
+        self.max_percent.unwrap_or(COMFORTABLE_PERCENT)
+    }
+
+    /// Returns the disk use above which a plan has an error, in percent.
+    pub(crate) fn allowed_percent(&self) -> u32 {
+        self.max_percent.unwrap_or(100)
+    }
+
+    /// Returns the bytes in use on a broker, and its capacity if that is known.
+    pub(crate) fn usage(&self, broker: BrokerId) -> Option<(i128, Option<i128>)> {
+        let Account { now, volumes, .. } = self.accounts.get(&broker)?;
+        Some((now + volumes.map_or(0, |volumes| volumes.other), volumes.map(|volumes| volumes.total)))
+    }
+
+    /// Returns the bytes that a broker can receive before it passes `percent`, or `None` if that is unknown.
+    pub(crate) fn room(&self, broker: BrokerId, percent: u32) -> Option<i128> {
+        let (used, total) = self.usage(broker)?;
+        Some(total? * i128::from(percent) / 100 - used)
+    }
+
+    /// Returns whether no broker is known to pass `percent` when a transfer starts.
+    pub(crate) fn fits(&self, transfer: &Transfer, percent: u32) -> bool {
+        let Some(size) = transfer.size.filter(|size| *size > 0) else { return true };
+        transfer.adds.iter().all(|id| self.room(*id, percent).is_none_or(|room| i128::from(size) <= room))
+    }
+
+    /// Reserves the space of a transfer's new replicas.
+    pub(crate) fn start(&mut self, transfer: &Transfer) {
+        for id in &transfer.adds {
+            let account = self.accounts.get_mut(id);
+            self.lacks_sizes |= transfer.size.is_none();
+            self.lacks_capacity |= account.as_ref().is_none_or(|account| account.volumes.is_none());
+            let Some(account) = account else { continue };
+            let size = i128::from(transfer.size.unwrap_or(0));
+            account.receives_unknown |= transfer.size.is_none();
+            account.now += size;
+            account.peak = account.peak.max(account.now);
+            account.largest_received = account.largest_received.max(size);
+        }
+    }
+
+    /// Releases the space of a transfer's old replicas.
+    pub(crate) fn finish(&mut self, frees: &[(BrokerId, u64)]) {
+        for (id, size) in frees {
+            if let Some(account) = self.accounts.get_mut(id) {
+                account.now -= i128::from(*size);
+                account.freed += i128::from(*size);
+            }
+        }
+    }
+
+    /// Returns the check that was skipped for some transfer, if any.
+    pub(crate) fn not_checked(&self) -> Option<NotChecked> {
+        if self.lacks_sizes {
+            Some(NotChecked::SIZES)
+        } else {
+            self.lacks_capacity.then_some(NotChecked::CAPACITY)
+        }
+    }
+
+    /// Returns the findings for brokers that received data. A peak over the limit is an error in an ordered plan, and
+    /// otherwise a warning, because batches may avoid it.
+    pub(crate) fn findings(&self, is_ordered: bool) -> Vec<Finding> {
+        let finding = |(id, account): (&BrokerId, &Account)| {
+            let volumes = account.volumes.filter(|_| account.largest_received > 0)?;
+            let over = |bytes: i128, percent: u32| {
+                let excess = bytes + volumes.other - volumes.total * i128::from(percent) / 100;
+                (excess > 0).then(|| {
+                    format!(
+                        "{}% of its disk, {excess} bytes over the {percent}% limit",
+                        percent_of(bytes, volumes)
+                    )
+                })
+            };
+            // A disk that starts above the limit may be refilled after it was relieved.
+            let peak = if account.peak > account.before { account.peak } else { account.now };
+            let (allowed, largest) = (self.allowed_percent(), account.largest_received);
+            let (code, severity, text) = if let Some(over) = over(account.now, allowed) {
+                (FindingCode::DiskFull, Severity::Error, format!("would use {over}"))
+            } else if largest > volumes.most_free + account.freed {
+                (
+                    FindingCode::DiskFull,
+                    Severity::Error,
+                    format!("has no log directory with room for a replica of {largest} bytes"),
+                )
+            } else if let Some(over) = over(peak, allowed) {
+                if is_ordered {
+                    (
+                        FindingCode::DiskFull,
+                        Severity::Error,
+                        format!("would reach {over}, and no safer order of moves was found"),
+                    )
+                } else {
+                    (
+                        FindingCode::DiskPeak,
+                        Severity::Warning,
+                        format!("could reach {over}, if all moves run at once"),
+                    )
+                }
+            } else {
+                let highest = if is_ordered { peak } else { account.now };
+                over(highest, self.preferred_percent())?;
+                let text = format!(
+                    "would reach {}% of its disk, which leaves little room for new records",
+                    percent_of(highest, volumes)
+                );
+                (FindingCode::DiskNearlyFull, Severity::Warning, text)
+            };
+            let fix = if code == FindingCode::DiskPeak {
+                "Split the plan with batches"
+            } else {
+                "Add disk space or brokers, or delete data"
+            };
+            Some(
+                Finding::new(code, severity, format!("broker {id} {text}. {fix}")).with_brokers([*id].into()),
+            )
+        };
+        self.accounts.iter().filter_map(finding).collect()
+    }
+
+    /// Returns one row per broker, sorted by id.
+    pub(crate) fn rows(&self) -> Vec<BrokerDisk> {
+        let row = |(broker, account): (&BrokerId, &Account)| {
+            let is_known = !account.receives_unknown;
+            let percent = |bytes| account.volumes.map(|volumes| percent_of(bytes, volumes));
+            BrokerDisk {
+                broker: *broker,
+                bytes_before: account.before.into(),
+                bytes_after: is_known.then(|| account.now.into()),
+                capacity: account.volumes.map(|volumes| volumes.total.into()),
+                percent_before: percent(account.before),
+                percent_peak: percent(account.peak).filter(|_| is_known),
+                percent_after: percent(account.now).filter(|_| is_known),
+            }
+        };
+        self.accounts.iter().map(row).collect()
+    }
+}
+
+fn percent_of(replica_bytes: i128, volumes: Volumes) -> String {
+    Share::of_wide(replica_bytes + volumes.other, volumes.total).percent()
+}

@@ -1,0 +1,124 @@
+//! Plans in which no particular replica has to move: fill, rebalance and leader balancing.
+
+use alloc::vec::Vec;
+
+use super::{
+    answer::BalanceStep,
+    change::{Change, Slot},
+    goal::Access,
+    level::{Share, level},
+    planner::Planner,
+    search::{fill::fill, improve::Search, rebalance::rebalance, setup::Scope},
+};
+use crate::{cluster::BrokerId, error::Error, state::repeated};
+
+impl Planner<'_> {
+    /// Gives these sorted brokers their share.
+    pub(super) fn fill(&mut self, brokers: &[BrokerId]) -> Result<(), Error> {
+        self.collect_movable()?;
+        let is_limited = self.limits.bound_moves();
+        let left = self.search(Scope::Towards(brokers), |board| {
+            let wanted = if is_limited { fill(&mut board.without_limits()) } else { 0 };
+            let made = fill(board);
+            Search::new(board).polish();
+            wanted.saturating_sub(made)
+        });
+        self.obstacles.remaining += left as u64;
+        self.keep_changed();
+        Ok(())
+    }
+
+    pub(super) fn rebalance(&mut self) -> Result<Vec<BalanceStep>, Error> {
+        self.collect_movable()?;
+        let progress = self.search(Scope::WithinPods, rebalance);
+        self.keep_changed();
+        Ok(progress)
+    }
+
+    /// Reorders replicas until brokers are preferred leaders equally often. The sorted `demoted` brokers go last.
+    pub(super) fn balance_leaders(&mut self, demoted: &[BrokerId]) -> Result<(), Error> {
+        self.collect_free()?;
+        self.changes.sort_by_cached_key(Change::interleaved);
+        let is_demoted = |slot: &Slot| slot.broker().is_some_and(|id| demoted.binary_search(&id).is_ok());
+        for change in self.changes.iter_mut().filter(|change| change.slots.first().is_some_and(is_demoted)) {
+            let able = change
+                .brokers()
+                .into_iter()
+                .filter(|id| !demoted.contains(id) && self.judge.is_up(*id) && change.is_in_sync(*id));
+            let Some(leader) =
+                able.min_by_key(|id| (!self.pools.has(change.set, *id), self.pools.load(*id).leaders))
+            else {
+                self.obstacles.lack_leader(change);
+                continue;
+            };
+            change.promote(leader);
+            self.pools.recount(&change.before(), &change.slots);
+        }
+        level(self.judge, &mut self.pools, &mut self.changes, Share::Leaders);
+        for change in &self.changes {
+            self.fullness.apply(change, 1, 1);
+        }
+        self.search(Scope::Leaders, |board| {
+            let mut search = Search::new(board);
+            search.spread();
+            search.spread_topics();
+        });
+        for change in &mut self.changes {
+            let leader = change.slots.first().copied();
+            change.slots = change.before();
+            change.slots.sort_by_key(|slot| (Some(*slot) != leader, is_demoted(slot)));
+        }
+        self.keep_changed();
+        Ok(())
+    }
+
+    /// Starts an empty change for each partition that a plan may name.
+    fn collect_free(&mut self) -> Result<(), Error> {
+        let partitions = self.partitions(Access::Allowed);
+        self.changes.reserve_exact(partitions.len());
+        for (topic, now) in partitions {
+            let target = now.target();
+            // Kafka rejects a plan with such brokers, even if their replicas stay.
+            let is_rejected =
+                target.iter().any(|id| self.judge.is_refused(*id)) || !repeated(&target).is_empty();
+            if self.obstacles.is_free(topic, now) && !is_rejected {
+                let set = self.judge.set_for(&topic.name, now.partition)?;
+                self.changes.push(Change::none(topic, now, set, self.sizes.of(topic).partition(now)));
+            }
+        }
+        Ok(())
+    }
+
+    /// Like `collect_free`, without partitions that cannot be copied or counted against a byte limit.
+    fn collect_movable(&mut self) -> Result<(), Error> {
+        self.collect_free()?;
+        let mut changes = core::mem::take(&mut self.changes);
+        changes.retain(|change| {
+            if self.limits.max_bytes.is_some() && change.size.is_none() {
+                self.obstacles.exceed_limit(change, self.limits.max_bytes);
+                return false;
+            }
+            if self.urgency(change.topic, change.now).is_healthy() {
+                return true;
+            }
+            let mut grown = change.clone();
+            grown.slots.push(Slot::New(None));
+            let target = self.pools.complete(&grown);
+            target.is_none_or(|target| {
+                self.obstacles.can_finish(change, &target, self.judge, self.options.kafka_version)
+            })
+        });
+        self.changes = changes;
+        Ok(())
+    }
+
+    fn keep_changed(&mut self) {
+        self.changes.retain_mut(|change| {
+            change.prefer_whole_logs();
+            let target = change.brokers();
+            *target != *change.now.target()
+                && self.obstacles.can_finish(change, &target, self.judge, self.options.kafka_version)
+        });
+        self.changes.shrink_to_fit();
+    }
+}

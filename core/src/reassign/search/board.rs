@@ -1,0 +1,193 @@
+//! The state of the search: where each replica is, where it may go, and what each broker holds.
+
+use alloc::{collections::BTreeSet, vec::Vec};
+
+use crate::reassign::{
+    dense::{Index, NONE, Table as _, Tally},
+    fullness::Disk,
+};
+
+/// A range of rows in a table.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct Span(pub(super) Index, pub(super) Index);
+
+impl Span {
+    pub(super) fn of<T>(self, table: &[T]) -> &[T] {
+        table.get(self.0 as usize..self.1 as usize).unwrap_or_default()
+    }
+}
+
+/// Where a replica may go.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Freedom {
+    #[default]
+    Fixed,
+    /// To any taker of its eligible set, which copies data, or back home.
+    Copy,
+    /// To one of the brokers in this part of `lists`, which already have the data.
+    Among(Span),
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Replica {
+    pub(super) partition: Index,
+    pub(super) broker: Index,
+    /// The broker on which it costs no move, or `NONE` if its cost is the same everywhere.
+    pub(super) home: Index,
+    pub(super) freedom: Freedom,
+}
+
+impl Replica {
+    pub(super) const fn is_moved(&self) -> bool {
+        self.broker != self.home
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Partition {
+    pub(super) size: u64,
+    pub(super) topic: Index,
+    pub(super) set: Index,
+    pub(super) replicas: Span,
+    /// Its current brokers, in `lists`.
+    pub(super) current: Span,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Node {
+    pub(super) disk: Disk,
+    pub(super) rack: u32,
+    pub(super) pod: Index,
+    pub(super) replicas: i32,
+    pub(super) leaders: i32,
+    /// How many more replicas it may receive.
+    pub(super) quota: i64,
+}
+
+/// The relocation of one replica.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Hop {
+    pub(super) replica: Index,
+    pub(super) to: Index,
+}
+
+/// The replicas that a plan may change, sorted by descending size, and the load of every broker.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Board {
+    pub(super) partitions: Vec<Partition>,
+    pub(super) replicas: Vec<Replica>,
+    pub(super) lists: Vec<Index>,
+    pub(super) nodes: Vec<Node>,
+    /// The brokers that may receive copies, sorted, for each eligible set.
+    pub(super) takers: Vec<Vec<Index>>,
+    /// The replicas on each broker that are not fixed, and those among them that have moved.
+    pub(super) held: Vec<BTreeSet<Index>>,
+    pub(super) moved: Vec<BTreeSet<Index>>,
+    pub(super) topic_replicas: Tally,
+    pub(super) topic_leaders: Tally,
+    /// For each preferred leader, how often each broker is the second replica, which takes over if it fails.
+    pub(super) successors: Tally,
+    pub(super) moves_left: i64,
+    pub(super) bytes_left: i128,
+    pub(super) has_sizes: bool,
+    pub(super) stays_in_pod: bool,
+}
+
+impl Board {
+    /// Returns a copy without the limits on moves and bytes.
+    pub(crate) fn without_limits(&self) -> Self {
+        let mut board = Self { moves_left: u32::MAX.into(), bytes_left: i128::MAX / 2, ..self.clone() };
+        board.nodes.iter_mut().for_each(|node| node.quota = u32::MAX.into());
+        board
+    }
+
+    pub(super) fn partition_of(&self, replica: Index) -> Partition {
+        self.partitions.at(self.replicas.at(replica).partition)
+    }
+
+    pub(super) fn level(&self, broker: Index) -> i128 {
+        self.nodes.at(broker).disk.level(0)
+    }
+
+    /// Returns the bytes that would make two brokers equally full if they moved from the first to the second.
+    pub(super) fn surplus(&self, from: Index, to: Index) -> i128 {
+        let [from, to] = [from, to].map(|broker| self.nodes.at(broker).disk);
+        from.used - (from.used + to.used).saturating_mul(from.share) / (from.share + to.share).max(1)
+    }
+
+    pub(super) fn takers_of(&self, set: Index) -> &[Index] {
+        self.takers.get(set as usize).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the index of the first replica of at most this size.
+    pub(super) fn first_up_to(&self, size: i128) -> Index {
+        let at = self.partitions.partition_point(|partition| i128::from(partition.size) > size);
+        self.partitions.get(at).map_or(NONE, |partition| partition.replicas.0)
+    }
+
+    /// Returns whether a hop keeps the rules and leaves the rack spread no worse.
+    pub(super) fn allows(&self, hop: Hop) -> bool {
+        let (replica, partition) = (self.replicas.at(hop.replica), self.partition_of(hop.replica));
+        let is_free = partition.replicas.of(&self.replicas).iter().all(|other| other.broker != hop.to);
+        let is_former = hop.to != replica.home && partition.current.of(&self.lists).contains(&hop.to);
+        is_free && !(is_former && replica.freedom == Freedom::Copy) && self.suits(hop)
+    }
+
+    /// Like `allows`, but ignores whether the broker already has the partition.
+    pub(super) fn suits(&self, Hop { replica: at, to }: Hop) -> bool {
+        let (replica, partition) = (self.replicas.at(at), self.partition_of(at));
+        let (from, target) = (self.nodes.at(replica.broker), self.nodes.at(to));
+        let siblings = partition.replicas.of(&self.replicas);
+        let in_rack = |rack| siblings.iter().filter(|other| self.nodes.at(other.broker).rack == rack).count();
+        (from.rack == target.rack || in_rack(target.rack) < in_rack(from.rack))
+            && match replica.freedom {
+                Freedom::Fixed => false,
+                Freedom::Among(brokers) => brokers.of(&self.lists).contains(&to),
+                Freedom::Copy if self.stays_in_pod && from.pod != target.pod => false,
+                Freedom::Copy => {
+                    to == replica.home || self.takers_of(partition.set).binary_search(&to).is_ok()
+                }
+            }
+    }
+
+    /// Returns a partition's preferred leader and its successor.
+    pub(super) fn succession(&self, partition: Partition) -> [Index; 2] {
+        [0, 1].map(|at| partition.replicas.of(&self.replicas).get(at).map_or(NONE, |replica| replica.broker))
+    }
+
+    pub(super) fn apply(&mut self, hop: Hop) {
+        self.count(hop.replica, -1);
+        self.replicas.update(hop.replica, |replica| replica.broker = hop.to);
+        self.count(hop.replica, 1);
+    }
+
+    /// Adds a replica to all tables, or with a `sign` of -1 removes it.
+    fn count(&mut self, at: Index, sign: i32) {
+        let (replica, partition) = (self.replicas.at(at), self.partition_of(at));
+        let (broker, bytes) = (replica.broker, i128::from(sign) * i128::from(partition.size));
+        let position = at - partition.replicas.0;
+        let list = |set: &mut BTreeSet<Index>| {
+            _ = if sign > 0 { set.insert(at) } else { set.remove(&at) };
+        };
+        self.held.update(broker, list);
+        if replica.is_moved() {
+            self.moved.update(broker, list);
+            self.moves_left -= i64::from(sign);
+            self.bytes_left -= bytes;
+        }
+        self.nodes.update(broker, |node| {
+            node.disk.used += bytes;
+            node.replicas += sign;
+            node.leaders += sign * i32::from(position == 0);
+            node.quota -= i64::from(sign) * i64::from(replica.is_moved() && replica.freedom == Freedom::Copy);
+        });
+        self.topic_replicas.add(partition.topic, broker, sign);
+        if position == 0 {
+            self.topic_leaders.add(partition.topic, broker, sign);
+        }
+        if position < 2 {
+            let [leader, successor] = self.succession(partition);
+            self.successors.add(leader, successor, sign);
+        }
+    }
+}

@@ -1,0 +1,98 @@
+//! Gives brokers, typically new ones, their share of the replicas.
+//!
+//! While some broker has at least two replicas more than the emptiest taker, one of them moves there. No plan reaches even
+//! counts with fewer moves:
+//!
+//! ```text
+//! 7 6 0 0  fill 3 and 4  ->  4 3 3 3   6 moves
+//! ```
+//!
+//! The replica is the one among a sample that spreads topics and leaders best. Bytes are evened out afterwards.
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet, BinaryHeap},
+    vec,
+    vec::Vec,
+};
+
+use super::{
+    board::{Board, Hop, Replica},
+    improve::Search,
+};
+use crate::reassign::dense::{Index, Table as _, index};
+
+/// The candidates per move.
+const SAMPLE: usize = 12;
+
+/// Why a giver has nothing for a taker.
+enum Refusal {
+    /// Rules or racks forbid it, for every taker in that pod and rack.
+    Class,
+    Taker,
+}
+
+/// Makes the moves, and returns the number of partitions that change.
+pub(crate) fn fill(board: &mut Board) -> usize {
+    let mut counts = vec![0_u32; board.nodes.len()];
+    board.replicas.iter().for_each(|replica| counts.update(replica.broker, |count| *count += 1));
+    let mut decks: Vec<Vec<Index>> = board.held.iter().map(|held| held.iter().copied().collect()).collect();
+    let mut takers: BTreeSet<_> = board.takers.iter().flatten().map(|at| (counts.at(*at), *at)).collect();
+    let givers: BinaryHeap<_> = counts.iter().copied().zip(0..).collect();
+    let (mut classes, mut refused) = (BTreeMap::new(), BTreeSet::new());
+    let mut search = Search::new(board);
+    while let Some((count, taker)) = takers.pop_first().filter(|_| search.board.moves_left > 0) {
+        let node = search.board.nodes.at(taker);
+        let givers = classes.entry((node.pod, node.rack)).or_insert_with(|| givers.clone());
+        let mut asked = Vec::new();
+        while let Some(&(listed, giver)) =
+            givers.peek().filter(|(most, _)| *most >= count + 2 && node.quota > 0)
+        {
+            givers.pop();
+            if listed != counts.at(giver) {
+                givers.push((counts.at(giver), giver));
+                continue;
+            }
+            let deck = decks.get_mut(giver as usize).filter(|_| !refused.contains(&(taker, giver)));
+            match deck.map_or(Err(Refusal::Taker), |deck| give(&mut search, deck, taker)) {
+                Err(Refusal::Class) => {}
+                Err(Refusal::Taker) => {
+                    refused.insert((taker, giver));
+                    asked.push((listed, giver));
+                }
+                Ok(()) => {
+                    counts.update(giver, |count| *count -= 1);
+                    asked.push((listed - 1, giver));
+                    takers.insert((count + 1, taker));
+                    break;
+                }
+            }
+        }
+        givers.extend(asked);
+    }
+    board
+        .partitions
+        .iter()
+        .filter(|each| each.replicas.of(&board.replicas).iter().any(Replica::is_moved))
+        .count()
+}
+
+/// Moves the best of a sample of a giver's replicas. Looks at all of them only if none fits.
+fn give(search: &mut Search<'_>, deck: &mut Vec<Index>, to: Index) -> Result<(), Refusal> {
+    let (mut best, mut refusal) = (None, Refusal::Class);
+    for at in 0..deck.len() {
+        if at >= SAMPLE && best.is_some() {
+            break;
+        }
+        let drawn = at + search.below(deck.len() - at) as usize;
+        deck.swap(at, drawn);
+        let (board, hop) = (&*search.board, Hop { replica: deck.at(index(at)), to });
+        if board.allows(hop) && board.effect(&[hop]).is_some() {
+            best = best.into_iter().chain([(board.cost(&[hop]), at)]).min();
+        } else if board.suits(hop) {
+            refusal = Refusal::Taker;
+        }
+    }
+    let (_, at) = best.ok_or(refusal)?;
+    search.board.apply(Hop { replica: deck.swap_remove(at), to });
+    Ok(())
+}

@@ -1,0 +1,279 @@
+//! Improves a plan step by step: first bytes, then the other objectives within a narrow band of bytes.
+//!
+//! A step moves a replica to another broker, which may pass a second replica on:
+//!
+//! ```text
+//! a -> b             a relocation
+//! a -> b -> a        a swap
+//! a -> b -> c        a chain; if c is the second replica's home, one move replaces another
+//! ```
+//!
+//! Strictly even bytes would leave no choice for the other objectives, because sizes are rarely equal. Hence the band.
+
+use alloc::{collections::BTreeSet, vec, vec::Vec};
+use core::cmp::Reverse;
+
+use super::{
+    board::{Board, Freedom, Hop},
+    cost::{Cost, Effect},
+};
+use crate::{
+    java::{JavaRandom, RandomBits as _},
+    reassign::dense::{Index, NONE, Table as _, index},
+};
+
+/// Trials per move in small plans, up to `MAX_TRIALS` in all. Larger plans get one more trial per move.
+const TRIALS_PER_MOVE: usize = 300;
+const MAX_TRIALS: usize = 100_000;
+/// The candidates for the second hop of one trial.
+const PARTNERS: usize = 6;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Aim {
+    Bytes,
+    Spread,
+    /// Spread topics, even if that takes more moves.
+    Topics,
+}
+
+/// A local search on a board.
+pub(crate) struct Search<'b> {
+    pub(super) board: &'b mut Board,
+    random: JavaRandom,
+    /// The takers of each eligible set, emptiest first.
+    emptiest: Vec<Vec<Index>>,
+    /// The lowest and highest level of each broker that spreading may cause.
+    bands: Vec<(i128, i128)>,
+    /// The replicas in the order in which they were relocated.
+    pub(super) history: Vec<Index>,
+}
+
+impl<'b> Search<'b> {
+    pub(crate) fn new(board: &'b mut Board) -> Self {
+        let emptiest = board.takers.clone();
+        Self { board, random: JavaRandom::new(0), emptiest, bands: Vec::new(), history: Vec::new() }
+    }
+
+    /// Improves all objectives without changing the number of moves.
+    pub(crate) fn polish(&mut self) {
+        self.even_bytes();
+        self.spread();
+    }
+
+    pub(super) fn even_bytes(&mut self) {
+        if !self.board.has_sizes {
+            return;
+        }
+        let mut pods = vec![Vec::new(); self.board.nodes.len()];
+        self.repeat(|search, trial| {
+            let board = &*search.board;
+            if trial % (32 + board.nodes.len()) == 0 {
+                pods.resize(board.nodes.len(), Vec::new());
+                pods.iter_mut().for_each(Vec::clear);
+                for (_, broker) in board.held.iter().zip(0..).filter(|(held, _)| !held.is_empty()) {
+                    pods.update(board.nodes.at(broker).pod, |pod| pod.push(broker));
+                }
+                pods.retain(|pod| !pod.is_empty());
+                for pod in &mut pods {
+                    pod.sort_by_cached_key(|broker| Reverse(board.level(*broker)));
+                }
+                for takers in &mut search.emptiest {
+                    takers.sort_by_cached_key(|broker| board.level(*broker));
+                }
+            }
+            let pod = pods.get(search.below(pods.len()) as usize)?;
+            let (broker, start) =
+                (pod.at(search.early(pod.len())), search.early(search.board.replicas.len()));
+            search.trial(next(&search.board.held, broker, start)?, Aim::Bytes)
+        });
+    }
+
+    pub(crate) fn spread(&mut self) {
+        self.fix_bands();
+        let mut pending = Vec::new();
+        self.repeat(|search, trial| {
+            if pending.is_empty() {
+                pending.extend(search.board.moved.iter().flatten());
+                pending.sort_unstable();
+            }
+            let replica =
+                if trial % 4 == 3 { search.below(search.board.replicas.len()) } else { pending.pop()? };
+            search.trade_places(replica).or_else(|| search.trial(replica, Aim::Spread))
+        });
+    }
+
+    /// Adds moves where a broker has clearly more of a topic than another.
+    pub(crate) fn spread_topics(&mut self) {
+        self.fix_bands();
+        let replicas = self.board.replicas.len();
+        for _ in 0..=(4 * MAX_TRIALS / replicas.max(1)).min(40) {
+            // Smallest first, because they are the cheapest to copy.
+            for at in (0..index(replicas)).rev() {
+                let (topic, broker) = (self.board.partition_of(at).topic, self.board.replicas.at(at).broker);
+                if self.board.moves_left > 0 && self.board.topic_replicas.get(topic, broker) > 1 {
+                    self.trial(at, Aim::Topics);
+                }
+            }
+        }
+    }
+
+    /// Allows each broker to change by 1%, but to end at most 0.5% above the fullest broker of its pod.
+    fn fix_bands(&mut self) {
+        if !self.bands.is_empty() || !self.board.has_sizes {
+            return;
+        }
+        let mut fullest = vec![0; self.board.nodes.len()];
+        for node in &self.board.nodes {
+            fullest.update(node.pod, |most| *most = node.disk.level(0).max(*most));
+        }
+        for node in &self.board.nodes {
+            let (level, most) = (node.disk.level(0), fullest.at(node.pod));
+            self.bands.push((level - most / 100, (level + most / 100).min(most + most / 200)));
+        }
+    }
+
+    /// Runs trials until the allowance is spent, or a quarter of it brings no improvement.
+    fn repeat(&mut self, mut trial: impl FnMut(&mut Self, usize) -> Option<()>) {
+        let moves: usize = self.board.moved.iter().map(BTreeSet::len).sum();
+        let allowance = moves.saturating_mul(TRIALS_PER_MOVE).min(MAX_TRIALS) + moves;
+        let mut improved = 0;
+        for at in 0..allowance {
+            if trial(self, at).is_some() {
+                improved = at;
+            } else if at - improved > allowance / 4 {
+                break;
+            }
+        }
+    }
+
+    /// Tries one destination for a replica, alone or with a second hop. Returns `Some` if it took a step.
+    fn trial(&mut self, replica: Index, aim: Aim) -> Option<()> {
+        let first = (0..4).find_map(|_| self.draw_hop(replica, aim))?;
+        let (mover, partition) = (self.board.replicas.at(replica), self.board.partition_of(replica));
+        let mut wanted = i128::from(partition.size);
+        if aim == Aim::Topics {
+            let [has, other] =
+                [mover.broker, first.to].map(|at| self.board.topic_replicas.get(partition.topic, at));
+            if has - other < 2 + has / 10 {
+                return None;
+            }
+        } else if aim == Aim::Bytes {
+            wanted -= self.board.surplus(mover.broker, first.to);
+        }
+        if self.take(&[first], aim).is_some() {
+            return Some(());
+        }
+        let similar =
+            (self.board.first_up_to(wanted + wanted / 8), self.board.first_up_to(wanted - wanted / 8 - 1));
+        let all = (0, index(self.board.replicas.len()));
+        (0..PARTNERS).find_map(|attempt| {
+            let (low, high) = if attempt % 3 == 2 || similar.0 == NONE { all } else { similar };
+            let start = low + self.below(high.min(all.1).saturating_sub(low) as usize);
+            let must_save_move = !mover.is_moved() && aim != Aim::Topics;
+            let partner =
+                next(if must_save_move { &self.board.moved } else { &self.board.held }, first.to, start)?;
+            let other = self.board.replicas.at(partner);
+            let second = if must_save_move {
+                Hop { replica: partner, to: other.home }
+            } else if attempt % 2 == 0 {
+                Hop { replica: partner, to: mover.broker }
+            } else {
+                self.draw_hop(partner, aim)?
+            };
+            (other.partition != mover.partition && self.board.allows(second)).then_some(())?;
+            self.take(&[first, second], aim)
+        })
+    }
+
+    /// Tries to swap the positions of two new replicas of a partition, which changes its leader or successor for free.
+    fn trade_places(&mut self, at: Index) -> Option<()> {
+        let span = self.board.partition_of(at).replicas;
+        let other = span.0 + self.below((span.1 - span.0) as usize);
+        let [left, right] = [at, other].map(|at| self.board.replicas.at(at));
+        (at != other && [left, right].iter().all(|new| new.freedom == Freedom::Copy && new.home == NONE))
+            .then_some(())?;
+        self.take(
+            &[Hop { replica: at, to: right.broker }, Hop { replica: other, to: left.broker }],
+            Aim::Spread,
+        )
+    }
+
+    fn draw_hop(&mut self, at: Index, aim: Aim) -> Option<Hop> {
+        let replica = self.board.replicas.at(at);
+        let to = match replica.freedom {
+            Freedom::Fixed => return None,
+            Freedom::Among(span) => {
+                let drawn = span.0 + self.below((span.1 - span.0) as usize);
+                self.board.lists.at(drawn)
+            }
+            Freedom::Copy if replica.is_moved() && replica.home != NONE && self.below(2) == 0 => replica.home,
+            Freedom::Copy => {
+                let set = self.board.partition_of(at).set as usize;
+                let count = self.emptiest.get(set)?.len();
+                let drawn = if aim == Aim::Bytes && self.below(2) == 0 {
+                    self.early(count)
+                } else {
+                    self.below(count)
+                };
+                *self.emptiest.get(set)?.get(drawn as usize)?
+            }
+        };
+        Some(Hop { replica: at, to }).filter(|hop| self.board.allows(*hop))
+    }
+
+    /// Applies a step if it serves the aim.
+    fn take(&mut self, step: &[Hop], aim: Aim) -> Option<()> {
+        let effect = self.board.effect(step).filter(|effect| effect.excess <= 0)?;
+        let is_better = match aim {
+            Aim::Bytes => effect.moves == 0 && evens_bytes(&effect),
+            Aim::Spread => {
+                effect.moves == 0 && self.is_in_band(&effect) && self.board.cost(step) < Cost::default()
+            }
+            Aim::Topics => self.is_in_band(&effect) && self.board.cost(step).topic_replicas < 0,
+        };
+        is_better.then(|| {
+            for hop in step {
+                self.board.apply(*hop);
+                self.history.push(hop.replica);
+            }
+        })
+    }
+
+    fn is_in_band(&self, effect: &Effect) -> bool {
+        let is_inside = |(broker, bytes)| {
+            let (disk, (low, high)) = (self.board.nodes.at(broker).disk, self.bands.at(broker));
+            // Above the ceiling, even a small rise could fill the disk.
+            if bytes > 0 {
+                disk.level(bytes) <= high && disk.excess(bytes) == 0
+            } else {
+                bytes == 0 || disk.level(bytes) >= low
+            }
+        };
+        (effect.unevenness <= 0 && effect.peak.1 <= effect.peak.0)
+            || (self.board.has_sizes && effect.bytes.iter().all(is_inside))
+    }
+
+    /// Draws an index below `count`, or 0.
+    pub(super) fn below(&mut self, count: usize) -> Index {
+        Index::try_from((u64::from(self.random.next(31).unsigned_abs()) * count as u64) >> 31).unwrap_or(0)
+    }
+
+    /// Draws an index below `count` with a strong preference for low ones: full brokers and large replicas matter most.
+    fn early(&mut self, count: usize) -> Index {
+        let halvings = self.below(count.max(1).ilog2() as usize + 1);
+        self.below(count >> halvings)
+    }
+}
+
+/// Returns whether a step moves data towards brokers that are at least 0.1% emptier, without raising the highest level.
+fn evens_bytes(effect: &Effect) -> bool {
+    let shifted: i128 = effect.bytes.iter().map(|(_, bytes)| bytes.max(0)).sum();
+    effect.peak.1 <= effect.peak.0
+        && (effect.excess < 0 || -effect.unevenness > shifted * (effect.peak.0 / 500))
+}
+
+/// Returns the first replica of a broker from an index on, or else its last one.
+fn next(lists: &[BTreeSet<Index>], broker: Index, start: Index) -> Option<Index> {
+    let list = lists.get(broker as usize)?;
+    list.range(start..).next().or_else(|| list.last()).copied()
+}
