@@ -156,8 +156,8 @@ test-jvm: jvm
 	mvn -q -B -f bindings-wasm/jvm/pom.xml surefire:test
 
 # Dask, Ray, and the comparison with kafka-assigner.
-test-fleet: $(VENV)/integration.group python
-	$(BIN)/pytest -q -m integration bindings-python/tests
+test-fleet: $(VENV)/integration.group python python-release
+	$(WITH_RELEASE) $(BIN)/pytest -q -m integration bindings-python/tests
 
 test-readme: $(VENV)/test.group python js go jvm
 	$(BIN)/pytest -q tests/readme
@@ -218,7 +218,7 @@ test-wheels: wheels
 	$(BIN)/pytest -q tests/packaging/test_wheels.py
 
 # Benchmarks, on release builds, and other tools.
-.PHONY: bench bench-cli bench-fleet bench-hosts bench-calculator wasm-size lighthouse calculator-pictures fuzz
+.PHONY: moves bench bench-cli bench-fleet bench-hosts bench-calculator wasm-size lighthouse calculator-pictures fuzz
 
 bench: $(VENV)/test.group python-release js-release
 	cargo bench -p podstripe
@@ -228,6 +228,9 @@ bench: $(VENV)/test.group python-release js-release
 	$(WITH_RELEASE) $(BIN)/python tests/bench/flat.py >> target/bench-engines.jsonl
 	tests/conformance/kafka/run bench > target/bench-jvm.txt
 	$(BIN)/python tests/bench/report.py target/criterion target/bench-jvm.txt target/bench-engines.jsonl
+
+moves: $(VENV)/integration.group python python-release
+	$(WITH_RELEASE) $(BIN)/python examples/python/moves_table.py docs/moves.md
 
 bench-cli: python python-release
 	mkdir -p target/large

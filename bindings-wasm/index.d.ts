@@ -409,6 +409,8 @@ export interface GenerateRequest extends Omit<PlaceRequest, "topics" | "errors" 
   replicationFactor?: number | null;
   /** The controller's Kafka version. Defaults to the latest known. */
   kafkaVersion?: string | null;
+  /** The highest allowed disk use. Needs capacities in `logDirs`. By default, over 90 is a warning and over 100 an error. */
+  maxDiskPercent?: number | null;
 }
 
 /** Proposes a plan like `kafka-reassign-partitions --generate`, with pods and canary partitions. */
@@ -441,6 +443,10 @@ export interface ValidateRequest {
   canary?: PlaceRequest["canary"];
   rules?: PlaceRequest["rules"];
   rackAware?: boolean | null;
+  /** Replica sizes and disk capacities. With `current`, disks are checked. */
+  logDirs?: LogDirsLike | null;
+  /** The highest allowed disk use. Needs capacities in `logDirs`. By default, over 90 is a warning and over 100 an error. */
+  maxDiskPercent?: number | null;
 }
 
 /** Checks a plan against brokers, rules and current topics. Omitted inputs are not checked. */
@@ -470,7 +476,7 @@ export interface Verdict {
 }
 
 /** The fields shared by all minimal-move planners. */
-export interface BalanceLeadersRequest extends RulesOptions {
+export interface PlannerOptions extends RulesOptions {
   brokers: BrokersLike;
   current: CurrentLike;
   /** The controller's Kafka version. Defaults to the latest known. */
@@ -479,21 +485,32 @@ export interface BalanceLeadersRequest extends RulesOptions {
   topics?: readonly string[] | null;
   excludeTopics?: readonly string[] | null;
   internalTopics?: boolean | null;
+  /** For topics that do not show their own setting. Defaults to 1. */
+  minInsyncReplicas?: number | null;
+}
+
+/** Request for `balanceLeaders`. At most one of `pod`, `rack` and `brokerIds` selects brokers to demote. */
+export interface BalanceLeadersRequest extends PlannerOptions {
+  pod?: string | null;
+  rack?: string | null;
+  brokerIds?: readonly number[] | string | null;
 }
 
 /** A request for a plan that may move replicas. */
-export interface ReassignRequest extends BalanceLeadersRequest {
+export interface ReassignRequest extends PlannerOptions {
   /** The maximum number of replica moves, in total and per broker. */
   maxMoves?: number | null;
   maxMovesPerBroker?: number | null;
   /** The maximum bytes to copy, using the sizes in `logDirs`. */
   maxBytes?: Wide | null;
-  /** The output of kafka-log-dirs. Brokers are filled with the smallest replicas first. */
+  /** Replica sizes and disk capacities. With them, brokers are balanced by bytes. */
   logDirs?: LogDirsLike | null;
   /** Whether to plan for the partitions that can reach the goal if others cannot. */
   partial?: boolean | null;
   /** Whether unknown racks are an error. */
   requireRacks?: boolean | null;
+  /** The highest allowed disk use. Needs capacities in `logDirs`. By default, over 90 is a warning and over 100 an error. */
+  maxDiskPercent?: number | null;
 }
 
 /** Brokers selected by pod, rack or id. */
@@ -514,6 +531,8 @@ export function fix(request: ReassignRequest): Reassigned;
 export function changeReplicationFactor(request: ReassignRequest & { replicationFactor: number }): Reassigned;
 /** Balances preferred leaders by reordering replicas only. */
 export function balanceLeaders(request: BalanceLeadersRequest): Reassigned;
+/** Evens out bytes and topics within each pod, within `maxMoves` and `maxBytes`. */
+export function rebalance(request: ReassignRequest): Reassigned;
 
 export interface BatchesRequest extends ValidateRequest {
   current: CurrentLike;
@@ -732,6 +751,8 @@ export interface ImpactRequest extends RulesOptions {
   kafkaVersion?: string | null;
   /** Whether to model `kafka-reassign-partitions --cancel`. */
   cancel?: boolean | null;
+  /** The highest allowed disk use. Needs capacities in `logDirs`. By default, over 90 is a warning and over 100 an error. */
+  maxDiskPercent?: number | null;
 }
 
 /** Estimates a plan's cost: bytes, time, leaders, consumer groups, strays (KIP-1101, KIP-550, KIP-1023). */

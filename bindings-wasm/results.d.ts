@@ -91,6 +91,7 @@ export type NoteCode =
   | "NULL_RACK"
   | "ONLY_CANARY_MEMBERS"
   | "ONLY_CANARY_PARTITIONS"
+  | "ORDER_CHANGED"
   | "OVER_LIMIT"
   | "PARTIAL_VIEW"
   | "PARTITIONS_MISSING"
@@ -100,6 +101,7 @@ export type NoteCode =
   | "RACKS_UNKNOWN"
   | "REASSIGNMENT_IN_FLIGHT"
   | "RENAMED_LOGS_NOT_SHOWN"
+  | "ROLLBACK_REJECTED"
   | "RULE_IGNORED"
   | "SEVERAL_OUTPUTS"
   | "SIMILAR_LABELS"
@@ -148,6 +150,9 @@ export type FindingCode =
   | "CONFLICTING_POD_RULES"
   | "DIRECTORIES_UNKNOWN"
   | "DIRECTORY_MOVE"
+  | "DISK_FULL"
+  | "DISK_NEARLY_FULL"
+  | "DISK_PEAK"
   | "DUPLICATE_REPLICA"
   | "EXPOSURE_BELOW_INTENDED"
   | "FENCED_BROKERS_NEEDED"
@@ -159,6 +164,8 @@ export type FindingCode =
   | "LEADERS_NOT_PREFERRED"
   | "LEADER_SKEW"
   | "LEAVES_POD"
+  | "LIMIT_REACHED"
+  | "LIMIT_TOO_LOW"
   | "MARKED_FOR_DELETION"
   | "MIN_ISR_NEEDS_ALL_REPLICAS"
   | "MISSING_BROKER_KEPT"
@@ -168,6 +175,7 @@ export type FindingCode =
   | "NOT_ALL_IN_SYNC"
   | "NO_ISOLATED_PARTITION"
   | "NO_OP"
+  | "NO_OTHER_LEADER"
   | "NO_SPARE_BROKER"
   | "NO_SPARE_RACK"
   | "OBSERVERS"
@@ -232,6 +240,7 @@ export interface Results {
   fix: Reassigned;
   changeReplicationFactor: Reassigned;
   balanceLeaders: Reassigned;
+  rebalance: Reassigned;
   batches: Batches;
   rollback: {
     /** The plan that restores the current assignment, including log directories if known. */
@@ -757,6 +766,61 @@ export interface Generated {
   warnings: PlacementWarning[];
   /** Notes about the input. */
   notes: Note[];
+  /** The findings that `validate` reports for the proposed plan. */
+  findings: Finding[];
+  /** The root causes of the findings, most harmful first. */
+  causes: Cause[];
+}
+/** A problem or observation reported by a check. */
+export interface Finding {
+  /** The machine-readable code. */
+  code: FindingCode;
+  /** The severity. */
+  severity: "info" | "warning" | "error";
+  /** A human-readable description. */
+  message: string;
+  /** The affected topic, or `null` if the finding is not specific to one. */
+  topic?: string;
+  /** The affected partition, or `null` if the finding is not specific to one. */
+  partition?: number;
+  /** The affected brokers. */
+  brokers?: number[];
+  /** The code of the finding's cause, or `null` if the result has no causes. */
+  cause?: FindingCode;
+}
+/** A common cause of findings. */
+export interface Cause {
+  /** The machine-readable code, unique among the causes of a result. */
+  code: FindingCode;
+  /** The highest severity among the findings. */
+  severity: "info" | "warning" | "error";
+  /** A human-readable description. */
+  message: string;
+  /** The brokers at fault, if any, ordered from most to fewest findings. */
+  brokers: number[];
+  /** Number of affected topics. */
+  topics: number;
+  /** Number of affected partitions. */
+  partitions: number;
+  /** Number of findings by code. */
+  findings: Partial<Record<FindingCode, number>>;
+  /** The recommended action, or `null` if there is none. */
+  advice: string | null;
+  /** The call that plans the fix, or `null` if no plan helps. */
+  remedy: Remedy | null;
+}
+/** A suggested fix: a planning call and its arguments other than the brokers, current topics and rules. */
+export interface Remedy {
+  /** The call: `drain`, `fill`, `fix`, `isolate`, `changeReplicationFactor`, `balanceLeaders` or `elect`. */
+  call: "drain" | "fill" | "fix" | "isolate" | "changeReplicationFactor" | "balanceLeaders" | "elect";
+  /** The brokers to drain or fill, sorted by id. */
+  brokerIds?: number[];
+  /** The target replication factor, or `null` if the call takes none. */
+  replicationFactor?: number;
+  /** The topics to change. Empty means all topics. */
+  topics?: string[];
+  /** Whether to include internal topics. `null` uses the call's default. */
+  internalTopics?: boolean;
 }
 /** A plan with the fewest moves. */
 export interface Reassigned {
@@ -764,7 +828,7 @@ export interface Reassigned {
   verdict: "fine" | "findings";
   /** The number of findings of each severity. */
   counts: Counts;
-  /** Findings about unreachable goals and skipped partitions. */
+  /** Unreachable goals, skipped partitions, and everything that `validate` reports for the plan. */
   findings: Finding[];
   /** The partitions that change, by topic and partition. */
   plan: Plan;
@@ -789,6 +853,14 @@ export interface Reassigned {
   }[];
   /** Notes about the input. */
   notes: Note[];
+  /** The root causes of the findings that `validate` also reports, most harmful first. */
+  causes: Cause[];
+  /** The checks that were skipped for lack of input. */
+  notChecked: NotChecked[];
+  /** The data and disk use of each broker that reported its log directories. */
+  disks: BrokerDisk[];
+  /** For `rebalance`, the balance before the plan and after each tenth of its moves, most useful first. */
+  progress?: BalanceStep[];
 }
 /** The number of findings of each severity. */
 export interface Counts {
@@ -798,23 +870,6 @@ export interface Counts {
   warning: number;
   /** Number of informational findings. */
   info: number;
-}
-/** A problem or observation reported by a check. */
-export interface Finding {
-  /** The machine-readable code. */
-  code: FindingCode;
-  /** The severity. */
-  severity: "info" | "warning" | "error";
-  /** A human-readable description. */
-  message: string;
-  /** The affected topic, or `null` if the finding is not specific to one. */
-  topic?: string;
-  /** The affected partition, or `null` if the finding is not specific to one. */
-  partition?: number;
-  /** The affected brokers. */
-  brokers?: number[];
-  /** The code of the finding's cause, or `null` if the result has no causes. */
-  cause?: FindingCode;
 }
 /** Change counts across all partitions. */
 export interface DiffSummary {
@@ -856,6 +911,41 @@ export interface BrokerChange {
   /** Number of replicas after the change. */
   replicasAfter: number;
 }
+/** A check that was skipped because of missing input. */
+export interface NotChecked {
+  /** The check that was skipped. */
+  what: string;
+  /** The input that the check requires. */
+  needs: string;
+}
+/** The data and disk use of one broker, before and after a plan. */
+export interface BrokerDisk {
+  /** The broker id. */
+  broker: number;
+  /** The size of its replicas before the plan, in bytes. */
+  bytesBefore: string;
+  /** The size of its replicas after the plan, in bytes, or `null` if it receives a replica of unknown size. */
+  bytesAfter: string | null;
+  /** The size of its volumes in bytes, or `null` if unknown. */
+  capacity: string | null;
+  /** The disk use before the plan in percent, including other files, or `null` if unknown. */
+  percentBefore: string | null;
+  /** The highest possible disk use while the plan runs, in percent, or `null` if unknown. */
+  percentPeak: string | null;
+  /** The disk use after the plan in percent, or `null` if unknown. */
+  percentAfter: string | null;
+}
+/** The balance that part of a rebalance achieves. */
+export interface BalanceStep {
+  /** The replicas moved so far. */
+  moves: number;
+  /** The bytes copied so far, or `null` if sizes are unknown. */
+  bytes: string | null;
+  /** How far the fullest broker is above the mean of its pod, in percent. Without sizes, this counts replicas. */
+  percentAboveMean: string;
+  /** The replicas that exceed an even share of their topic within their pod. */
+  surplusReplicas: number;
+}
 /** A plan split into batches that run one after another. */
 export interface Batches {
   /** The verdict: `"fine"` if there are no errors or warnings. */
@@ -883,47 +973,8 @@ export interface Batches {
   notChecked: NotChecked[];
   /** Notes about the inputs. */
   notes: Note[];
-}
-/** A common cause of findings. */
-export interface Cause {
-  /** The machine-readable code, unique among the causes of a result. */
-  code: FindingCode;
-  /** The highest severity among the findings. */
-  severity: "info" | "warning" | "error";
-  /** A human-readable description. */
-  message: string;
-  /** The brokers at fault, if any, ordered from most to fewest findings. */
-  brokers: number[];
-  /** Number of affected topics. */
-  topics: number;
-  /** Number of affected partitions. */
-  partitions: number;
-  /** Number of findings by code. */
-  findings: Partial<Record<FindingCode, number>>;
-  /** The recommended action, or `null` if there is none. */
-  advice: string | null;
-  /** The call that plans the fix, or `null` if no plan helps. */
-  remedy: Remedy | null;
-}
-/** A suggested fix: a planning call and its arguments other than the brokers, current topics and rules. */
-export interface Remedy {
-  /** The call: `drain`, `fill`, `fix`, `isolate`, `changeReplicationFactor`, `balanceLeaders` or `elect`. */
-  call: "drain" | "fill" | "fix" | "isolate" | "changeReplicationFactor" | "balanceLeaders" | "elect";
-  /** The brokers to drain or fill, sorted by id. */
-  brokerIds?: number[];
-  /** The target replication factor, or `null` if the call takes none. */
-  replicationFactor?: number;
-  /** The topics to change. Empty means all topics. */
-  topics?: string[];
-  /** Whether to include internal topics. `null` uses the call's default. */
-  internalTopics?: boolean;
-}
-/** A check that was skipped because of missing input. */
-export interface NotChecked {
-  /** The check that was skipped. */
-  what: string;
-  /** The input that the check requires. */
-  needs: string;
+  /** The data and disk use of each broker that reported its log directories. */
+  disks: BrokerDisk[];
 }
 /** The differences between two assignments. */
 export interface Diff {
@@ -973,6 +1024,8 @@ export interface Validation {
   notChecked: NotChecked[];
   /** Notes about the inputs. */
   notes: Note[];
+  /** The data and disk use of each broker that reported its log directories. */
+  disks: BrokerDisk[];
 }
 /** The result of an audit. */
 export interface Audit {
@@ -1806,6 +1859,10 @@ export interface Impact {
   notChecked: NotChecked[];
   /** Notes about the input. */
   notes: Note[];
+  /** The root causes of the findings that `validate` also reports, most harmful first. */
+  causes: Cause[];
+  /** The data and disk use of each broker that reported its log directories. */
+  disks: BrokerDisk[];
 }
 /** The minimum time needed to copy replicas. */
 export interface CopyTime {

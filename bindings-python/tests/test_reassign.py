@@ -9,7 +9,7 @@ from __future__ import annotations
 import random
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 import highspy
@@ -92,6 +92,8 @@ class Task:
     come: set[int]
     racks: int = 0
     """Over how many racks it should spread at least, if it can."""
+    per_rack: int = 9
+    """The most replicas that one rack should have, if it can."""
 
 
 def isolating(cluster: Cluster, at: int) -> Task | None:
@@ -111,8 +113,16 @@ def fixing(cluster: Cluster, at: int) -> Task | None:
     row = cluster.rows[at]
     racks = min(len(row), len(cluster.racks_of(cluster.eligible(at))))
     out = set(row).difference(cluster.pods)
-    if out or len(set(row)) < len(row) or len(cluster.racks_of(row)) < racks:
-        return task(cluster, at, out, racks=racks)
+    sizes = cluster.racks_of(cluster.eligible(at)).values()
+    limits = (limit for limit in range(2, len(row)) if sum(min(size, limit) for size in sizes) >= len(row) > racks)
+    per_rack = next(limits, len(row))
+    if (
+        out
+        or len(set(row)) < len(row)
+        or len(cluster.racks_of(row)) < racks
+        or max(cluster.racks_of(row).values()) > per_rack
+    ):
+        return replace(task(cluster, at, out, racks=racks), per_rack=per_rack)
     return None
 
 
@@ -142,8 +152,8 @@ class Program:
     def place(self, cluster: Cluster, at: int, task: Task) -> tuple[dict[int, Any], list[Any]]:
         """Chooses the brokers of a partition, and tells what is to be little, the most important first.
 
-        That is whether it misses the goal, the racks that it lacks, new replicas, those that the rule keeps out, those
-        on brokers that are not live, pairs in one rack, and whether the preferred leader goes.
+        That is whether it misses the goal, the racks that it lacks or crowds, new replicas, those that the rule keeps
+        out, those on brokers that are not live, pairs in one rack, and whether the preferred leader goes.
         """
         solver, total = self.solver, self.total
         uses = {broker: solver.addBinary() for broker in sorted(task.stay | task.come)}
@@ -153,19 +163,20 @@ class Program:
         for broker, use in uses.items():
             if broker in cluster.racks:
                 racks.setdefault(cluster.racks[broker], []).append(use)
-        firsts, pairs = [narrow, task.racks * missed], []
+        firsts, pairs, crowded = [narrow, task.racks * missed], [], []
         for members in racks.values():
             # The second replica of a rack makes one pair, the third two more.
             counted = [solver.addBinary() for _ in members]
             solver.addConstr(total(counted) == total(members))
             firsts.append(counted[0])
+            crowded += counted[task.per_rack :]
             pairs += [more * use for more, use in enumerate(counted)]
         solver.addConstr(total(firsts) >= task.racks)
         new = [uses[broker] for broker in task.come]
         out = [uses[broker] for broker in task.stay - cluster.eligible(at)]
         down = [uses[broker] for broker in task.stay if broker not in cluster.live()]
         leader = [1 - uses[broker] for broker in cluster.rows[at][:1] if broker in task.stay]
-        return uses, [total(terms) for terms in ([missed], [narrow], new, out, down, pairs, leader)]
+        return uses, [total(terms) for terms in ([missed], [narrow, *crowded], new, out, down, pairs, leader)]
 
     def least(self, objective: Any) -> int:
         self.solver.minimize(objective)
@@ -177,7 +188,7 @@ def costs(cluster: Cluster, at: int, task: Task, row: Sequence[int]) -> list[int
     racks = cluster.racks_of(row)
     return [
         0,
-        max(0, task.racks - len(racks)),
+        max(0, task.racks - len(racks)) + sum(max(0, count - task.per_rack) for count in racks.values()),
         len(set(row).difference(cluster.rows[at])),
         len(set(row) - cluster.eligible(at)),
         len(set(row) - cluster.live()),

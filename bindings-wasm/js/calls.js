@@ -18,6 +18,7 @@ export const CALLS = {
   fix: "data",
   changeReplicationFactor: "data",
   balanceLeaders: "data",
+  rebalance: "data",
   batches: "data",
   rollback: "data",
   elect: "data",

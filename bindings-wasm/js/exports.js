@@ -20,6 +20,7 @@ export const {
   fix,
   changeReplicationFactor,
   balanceLeaders,
+  rebalance,
   batches,
   rollback,
   elect,

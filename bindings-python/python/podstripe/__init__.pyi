@@ -74,6 +74,7 @@ from ._reassign import (
     fill as fill,
     fix as fix,
     isolate as isolate,
+    rebalance as rebalance,
     rollback as rollback,
 )
 from ._records import records as records
@@ -108,6 +109,7 @@ from ._results.blast_radius import (
 from ._results.brokers_text import BrokersText as BrokersText
 from ._results.common import (
     BrokerChange as BrokerChange,
+    BrokerDisk as BrokerDisk,
     BrokerLoad as BrokerLoad,
     BrokerTime as BrokerTime,
     Cause as Cause,
@@ -196,7 +198,7 @@ from ._results.preflight import (
     Scenario as Scenario,
     TopicExposure as TopicExposure,
 )
-from ._results.reassigned import Reassigned as Reassigned, Unreachable as Unreachable
+from ._results.reassigned import BalanceStep as BalanceStep, Reassigned as Reassigned, Unreachable as Unreachable
 from ._results.rollback import Rollback as Rollback
 from ._results.rollout import (
     BlockedCreation as BlockedCreation,

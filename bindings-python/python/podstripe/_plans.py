@@ -89,6 +89,7 @@ class GenerateOptions(TypedDict, total=False):
     require_racks: bool | None
     fixed_start_index: int | None
     kafka_version: str | None
+    max_disk_percent: int | None
     broker_list: IdsLike | None
 
 

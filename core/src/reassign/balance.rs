@@ -83,7 +83,7 @@ impl Planner<'_> {
                 target.iter().any(|id| self.judge.is_refused(*id)) || !repeated(&target).is_empty();
             if self.obstacles.is_free(topic, now) && !is_rejected {
                 let set = self.judge.set_for(&topic.name, now.partition)?;
-                self.changes.push(Change::none(topic, now, set, self.sizes.of(topic).partition(now)));
+                self.changes.push(self.unchanged(topic, now, set));
             }
         }
         Ok(())
@@ -115,9 +115,13 @@ impl Planner<'_> {
     fn keep_changed(&mut self) {
         self.changes.retain_mut(|change| {
             change.prefer_whole_logs();
-            let target = change.brokers();
-            *target != *change.now.target()
-                && self.obstacles.can_finish(change, &target, self.judge, self.options.kafka_version)
+            change.differs()
+                && self.obstacles.can_finish(
+                    change,
+                    &change.brokers(),
+                    self.judge,
+                    self.options.kafka_version,
+                )
         });
         self.changes.shrink_to_fit();
     }

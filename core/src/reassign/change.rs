@@ -44,6 +44,8 @@ pub(super) struct Standing {
 #[derive(Clone, Debug)]
 pub(super) struct Change<'a> {
     pub(super) topic: &'a TopicState,
+    /// The topic's position among all topics, sorted by name.
+    pub(super) topic_index: u32,
     pub(super) now: &'a PartitionState,
     /// Its eligible set.
     pub(super) set: usize,
@@ -54,22 +56,10 @@ pub(super) struct Change<'a> {
     pub(super) may_choose: bool,
 }
 
-impl<'a> Change<'a> {
-    /// A partition all of whose replicas stay.
-    pub(super) fn none(
-        topic: &'a TopicState,
-        now: &'a PartitionState,
-        set: usize,
-        size: Option<u64>,
-    ) -> Self {
-        Self {
-            topic,
-            now,
-            set,
-            size,
-            may_choose: false,
-            slots: now.target().iter().copied().map(Slot::Kept).collect(),
-        }
+impl Change<'_> {
+    /// Returns whether the replica list changes.
+    pub(super) fn differs(&self) -> bool {
+        self.slots.iter().filter_map(|slot| slot.broker()).ne(self.now.target().iter().copied())
     }
 
     /// The replicas as they are.

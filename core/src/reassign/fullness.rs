@@ -51,7 +51,7 @@ impl<'j> Fullness<'j> {
     pub(super) fn new(
         brokers: &'j BrokerIndex,
         current: &ClusterState,
-        sizes: &Sizes<'_>,
+        sizes: &Sizes,
         ledger: &Ledger,
         positions: usize,
     ) -> Self {

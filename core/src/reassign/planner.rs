@@ -4,7 +4,8 @@ use alloc::vec::Vec;
 
 use super::{
     budget::Budget,
-    change::Change,
+    change::{Change, Slot},
+    dense::index,
     fullness::Fullness,
     goal::{Access, Limits},
     obstacles::Obstacles,
@@ -25,7 +26,7 @@ pub(super) struct Planner<'a> {
     pub(super) judge: &'a Judge<'a>,
     /// All topics, sorted by name.
     pub(super) topics: Vec<&'a TopicState>,
-    pub(super) sizes: &'a Sizes<'a>,
+    pub(super) sizes: &'a Sizes,
     pub(super) limits: &'a Limits,
     pub(super) options: PlanOptions,
     pub(super) pools: Pools<'a>,
@@ -43,6 +44,21 @@ impl<'a> Planner<'a> {
             .copied()
             .filter(|topic| self.limits.access(topic, is_internal(&topic.name)) == access);
         topics.flat_map(|topic| topic.partitions.iter().map(move |now| (topic, now))).collect()
+    }
+
+    /// Returns a change in which all replicas stay.
+    pub(super) fn unchanged(&self, topic: &'a TopicState, now: &'a PartitionState, set: usize) -> Change<'a> {
+        let topic_index = index(self.topics.partition_point(|other| other.name < topic.name));
+        let slots = now.target().iter().copied().map(Slot::Kept).collect();
+        Change {
+            topic,
+            topic_index,
+            now,
+            set,
+            slots,
+            size: self.sizes.of(topic).partition(now),
+            may_choose: false,
+        }
     }
 
     pub(super) fn urgency(&self, topic: &TopicState, now: &PartitionState) -> Urgency {

@@ -42,10 +42,9 @@ impl<'a> Planner<'a> {
             needs if needs.is_met() || !self.obstacles.is_free(topic, now) => return Ok(()),
             needs => needs,
         };
-        let (size, may_choose) =
-            (self.sizes.of(topic).partition(now), matches!(goal, Goal::Fix | Goal::ReplicationFactor(_)));
-        let mut change =
-            Change { topic, now, set, size, may_choose, slots: Vec::with_capacity(target.len()) };
+        let mut change = self.unchanged(topic, now, set);
+        change.may_choose = matches!(goal, Goal::Fix | Goal::ReplicationFactor(_));
+        change.slots.clear();
         for id in &*target {
             // Kafka refuses some brokers, and one that appears twice.
             let is_refused = self.judge.is_refused(*id) || change.slots.contains(&Slot::Kept(*id));

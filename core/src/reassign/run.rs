@@ -141,7 +141,7 @@ fn unchecked(planner: Planner<'_>) -> Reassigned {
         );
         findings.push(Finding::new(FindingCode::LimitTooLow, Severity::Warning, message));
     }
-    changes.sort_unstable_by_key(|change| (&change.topic.name, change.now.partition));
+    changes.sort_unstable_by_key(|change| (change.topic_index, change.now.partition));
     let rollback =
         Plan { entries: changes.iter().map(|change| change.now.planned(&change.topic.name)).collect() };
     let plan = Plan { entries: changes.into_iter().map(Change::into_entry).collect() };

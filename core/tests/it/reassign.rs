@@ -143,7 +143,7 @@ fn internal_topics_that_stay_on_a_drained_broker_are_said() {
 }
 
 #[test]
-fn brokers_are_filled_with_the_smallest_replicas_within_a_budget() {
+fn brokers_are_filled_with_their_share_of_bytes_within_a_budget() {
     let sizes: Vec<Value> = (0..6)
         .map(|id| json!({"partition": format!("t-{id}"), "size": 100 * (6 - id), "offsetLag": 0, "isFuture": false}))
         .collect();
@@ -153,9 +153,11 @@ fn brokers_are_filled_with_the_smallest_replicas_within_a_budget() {
         json!({"brokers": brokers(2), "current": rows(&all), "brokerIds": [2], "logDirs": dirs.to_string()});
     let moved =
         |request: &Value| replicas(&call("fill", request)).iter().map(|(id, _)| *id).collect::<Vec<_>>();
-    assert_eq!(moved(&request), [3, 4, 5]);
+    let bytes = |request: &Value| moved(request).iter().map(|id| 100 * (6 - id)).sum::<i64>();
+    assert_eq!(moved(&request).len(), 3);
+    assert!([1000, 1100].contains(&bytes(&request)), "half of 2,100 bytes");
     request["maxBytes"] = json!(300);
-    assert_eq!(moved(&request), [4, 5]);
+    assert_eq!(bytes(&request), 300);
 }
 
 /// A partition in reassignment goes back to where it was before, whoever is asked for the way back.

@@ -3,10 +3,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._mixins import WithPlan
 from .._types import Counts
 from .common import (
+    BrokerDisk,
     Cause,
     Finding,
     NotChecked,
@@ -37,6 +38,8 @@ class Batches(Answer):
     """The checks that were skipped."""
     notes: Rows[Note] = ()
     """Notes about the inputs."""
+    disks: Rows[BrokerDisk] = NOT_SET
+    """The data and disk use of each broker that reported its log directories."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -172,6 +172,46 @@ class Finding:
 
 
 @dataclass(frozen=True, slots=True)
+class Cause:
+    """A common cause of findings."""
+
+    code: FindingCode
+    """The machine-readable code, unique among the causes of a result."""
+    severity: Severity
+    """The highest severity among the findings."""
+    message: str
+    """A human-readable description."""
+    brokers: tuple[int, ...]
+    """The brokers at fault, if any, ordered from most to fewest findings."""
+    topics: int
+    """Number of affected topics."""
+    partitions: int
+    """Number of affected partitions."""
+    findings: dict[FindingCode, int]
+    """Number of findings by code."""
+    advice: str | None
+    """The recommended action, or `None` if there is none."""
+    remedy: Remedy | None
+    """The call that plans the fix, or `None` if no plan helps."""
+
+
+@dataclass(frozen=True, slots=True)
+class Remedy(_SnakeCaseCall):
+    """A suggested fix: a planning call and its arguments other than the brokers, current topics and rules."""
+
+    call: RemedyCall
+    """The call: `drain`, `fill`, `fix`, `isolate`, `change_replication_factor`, `balance_leaders` or `elect`."""
+    broker_ids: tuple[int, ...] = ()
+    """The brokers to drain or fill, sorted by id."""
+    replication_factor: int | None = None
+    """The target replication factor, or `None` if the call takes none."""
+    topics: tuple[str, ...] = ()
+    """The topics to change. Empty means all topics."""
+    internal_topics: bool | None = None
+    """Whether to include internal topics. `None` uses the call's default."""
+
+
+@dataclass(frozen=True, slots=True)
 class DiffSummary:
     """Change counts across all partitions."""
 
@@ -218,30 +258,6 @@ class BrokerChange:
 
 
 @dataclass(frozen=True, slots=True)
-class Cause:
-    """A common cause of findings."""
-
-    code: FindingCode
-    """The machine-readable code, unique among the causes of a result."""
-    severity: Severity
-    """The highest severity among the findings."""
-    message: str
-    """A human-readable description."""
-    brokers: tuple[int, ...]
-    """The brokers at fault, if any, ordered from most to fewest findings."""
-    topics: int
-    """Number of affected topics."""
-    partitions: int
-    """Number of affected partitions."""
-    findings: dict[FindingCode, int]
-    """Number of findings by code."""
-    advice: str | None
-    """The recommended action, or `None` if there is none."""
-    remedy: Remedy | None
-    """The call that plans the fix, or `None` if no plan helps."""
-
-
-@dataclass(frozen=True, slots=True)
 class NotChecked:
     """A check that was skipped because of missing input."""
 
@@ -252,19 +268,23 @@ class NotChecked:
 
 
 @dataclass(frozen=True, slots=True)
-class Remedy(_SnakeCaseCall):
-    """A suggested fix: a planning call and its arguments other than the brokers, current topics and rules."""
+class BrokerDisk:
+    """The data and disk use of one broker, before and after a plan."""
 
-    call: RemedyCall
-    """The call: `drain`, `fill`, `fix`, `isolate`, `change_replication_factor`, `balance_leaders` or `elect`."""
-    broker_ids: tuple[int, ...] = ()
-    """The brokers to drain or fill, sorted by id."""
-    replication_factor: int | None = None
-    """The target replication factor, or `None` if the call takes none."""
-    topics: tuple[str, ...] = ()
-    """The topics to change. Empty means all topics."""
-    internal_topics: bool | None = None
-    """Whether to include internal topics. `None` uses the call's default."""
+    broker: int
+    """The broker id."""
+    bytes_before: int
+    """The size of its replicas before the plan, in bytes."""
+    bytes_after: int | None
+    """The size of its replicas after the plan, in bytes, or `None` if it receives a replica of unknown size."""
+    capacity: int | None
+    """The size of its volumes in bytes, or `None` if unknown."""
+    percent_before: str | None
+    """The disk use before the plan in percent, including other files, or `None` if unknown."""
+    percent_peak: str | None
+    """The highest possible disk use while the plan runs, in percent, or `None` if unknown."""
+    percent_after: str | None
+    """The disk use after the plan in percent, or `None` if unknown."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -24,6 +24,7 @@ NoteCode = Literal[
     "NULL_RACK",
     "ONLY_CANARY_MEMBERS",
     "ONLY_CANARY_PARTITIONS",
+    "ORDER_CHANGED",
     "OVER_LIMIT",
     "PARTIAL_VIEW",
     "PARTITIONS_MISSING",
@@ -33,6 +34,7 @@ NoteCode = Literal[
     "RACKS_UNKNOWN",
     "REASSIGNMENT_IN_FLIGHT",
     "RENAMED_LOGS_NOT_SHOWN",
+    "ROLLBACK_REJECTED",
     "RULE_IGNORED",
     "SEVERAL_OUTPUTS",
     "SIMILAR_LABELS",
@@ -107,9 +109,6 @@ WarningCode = Literal[
 ]
 """A stable code to match on. See docs/codes.md."""
 
-Verdict = Literal["fine", "findings"]
-"""The overall result of a check."""
-
 FindingCode = Literal[
     "BROKER_CORDONED",
     "BROKER_FENCED",
@@ -121,6 +120,9 @@ FindingCode = Literal[
     "CONFLICTING_POD_RULES",
     "DIRECTORIES_UNKNOWN",
     "DIRECTORY_MOVE",
+    "DISK_FULL",
+    "DISK_NEARLY_FULL",
+    "DISK_PEAK",
     "DUPLICATE_REPLICA",
     "EXPOSURE_BELOW_INTENDED",
     "FENCED_BROKERS_NEEDED",
@@ -132,6 +134,8 @@ FindingCode = Literal[
     "LEADERS_NOT_PREFERRED",
     "LEADER_SKEW",
     "LEAVES_POD",
+    "LIMIT_REACHED",
+    "LIMIT_TOO_LOW",
     "MARKED_FOR_DELETION",
     "MIN_ISR_NEEDS_ALL_REPLICAS",
     "MISSING_BROKER_KEPT",
@@ -141,6 +145,7 @@ FindingCode = Literal[
     "NOT_ALL_IN_SYNC",
     "NO_ISOLATED_PARTITION",
     "NO_OP",
+    "NO_OTHER_LEADER",
     "NO_SPARE_BROKER",
     "NO_SPARE_RACK",
     "OBSERVERS",
@@ -191,6 +196,9 @@ Severity = Literal["info", "warning", "error"]
 
 RemedyCall = Literal["drain", "fill", "fix", "isolate", "change_replication_factor", "balance_leaders", "elect"]
 """A call that plans a fix."""
+
+Verdict = Literal["fine", "findings"]
+"""The overall result of a check."""
 
 ChangeKind = Literal["reordered", "directories", "moved", "added", "removed"]
 """The kind of change to a partition."""

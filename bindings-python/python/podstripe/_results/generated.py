@@ -3,9 +3,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._mixins import _WithProposed
 from .common import (
+    Cause,
+    Finding,
     Note,
     PlacementWarning,
     Plan,
@@ -35,3 +37,7 @@ class Generated(_WithProposed, Answer):
     """Warnings to review before using the result."""
     notes: Rows[Note] = ()
     """Notes about the input."""
+    findings: Rows[Finding] = NOT_SET
+    """The findings that `validate` reports for the proposed plan."""
+    causes: Rows[Cause] = NOT_SET
+    """The root causes of the findings, most harmful first."""

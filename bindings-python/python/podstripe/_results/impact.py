@@ -3,10 +3,12 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._types import Counts
 from .common import (
+    BrokerDisk,
     BrokerTime,
+    Cause,
     Finding,
     NotChecked,
     Note,
@@ -59,6 +61,10 @@ class Impact(Answer):
     """Checks that were skipped because of missing input."""
     notes: Rows[Note] = ()
     """Notes about the input."""
+    causes: Rows[Cause] = NOT_SET
+    """The root causes of the findings that `validate` also reports, most harmful first."""
+    disks: Rows[BrokerDisk] = NOT_SET
+    """The data and disk use of each broker that reported its log directories."""
 
 
 @with_rows

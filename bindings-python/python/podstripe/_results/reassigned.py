@@ -3,13 +3,16 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._mixins import WithPlan
 from .._types import Counts
 from .common import (
     BrokerChange,
+    BrokerDisk,
+    Cause,
     DiffSummary,
     Finding,
+    NotChecked,
     Note,
     Plan,
 )
@@ -28,7 +31,7 @@ class Reassigned(WithPlan, Answer):
     counts: Counts
     """The number of findings of each severity."""
     findings: Rows[Finding]
-    """Findings about unreachable goals and skipped partitions."""
+    """Unreachable goals, skipped partitions, and everything that `validate` reports for the plan."""
     plan: Plan
     """The partitions that change, by topic and partition."""
     rollback: Plan
@@ -43,6 +46,14 @@ class Reassigned(WithPlan, Answer):
     """Partitions with too few eligible brokers to reach the goal."""
     notes: Rows[Note] = ()
     """Notes about the input."""
+    causes: Rows[Cause] = NOT_SET
+    """The root causes of the findings that `validate` also reports, most harmful first."""
+    not_checked: Rows[NotChecked] = NOT_SET
+    """The checks that were skipped for lack of input."""
+    disks: Rows[BrokerDisk] = NOT_SET
+    """The data and disk use of each broker that reported its log directories."""
+    progress: Rows[BalanceStep] = ()
+    """For `rebalance`, the balance before the plan and after each tenth of its moves, most useful first."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,3 +68,17 @@ class Unreachable:
     """Number of eligible brokers."""
     partitions: int
     """Number of affected partitions."""
+
+
+@dataclass(frozen=True, slots=True)
+class BalanceStep:
+    """The balance that part of a rebalance achieves."""
+
+    moves: int
+    """The replicas moved so far."""
+    bytes: int | None
+    """The bytes copied so far, or `None` if sizes are unknown."""
+    percent_above_mean: str
+    """How far the fullest broker is above the mean of its pod, in percent. Without sizes, this counts replicas."""
+    surplus_replicas: int
+    """The replicas that exceed an even share of their topic within their pod."""

@@ -3,9 +3,10 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._types import Counts
 from .common import (
+    BrokerDisk,
     BrokerLoad,
     Cause,
     Finding,
@@ -36,3 +37,5 @@ class Validation(Answer):
     """The checks that were skipped."""
     notes: Rows[Note] = ()
     """Notes about the inputs."""
+    disks: Rows[BrokerDisk] = NOT_SET
+    """The data and disk use of each broker that reported its log directories."""

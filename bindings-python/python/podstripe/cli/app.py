@@ -18,7 +18,7 @@ from .framework.help import GroupedCommands, GroupedOptions
 from .io.settings import load_settings
 from .layout.page import say
 
-PLANNERS = ("isolate", "drain", "fill", "fix", "change-replication-factor", "balance-leaders")
+PLANNERS = ("isolate", "drain", "fill", "rebalance", "fix", "change-replication-factor", "balance-leaders")
 GROUPS = {
     "Inspect a cluster": ("snapshot", "audit", "blast-radius", "strays", "topic-hash"),
     "Place new topics": ("place", "explain"),

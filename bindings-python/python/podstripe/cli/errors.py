@@ -79,6 +79,7 @@ OPTIONS = {
     "max_moves_per_broker": "--max-moves-per-broker",
     "max_partitions": "--max-partitions",
     "max_bytes": "--max-bytes",
+    "max_disk_percent": "--max-disk-percent",
 }
 """The option for each field of the request that has another name."""
 

@@ -49,7 +49,7 @@ impl Review {
         &mut self,
         plan: &[Row<'_>],
         current: &ClusterState,
-        sizes: &Sizes<'_>,
+        sizes: &Sizes,
         mut ledger: Ledger,
     ) {
         let (topics, mut frees) = (topics_of(current), Vec::new());

@@ -50,12 +50,7 @@ pub(crate) struct Transfer {
 }
 
 impl Transfer {
-    pub(crate) fn new(
-        sizes: &Sizes<'_>,
-        topic: &TopicState,
-        now: &PartitionState,
-        target: &[BrokerId],
-    ) -> Self {
+    pub(crate) fn new(sizes: &Sizes, topic: &TopicState, now: &PartitionState, target: &[BrokerId]) -> Self {
         let sizes = sizes.of(topic);
         let frees =
             missing(&now.replicas, target).into_iter().filter_map(|id| Some((id, sizes.replica(now, id)?)));
@@ -69,6 +64,7 @@ struct Account {
     volumes: Option<Volumes>,
     before: i128,
     now: i128,
+    /// The highest use after receiving data.
     peak: i128,
     freed: i128,
     largest_received: i128,
@@ -89,17 +85,11 @@ impl Ledger {
     pub(crate) fn new(
         current: &ClusterState,
         dirs: Option<&LogDirs>,
-        sizes: &Sizes<'_>,
+        sizes: &Sizes,
         limits: &DiskLimits,
     ) -> Self {
         let brokers = dirs.map(|dirs| broker_volumes(dirs, &limits.capacities)).unwrap_or_default();
-        let account = |(bytes, volumes)| Account {
-            volumes,
-            before: bytes,
-            now: bytes,
-            peak: bytes,
-            ..Account::default()
-        };
+        let account = |(bytes, volumes)| Account { volumes, before: bytes, now: bytes, ..Account::default() };
         let mut accounts: BTreeMap<_, _> =
             brokers.into_iter().map(|(id, disk)| (id, account(disk))).collect();
         for topic in &current.topics {
@@ -109,7 +99,6 @@ impl Ledger {
                 let sizes = sizes.of(topic);
                 if let Some((account, size)) = accounts.get_mut(&id).zip(sizes.partition(now)) {
                     account.now += i128::from(size.saturating_sub(sizes.replica(now, id).unwrap_or(0)));
-                    account.peak = account.now;
                 }
             }
         }
@@ -154,7 +143,9 @@ impl Ledger {
             let size = i128::from(transfer.size.unwrap_or(0));
             account.receives_unknown |= transfer.size.is_none();
             account.now += size;
-            account.peak = account.peak.max(account.now);
+            if size > 0 {
+                account.peak = account.peak.max(account.now);
+            }
             account.largest_received = account.largest_received.max(size);
         }
     }
@@ -192,8 +183,7 @@ impl Ledger {
                     )
                 })
             };
-            // A disk that starts above the limit may be refilled after it was relieved.
-            let peak = if account.peak > account.before { account.peak } else { account.now };
+            let peak = account.peak;
             let (allowed, largest) = (self.allowed_percent(), account.largest_received);
             let (code, severity, text) = if let Some(over) = over(account.now, allowed) {
                 (FindingCode::DiskFull, Severity::Error, format!("would use {over}"))
@@ -249,7 +239,7 @@ impl Ledger {
                 bytes_after: is_known.then(|| account.now.into()),
                 capacity: account.volumes.map(|volumes| volumes.total.into()),
                 percent_before: percent(account.before),
-                percent_peak: percent(account.peak).filter(|_| is_known),
+                percent_peak: percent(account.peak.max(account.before).max(account.now)).filter(|_| is_known),
                 percent_after: percent(account.now).filter(|_| is_known),
             }
         };

@@ -1,6 +1,6 @@
 //! Looks up the sizes of partitions and replicas.
 
-use alloc::{collections::BTreeMap, vec::Vec};
+use alloc::{boxed::Box, collections::BTreeMap, vec::Vec};
 
 use crate::{
     analysis::leader_of,
@@ -8,24 +8,25 @@ use crate::{
     state::{LogDirs, PartitionState, TopicState},
 };
 
-/// The replica sizes of each topic, sorted by partition and broker.
+/// The replica sizes of each topic, sorted by partition and broker. Owned names lie close together in memory.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Sizes<'a>(BTreeMap<&'a str, Vec<(i32, BrokerId, u64)>>);
+pub(crate) struct Sizes(BTreeMap<Box<str>, Vec<(i32, BrokerId, u64)>>);
 
-impl<'a> Sizes<'a> {
+impl Sizes {
     /// Indexes the replicas, except copies that are moving between the directories of one broker.
-    pub(crate) fn new(dirs: Option<&'a LogDirs>) -> Self {
+    pub(crate) fn new(dirs: Option<&LogDirs>) -> Self {
         let mut topics: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for run in dirs.iter().flat_map(|dirs| dirs.sizes.chunk_by(|left, right| left.topic == right.topic)) {
             let Some(first) = run.first() else { continue };
             let logs = run.iter().filter(|log| !log.is_future);
             topics
-                .entry(first.topic.as_str())
+                .entry(first.topic.as_str().into())
                 .or_default()
                 .extend(logs.map(|log| (log.partition, log.broker, log.size.unsigned_abs())));
         }
         for logs in topics.values_mut() {
             logs.sort_unstable();
+            logs.shrink_to_fit();
         }
         Self(topics)
     }

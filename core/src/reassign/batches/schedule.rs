@@ -100,6 +100,8 @@ enum Strategy {
     Largest,
     /// First takes the partitions that do not lengthen the batch.
     IdleLinks,
+    /// Fills the link with the most bytes left, and adds only what finishes meanwhile. This may take more batches.
+    Bottleneck,
     /// First takes the partitions that free a disk which cannot yet hold all that it will receive.
     FreeSpace,
 }
@@ -118,12 +120,20 @@ impl<'j> Schedule<'j> {
     /// Schedules jobs that are sorted by priority.
     pub(super) fn best(jobs: &'j [Job], ledger: &Ledger, limits: BatchLimits) -> Self {
         let mut best = Self::new(jobs, ledger, limits, Strategy::Largest);
-        for strategy in [Strategy::IdleLinks, Strategy::FreeSpace] {
-            let rank @ (_, findings, duration) = best.rank();
-            if findings > 0 || (strategy == Strategy::IdleLinks && duration > 0 && best.groups.len() > 1) {
-                best = Some(Self::new(jobs, ledger, limits, strategy))
-                    .filter(|other| other.rank() < rank)
-                    .unwrap_or(best);
+        let most_batches = best.groups.len() * 3 / 2;
+        for strategy in [Strategy::IdleLinks, Strategy::Bottleneck, Strategy::FreeSpace] {
+            let (errors, findings, duration) = best.rank();
+            let may_help = match strategy {
+                Strategy::FreeSpace => findings > 0,
+                Strategy::Bottleneck if limits.max_moves_per_broker.is_none() => false,
+                _ => duration > 0 && best.groups.len() > 1,
+            };
+            if may_help {
+                let other = Self::new(jobs, ledger, limits, strategy);
+                let to_beat = if other.groups.len() <= most_batches { duration - duration / 100 } else { 0 };
+                if other.rank() < (errors, findings, to_beat) {
+                    best = other;
+                }
             }
         }
         best
@@ -139,6 +149,11 @@ impl<'j> Schedule<'j> {
         let (pending, percent) = (jobs.iter().collect(), Some(ledger.preferred_percent()));
         let mut all = Self { groups: Vec::new(), ledger: ledger.clone(), pending, limits, percent };
         let mut frees_first = strategy == Strategy::FreeSpace;
+        let mut left: BTreeMap<Link, u128> = BTreeMap::new();
+        for (link, _, bytes) in jobs.iter().filter(|_| strategy == Strategy::Bottleneck).flat_map(Job::links)
+        {
+            *left.entry(link).or_default() += u128::from(bytes);
+        }
         while let Some(&first) = all.pending.front() {
             let mut group = Group::default();
             if frees_first {
@@ -146,12 +161,18 @@ impl<'j> Schedule<'j> {
                 frees_first = !group.jobs.is_empty();
             }
             if !frees_first {
-                if strategy == Strategy::IdleLinks {
-                    all.fill(&mut group, true, |job| {
-                        (job.is_late, job.urgency) == (first.is_late, first.urgency)
+                let is_next = |job: &Job| (job.is_late, job.urgency) == (first.is_late, first.urgency);
+                let bottleneck = left.iter().max_by_key(|(_, bytes)| **bytes).map(|(link, _)| *link);
+                if let Some(link) = bottleneck {
+                    all.fill(&mut group, false, |job| {
+                        is_next(job) && job.links().any(|(used, ..)| used == link)
                     });
                 }
-                all.fill(&mut group, false, |job| job.is_late == first.is_late);
+                if matches!(strategy, Strategy::IdleLinks | Strategy::Bottleneck) {
+                    all.fill(&mut group, true, is_next);
+                }
+                let keeps_duration = bottleneck.is_some() && first.urgency.is_healthy();
+                all.fill(&mut group, keeps_duration, |job| job.is_late == first.is_late);
             }
             if group.jobs.is_empty() {
                 all.free_space(&mut group);
@@ -164,7 +185,9 @@ impl<'j> Schedule<'j> {
                 continue;
             }
             group.jobs.iter().for_each(|job| all.ledger.finish(&job.transfer.frees));
-            group.links.clear();
+            for (link, (_, bytes)) in core::mem::take(&mut group.links) {
+                left.entry(link).and_modify(|left| *left -= u128::from(bytes));
+            }
             all.groups.push(group);
         }
         all

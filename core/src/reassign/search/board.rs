@@ -105,6 +105,11 @@ impl Board {
         self.partitions.at(self.replicas.at(replica).partition)
     }
 
+    /// Returns how many replicas of a replica's topic its broker has.
+    pub(super) fn siblings(&self, replica: Index) -> i32 {
+        self.topic_replicas.get(self.partition_of(replica).topic, self.replicas.at(replica).broker)
+    }
+
     pub(super) fn level(&self, broker: Index) -> i128 {
         self.nodes.at(broker).disk.level(0)
     }

@@ -58,7 +58,7 @@ pub(super) struct Effect {
 pub(super) struct Cost {
     pub(super) topic_replicas: i32,
     topic_leaders: i32,
-    replicas: i32,
+    pub(super) replicas: i32,
     leaders: i32,
     successors: i32,
 }

@@ -21,8 +21,10 @@ use super::{
 };
 use crate::reassign::dense::{Index, Table as _, index};
 
-/// The candidates per move.
-const SAMPLE: usize = 12;
+/// Returns the candidates per move. Very large clusters get fewer, because each is a cache miss.
+const fn sample(board: &Board) -> usize {
+    if board.replicas.len() < 500_000 { 12 } else { 4 }
+}
 
 /// Why a giver has nothing for a taker.
 enum Refusal {
@@ -80,7 +82,7 @@ pub(crate) fn fill(board: &mut Board) -> usize {
 fn give(search: &mut Search<'_>, deck: &mut Vec<Index>, to: Index) -> Result<(), Refusal> {
     let (mut best, mut refusal) = (None, Refusal::Class);
     for at in 0..deck.len() {
-        if at >= SAMPLE && best.is_some() {
+        if at >= sample(search.board) && best.is_some() {
             break;
         }
         let drawn = at + search.below(deck.len() - at) as usize;

@@ -22,7 +22,7 @@ use crate::{
     reassign::dense::{Index, NONE, Table as _, index},
 };
 
-/// Trials per move in small plans, up to `MAX_TRIALS` in all. Larger plans get one more trial per move.
+/// Trials per move in small plans, up to `MAX_TRIALS` in all. Larger plans get at most one more per move.
 const TRIALS_PER_MOVE: usize = 300;
 const MAX_TRIALS: usize = 100_000;
 /// The candidates for the second hop of one trial.
@@ -32,8 +32,13 @@ const PARTNERS: usize = 6;
 enum Aim {
     Bytes,
     Spread,
-    /// Spread topics, even if that takes more moves.
-    Topics,
+    /// Like `Spread`, but also takes steps that leave bytes, topics and counts equal. Evening out the last few topics can
+    /// take several steps, of which only the last is an improvement.
+    Wander,
+    /// Spread topics between brokers that differ by at least this many replicas, even if that takes more moves.
+    Topics {
+        gap: i32,
+    },
 }
 
 /// A local search on a board.
@@ -65,7 +70,7 @@ impl<'b> Search<'b> {
             return;
         }
         let mut pods = vec![Vec::new(); self.board.nodes.len()];
-        self.repeat(|search, trial| {
+        self.repeat(8, |search, trial| {
             let board = &*search.board;
             if trial % (32 + board.nodes.len()) == 0 {
                 pods.resize(board.nodes.len(), Vec::new());
@@ -89,16 +94,25 @@ impl<'b> Search<'b> {
     }
 
     pub(crate) fn spread(&mut self) {
+        let is_optional = self.board.replicas.at(0).home != NONE;
+        if is_optional && self.board.topic_replicas.0.len() > 1 {
+            self.spread_by(Aim::Wander, usize::MAX);
+        }
+        self.spread_by(Aim::Spread, 1);
+    }
+
+    fn spread_by(&mut self, aim: Aim, moves_per_trial: usize) {
         self.fix_bands();
         let mut pending = Vec::new();
-        self.repeat(|search, trial| {
+        self.repeat(moves_per_trial, |search, trial| {
             if pending.is_empty() {
                 pending.extend(search.board.moved.iter().flatten());
                 pending.sort_unstable();
             }
             let replica =
                 if trial % 4 == 3 { search.below(search.board.replicas.len()) } else { pending.pop()? };
-            search.trade_places(replica).or_else(|| search.trial(replica, Aim::Spread))
+            (trial < MAX_TRIALS || search.board.siblings(replica) > 1).then_some(())?;
+            search.trade_places(replica).or_else(|| search.trial(replica, aim))
         });
     }
 
@@ -106,12 +120,18 @@ impl<'b> Search<'b> {
     pub(crate) fn spread_topics(&mut self) {
         self.fix_bands();
         let replicas = self.board.replicas.len();
-        for _ in 0..=(4 * MAX_TRIALS / replicas.max(1)).min(40) {
-            // Smallest first, because they are the cheapest to copy.
-            for at in (0..index(replicas)).rev() {
-                let (topic, broker) = (self.board.partition_of(at).topic, self.board.replicas.at(at).broker);
-                if self.board.moves_left > 0 && self.board.topic_replicas.get(topic, broker) > 1 {
-                    self.trial(at, Aim::Topics);
+        // Smallest first, because they are the cheapest to copy. The widest gaps close first, in case the budget ends.
+        let crowded: Vec<_> = (0..index(replicas))
+            .rev()
+            .map(|at| (at, self.board.siblings(at)))
+            .filter(|(_, count)| *count > 1)
+            .collect();
+        for gap in [8, 4, 2] {
+            for _ in 0..=(2 * MAX_TRIALS / replicas.max(1)).min(20) {
+                for (at, _) in crowded.iter().filter(|(_, count)| *count >= gap) {
+                    if self.board.moves_left > 0 && self.board.siblings(*at) >= gap {
+                        self.trial(*at, Aim::Topics { gap });
+                    }
                 }
             }
         }
@@ -133,9 +153,9 @@ impl<'b> Search<'b> {
     }
 
     /// Runs trials until the allowance is spent, or a quarter of it brings no improvement.
-    fn repeat(&mut self, mut trial: impl FnMut(&mut Self, usize) -> Option<()>) {
+    fn repeat(&mut self, moves_per_trial: usize, mut trial: impl FnMut(&mut Self, usize) -> Option<()>) {
         let moves: usize = self.board.moved.iter().map(BTreeSet::len).sum();
-        let allowance = moves.saturating_mul(TRIALS_PER_MOVE).min(MAX_TRIALS) + moves;
+        let allowance = moves.saturating_mul(TRIALS_PER_MOVE).min(MAX_TRIALS) + moves / moves_per_trial;
         let mut improved = 0;
         for at in 0..allowance {
             if trial(self, at).is_some() {
@@ -151,10 +171,10 @@ impl<'b> Search<'b> {
         let first = (0..4).find_map(|_| self.draw_hop(replica, aim))?;
         let (mover, partition) = (self.board.replicas.at(replica), self.board.partition_of(replica));
         let mut wanted = i128::from(partition.size);
-        if aim == Aim::Topics {
+        if let Aim::Topics { gap } = aim {
             let [has, other] =
                 [mover.broker, first.to].map(|at| self.board.topic_replicas.get(partition.topic, at));
-            if has - other < 2 + has / 10 {
+            if has - other < gap + has / 10 {
                 return None;
             }
         } else if aim == Aim::Bytes {
@@ -169,7 +189,7 @@ impl<'b> Search<'b> {
         (0..PARTNERS).find_map(|attempt| {
             let (low, high) = if attempt % 3 == 2 || similar.0 == NONE { all } else { similar };
             let start = low + self.below(high.min(all.1).saturating_sub(low) as usize);
-            let must_save_move = !mover.is_moved() && aim != Aim::Topics;
+            let must_save_move = !mover.is_moved() && !matches!(aim, Aim::Topics { .. });
             let partner =
                 next(if must_save_move { &self.board.moved } else { &self.board.held }, first.to, start)?;
             let other = self.board.replicas.at(partner);
@@ -229,7 +249,14 @@ impl<'b> Search<'b> {
             Aim::Spread => {
                 effect.moves == 0 && self.is_in_band(&effect) && self.board.cost(step) < Cost::default()
             }
-            Aim::Topics => self.is_in_band(&effect) && self.board.cost(step).topic_replicas < 0,
+            Aim::Wander => {
+                effect.moves == 0 && self.is_in_band(&effect) && {
+                    let cost = self.board.cost(step);
+                    cost.topic_replicas < 0
+                        || (effect.unevenness <= 0 && cost.topic_replicas == 0 && cost.replicas <= 0)
+                }
+            }
+            Aim::Topics { .. } => self.is_in_band(&effect) && self.board.cost(step).topic_replicas < 0,
         };
         is_better.then(|| {
             for hop in step {

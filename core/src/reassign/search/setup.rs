@@ -49,13 +49,19 @@ impl Setup<'_> {
         changes: &mut [Change<'_>],
         search: impl FnOnce(&mut Board) -> T,
     ) -> T {
+        // Counting topic by topic keeps each topic's tally in the cache.
+        changes.sort_by_cached_key(|change| (change.topic_index, change.now.partition));
+        let mut board = self.without_changes();
+        for change in changes.iter().filter(|change| change.differs()) {
+            self.count(&mut board, change.topic_index, &change.now.target(), -1);
+            self.count(&mut board, change.topic_index, &change.brokers(), 1);
+        }
         let mut order: Vec<_> = changes
             .iter()
             .zip(0..)
             .map(|(change, at)| (Reverse(self.fullness.weight(change.size)), at))
             .collect();
         order.sort_unstable();
-        let mut board = self.without_changes();
         for change in order.iter().filter_map(|(_, at): &(_, Index)| changes.get(*at as usize)) {
             self.add(&mut board, change);
         }
@@ -134,14 +140,9 @@ impl Setup<'_> {
     }
 
     fn add(&self, board: &mut Board, change: &Change<'_>) {
-        let topic = index(self.topics.partition_point(|topic| topic.name < change.topic.name));
+        let topic = change.topic_index;
         let (current, planned) = (change.now.target(), change.brokers());
-        let mut removed = Vec::new();
-        if *current != *planned {
-            self.count(board, topic, &current, -1);
-            self.count(board, topic, &planned, 1);
-            removed = missing(&current, &planned);
-        }
+        let removed = if change.may_choose { missing(&current, &planned) } else { Vec::new() };
         let first = index(board.replicas.len());
         for (slot, &id) in change.slots.iter().zip(&planned).take(self.positions()) {
             let broker = self.fullness.index(id);
@@ -180,8 +181,7 @@ impl Setup<'_> {
 
     /// Returns whether a replica that the plan removes could stay in place of one that it keeps.
     fn may_stay_instead(&self, change: &Change<'_>, kept: BrokerId, removed: BrokerId) -> bool {
-        change.may_choose
-            && !change.is_led_by(kept)
+        !change.is_led_by(kept)
             && !self.judge.is_refused(removed)
             && change.standing(self.judge, kept) == change.standing(self.judge, removed)
     }

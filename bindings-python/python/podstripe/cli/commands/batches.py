@@ -46,7 +46,7 @@ OutputDir = Annotated[
     needs=("plan", "current"),
     takes=(
         *("brokers", "racks", "pods", "half", *TOPICS, *CANARY),
-        *("max_moves_per_broker", "max_bytes", "log_dirs", "throttle", "kafka_version"),
+        *("max_moves_per_broker", "max_bytes", "log_dirs", "throttle", "kafka_version", "max_disk_percent"),
     ),
     cluster=("current", "brokers", "log_dirs"),
 )
@@ -56,7 +56,8 @@ def batches(
     """Split a plan into batches.
 
     Batches are meant to be executed in order, and the limits apply to each batch. With --brokers, also validates the
-    whole plan. Use - as a FILE to read standard input.
+    whole plan. Endangered and large partitions go first, and disk space is freed before it is filled. Use - as a FILE
+    to read standard input.
 
     \b
     Examples:

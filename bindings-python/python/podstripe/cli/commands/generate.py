@@ -45,7 +45,7 @@ def generate(
 
     On a terminal, shows the changes in the plan. In a pipe, prints the current assignment (keep it for a rollback) and
     the proposed one, in the exact format of kafka-reassign-partitions --generate. Does not modify the cluster. Use - as
-    a FILE to read standard input.
+    a FILE to read standard input. Exits with 1 if --log-dirs shows that the plan overfills a disk.
 
     \b
     Examples:
@@ -57,6 +57,7 @@ def generate(
       podstripe generate ... --seed 42 --reassignment-json > plan.json
     """
     from ..reports.generate import write_proposal
+    from ..reports.sections.findings import finding_lines
 
     request = given.request
     if topics_to_move is not None:
@@ -78,5 +79,6 @@ def generate(
         generated,
         report,
         formats={"--text": lambda: generate_text(**request), "--reassignment-json": generated.to_reassignment_json},
-        remarks=() if is_seeded else (f"seed {generated.seed}",),
+        remarks=[*finding_lines(generated), *(() if is_seeded else [f"seed {generated.seed}"])],
+        failed=any(cause.code == "DISK_FULL" for cause in generated.causes),
     )

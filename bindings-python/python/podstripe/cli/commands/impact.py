@@ -85,7 +85,7 @@ DirectoryThrottle = Annotated[
     needs=("plan", "current", "brokers"),
     takes=(
         *("racks", "pods", "half", *TOPICS, *CANARY, "min_insync_replicas"),
-        *("log_dirs", "groups", "throttle", "kafka_version"),
+        *("log_dirs", "groups", "throttle", "kafka_version", "max_disk_percent"),
     ),
     cluster=("current", "brokers", "log_dirs", "groups"),
 )

@@ -1,4 +1,4 @@
-"""`podstripe isolate`, `drain`, `fill`, `fix`, `change-replication-factor` and `balance-leaders`: plans with few moves.
+"""The commands that plan reassignments.
 
 Each command is a function with the options of its goal, which returns them as the library's arguments. `_planning` adds
 what all of them share: the options, the call and the report.
@@ -21,6 +21,7 @@ from ... import (
     fix as plan_fix,
     impact as impact_of,
     isolate as plan_isolation,
+    rebalance as plan_rebalance,
 )
 from ..errors import CommandError, only_one_of
 from ..framework.command import Result, command
@@ -49,8 +50,6 @@ Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
 """
 
 BROKERS = ("broker_list", "pod", "rack")
-COSTS = ("throttle", "min_insync_replicas")
-"""What the plan does not depend on, but its costs do."""
 
 
 def _planning(
@@ -68,13 +67,10 @@ def _planning(
 
         def planned(given: Given, **options: Any) -> Result:
             shared = {name: options.pop(name) for name in limits}
-            if (
-                takes
-                and only_one_of(
-                    {f"--{name.replace('_', '-')}": ARGUMENTS.get(name, name) in given.request for name in takes}
-                )
-                is None
-            ):
+            selected = only_one_of(
+                {f"--{name.replace('_', '-')}": ARGUMENTS.get(name, name) in given.request for name in takes}
+            )
+            if takes and moves and selected is None:
                 raise CommandError("expected one of --broker-list, --pod and --rack")
             if moves:
                 # The user can be asked for racks.
@@ -82,13 +78,23 @@ def _planning(
             return _plan(plan, given, {**shared, **goal(**options)})
 
         planned.__name__ = goal.__name__
-        planned.__doc__ = f"{cleandoc(goal.__doc__ or '')}\n\n{FEW_MOVES * moves}{SHARED_HELP}"
+        planned.__doc__ = (
+            f"{cleandoc(goal.__doc__ or '')}\n\n{FEW_MOVES * (moves and plan is not plan_rebalance)}{SHARED_HELP}"
+        )
         return command(
             needs=("brokers", "current"),
             takes=(
                 *("racks", "pods", *takes, *RULES, "topic", "topic_regex", "exclude_topic"),
                 "kafka_version",
-                *("max_moves_per_broker", "max_bytes", "log_dirs", *COSTS) * moves,
+                *(
+                    "max_moves_per_broker",
+                    "max_bytes",
+                    "log_dirs",
+                    "throttle",
+                    "min_insync_replicas",
+                    "max_disk_percent",
+                )
+                * moves,
             ),
             cluster=("brokers", "current", *("log_dirs",) * moves),
             ending=("fail_on", "as_json", "as_reassignment", "as_rollback", "everything"),
@@ -100,9 +106,10 @@ def _planning(
 
 def _plan(plan: Callable[..., Reassigned], given: Given, arguments: Arguments) -> Result:
     from ..reports.reassign import without_plan, write_plan_report
+    from ..reports.sections.findings import finding_lines
 
     request = given.request
-    costs = {name: request.pop(name) for name in COSTS if name in request}
+    throttle = request.pop("throttle", None)
     if given.topics.topic or given.topics.topic_regex:
         request["topics"] = given.topics.of({"current": request["current"]})["current"]
     elif given.topics:
@@ -110,16 +117,18 @@ def _plan(plan: Callable[..., Reassigned], given: Given, arguments: Arguments) -
     planned = plan(**request, **arguments)
     impact = None
     if given.wanted is None and planned.plan.partitions:
-        shared = ("brokers", "current", "canary", "rules", "log_dirs", "kafka_version")
+        shared = ("brokers", "current", "canary", "rules", "log_dirs", "kafka_version", "min_insync_replicas")
         known = {name: request[name] for name in shared if name in request}
-        impact = impact_of(**known, plan=planned.plan, **costs)
-    remarks = [f"{finding.severity} {finding.code}: {finding.message}" for finding in planned.findings]
+        impact = impact_of(**known, plan=planned.plan, throttle=throttle)
+    remarks = [] if given.wanted in (None, "--json") else finding_lines(planned)
+    demotes = plan is plan_leaders and any(ARGUMENTS.get(name, name) in request for name in BROKERS)
     return Result(
         planned,
-        lambda page: write_plan_report(page, given.brokers, planned, impact, costs.get("throttle")),
+        lambda page: write_plan_report(page, given.brokers, planned, impact, throttle),
         formats={"--reassignment-json": planned.plan.to_json, "--rollback-json": planned.rollback.to_json},
         remarks=remarks if planned.plan.partitions else [*remarks, without_plan(planned)],
         keeps_output=not planned.plan.partitions and bool(planned.unreachable or planned.remaining),
+        accepted=["REPLICATION_FACTOR_CHANGE"] * (plan is plan_replication_factor) + ["LEADER_SKEW"] * demotes,
     )
 
 
@@ -156,12 +165,26 @@ def drain(*, partial: Partial = False) -> Arguments:
 def fill() -> Arguments:
     """Move replicas onto new brokers.
 
-    Moves replicas until the given brokers have as many as the other brokers.
+    Moves replicas until the given brokers have their share of the replicas, of each topic and of the bytes.
 
     \b
     Examples:
       podstripe fill --brokers brokers.txt --current describe.txt \\
           --broker-list 7,8
+    """
+    return {}
+
+
+@_planning(plan_rebalance)
+def rebalance() -> Arguments:
+    """Even out bytes and topics within each pod.
+
+    Makes the most useful moves first, and shows what each part of the budget achieves. Set the budget with --max-moves
+    or --max-bytes. Without sizes, replica counts stand in for bytes.
+
+    \b
+    Examples:
+      podstripe rebalance --bootstrap-server b:9092 --max-bytes 500GB
     """
     return {}
 
@@ -191,15 +214,17 @@ def change_replication_factor(*, replication_factor: ReplicationFactor, partial:
     return {"replication_factor": replication_factor, "partial": partial}
 
 
-@_planning(plan_leaders, moves=False)
+@_planning(plan_leaders, *BROKERS, moves=False)
 def balance_leaders() -> Arguments:
     """Balance preferred leaders.
 
     Only reorders replicas, so no data is copied. The change takes effect after a leader election; see podstripe elect.
+    Brokers selected with --broker-list, --pod or --rack are demoted to the end of every replica list.
 
     \b
     Examples:
       podstripe balance-leaders --brokers brokers.txt \\
           --current describe.txt --internal-topics
+      podstripe balance-leaders ... --broker-list 3
     """
     return {}

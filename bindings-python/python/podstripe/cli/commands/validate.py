@@ -10,15 +10,18 @@ from ..framework.request import Given
 
 @command(
     needs=("plan",),
-    takes=("brokers", "racks", "pods", "current", "half", *TOPICS, *RULES, "min_insync_replicas", "kafka_version"),
-    cluster=("brokers", "current"),
+    takes=(
+        *("brokers", "racks", "pods", "current", "half", *TOPICS, *RULES, "min_insync_replicas", "kafka_version"),
+        *("log_dirs", "max_disk_percent"),
+    ),
+    cluster=("brokers", "current", "log_dirs"),
 )
 def validate(given: Given) -> Result:
     """Check a plan before executing it.
 
     Finds duplicate replicas, unknown or ineligible brokers, isolation violations, partitions in too few racks, leader
     skew and more. Broker and rack checks need --brokers, isolation checks need --pods and a rule, and checks against
-    the current assignment need --current. Use - as a FILE to read standard input.
+    the current assignment need --current. Disk checks also need --log-dirs. Use - as a FILE to read standard input.
 
     \b
     Examples:

@@ -62,6 +62,8 @@ class Result:
     """Whether the exit code is 1, whatever the findings are."""
     keeps_output: bool = False
     """Whether the result must not replace an existing output file."""
+    accepted: Sequence[str] = ()
+    """The codes of findings that the user asked for, which do not affect the exit code."""
 
     @property
     def warnings(self) -> Sequence[PlacementWarning]:
@@ -138,7 +140,9 @@ def _run(
     # A script must not take the old file for the new plan.
     if is_kept or result.failed:
         return FOUND
-    return exit_code(result.answer, fail_on, found=result.found, accepted=[UNKNOWN_POD] if accepts_rules else ())
+    return exit_code(
+        result.answer, fail_on, found=result.found, accepted=[*result.accepted, *[UNKNOWN_POD] * accepts_rules]
+    )
 
 
 def _causes(answer: object) -> Sequence[Cause | Finding]:

@@ -29,7 +29,7 @@ HEADINGS = {
     "Live cluster": ("bootstrap_server", "command_config", "timeout"),
     "Placement rules": RULES,
     "Topic filters": (*TOPICS, "internal_topics"),
-    "Limits": ("max_moves", "max_moves_per_broker", "max_bytes"),
+    "Limits": ("max_moves", "max_moves_per_broker", "max_bytes", "max_disk_percent"),
     "Output": (
         *("fail_on", "everything", "output", "color"),
         *("as_json", "as_reassignment", "as_rollback", "as_argument", "as_text"),
@@ -151,6 +151,7 @@ _DECLARED = (
         "current",
         "Current assignment: the output of kafka-topics --describe or kcat -L, a plan, or any input that lists topics.",
     ),
+    _number("max_disk_percent", "Highest allowed disk use. [default: warn above 90, fail above 100]"),
     _file("log_dirs", "Replica sizes: the output of kafka-log-dirs --describe."),
     _file("groups", 'Consumer groups and their topics, as JSON: [{"id": "billing", "topics": ["orders"]}].'),
     option(str | None, "canary_name", "Name of the canary pod. [default: canary-broker]", metavar="POD"),

@@ -11,6 +11,7 @@ from ..layout.grid import Column, counted
 from ..layout.listing import numbers, write_listing
 from ..layout.page import BLANK, Page, Span, Tone
 from .impact import timed
+from .sections.disks import write_disks
 from .sections.findings import verdict_line, write_findings, write_not_checked
 from .sections.next_steps import write_steps
 
@@ -29,6 +30,7 @@ def write_batches(
         write_listing(page, rows, lambda picked: _columns(page, picked), noun="batch")
     else:
         page.paragraph("nothing to change", Tone.TITLE)
+    write_disks(page, answer.disks)
     if any(answer.counts.values()):
         page.lines([BLANK, (verdict_line(answer),), BLANK])
         write_findings(page, answer)

@@ -11,6 +11,7 @@ from ..layout.page import BLANK, Page
 from ..layout.summary import write_title
 from .diff import summary_line, write_broker_changes, write_changes
 from .sections.brokers import cluster_line
+from .sections.findings import write_findings
 
 
 def write_proposal(page: Page, brokers: Sequence[Broker], generated: Generated, changes: Diff) -> None:
@@ -22,6 +23,9 @@ def write_proposal(page: Page, brokers: Sequence[Broker], generated: Generated, 
         page.lines([BLANK])
         write_changes(page, partitions)
     write_broker_changes(page, changes, brokers)
+    if generated.causes:
+        page.lines([BLANK])
+        write_findings(page, generated)
     page.lines([BLANK])
     page.paragraph(f"seed {generated.seed}: the same seed gives the same plan")
     page.paragraph(

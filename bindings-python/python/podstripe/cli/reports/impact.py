@@ -21,6 +21,7 @@ from ..layout.page import BLANK, Page, Span, Tone, printable
 from ..layout.summary import Fact, write_summary, write_title
 from .diff import before_and_after
 from .sections.brokers import NONE
+from .sections.disks import write_disks
 from .sections.findings import verdict_line, write_findings, write_not_checked
 from .strays import RENAMED
 
@@ -39,6 +40,7 @@ def write_costs(page: Page, brokers: Sequence[Broker], impact: Impact, throttle:
         page.lines([BLANK])
         write_findings(page, impact)
     _write_brokers(page, brokers, impact)
+    write_disks(page, impact.disks)
     _write_groups(page, impact)
     write_exposure(page, impact)
     _write_violations(page, impact)

@@ -4,13 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ... import Broker, Impact, Reassigned
-from ..layout.byte_counts import size_text
-from ..layout.grid import counted
-from ..layout.page import BLANK, Page, Tone
+from ... import BalanceStep, Broker, Impact, Reassigned
+from ..layout.byte_counts import size_cell, size_heading, size_text
+from ..layout.grid import Column, counted, write_table
+from ..layout.listing import numbers
+from ..layout.page import BLANK, Page, Span, Tone
 from ..layout.summary import write_summary, write_title
 from .diff import leaders_change, write_broker_changes
 from .impact import cost_facts, violations, write_exposure
+from .sections.disks import write_disks
 from .sections.findings import verdict_line, write_findings, write_not_checked
 from .sections.next_steps import write_steps
 
@@ -32,12 +34,27 @@ def write_plan_report(
         write_findings(page, planned)
     if costs is not None:
         write_broker_changes(page, planned, brokers)
+        write_disks(page, planned.disks)
+        if planned.progress:
+            _write_progress(page, planned.progress)
         write_title(page, "costs")
         write_summary(page, list(cost_facts(page, costs, throttle)))
         write_not_checked(page, costs.not_checked)
         write_exposure(page, costs)
         save = ["rerun with --reassignment-json > plan.json,", "and again with --rollback-json > rollback.json"]
         write_steps(page, "plan.json", "rollback.json", throttle, save=save)
+
+
+def _write_progress(page: Page, steps: Sequence[BalanceStep]) -> None:
+    write_title(page, "budget", "the balance after part of the moves")
+    sizes = [Span("" if step.bytes is None else size_cell(page, step.bytes)) for step in steps]
+    columns = [
+        Column("moves", numbers(step.moves for step in steps), right=True),
+        Column(size_heading(page), sizes, right=True),
+        Column("fullest over pod mean %", [Span(step.percent_above_mean) for step in steps], right=True),
+        Column("surplus topic replicas", numbers(step.surplus_replicas for step in steps), right=True),
+    ]
+    write_table(page, columns)
 
 
 def without_plan(planned: Reassigned) -> str:

@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Mapping, Sequence
 from typing import Protocol
 
-from .... import Cause, Diff, Finding, NotChecked, Remedy
+from .... import Cause, Diff, Finding, Generated, NotChecked, Reassigned, Remedy
 from ...._answer import unbuilt
 from ...layout.grid import Column, counted
 from ...layout.listing import ids, write_listing
@@ -53,7 +53,7 @@ def write_not_checked(page: Page, checks: Sequence[NotChecked]) -> None:
         page.paragraph(f"not checked: {check.what} (needs {check.needs})", Tone.QUIET)
 
 
-def write_findings(page: Page, judged: Judged | Diff) -> None:
+def write_findings(page: Page, judged: Judged | Diff | Generated) -> None:
     """Write the causes, with what to do about each, then a row for each finding."""
     if causes := getattr(judged, "causes", ()):
         write_listing(
@@ -76,6 +76,14 @@ def write_findings(page: Page, judged: Judged | Diff) -> None:
         sentence=lambda row: Span(printable(row.message)),
         about="finding",
     )
+
+
+def finding_lines(result: Generated | Reassigned) -> list[str]:
+    """Return the findings as lines for standard error. Those that repeat per partition or topic share one line."""
+    repeated = {cause.code: cause for cause in result.causes if max(cause.partitions, cause.topics) > 1}
+    single = [finding for finding in result.findings if finding.cause not in repeated]
+    rows: list[Finding | Cause] = [*single, *repeated.values()]
+    return [f"{row.severity} {row.code}: {row.message}" for row in rows]
 
 
 def _severity(page: Page, row: Cause | Finding) -> Span:
