@@ -31,7 +31,7 @@ CALLS: dict[str, Any] = {
         for name in ("findStrays", "followerStart", "copyTime", "partitionFor", "keyGrowth", "assignPartitions")
     },
     **{name: by_name(name) for name in ("isolate", "drain", "fill", "fix", "changeReplicationFactor")},
-    **{name: by_name(name) for name in ("balanceLeaders", "batches", "rollback", "elect")},
+    **{name: by_name(name) for name in ("balanceLeaders", "rebalance", "batches", "rollback", "elect")},
     **{name: by_name(name) for name in ("topicHash", "topicHashes", "groupHash")},
     # Methods of a placement, which cannot be had wrong.
     "toClientCall": lambda request: _native.call("toClientCall", *parts(request, "placement", "client", "call")),

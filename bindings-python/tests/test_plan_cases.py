@@ -191,3 +191,28 @@ def test_three_of_four_replicas_in_one_of_two_racks():
     )
     assert fixed.verdict == "fine" and fixed.summary.replicas_added == len(rows(fixed)) > 0
     assert all(sorted(racks[id] for id in replicas) == list("aabb") for replicas in rows(fixed).values())
+
+
+def test_rebalance_stays_in_the_pod_and_skips_under_replicated_partitions():
+    brokers = [{"id": id, "rack": None, "pod": "canary" if id == 5 else "stable"} for id in range(1, 6)]
+    partitions = [{"partition": at, "replicas": [1, 2], "isr": [1, 2] if at else [1]} for at in range(8)]
+    planned = podstripe.rebalance(brokers, [{"name": "t", "partitions": partitions}])
+    assert {row.broker: row.replicas_after for row in planned.brokers} == dict.fromkeys(range(1, 5), 4)
+    assert "t-0" not in rows(planned) and "UNDER_REPLICATED" in codes(planned)
+
+
+@pytest.mark.parametrize("call", [podstripe.isolate, podstripe.rebalance, podstripe.fix])
+@pytest.mark.parametrize(("size", "total"), [(2**63 - 1, 1), (2**63 - 1, 2**63 - 1), (1, 2**63 - 1), (0, 0)])
+def test_extreme_sizes_do_not_overflow(call, size, total):
+    dirs = json.loads(case(7)["log_dirs"].read_text())
+    for broker in dirs["brokers"][::2]:
+        broker["logDirs"][0] |= {"totalBytes": total, "usableBytes": 0}
+        for log in broker["logDirs"][0]["partitions"]:
+            log["size"] = size
+    assert call(**case(7) | {"log_dirs": dirs}, canary=CANARY).disks[0].bytes_before == 2 * size
+
+
+def test_planners_keep_an_exempt_topic_out_of_the_pod():
+    canary = {"pod": "canary", "interval": 2, "exempt": {"topics": ["a"]}}
+    assert list(rows(podstripe.isolate(**case(7), canary=canary))) == ["b-0"]
+    assert rows(podstripe.drain(**case(7), canary=canary, broker_ids=[1]))["a-1"] == (2,)

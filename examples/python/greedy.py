@@ -38,7 +38,7 @@ class Greedy:
         for key, replicas in self.rows.items():
             factor = cluster.factor(cluster.rows[key])
             while len(replicas) > factor:
-                self.remove(key, max((self.in_rack(key, id), self.level(id), id) for id in replicas[1:])[2])
+                self.remove(key, max((self.in_rack(key, id), self.level(id), id) for id in replicas)[2])
             while len(replicas) < factor:
                 free = set(cluster.eligible(key)) - set(replicas)
                 self.add(key, min((self.in_rack(key, id), self.level(id, cluster.sizes[key]), id) for id in free)[2])

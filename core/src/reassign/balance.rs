@@ -9,6 +9,7 @@ use super::{
     level::{Share, level},
     planner::Planner,
     search::{fill::fill, improve::Search, rebalance::rebalance, setup::Scope},
+    urgency::Urgency,
 };
 use crate::{cluster::BrokerId, error::Error, state::repeated};
 
@@ -17,12 +18,7 @@ impl Planner<'_> {
     pub(super) fn fill(&mut self, brokers: &[BrokerId]) -> Result<(), Error> {
         self.collect_movable()?;
         let is_limited = self.limits.bound_moves();
-        let left = self.search(Scope::Towards(brokers), |board| {
-            let wanted = if is_limited { fill(&mut board.without_limits()) } else { 0 };
-            let made = fill(board);
-            Search::new(board).polish();
-            wanted.saturating_sub(made)
-        });
+        let left = self.search(Scope::Towards(brokers), |board| fill(board, is_limited));
         self.obstacles.remaining += left as u64;
         self.keep_changed();
         Ok(())
@@ -30,6 +26,14 @@ impl Planner<'_> {
 
     pub(super) fn rebalance(&mut self) -> Result<Vec<BalanceStep>, Error> {
         self.collect_movable()?;
+        // Copying would burden the few replicas that are in sync, for a move that can wait.
+        self.changes.retain(|change| {
+            let is_healthy = Urgency::of(change.topic, change.now, Some(self.judge), None).is_healthy();
+            if !is_healthy {
+                self.obstacles.lack_replicas(change);
+            }
+            is_healthy
+        });
         let progress = self.search(Scope::WithinPods, rebalance);
         self.keep_changed();
         Ok(progress)

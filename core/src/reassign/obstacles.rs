@@ -102,6 +102,12 @@ impl Obstacles {
         self.leave(change.topic, change.now, (FindingCode::NoOtherLeader, why.to_owned()));
     }
 
+    /// Records an under-replicated partition that an optional move leaves alone.
+    pub(super) fn lack_replicas(&mut self, change: &Change<'_>) {
+        let why = "not all replicas are in sync, so moving one would add risk. Plan again when they are";
+        self.leave(change.topic, change.now, (FindingCode::UnderReplicated, why.to_owned()));
+    }
+
     fn leave(&mut self, topic: &TopicState, now: &PartitionState, reason: (FindingCode, String)) {
         self.left_alone.entry(reason).or_insert_with(|| LeftAlone::new(topic, now)).count += 1;
     }

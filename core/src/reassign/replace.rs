@@ -9,7 +9,7 @@ use super::{
     goal::{Access, Goal},
     level::{Share, level},
     planner::Planner,
-    search::{improve::Search, setup::Scope},
+    search::{removals::polish, setup::Scope},
 };
 use crate::{
     analysis::Judge,
@@ -32,7 +32,7 @@ impl<'a> Planner<'a> {
             self.obstacles.internal += u64::from(!Needs::new(self.judge, goal, topic, now)?.is_met());
         }
         self.place();
-        self.search(Scope::Replacements, |board| Search::new(board).polish());
+        self.search(Scope::Replacements, polish);
         Ok(())
     }
 

@@ -56,6 +56,7 @@ fn arguments(call: &str, request: &Value) -> Vec<value::Value> {
         | "fix"
         | "changeReplicationFactor"
         | "balanceLeaders"
+        | "rebalance"
         | "batches"
         | "rollback"
         | "elect"

@@ -11,6 +11,7 @@ export const REPORTS = [
   "fix",
   "changeReplicationFactor",
   "balanceLeaders",
+  "rebalance",
   "batches",
   "rollback",
   "elect",

@@ -35,6 +35,8 @@ pub(super) struct Replica {
     /// The broker on which it costs no move, or `NONE` if its cost is the same everywhere.
     pub(super) home: Index,
     pub(super) freedom: Freedom,
+    /// Whether relocating it removes a leader that could stay.
+    pub(super) is_kept_leader: bool,
 }
 
 impl Replica {

@@ -14,12 +14,16 @@ use alloc::{
     vec,
     vec::Vec,
 };
+use core::cmp::Reverse;
 
 use super::{
     board::{Board, Hop, Replica},
     improve::Search,
 };
-use crate::reassign::dense::{Index, Table as _, index};
+use crate::{
+    java::JavaRandom,
+    reassign::dense::{Index, Table as _, index},
+};
 
 /// Returns the candidates per move. Very large clusters get fewer, because each is a cache miss.
 const fn sample(board: &Board) -> usize {
@@ -33,8 +37,35 @@ enum Refusal {
     Taker,
 }
 
-/// Makes the moves, and returns the number of partitions that change.
-pub(crate) fn fill(board: &mut Board) -> usize {
+/// Makes and improves the moves. Returns how many more partitions would change without limits, if there are any.
+pub(crate) fn fill(board: &mut Board, is_limited: bool) -> usize {
+    let wanted = if is_limited { construct(&mut board.without_limits(), 0) } else { (0, 0) };
+    // In a small cluster a few large partitions decide the result, and the search can get stuck, so it starts over.
+    let restarts = if board.has_sizes { (5_000 / board.replicas.len().max(1)).min(5) } else { 0 };
+    let others: Vec<_> = (0..restarts).map(|_| board.clone()).collect();
+    let made = construct(board, 0);
+    Search::new(board).even_bytes();
+    let levels = |board: &Board| {
+        board
+            .nodes
+            .iter()
+            .map(|node| Reverse(node.disk.level(0)))
+            .collect::<BinaryHeap<_>>()
+            .into_sorted_vec()
+    };
+    for (mut other, seed) in others.into_iter().zip(1..) {
+        let has_as_many_moves = construct(&mut other, seed).0 == made.0;
+        Search::new(&mut other).even_bytes();
+        if has_as_many_moves && levels(&other) > levels(board) {
+            *board = other;
+        }
+    }
+    Search::new(board).spread();
+    if made.0 < wanted.0 { wanted.1.saturating_sub(made.1).max(1) } else { 0 }
+}
+
+/// Evens out the counts, and returns the number of moves and of changed partitions.
+fn construct(board: &mut Board, seed: i64) -> (usize, usize) {
     let mut counts = vec![0_u32; board.nodes.len()];
     board.replicas.iter().for_each(|replica| counts.update(replica.broker, |count| *count += 1));
     let mut decks: Vec<Vec<Index>> = board.held.iter().map(|held| held.iter().copied().collect()).collect();
@@ -42,6 +73,7 @@ pub(crate) fn fill(board: &mut Board) -> usize {
     let givers: BinaryHeap<_> = counts.iter().copied().zip(0..).collect();
     let (mut classes, mut refused) = (BTreeMap::new(), BTreeSet::new());
     let mut search = Search::new(board);
+    search.random = JavaRandom::new(seed);
     while let Some((count, taker)) = takers.pop_first().filter(|_| search.board.moves_left > 0) {
         let node = search.board.nodes.at(taker);
         let givers = classes.entry((node.pod, node.rack)).or_insert_with(|| givers.clone());
@@ -71,11 +103,12 @@ pub(crate) fn fill(board: &mut Board) -> usize {
         }
         givers.extend(asked);
     }
-    board
+    let partitions = board
         .partitions
         .iter()
         .filter(|each| each.replicas.of(&board.replicas).iter().any(Replica::is_moved))
-        .count()
+        .count();
+    (board.moved.iter().map(BTreeSet::len).sum(), partitions)
 }
 
 /// Moves the best of a sample of a giver's replicas. Looks at all of them only if none fits.

@@ -44,7 +44,8 @@ enum Aim {
 /// A local search on a board.
 pub(crate) struct Search<'b> {
     pub(super) board: &'b mut Board,
-    random: JavaRandom,
+    pub(super) random: JavaRandom,
+    may_remove_leaders: bool,
     /// The takers of each eligible set, emptiest first.
     emptiest: Vec<Vec<Index>>,
     /// The lowest and highest level of each broker that spreading may cause.
@@ -56,13 +57,19 @@ pub(crate) struct Search<'b> {
 impl<'b> Search<'b> {
     pub(crate) fn new(board: &'b mut Board) -> Self {
         let emptiest = board.takers.clone();
-        Self { board, random: JavaRandom::new(0), emptiest, bands: Vec::new(), history: Vec::new() }
+        Self {
+            board,
+            random: JavaRandom::new(0),
+            may_remove_leaders: false,
+            emptiest,
+            bands: Vec::new(),
+            history: Vec::new(),
+        }
     }
 
-    /// Improves all objectives without changing the number of moves.
-    pub(crate) fn polish(&mut self) {
-        self.even_bytes();
-        self.spread();
+    /// Creates a search that may remove leaders to even out bytes.
+    pub(super) fn removing_leaders(board: &'b mut Board) -> Self {
+        Self { may_remove_leaders: true, ..Self::new(board) }
     }
 
     pub(super) fn even_bytes(&mut self) {
@@ -243,9 +250,11 @@ impl<'b> Search<'b> {
 
     /// Applies a step if it serves the aim.
     fn take(&mut self, step: &[Hop], aim: Aim) -> Option<()> {
+        let removes_leader = step.iter().any(|hop| self.board.replicas.at(hop.replica).is_kept_leader);
+        (self.may_remove_leaders || !removes_leader).then_some(())?;
         let effect = self.board.effect(step).filter(|effect| effect.excess <= 0)?;
         let is_better = match aim {
-            Aim::Bytes => effect.moves == 0 && evens_bytes(&effect),
+            Aim::Bytes => effect.moves == 0 && evens_bytes(&effect, if removes_leader { 100 } else { 1000 }),
             Aim::Spread => {
                 effect.moves == 0 && self.is_in_band(&effect) && self.board.cost(step) < Cost::default()
             }
@@ -292,11 +301,11 @@ impl<'b> Search<'b> {
     }
 }
 
-/// Returns whether a step moves data towards brokers that are at least 0.1% emptier, without raising the highest level.
-fn evens_bytes(effect: &Effect) -> bool {
+/// Returns whether a step moves data towards brokers that are emptier by one in `parts`, without raising the highest level.
+fn evens_bytes(effect: &Effect, parts: i128) -> bool {
     let shifted: i128 = effect.bytes.iter().map(|(_, bytes)| bytes.max(0)).sum();
     effect.peak.1 <= effect.peak.0
-        && (effect.excess < 0 || -effect.unevenness > shifted * (effect.peak.0 / 500))
+        && (effect.excess < 0 || -effect.unevenness > shifted * (2 * effect.peak.0 / parts))
 }
 
 /// Returns the first replica of a broker from an index on, or else its last one.

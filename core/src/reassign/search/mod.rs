@@ -9,4 +9,5 @@ mod cost;
 pub(super) mod fill;
 pub(super) mod improve;
 pub(super) mod rebalance;
+pub(super) mod removals;
 pub(super) mod setup;

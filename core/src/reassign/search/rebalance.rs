@@ -31,11 +31,9 @@ const STEPS: usize = 10;
 /// Makes the moves, and returns the balance after each tenth of them.
 pub(crate) fn rebalance(board: &mut Board) -> Vec<BalanceStep> {
     let mut search = Search::new(board);
-    let mut order = Vec::new();
     while shed(&mut search) {}
     search.even_bytes();
-    order.extend(search.board.moved.iter().flatten());
-    order.sort_unstable();
+    let mut order = fullest_first(search.board);
     search.history.clear();
     search.spread();
     search.spread_topics();
@@ -124,6 +122,25 @@ fn best_hop(search: &mut Search<'_>, giver: Index, takers: &[Index]) -> Option<H
     let good = hops.into_iter().filter(|(gain, _)| *gain <= best - best / 16);
     good.min_by_key(|(gain, hop)| (search.board.cost(&[*hop]), *gain, Reverse(hop.replica)))
         .map(|(_, hop)| hop)
+}
+
+/// Returns the moved replicas in the order that relieves the fullest brokers first.
+fn fullest_first(board: &Board) -> Vec<Index> {
+    let means: BTreeMap<_, _> =
+        pods(board).iter().map(|(pod, brokers)| (*pod, mean_level(board, brokers))).collect();
+    let (mut nodes, mut ranked) = (board.nodes.clone(), Vec::new());
+    // Undoing the moves from the smallest up gives each giver's level before each of them.
+    for at in board.moved.iter().flatten().collect::<BTreeSet<_>>().into_iter().rev() {
+        nodes.update(board.replicas.at(*at).home, |node| {
+            node.disk.used += i128::from(board.partition_of(*at).size);
+            ranked.push((
+                Reverse(node.disk.level(0) * i128::from(EVEN) / means.get(&node.pod).unwrap_or(&1)),
+                *at,
+            ));
+        });
+    }
+    ranked.sort_unstable();
+    ranked.into_iter().map(|(_, at)| at).collect()
 }
 
 /// Replays the moves in this order, and measures the balance along the way.

@@ -157,22 +157,22 @@ impl Setup<'_> {
                     (NONE, Freedom::Copy)
                 }
                 Scope::Replacements => {
-                    let others = removed.iter().filter(|other| self.may_stay_instead(change, id, **other));
-                    let is_fixed = others.clone().next().is_none();
-                    (
-                        NONE,
-                        if is_fixed {
-                            Freedom::Fixed
-                        } else {
-                            Freedom::Among(self.list(board, others.chain([&id])))
-                        },
-                    )
+                    let others = current.iter().filter(|other| self.may_stay_instead(change, id, **other));
+                    let is_fixed = !removed.iter().any(|other| self.may_stay_instead(change, id, *other));
+                    (NONE, if is_fixed { Freedom::Fixed } else { Freedom::Among(self.list(board, others)) })
                 }
                 Scope::Towards(ids) if ids.binary_search(&id).is_ok() => (broker, Freedom::Fixed),
                 Scope::WithinPods if !self.judge.is_up(id) => (broker, Freedom::Fixed),
                 Scope::Towards(_) | Scope::WithinPods => (broker, Freedom::Copy),
             };
-            board.replicas.push(Replica { partition: index(board.partitions.len()), broker, home, freedom });
+            let is_kept_leader = change.may_choose && freedom != Freedom::Fixed && change.is_led_by(id);
+            board.replicas.push(Replica {
+                partition: index(board.partitions.len()),
+                broker,
+                home,
+                freedom,
+                is_kept_leader,
+            });
         }
         let (size, replicas) = (self.fullness.weight(change.size), Span(first, index(board.replicas.len())));
         let current = self.list(board, current.iter());
@@ -181,7 +181,7 @@ impl Setup<'_> {
 
     /// Returns whether a replica that the plan removes could stay in place of one that it keeps.
     fn may_stay_instead(&self, change: &Change<'_>, kept: BrokerId, removed: BrokerId) -> bool {
-        !change.is_led_by(kept)
+        (self.fullness.has_sizes() || !change.is_led_by(kept))
             && !self.judge.is_refused(removed)
             && change.standing(self.judge, kept) == change.standing(self.judge, removed)
     }
@@ -201,6 +201,10 @@ impl Setup<'_> {
         for (slot, replica) in change.slots.iter_mut().zip(replicas) {
             let is_new = replica.freedom == Freedom::Copy && replica.is_moved();
             *slot = if is_new { Slot::New(Some(id(replica))) } else { Slot::Kept(id(replica)) };
+        }
+        // The preferred leader may have left its slot and come back in another.
+        if change.may_choose {
+            change.promote(change.now.target().at(0));
         }
     }
 }
