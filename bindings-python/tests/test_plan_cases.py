@@ -216,3 +216,19 @@ def test_planners_keep_an_exempt_topic_out_of_the_pod():
     canary = {"pod": "canary", "interval": 2, "exempt": {"topics": ["a"]}}
     assert list(rows(podstripe.isolate(**case(7), canary=canary))) == ["b-0"]
     assert rows(podstripe.drain(**case(7), canary=canary, broker_ids=[1]))["a-1"] == (2,)
+
+
+def test_nearly_full_disks_can_be_balanced_but_an_explicit_limit_holds():
+    current = [{"name": "t", "partitions": [{"partition": at, "replicas": [1]} for at in range(6)]}]
+    logs = {1: [{"partition": f"t-{at}", "size": GB} for at in range(6)], 2: []}
+    dirs = [
+        {
+            "broker": id,
+            "logDirs": [{"logDir": "/d", "totalBytes": 100 * GB, "usableBytes": (8 - len(own)) * GB, "logs": own}],
+        }
+        for id, own in logs.items()
+    ]
+    request = {"brokers": case(2)["brokers"], "current": current, "log_dirs": dirs}
+    planned = podstripe.rebalance(**request)
+    assert int(planned.disks[0].percent_after) <= 96 and codes(planned) == {"DISK_NEARLY_FULL"}
+    assert codes(podstripe.fill(**request, broker_ids=[2], max_disk_percent=90)) == {"LIMIT_TOO_LOW"}

@@ -96,7 +96,7 @@ fn measure(job: &str, partitions: i32) -> Result<(), Box<dyn Error>> {
     let request = request(job, partitions)?;
     let (input, mut start) = (megabytes("VmRSS:"), Instant::now());
     let report = |start: Instant, changed: usize| {
-        println!("{:.2} {changed} {input} {}", start.elapsed().as_secs_f64(), megabytes("VmHWM:"))
+        println!("{:.2} {changed} {input} {}", start.elapsed().as_secs_f64(), megabytes("VmHWM:"));
     };
     if job == "rebalance" {
         report(start, api::rebalance(&request.into())?.plan.entries.len());

@@ -66,11 +66,11 @@ impl<'j> Fullness<'j> {
             }
         }
         let known: Vec<i128> = usage.iter().flatten().filter_map(|(_, capacity)| *capacity).collect();
+        let percent = ledger.optional_percent();
         let typical = known.iter().sum::<i128>().checked_div(known.len() as i128).unwrap_or(1);
         for (disk, usage) in all.disks.iter_mut().zip(usage) {
             let (used, capacity) = usage.unwrap_or((disk.used, None));
-            let ceiling =
-                capacity.map_or(i128::MAX, |total| total * i128::from(ledger.preferred_percent()) / 100);
+            let ceiling = capacity.map_or(i128::MAX, |total| total * percent / 100);
             *disk = Disk { used, share: capacity.unwrap_or(typical), ceiling };
         }
         let (used, capacity) =

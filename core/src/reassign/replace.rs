@@ -9,7 +9,6 @@ use super::{
     goal::{Access, Goal},
     level::{Share, level},
     planner::Planner,
-    search::{removals::polish, setup::Scope},
 };
 use crate::{
     analysis::Judge,
@@ -32,7 +31,6 @@ impl<'a> Planner<'a> {
             self.obstacles.internal += u64::from(!Needs::new(self.judge, goal, topic, now)?.is_met());
         }
         self.place();
-        self.search(Scope::Replacements, polish);
         Ok(())
     }
 

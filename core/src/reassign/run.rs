@@ -12,6 +12,7 @@ use super::{
     obstacles::Obstacles,
     planner::Planner,
     pools::Pools,
+    search::{removals::polish, setup::Scope},
 };
 use crate::{
     analysis::{
@@ -58,6 +59,8 @@ pub(crate) struct Extras {
     pub(crate) demote: Vec<BrokerId>,
     /// Whether to rebalance instead of pursuing the goal.
     pub(crate) rebalances: bool,
+    /// Whether only the counts are wanted. The local search and the validation, which take most of the time, are skipped.
+    pub(crate) counts_only: bool,
 }
 
 pub(crate) fn plan(asked: &PlanFor<'_>, extras: &Extras) -> Result<Reassigned, Error> {
@@ -91,10 +94,18 @@ pub(crate) fn plan(asked: &PlanFor<'_>, extras: &Extras) -> Result<Reassigned, E
         _ if extras.rebalances => progress = planner.rebalance()?,
         Goal::Fill(brokers) => planner.fill(brokers)?,
         Goal::BalanceLeaders => planner.balance_leaders(excluded)?,
-        _ => planner.replace(goal)?,
+        _ => {
+            planner.replace(goal)?;
+            if !extras.counts_only {
+                planner.search(Scope::Replacements, polish);
+            }
+        }
     }
     let mut result = unchecked(planner);
     let Diff { summary, brokers, .. } = compare(current, &result.plan);
+    if extras.counts_only {
+        return Ok(Reassigned { summary, brokers, ..result });
+    }
     let rows = result.plan.rows();
     let mut review = Review::new(&rows, Some(judge), Some(current), options)?;
     review.check_disks(&rows, current, &sizes, ledger);
@@ -137,7 +148,7 @@ fn unchecked(planner: Planner<'_>) -> Reassigned {
         findings.push(Finding::new(FindingCode::LimitReached, Severity::Info, message));
     } else if remaining > 0 && findings.iter().all(|finding| finding.code != FindingCode::LimitTooLow) {
         let message = format!(
-            "no move fits the limits, so no further run will change the {left} left. Raise the limits"
+            "no move fits the limits or the disks, with {left} left. Raise the limits, or add disk space"
         );
         findings.push(Finding::new(FindingCode::LimitTooLow, Severity::Warning, message));
     }

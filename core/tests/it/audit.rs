@@ -765,8 +765,18 @@ proptest! {
         let narrow: Vec<i64> = (0..)
             .zip(&rows)
             .filter(|(id, replicas)| {
-                let (has, could) = racks(&brokers, &isolation::eligible(&brokers, &rules, *id), replicas);
-                any_rack && has < could
+                let eligible = isolation::eligible(&brokers, &rules, *id);
+                let (has, could) = racks(&brokers, &eligible, replicas);
+                let per_rack = |is_counted: &dyn Fn(BrokerId) -> bool| {
+                    let mut counts = std::collections::BTreeMap::new();
+                    for broker in brokers.iter().filter(|broker| is_counted(broker.id)) {
+                        *counts.entry(broker.rack.name()).or_insert(0_usize) += 1;
+                    }
+                    counts.into_values()
+                };
+                let most = per_rack(&|id| replicas.contains(&id)).max().unwrap();
+                let room_below: usize = per_rack(&|id| eligible.contains(&id)).map(|size| size.min(most - 1)).sum();
+                any_rack && (has < could || room_below >= replicas.len())
             })
             .map(|(id, _)| id.into())
             .collect();

@@ -212,6 +212,8 @@ fn beyond(answer: &mut Value) -> Vec<Value> {
         "verdict",
         "counts",
         "findings",
+        "causes",
+        "disks",
         "unfinished",
         "directories",
         "directoryMoves",

@@ -141,7 +141,8 @@ fn a_rule_that_counts_nowhere_is_said_by_every_report() {
         let said =
             ["findings", "warnings", "notes"].iter().filter_map(|list| found[list].as_array()).flatten();
         let said: Vec<_> = said.filter(|said| said["code"] == "RULE_IGNORED").collect();
-        assert_eq!(said.len(), 1, "{call}");
+        // `generate` has its own warning, and the finding of `validate`.
+        assert_eq!(said.len(), 1 + usize::from(call == "generate"), "{call}");
         let message = said[0]["message"].as_str().expect("text");
         assert!(message.ends_with("did you mean \"canary\"?"), "{call}: {message}");
     }
@@ -158,7 +159,7 @@ fn what_was_not_checked_is_said() {
         list.map(|one| one["what"].as_str().expect("text").to_owned()).collect::<Vec<_>>()
     };
     let nothing = not_checked("a plan with nothing to hold it against");
-    assert_eq!(nothing[1..], ["brokers", "racks", "isolation"]);
+    assert_eq!(nothing[1..], ["brokers", "racks", "isolation", "disk space"]);
     assert!(not_checked("brokers whose racks are unknown").contains(&"racks".to_owned()));
     assert_eq!(codes(&answer("a plan that leaves a pod, and no rule"), "warning"), ["LEAVES_POD"]);
     assert_eq!(codes(&answer("a pod in one rack, audit"), "warning"), ["POD_RACKS_NARROW"]);

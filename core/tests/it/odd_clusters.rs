@@ -62,7 +62,12 @@ fn it_is_said_when_partitions_outgrow_their_rule() {
     let broken = call("changeReplicationFactor", &request(&topic(&[on(&[1, 2, 3]), on(&[1, 2])])));
     assert_eq!((planned(&broken).len(), &broken["verdict"]), (2, &json!("findings")));
     assert_eq!(
-        broken["findings"][0]["message"],
+        broken["findings"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|found| found["code"] == "TOO_FEW_BROKERS")
+            .unwrap()["message"],
         "1 partition can never satisfy the rule: the cluster outside isolated pods has 3 brokers, RF 4"
     );
 }

@@ -110,6 +110,18 @@ impl Ledger {
         self.max_percent.unwrap_or(COMFORTABLE_PERCENT)
     }
 
+    /// Returns the disk use that optional moves stay below, in percent. By default it rises to that of the fullest disk,
+    /// so that a cluster whose disks are all nearly full can still be balanced.
+    pub(crate) fn optional_percent(&self) -> i128 {
+        let percents = self
+            .accounts
+            .keys()
+            .filter_map(|id| self.usage(*id))
+            .filter_map(|(used, total)| Some(used * 100 / total? + 1));
+        self.max_percent
+            .map_or_else(|| percents.max().unwrap_or(0).clamp(COMFORTABLE_PERCENT.into(), 100), i128::from)
+    }
+
     /// Returns the disk use above which a plan has an error, in percent.
     pub(crate) fn allowed_percent(&self) -> u32 {
         self.max_percent.unwrap_or(100)
@@ -209,7 +221,9 @@ impl Ledger {
                 }
             } else {
                 let highest = if is_ordered { peak } else { account.now };
-                over(highest, self.preferred_percent())?;
+                // A disk that the plan hardly changes is not its problem.
+                over(highest, self.preferred_percent())
+                    .filter(|_| highest - account.before > volumes.total / 1000)?;
                 let text = format!(
                     "would reach {}% of its disk, which leaves little room for new records",
                     percent_of(highest, volumes)

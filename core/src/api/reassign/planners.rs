@@ -257,6 +257,7 @@ pub(super) fn plan(request: &ReassignRequest, rebalances: bool) -> Result<Reassi
         min_isr: request.min_insync_replicas,
         demote: request.demote.clone(),
         rebalances,
+        counts_only: false,
     };
     extras.demote.sort_unstable();
     if cluster.cluster.brokers().is_empty() {

@@ -32,7 +32,7 @@ use crate::{
         },
         ruled_cluster::RuledCluster,
     },
-    reassign::{Goal, Limits, PlanFor, Reassigned, broker_changes, reassign},
+    reassign::{self, Extras, Goal, Limits, PlanFor, Reassigned, broker_changes},
     spelling::Name,
     state::{ClusterState, Plan, PlanEntry, is_internal},
     value::{Decimal, quoted},
@@ -196,14 +196,10 @@ fn fewest_moves(request: &CompareRequest, choice: &Choice, judge: &Judge<'_>) ->
     let limits = Limits { internal_topics: request.internal_topics, ..Limits::default() };
     let plan = |current: &ClusterState, goal: &Goal| {
         let kafka_version = request.kafka_version;
-        reachable(reassign(&PlanFor {
-            current,
-            judge,
-            goal,
-            limits: &limits,
-            log_dirs: None,
-            kafka_version,
-        })?)
+        reachable(reassign::plan(
+            &PlanFor { current, judge, goal, limits: &limits, log_dirs: None, kafka_version },
+            &Extras { counts_only: true, ..Extras::default() },
+        )?)
     };
     let Some(factor) = choice.replication_factor.and_then(|factor| usize::try_from(factor).ok()) else {
         let Reassigned { plan, brokers, findings, .. } = plan(&request.current, &Goal::Isolate)?;

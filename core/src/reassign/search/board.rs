@@ -96,10 +96,13 @@ pub(crate) struct Board {
 }
 
 impl Board {
-    /// Returns a copy without the limits on moves and bytes.
+    /// Returns a copy without the limits on moves, bytes and disks.
     pub(crate) fn without_limits(&self) -> Self {
         let mut board = Self { moves_left: u32::MAX.into(), bytes_left: i128::MAX / 2, ..self.clone() };
-        board.nodes.iter_mut().for_each(|node| node.quota = u32::MAX.into());
+        board
+            .nodes
+            .iter_mut()
+            .for_each(|node| (node.quota, node.disk.ceiling) = (u32::MAX.into(), i128::MAX));
         board
     }
 

@@ -37,13 +37,15 @@ enum Refusal {
     Taker,
 }
 
-/// Makes and improves the moves. Returns how many more partitions would change without limits, if there are any.
+/// Makes and improves the moves. Returns how many more partitions would change without any limit.
 pub(crate) fn fill(board: &mut Board, is_limited: bool) -> usize {
-    let wanted = if is_limited { construct(&mut board.without_limits(), 0) } else { (0, 0) };
     // In a small cluster a few large partitions decide the result, and the search can get stuck, so it starts over.
     let restarts = if board.has_sizes { (5_000 / board.replicas.len().max(1)).min(5) } else { 0 };
     let others: Vec<_> = (0..restarts).map(|_| board.clone()).collect();
     let made = construct(board, 0);
+    let is_full = |taker: &Index| board.nodes.at(*taker).disk.excess(board.partitions.at(0).size.into()) > 0;
+    let may_be_short = is_limited || board.takers.iter().flatten().any(is_full);
+    let wanted = if may_be_short { construct(&mut board.without_limits(), 0) } else { made };
     Search::new(board).even_bytes();
     let levels = |board: &Board| {
         board
@@ -68,7 +70,11 @@ pub(crate) fn fill(board: &mut Board, is_limited: bool) -> usize {
 fn construct(board: &mut Board, seed: i64) -> (usize, usize) {
     let mut counts = vec![0_u32; board.nodes.len()];
     board.replicas.iter().for_each(|replica| counts.update(replica.broker, |count| *count += 1));
-    let mut decks: Vec<Vec<Index>> = board.held.iter().map(|held| held.iter().copied().collect()).collect();
+    let mut decks: Vec<Vec<Index>> = board
+        .held
+        .iter()
+        .map(|held| held.iter().copied().filter(|at| !board.replicas.at(*at).is_moved()).collect())
+        .collect();
     let mut takers: BTreeSet<_> = board.takers.iter().flatten().map(|at| (counts.at(*at), *at)).collect();
     let givers: BinaryHeap<_> = counts.iter().copied().zip(0..).collect();
     let (mut classes, mut refused) = (BTreeMap::new(), BTreeSet::new());

@@ -117,9 +117,9 @@ fn the_keys_are_printed_in_the_documented_order() {
 
 #[test]
 fn unknown_fields_are_passed_over_with_a_note() {
-    let text = with_replicas(&replica("t-0", false)).replace("\"error\"", "\"totalBytes\":5,\"error\"");
+    let text = with_replicas(&replica("t-0", false)).replace("\"error\"", "\"inodes\":5,\"error\"");
     let (_, notes) = read(&text).unwrap();
-    assert_eq!(notes[0].message, "ignored fields: totalBytes");
+    assert_eq!(notes[0].message, "ignored fields: inodes");
 }
 
 #[test]
