@@ -41,7 +41,8 @@ def test_a_reassignment_in_flight_is_seen_and_its_cancellation_predicted(shell: 
     assert audit["health"]["moving"] == 2
 
     # Kafka changes nothing if it is given the same plan once more, and never completes the plan back.
-    again = shell.json(f"podstripe impact plan.json {INPUTS}")
+    again = shell.json(f"podstripe impact plan.json {INPUTS}", status=1)
+    assert again["findings"][0]["code"] == "PLAN_CHANGES_NOTHING"
     assert (again["moves"]["replicaAdds"], again["moves"]["replicaContinues"]) == (0, 4)
     shell.start_slowly()
     shell.describe()

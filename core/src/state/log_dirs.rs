@@ -3,7 +3,7 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{ClusterState, TopicState};
+use super::{ClusterState, Plan, TopicState};
 use crate::{cluster::BrokerId, value::as_decimal};
 
 /// The log directories reported by brokers, and the replicas in them.
@@ -73,6 +73,17 @@ pub struct ReplicaSize {
 }
 
 impl LogDirs {
+    /// Returns the state with each replica's directory if a plan names directories, and otherwise `None`.
+    pub(crate) fn shown_for(&self, plan: &Plan, state: &ClusterState) -> Option<ClusterState> {
+        let names_dirs =
+            plan.entries.iter().filter_map(|entry| entry.log_dirs.as_ref()).flatten().any(|dir| dir != "any");
+        (names_dirs && !self.sizes.is_empty()).then(|| {
+            let mut state = state.clone();
+            self.show_in(&mut state);
+            state
+        })
+    }
+
     /// Records the log directory of each replica in `state`, where known.
     pub fn show_in(&self, state: &mut ClusterState) {
         let mut sizes: Vec<&ReplicaSize> = self.sizes.iter().filter(|size| !size.is_future).collect();

@@ -279,7 +279,8 @@ fn add_review(request: &ImpactRequest, judge: &Judge<'_>, found: &mut Impact) ->
     let ImpactRequest { current, log_dirs, disks, .. } = request;
     let options = PlanOptions { min_isr: request.min_insync_replicas, kafka_version: request.kafka_version };
     let (rows, sizes) = (request.plan.rows(), Sizes::new(Some(log_dirs)));
-    let mut review = Review::new(&rows, Some(judge), Some(current), options)?;
+    let shown = log_dirs.shown_for(&request.plan, current);
+    let mut review = Review::new(&rows, Some(judge), shown.as_ref().or(Some(current)), options)?;
     review.check_disks(&rows, current, &sizes, Ledger::new(current, Some(log_dirs), &sizes, disks));
     found.causes = review.causes(Some(judge));
     let known: BTreeSet<_> =

@@ -171,7 +171,7 @@ pub struct Validation {
 /// # Errors
 /// Returns `INVALID_REQUEST` for a plan without partitions; `CONFLICTING_POD_RULES`.
 pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
-    validate_with(request, |review, _| {
+    validate_with(request, request.log_dirs.as_ref(), |review, _| {
         if let Some((current, dirs)) = request.current.as_ref().zip(request.log_dirs.as_ref()) {
             let sizes = Sizes::new(Some(dirs));
             review.check_disks(
@@ -190,6 +190,7 @@ pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
 /// Like [`validate`], with the caller's check of the disks.
 pub(crate) fn validate_with(
     request: &ValidateRequest,
+    log_dirs: Option<&LogDirs>,
     check_disks: impl FnOnce(&mut Review, Option<&Judge<'_>>) -> Result<(), Error>,
 ) -> Result<Validation, Error> {
     let ValidateRequest { plan, cluster, current, notes, .. } = request;
@@ -198,8 +199,9 @@ pub(crate) fn validate_with(
     if rows.is_empty() {
         return Err(nothing("plan", "partition"));
     }
+    let shown = log_dirs.zip(current.as_ref()).and_then(|(dirs, current)| dirs.shown_for(plan, current));
     let check = |judge: Option<&Judge<'_>>| {
-        let mut review = Review::new(&rows, judge, current.as_ref(), options)?;
+        let mut review = Review::new(&rows, judge, shown.as_ref().or(current.as_ref()), options)?;
         check_disks(&mut review, judge)?;
         Ok((review.causes(judge), review))
     };

@@ -118,11 +118,12 @@ pub fn batches(request: &BatchesRequest) -> Result<Batches, Error> {
     let BatchesRequest { checked, log_dirs, limits } = request;
     let none = ClusterState::default();
     let (mut batches, mut more) = (Vec::new(), Vec::new());
-    let found = validate_with(checked, |review, judge| {
+    let log_dirs = log_dirs.as_ref().or(checked.log_dirs.as_ref());
+    let found = validate_with(checked, log_dirs, |review, judge| {
         let splitter = Splitter {
             current: checked.current.as_ref().unwrap_or(&none),
             plan: &checked.plan,
-            log_dirs: log_dirs.as_ref().or(checked.log_dirs.as_ref()),
+            log_dirs,
             disks: &checked.disks,
             limits: *limits,
             judge,
