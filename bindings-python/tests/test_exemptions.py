@@ -7,8 +7,10 @@ from pathlib import Path
 
 import pytest
 from test_cli import KIP, podstripe
+from test_kafka_plugins import Group
 
 import podstripe as ps
+from podstripe.kafka import CanaryAssignor
 
 BROKERS = [ps.Broker(id, None, "stable" if id <= 4 else "canary") for id in range(1, 8)]
 EXEMPT = ps.Exemptions(["ledger"], ["connect-a", "connect-"], internal=True)
@@ -88,3 +90,16 @@ def test_options_settings_and_variables(tmp_path: Path) -> None:
     assert "--exempt-topic needs a rule" in podstripe(*job, *options).err
     config.write_text("exempt-topic = [1]")
     assert "exempt-topic: expected a list" in podstripe(*job, PODSTRIPE_CONFIG=str(config)).err
+
+
+def test_isolate_and_rollout() -> None:
+    unexempt = ps.place(BROKERS, TOPICS, canary=ps.Canary("canary", 10), seed=1)
+    planned = ps.isolate(BROKERS, unexempt, canary=CANARY, internal_topics=True)
+    assert len(planned.plan.partitions) == 6 and not in_pod(planned.to_reassignment_json())
+    assert {step.confined for step in ps.rollout(BROKERS, CURRENT, canary=CANARY).steps} == {0, 2}
+
+
+def test_the_assignor_gives_a_canary_nothing_of_an_exempt_topic() -> None:
+    rule = {"interval": 4, "exempt": {"topics": ["orders"]}}
+    group = Group(8, a=CanaryAssignor(rule), c=CanaryAssignor(rule, is_canary=True))
+    assert group.rebalance("a", "c") == {"a": list(range(8)), "c": []}

@@ -34,7 +34,7 @@ class Group:
         given = self.members[ids[-1]].assign(cluster, joined)
         for id in ids:
             self.members[id].on_assignment(given[id], self.generation)
-        return {id: list(dict(given[id].assigned_partitions)["orders"]) for id in ids}
+        return {id: list(dict(given[id].assigned_partitions).get("orders", ())) for id in ids}
 
 
 def test_a_member_that_missed_a_rebalance_comes_back() -> None:

@@ -74,6 +74,15 @@ export const partitioner = (api) =>
       };
       same([[10], [0], [10, false], [10, true]].map(warnings), [1, 0, 0, 0]);
     },
+    "a plug-in uses all partitions of an exempt topic": () => {
+      const partitionMetadata = Array.from({ length: 20 }, () => ({ leader: 1 }));
+      const canary = { interval: 10, exempt: { prefixes: ["led"] } };
+      const pick = api.createPartitioner({ canary, traffic: "canary", preserveKeys: false })();
+      const used = (topic) =>
+        new Set(Array.from({ length: 500 }, (_, at) => pick({ topic, partitionMetadata, message: { key: `${at}` } })))
+          .size;
+      same(["ledger", "orders"].map(used), [20, 2]);
+    },
     "plug-ins of clients pick the same, and are refused before the first record": () => {
       const producer = { canary: { interval: 10 }, traffic: "canary" };
       const partitions = Array.from({ length: 20 }, (_, partitionId) => ({ partitionId, leader: partitionId - 9 }));

@@ -246,10 +246,6 @@ impl<'a> Judge<'a> {
         (has < could).then_some((has, could))
     }
 
-    pub(crate) fn set_for(&self, _topic: &str, partition: i32) -> Result<usize, Error> {
-        self.set_of(partition)
-    }
-
     /// Returns the most replicas that one rack needs to hold, or `None` if every replica can have its own rack.
     pub(crate) fn rack_limit(&self, set: usize, replicas: usize) -> Option<usize> {
         let sizes = &self.sets.get(set).filter(|set| self.racks_known && set.racks < replicas)?.rack_sizes;

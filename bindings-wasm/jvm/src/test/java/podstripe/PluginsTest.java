@@ -2,6 +2,7 @@ package podstripe;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashMap;
@@ -17,8 +18,11 @@ import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor.Subscription;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.Test;
 import podstripe.kafka.CanaryAssignor;
+import podstripe.kafka.CanaryGroupAssignor;
 import podstripe.kafka.CanaryPartitioner;
 
 class PluginsTest {
@@ -49,6 +53,19 @@ class PluginsTest {
         }
       }
     }
+  }
+
+  @Test
+  void anExemptTopicHasNoCanaryPartitions() {
+    for (String setting : List.of("canary.exempt.topics", "canary.exempt.prefixes")) {
+      Map<String, ?> settings = Map.of("canary.interval", 10, "canary.traffic", "canary", setting, "t");
+      var partitioner = new CanaryPartitioner();
+      partitioner.configure(settings);
+      var used = IntStream.range(0, 500).map(at -> partitioner.partition("t", at, ("key " + at).getBytes(UTF_8), null, null, cluster(20)));
+      assertEquals(20, used.distinct().count());
+      assertThrows(ConfigException.class, () -> new CanaryGroupAssignor().configure(settings));
+    }
+    new CanaryGroupAssignor().configure(Map.of("canary.interval", 10, "canary.exempt.topics", new Uuid(7, 11).toString()));
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.coordinator.group.api.assignor.ConsumerGroupPartitionAssignor;
 import org.apache.kafka.coordinator.group.api.assignor.GroupAssignment;
 import org.apache.kafka.coordinator.group.api.assignor.GroupSpec;
@@ -35,7 +36,12 @@ public final class CanaryGroupAssignor implements ConsumerGroupPartitionAssignor
 
   @Override
   public void configure(Map<String, ?> configs) {
-    settings = CanarySettings.of(configs);
+    var read = CanarySettings.of(configs);
+    boolean areIds = read.exempt().topics().stream().allMatch(id -> id.matches("[A-Za-z0-9_-]{21}[AQgw]"));
+    if (!areIds || !read.exempt().prefixes().isEmpty() || read.exempt().internal()) {
+      throw new ConfigException("Kafka gives a broker-side assignor no topic names. List topic ids in canary.exempt.topics instead.");
+    }
+    settings = read;
   }
 
   @Override
