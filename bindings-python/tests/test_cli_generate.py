@@ -63,13 +63,15 @@ def test_json_is_the_library_s() -> None:
 @pytest.mark.parametrize("machine", [(), ("--text",), ("--reassignment-json",)])
 def test_a_drawn_seed_is_told(machine: tuple[str, ...]) -> None:
     first = podstripe(*JOB, *machine)
-    seed = first.err.removeprefix("podstripe: seed ").strip()
+    seed = first.err.splitlines()[0].removeprefix("podstripe: seed ")
     assert podstripe(*JOB, *machine, "--seed", seed).out == first.out
 
 
 def test_warnings_go_to_standard_error() -> None:
     ended = podstripe(*SEEDED, "--replication-factor", 2)
-    assert ended.err.startswith("podstripe: warning REPLICATION_FACTOR_CHANGE: orders, pay-ments.v1: ")
+    of_validate, own = ended.err.splitlines()
+    assert of_validate.startswith("podstripe: warning MIN_ISR_NEEDS_ALL_REPLICAS: ")
+    assert own.startswith("podstripe: warning REPLICATION_FACTOR_CHANGE: orders, pay-ments.v1: ")
 
 
 @pytest.mark.parametrize("topics", ["orders", "pay-ments.v1"])

@@ -50,6 +50,7 @@ groups    1 of 3 bumped, up to 3 times in total
 exposure  brokers 3,4,5: hosting 9 of 10 partitions -> 8 of 10
 canary    isolation violations: 9 -> 7
 strays    none
+not checked: disk capacity (needs a snapshot or live cluster of Kafka 3.3 or later)
 
 disks and time: bytes received before any are freed, bytes freed, minimum times
   broker  pod     receives   freed   send time  receive time
@@ -160,8 +161,8 @@ class TestOnATerminal:
             file.write_text(json.dumps({"version": 1, "partitions": rows}))
         rule = ("--pods", COSTS / "pods.json", "--canary-name", "canary", "--canary-interval", 1)
         job = ("impact", plan, "--brokers", BROKERS, "--current", current, *rule)
-        assert "265 of 300 partitions hidden; use --all to show them" in plain(on_terminal(*job))
-        assert "hidden" not in plain(on_terminal(*job, "--all"))
+        assert "265 of 300 partitions hidden; use --all to show them" in plain(on_terminal(*job, code=1))
+        assert "hidden" not in plain(on_terminal(*job, "--all", code=1))
 
 
 def test_help_names_the_row_of_logs() -> None:
@@ -209,7 +210,7 @@ def test_a_broker_without_room_is_named(plan: Path, tmp_path: Path) -> None:
     usable = tmp_path / "usable.json"
     usable.write_text('{"0": 1000, "3": 30000}')
     ended = podstripe("impact", plan, *EVERYTHING, "--usable-bytes", usable)
-    assert ended.code == 0
+    assert ended.code == 1 and "DISK_FULL" in ended.out
     assert "disks     broker 0 would receive more bytes than it has free\n" in ended.out
     assert "  broker  pod     receives  free space   freed   send time  receive time\n" in ended.out
     assert "       0  stable    309673        1000  313219                5 min 10 s\n" in ended.out
@@ -275,6 +276,9 @@ def test_what_is_left_of_a_reassignment_in_flight(tmp_path: Path) -> None:
     )
     job = ("--current", "-", "--brokers", KAFKA / "list-endpoints.txt")
     again = podstripe("impact", written(tmp_path / "again.json", t_0=[3, 4, 5]), *job, stdin=current)
-    assert again.out.startswith("copied   the rest of 3 replicas in flight; sizes unknown")
+    assert (
+        "\ncopied   the rest of 3 replicas in flight; sizes unknown" in again.out
+        and "PLAN_CHANGES_NOTHING" in again.out
+    )
     back = podstripe("impact", written(tmp_path / "back.json", t_0=[0, 1, 2]), *job, stdin=current)
     assert back.code == 1 and "CANCEL_FIRST" in back.out and "replicas removed" not in back.out

@@ -34,7 +34,7 @@ REPORTS: dict[str, tuple[tuple[object, ...], int]] = {
     "diff": (("diff", KAFKA / "describe.txt", KAFKA / "generate.txt", "--half", "proposed"), 1),
     "validate": (("validate", KAFKA / "generate.txt", "--half", "proposed", *RULED, *CURRENT), 1),
     "isolate": (("isolate", *RULED, *CURRENT, "--log-dirs", KAFKA / "log-dirs.txt", "--throttle", "1MB"), 0),
-    "drain": (("drain", *RULED, *CURRENT, "--broker-list", 5), 0),
+    "drain": (("drain", *RULED, *CURRENT, "--broker-list", 5), 1),
     "batches": (("batches", KAFKA / "generate.txt", "--half", "proposed", *CURRENT, "--max-partitions", 4), 0),
     "audit": (("audit", "--brokers", KAFKA / "list-endpoints-fenced.txt", "--current", DOWN, *PODS, *CANARY), 1),
     "preflight": (("preflight", *RULED, "--topic", "orders", "--partitions", 20, "--replication-factor", 3), 1),
@@ -48,7 +48,7 @@ REPORTS: dict[str, tuple[tuple[object, ...], int]] = {
             *("impact", KAFKA / "generate.txt", "--half", "proposed", *RULED, *CURRENT, "--throttle", "50kB"),
             *("--log-dirs", KAFKA / "log-dirs.txt", "--groups", COSTS / "groups.json"),
         ),
-        0,
+        1,
     ),
     "fleet": (
         (

@@ -22,6 +22,7 @@ BAD_PLAN_SHOWN = """\
 findings: 2 errors
 not checked: what the plan changes, and whether it can finish (needs the current assignment)
 not checked: isolation (needs a canary pod and interval, or other rules)
+not checked: disk space (needs the current assignment and log directories)
 
   severity  cause
   x error   broker 99 is not registered: 1 partition is in a reassignment that cannot finish; start the broker, \

@@ -42,7 +42,7 @@ def assigned(cluster: Cluster) -> Rows | None:
 def lines(job: str) -> Iterator[str]:
     """Yields one row per tool, over all clusters."""
     results: dict[str, list[tuple[Cluster, Rows, Rows]]] = {}
-    times = []
+    times: list[float] = []
     for seed, brokers in enumerate(BROKERS):
         cluster = Cluster.generate(job, brokers, seed, topics_per_broker=2)
         plan = cluster.plan().plan

@@ -45,7 +45,8 @@ class Cluster:
         ]
         hosts = [podstripe.Broker(id, racks[id], pods[id]) for id in pods if job != "fill" or id not in named]
         canary = None if job == "isolate" else podstripe.Canary("canary", INTERVAL)
-        rows, sizes = {}, {}
+        rows: Rows = {}
+        sizes: dict[Key, int] = {}
         for name, topic in podstripe.place(hosts, topics, canary=canary, seed=seed).topics.items():
             typical = draw.lognormvariate(21, 1.8)
             for partition, replicas in enumerate(topic.replicas):

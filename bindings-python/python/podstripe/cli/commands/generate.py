@@ -79,6 +79,6 @@ def generate(
         generated,
         report,
         formats={"--text": lambda: generate_text(**request), "--reassignment-json": generated.to_reassignment_json},
-        remarks=[*finding_lines(generated), *(() if is_seeded else [f"seed {generated.seed}"])],
+        remarks=[*(() if is_seeded else [f"seed {generated.seed}"]), *finding_lines(generated)],
         failed=any(cause.code == "DISK_FULL" for cause in generated.causes),
     )

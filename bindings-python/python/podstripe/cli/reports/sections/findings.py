@@ -4,13 +4,15 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Mapping, Sequence
-from typing import Protocol
+from typing import TYPE_CHECKING, Protocol
 
-from .... import Cause, Diff, Finding, Generated, NotChecked, Reassigned, Remedy
 from ...._answer import unbuilt
 from ...layout.grid import Column, counted
 from ...layout.listing import ids, write_listing
 from ...layout.page import BLANK, Page, Span, Tone, printable
+
+if TYPE_CHECKING:
+    from .... import Cause, Diff, Finding, Generated, NotChecked, Reassigned, Remedy
 
 TONES = {"error": Tone.BAD, "warning": Tone.WARNING, "info": Tone.QUIET}
 
@@ -83,7 +85,8 @@ def finding_lines(result: Generated | Reassigned) -> list[str]:
     repeated = {cause.code: cause for cause in result.causes if max(cause.partitions, cause.topics) > 1}
     single = [finding for finding in result.findings if finding.cause not in repeated]
     rows: list[Finding | Cause] = [*single, *repeated.values()]
-    return [f"{row.severity} {row.code}: {row.message}" for row in rows]
+    warned = {warning.code for warning in getattr(result, "warnings", ())}
+    return [f"{row.severity} {row.code}: {row.message}" for row in rows if row.code not in warned]
 
 
 def _severity(page: Page, row: Cause | Finding) -> Span:
