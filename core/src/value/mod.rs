@@ -156,7 +156,7 @@ impl fmt::Display for Value {
             Self::Float(value) if *value == f64::INFINITY => "Infinity",
             Self::Float(value) if *value == f64::NEG_INFINITY => "-Infinity",
             // A whole one too has its point: as an integer it would not have been refused.
-            Self::Float(value) => return write!(formatter, "{value:?}"),
+            Self::Float(value) => return formatter.write_str(ryu::Buffer::new().format(*value)),
             Self::Text(text) => return formatter.write_str(&json_text(&cut(text))),
             Self::List(items) if items.is_empty() => "an empty list",
             Self::List(items)
