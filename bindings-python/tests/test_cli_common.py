@@ -91,7 +91,7 @@ def test_settings_come_from_a_file_and_the_environment(tmp_path: Path) -> None:
 def test_settings_that_do_not_matter_to_a_call_are_passed_over(tmp_path: Path) -> None:
     settings = {"PODSTRIPE_PODS": "no.json", "PODSTRIPE_CANARY_NAME": "canary", "PODSTRIPE_CANARY_INTERVAL": "5"}
     plan = tmp_path / "plan.json"
-    plan.write_text(podstripe("generate", *AUDIT[1:], "--reassignment-json").out)
+    plan.write_text(podstripe("generate", *AUDIT[1:], "--seed", 42, "--reassignment-json").out)
     for call in (
         ("validate", plan),
         ("batches", plan, "--current", DESCRIBE, "--max-partitions", 4),

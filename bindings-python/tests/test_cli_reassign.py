@@ -163,3 +163,9 @@ def test_topics_by_a_pattern() -> None:
         ended = podstripe(*job[:-1], "--topic-regex", pattern)
         assert ended.code == 2
         assert ended.err.startswith(f"podstripe: --topic-regex: {fault}")
+
+
+def test_the_skew_of_a_drain_is_reported_but_does_not_fail() -> None:
+    files = ("--brokers", KAFKA / "list-endpoints.txt", "--current", KAFKA / "describe.txt")
+    ended = podstripe("drain", *files, "--broker-list", 0, "--reassignment-json")
+    assert ended.code == 0 and "REPLICA_SKEW" in ended.err

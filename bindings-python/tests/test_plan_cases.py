@@ -1,4 +1,4 @@
-"""Small clusters on which a planner once went wrong, from tests/cases/planners."""
+"""Small clusters on which a planner once went wrong, from tests/planner-cases."""
 
 import json
 import subprocess
@@ -10,7 +10,7 @@ import pytest
 
 import podstripe
 
-CASES = Path(__file__).parents[2] / "tests/cases/planners"
+CASES = Path(__file__).parents[2] / "tests/planner-cases"
 FILES = {"brokers": "brokers.json", "current": "describe.txt", "log_dirs": "log-dirs.json"}
 CANARY = podstripe.Canary("canary", 2)
 GB = 10**9

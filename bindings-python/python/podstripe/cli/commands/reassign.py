@@ -50,6 +50,11 @@ Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
 """
 
 BROKERS = ("broker_list", "pod", "rack")
+REQUESTED: dict[object, tuple[str, ...]] = {
+    plan_drain: ("LEADER_SKEW", "REPLICA_SKEW"),
+    plan_replication_factor: ("REPLICATION_FACTOR_CHANGE",),
+}
+"""The findings of `validate` that only describe what the command was asked to do."""
 
 
 def _planning(
@@ -122,13 +127,14 @@ def _plan(plan: Callable[..., Reassigned], given: Given, arguments: Arguments) -
         impact = impact_of(**known, plan=planned.plan, throttle=throttle)
     remarks = [] if given.wanted in (None, "--json") else finding_lines(planned)
     demotes = plan is plan_leaders and any(ARGUMENTS.get(name, name) in request for name in BROKERS)
+    accepted = ("LEADER_SKEW",) if demotes else REQUESTED.get(plan, ())
     return Result(
         planned,
-        lambda page: write_plan_report(page, given.brokers, planned, impact, throttle),
+        lambda page: write_plan_report(page, given.brokers, planned, impact, throttle, accepted),
         formats={"--reassignment-json": planned.plan.to_json, "--rollback-json": planned.rollback.to_json},
         remarks=remarks if planned.plan.partitions else [*remarks, without_plan(planned)],
         keeps_output=not planned.plan.partitions and bool(planned.unreachable or planned.remaining),
-        accepted=["REPLICATION_FACTOR_CHANGE"] * (plan is plan_replication_factor) + ["LEADER_SKEW"] * demotes,
+        accepted=accepted,
     )
 
 

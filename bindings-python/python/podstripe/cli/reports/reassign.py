@@ -18,18 +18,24 @@ from .sections.next_steps import write_steps
 
 
 def write_plan_report(
-    page: Page, brokers: Sequence[Broker], planned: Reassigned, costs: Impact | None, throttle: int | None
+    page: Page,
+    brokers: Sequence[Broker],
+    planned: Reassigned,
+    costs: Impact | None,
+    throttle: int | None,
+    requested: Sequence[str],
 ) -> None:
     """Write what the plan changes, what it cannot reach, the load of brokers, and what it costs.
 
-    An empty plan has no costs.
+    An empty plan has no costs. The findings are left out if all have `requested` codes.
     """
     page.paragraph(without_plan(planned) if costs is None else _answer(page, planned, costs), Tone.TITLE)
     if planned.remaining:
         page.paragraph(
             f"{counted('partition', planned.remaining)} left for another plan: a limit was reached", Tone.WARNING
         )
-    if any(planned.counts.values()):
+    expected = sum(count for cause in planned.causes for code, count in cause.findings.items() if code in requested)
+    if sum(planned.counts.values()) > expected:
         page.lines([BLANK, (verdict_line(planned),), BLANK])
         write_findings(page, planned)
     if costs is not None:
