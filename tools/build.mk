@@ -139,7 +139,7 @@ $(BUILT)/conformance: $(CORE) $(call crate,tests/conformance)
 	cargo build -q -p podstripe-conformance
 	$(STAMP)
 
-PAGES := $(call tree,docs) $(wildcard *.md bindings-*/README.md bindings-wasm/*/README.md core/README.md core/*/README.md) \
+PAGES := $(call tree,docs/*) $(wildcard *.md bindings-*/README.md bindings-wasm/*/README.md core/README.md core/*/README.md) \
   $(wildcard $(addprefix examples/,go/*.go java/*.java java/*/*.java jobs/*.py node/*.mjs python/*.py rust/src/*.rs))
 $(BUILT)/docs: $(PAGES) $(PYTHON_PACKAGE) $(BUILT)/calculator $(VENV)/docs.group $(VENV)/podstripe.built zensical.toml \
   tools/site/build $(wildcard tools/site/*.* tools/typedoc/*.json) $(call unless-exists,target/site)

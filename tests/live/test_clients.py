@@ -75,6 +75,11 @@ def test_the_command_reads_a_cluster_as_kafka_s_tools_show_it(shell: Shell) -> N
         status = 1 if command == "rollout" else 0
         from_texts = shell.json(f"podstripe {command} {texts}", status=status)
         read_itself = shell.json(f"podstripe {command} --bootstrap-server $KAFKA", status=status)
+        if "indirect" in from_texts:
+            # Only the live cluster shows the quorum and the groups.
+            assert (from_texts["indirect"]["quorum"], from_texts["indirect"]["groups"]) == (None, None)
+            assert read_itself["indirect"]["quorum"]["keepsMajority"] is True
+            read_itself["indirect"] |= {"quorum": None, "groups": None}
         assert read_itself == from_texts, command
 
 

@@ -29,7 +29,8 @@ def predicted(shell: Shell, options: str = "") -> dict[str, Any]:
     """What `impact` says of plan.json and the group."""
     shell.describe()
     inputs = "--brokers brokers.txt --current describe.txt --log-dirs log-dirs.txt --groups groups.json"
-    [group] = shell.json(f"podstripe impact plan.json {inputs} {options}")["groups"]
+    # With two replicas and min ISR 2, every plan for the topic has a warning.
+    [group] = shell.json(f"podstripe impact plan.json {inputs} {options} --fail-on error")["groups"]
     assert isinstance(group, dict)
     return group
 
