@@ -30,7 +30,7 @@ test("podstripe depends on nothing, podstripe-node on packages of its own versio
 
 test("each of those packages can be loaded", async () => {
   const { optionalDependencies } = await manifest(whole, "podstripe-node");
-  const source = await readFile(join(whole, "node_modules/podstripe-node/index.js"), "utf8");
+  const source = await readFile(join(whole, "node_modules/podstripe-node/engine.js"), "utf8");
   const loaded = [...source.matchAll(/require\("(podstripe-node-.*?)"\)/g)].map(([, name]) => name);
   assert.deepEqual(loaded, Object.keys(optionalDependencies));
 });
