@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 import subprocess
+import tempfile
 from pathlib import Path
 from typing import Any
 
@@ -37,7 +38,9 @@ def test_a_crate_holds_its_sources_and_what_a_reader_needs(crate: str) -> None:
 
 def test_the_crates_build_from_what_is_published() -> None:
     packages = [option for crate in CRATES for option in ("-p", crate)]
-    cargo("package", "--quiet", "--allow-dirty", "--locked", "--target-dir", "target/crates", *packages)
+    # Cargo caches a packaged dependency by version and target folder, so a reused folder would test old sources.
+    with tempfile.TemporaryDirectory() as target:
+        cargo("package", "--quiet", "--allow-dirty", "--locked", "--target-dir", target, *packages)
 
 
 def test_only_these_crates_are_published_and_they_describe_themselves() -> None:
