@@ -42,6 +42,10 @@ impl Planner<'_> {
     /// Reorders replicas until brokers are preferred leaders equally often. The sorted `demoted` brokers go last.
     pub(super) fn balance_leaders(&mut self, demoted: &[BrokerId]) -> Result<(), Error> {
         self.collect_free()?;
+        for (_, now) in self.partitions(Access::Internal) {
+            let are_demoted_last = now.target().is_sorted_by_key(|id| demoted.binary_search(id).is_ok());
+            self.obstacles.internal += u64::from(!are_demoted_last);
+        }
         self.changes.sort_by_cached_key(Change::interleaved);
         let is_demoted = |slot: &Slot| slot.broker().is_some_and(|id| demoted.binary_search(&id).is_ok());
         for change in self.changes.iter_mut().filter(|change| change.slots.first().is_some_and(is_demoted)) {

@@ -143,6 +143,33 @@ fn internal_topics_that_stay_on_a_drained_broker_are_said() {
 }
 
 #[test]
+fn a_demotion_reports_the_internal_partitions_that_it_skips() {
+    // Broker 1 is already last in the third and fourth partition, and absent from the fifth.
+    let mut current = rows(&[&[1, 2, 3], &[2, 1, 3], &[3, 2, 1], &[1], &[2, 3]]);
+    current[0]["name"] = json!("__consumer_offsets");
+    let mut request = json!({"brokers": brokers(4), "current": current, "brokerIds": [1]});
+    let skipped = |request: &Value| {
+        let planned = call("balanceLeaders", request);
+        let mut findings = planned["findings"].as_array().unwrap().iter();
+        findings.find(|finding| finding["code"] == "INTERNAL_TOPICS").cloned()
+    };
+    let planned = call("balanceLeaders", &request);
+    assert_eq!((replicas(&planned), &planned["verdict"]), (vec![], &json!("findings")));
+    let finding = skipped(&request).unwrap();
+    assert_eq!(finding["severity"], "warning");
+    assert!(finding["message"].as_str().unwrap().starts_with("skipped 2 partitions of internal topics"));
+
+    assert_eq!(skipped(&json!({"brokers": brokers(4), "current": current, "brokerIds": [4]})), None);
+    assert_eq!(skipped(&json!({"brokers": brokers(4), "current": current})), None);
+
+    request["internalTopics"] = json!(true);
+    assert_eq!(skipped(&request), None);
+    let changed = replicas(&call("balanceLeaders", &request));
+    let last: Vec<_> = changed.iter().take(2).map(|(partition, ids)| (*partition, ids[2])).collect();
+    assert_eq!(last, [(0, 1), (1, 1)]);
+}
+
+#[test]
 fn brokers_are_filled_with_their_share_of_bytes_within_a_budget() {
     let sizes: Vec<Value> = (0..6)
         .map(|id| json!({"partition": format!("t-{id}"), "size": 100 * (6 - id), "offsetLag": 0, "isFuture": false}))
