@@ -5,10 +5,12 @@ import subprocess
 import sys
 from collections import Counter
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
 import podstripe
+from podstripe.cli.reports.sections.findings import finding_lines
 
 CASES = Path(__file__).parents[2] / "tests/planner-cases"
 FILES = {"brokers": "brokers.json", "current": "describe.txt", "log_dirs": "log-dirs.json"}
@@ -57,6 +59,28 @@ def test_an_overfilled_disk_is_an_error_with_the_broker_and_the_bytes(call):
 def test_a_plan_that_does_not_fit_fails_even_if_only_the_plan_is_printed(words):
     ran = command(1, f"{words} --reassignment-json")
     assert ran.returncode == 1 and "error DISK_FULL: broker" in ran.stderr
+
+
+def test_findings_carry_their_advice_if_only_the_plan_is_printed():
+    [cause] = podstripe.drain(**case(5), broker_ids=[3]).causes
+    [line] = command(5, "drain --broker-list 3 --reassignment-json").stderr.splitlines()
+    assert line.startswith("podstripe: warning RACKS_NARROW: ") and line.endswith(f"; {cause.advice}")
+
+
+@pytest.mark.parametrize(
+    ("partitions", "message", "expected"),
+    [
+        (2, "one is wrong", "all are wrong; fix it"),
+        (1, "one is wrong", "one is wrong; fix it"),
+        (1, "one is wrong; fix it", "one is wrong; fix it"),
+        (1, "one is wrong; did you mean two?", "one is wrong; did you mean two?"),
+    ],
+)
+def test_advice_is_appended_once(partitions, message, expected):
+    shared = {"severity": "warning", "code": "CODE"}
+    cause = SimpleNamespace(**shared, message="all are wrong", advice="fix it", partitions=partitions, topics=1)
+    finding = SimpleNamespace(**shared, message=message, cause="CODE")
+    assert finding_lines(SimpleNamespace(causes=[cause], findings=[finding])) == [f"warning CODE: {expected}"]
 
 
 def test_unknown_sizes_and_capacities_are_reported_as_unknown():

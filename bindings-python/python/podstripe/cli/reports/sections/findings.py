@@ -83,10 +83,22 @@ def write_findings(page: Page, judged: Judged | Diff | Generated) -> None:
 def finding_lines(result: Generated | Reassigned) -> list[str]:
     """Return the findings as lines for standard error. Those that repeat per partition or topic share one line."""
     repeated = {cause.code: cause for cause in result.causes if max(cause.partitions, cause.topics) > 1}
-    single = [finding for finding in result.findings if finding.cause not in repeated]
-    rows: list[Finding | Cause] = [*single, *repeated.values()]
+    advice = {cause.code: cause.advice for cause in result.causes}
+    rows: list[tuple[Finding | Cause, str | None]] = [
+        (finding, advice.get(finding.cause) if finding.cause else None)
+        for finding in result.findings
+        if finding.cause not in repeated
+    ]
+    rows += [(cause, cause.advice) for cause in repeated.values()]
     warned = {warning.code for warning in getattr(result, "warnings", ())}
-    return [f"{row.severity} {row.code}: {row.message}" for row in rows if row.code not in warned]
+    return [f"{row.severity} {row.code}: {_advised(row.message, fix)}" for row, fix in rows if row.code not in warned]
+
+
+def _advised(message: str, advice: str | None) -> str:
+    # A closing "did you mean ...?" already suggests the fix.
+    if not advice or advice in message or message.endswith("?"):
+        return message
+    return f"{message}; {advice}"
 
 
 def _severity(page: Page, row: Cause | Finding) -> Span:
