@@ -31,11 +31,11 @@ export function wordsAt(
   };
   const none =
     line.brokers.length === 1
-      ? `Broker ${wordOf(line)} has no replica of it.`
-      : `None of its replicas is here (${nameOf(line)}).`;
+      ? `Broker ${wordOf(line)} has no replica of this partition.`
+      : `It has no replica in this band (${nameOf(line)}).`;
   const pod = pods[column];
   return [
-    `Partition ${partition} is${typeof pod === "string" ? ` a canary, confined to pod ${pod}, and` : ""} on ${own.join(", ")}.`,
+    `Partition ${partition} is${typeof pod === "string" ? ` a canary, confined to pod ${pod}, and` : ""} assigned to ${own.join(", ")}.`,
     ...(conditions ? sentencesOf(conditions, column) : []),
     ...(here.length > 0 ? here.map(roleOf) : [none]),
     ...(shade ? [sharedBy(sheet, isHere, column, shade)] : []),

@@ -29,9 +29,9 @@ const HEALTH: { [H in PartitionHealth]: string } = {
 };
 
 const CHANGES: { [M in Mark]?: string } = {
-  goesOffline: "Without the broken brokers it is offline.",
-  goesUnderMinIsr: "Without the broken brokers it is under min ISR.",
-  losesLeader: "Without the broken brokers it needs another leader.",
+  goesOffline: "The simulated failure takes it offline.",
+  goesUnderMinIsr: "The simulated failure takes it under min ISR.",
+  losesLeader: "The simulated failure forces a leader election.",
 };
 
 /** What is known of a partition, in sentences; none where nothing is. */

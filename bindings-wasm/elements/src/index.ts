@@ -123,7 +123,7 @@ export class PodstripePlacement extends LitElement {
     if (assignment === undefined || assignment === "") return { topic: "", sentence: "", grid: EMPTY };
     const { parse, blastRadius } = this.engine ?? (await load());
     const current = typeof assignment === "string" ? assignmentOf(await parse(assignment)) : assignment;
-    if (!current) throw new Error("This text shows no partitions.");
+    if (!current) throw new Error("The input contains no partitions.");
     const answer = await blastRadius({
       brokers: brokers.length > 0 ? brokers : null,
       current,
@@ -139,7 +139,8 @@ export class PodstripePlacement extends LitElement {
     const topics = rowsOf(current);
     const topic = this.topic === "" ? ([...topics.keys()][0] ?? "") : this.topic;
     const [rows, conditions] = [topics.get(topic), answer.partitions.find((own) => own.topic === topic)];
-    if (!rows || !conditions) throw new Error(topic === "" ? "There is no topic." : `There is no topic ${topic}.`);
+    if (!rows || !conditions)
+      throw new Error(topic === "" ? "The assignment has no topics." : `The assignment has no topic named ${topic}.`);
     const columns = columnsOfRows(rows, conditions);
     const known =
       brokers.length > 0 ? brokers : [...new Set(columns.ids)].filter((id) => id >= 0).map((id) => ({ id }));

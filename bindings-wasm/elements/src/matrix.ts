@@ -135,7 +135,7 @@ export class Matrix extends LitElement {
           <canvas
             tabindex="0"
             role="img"
-            aria-label="${partitions} partitions on ${grid.rows.length} brokers. Arrow keys walk over the replicas, plus and minus zoom, Enter opens a band."
+            aria-label="${partitions} partitions on ${grid.rows.length} brokers. Use the arrow keys to move between replicas, plus and minus to zoom, and Enter to expand a band."
             @click=${this.clicked}
             @pointerdown=${this.touched}
             @pointermove=${this.hovered}
@@ -152,13 +152,13 @@ export class Matrix extends LitElement {
   }
 
   private get hint(): string {
-    const bands = this.sheet.lines.some(({ brokers }) => brokers.length > 1) ? " Press a band to see its brokers." : "";
-    return `Press the name of a broker, a rack or a pod to break it. Point at a partition to read about it.${bands}`;
+    const bands = this.sheet.lines.some(({ brokers }) => brokers.length > 1) ? " Click a band to expand it." : "";
+    return `Click a broker, rack or pod to simulate its failure. Hover over a partition for details.${bands}`;
   }
 
   private get legend() {
     const signs = (Object.keys(SIGNS) as SignName[]).filter((name) => this.drawn.has(name));
-    const zoom = this.partitions > STRIPPED ? html`<span>wheel, pinch or + and - zoom</span>` : nothing;
+    const zoom = this.partitions > STRIPPED ? html`<span>zoom: wheel, pinch, + or -</span>` : nothing;
     return html`${signs.map((name) => {
       const { glyph, words, colour, isFilled } = { isFilled: false, ...SIGNS[name] };
       const style = isFilled ? { background: `var(${colour})`, color: "var(--paper)" } : { color: `var(${colour})` };

@@ -104,7 +104,7 @@ export class PlacementNames extends LitElement {
     });
     return html`<div
       role="group"
-      aria-label="Pods, racks and brokers: press one to break it, arrow keys walk"
+      aria-label="Pods, racks and brokers. Select one to simulate its failure, and use the arrow keys to move"
       style="--row: ${this.high}px"
       @keydown=${this.walked}
       @focusin=${this.focused}
@@ -113,7 +113,7 @@ export class PlacementNames extends LitElement {
       ${
         open.length > 0
           ? html`<button class="close" tabindex="-1" @click=${() => this.opens(open.slice(0, -1))}>
-              ◂ close the band
+              ◂ collapse band
             </button>`
           : nothing
       }
@@ -129,8 +129,8 @@ export class PlacementNames extends LitElement {
       class="opener"
       style="grid-row: ${at + 1}"
       tabindex="-1"
-      aria-label="Show each of ${label}"
-      title="Show each of them"
+      aria-label="Expand ${label}"
+      title="Expand this band"
       @click=${() => this.opens(path)}
     >
       ▸
@@ -166,7 +166,7 @@ export class PlacementNames extends LitElement {
       tabindex=${isFirst ? 0 : -1}
       aria-pressed=${ids.every((id) => this.broken.includes(id))}
       aria-label=${label}
-      title="${label}: press to break or heal ${ids.length > 1 ? `its ${ids.length} brokers` : "it"}"
+      title="${label}: click to fail or restore ${ids.length > 1 ? `its ${ids.length} brokers` : "it"}"
       @click=${() => breaks(this, ids)}
     >
       ${words === "" ? nothing : words}

@@ -34,7 +34,7 @@ export function wordsOf(replica: number, isFirst: boolean): string {
           : "a follower";
   return [
     `is ${role}`,
-    isFirst && !(replica & (LEADER | PREFERRED)) && "though the preferred leader",
+    isFirst && !(replica & (LEADER | PREFERRED)) && "the preferred leader",
     replica & IN_ISR && "in the ISR",
     replica & NOT_IN_ISR && "not in the ISR",
     replica & ADDING && "being added",

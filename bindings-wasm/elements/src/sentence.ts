@@ -7,11 +7,11 @@ import { count } from "./words.js";
 export function ofPod(pod: string, { part, whole, percent }: Share): string {
   const rest = whole - part;
   if (part === 0) {
-    return `Your canary tests nothing: none of ${count(whole)} partitions has a replica in pod ${pod}.`;
+    return `The canary tests nothing: none of ${count(whole)} partitions has a replica in pod ${pod}.`;
   }
   return (
-    `A bad build on pod ${pod} reaches ${count(part)} of ${count(whole)} partitions ` +
-    `(${percent} %). ${rest === 0 ? "None stays" : `${count(rest)} ${rest === 1 ? "stays" : "stay"}`} untouched.`
+    `A bad build on pod ${pod} affects ${count(part)} of ${count(whole)} partitions ` +
+    `(${percent}%).${rest === 0 ? "" : ` ${count(rest)} ${rest === 1 ? "is" : "are"} unaffected.`}`
   );
 }
 
@@ -21,12 +21,12 @@ export function withoutBroken(broken: readonly number[], radius: NonNullable<Rea
     [radius.offline.part, "offline"],
     [radius.goesUnderMinIsr, "under min ISR"],
     [hosted.part - belowMinIsr.part - alreadyBelowMinIsr.part, "with fewer replicas"],
-    [alreadyBelowMinIsr.part, "under min ISR already"],
+    [alreadyBelowMinIsr.part, "already under min ISR"],
     [radius.led.part, "without their leader"],
   ] as const;
   const said = parts.filter(([number]) => number > 0).map(([number, what]) => `${count(number)} ${what}`);
-  const what = said.length > 0 ? said.join(", ") : "none has a replica there";
-  return `With ${brokersOf(broken)} broken, of ${count(radius.partitions)} partitions: ${what}.`;
+  const what = said.length > 0 ? said.join(", ") : "none affected";
+  return `With ${brokersOf(broken)} down, out of ${count(radius.partitions)} partitions: ${what}.`;
 }
 
 const brokersOf = (ids: readonly number[]): string =>

@@ -9,7 +9,7 @@ import { gaps, list } from "./findings.js";
 import type { As } from "./handed.js";
 import type { Reach } from "./reached.js";
 import { panel } from "./styles.js";
-import { count } from "./words.js";
+import { count, counted } from "./words.js";
 
 @customElement("answers-panel")
 export class AnswersPanel extends LitElement {
@@ -57,13 +57,13 @@ export class AnswersPanel extends LitElement {
     const { preflight } = this;
     const { pods, racks, broken } = this.reach;
     return html`
-      <h2>Blast radius, in partitions: ${this.name}</h2>
+      <h2>Blast radius in partitions: ${this.name}</h2>
       ${this.radii("pod", pods, broken)} ${racks.length > 1 ? this.radii("rack", racks, null) : nothing}
       ${preflight ? this.warnings(preflight) : nothing}
       ${
         this.topic === ""
           ? nothing
-          : html`<h2>Hand over ${this.topic}, as it is drawn</h2>
+          : html`<h2>Export ${this.topic} as shown</h2>
               ${this.copied("create", "kafka-topics --create --replica-assignment")}
               ${this.copied("plan", "kafka-reassign-partitions --reassignment-json-file")}`
       }
@@ -72,7 +72,7 @@ export class AnswersPanel extends LitElement {
 
   private warnings(checked: Checked) {
     return html`<h2>Preflight: ${this.name}</h2>
-      ${checked.found === 0 ? html`<p>Nothing to warn of.</p>` : list(checked)} ${gaps(checked)}`;
+      ${checked.found === 0 ? html`<p>No warnings.</p>` : list(checked)} ${gaps(checked)}`;
   }
 
   private copied(as: As, tool: string) {
@@ -103,7 +103,7 @@ export class AnswersPanel extends LitElement {
               <td>
                 <button
                   class="plain"
-                  title="break or heal its ${row.brokers.length} brokers"
+                  title="Fail or restore ${counted(row.brokers.length, "broker")}"
                   @click=${() => breaks(this, row.brokers)}
                 >
                   ${row.name ?? `no ${kind}`}
@@ -115,7 +115,7 @@ export class AnswersPanel extends LitElement {
         ${
           broken
             ? html`<tr class="fault">
-                <td>broken</td>
+                <td>failed</td>
                 ${cells(broken)}
               </tr>`
             : nothing

@@ -31,7 +31,7 @@ export async function textOfWords(words: string): Promise<Text> {
 /** A file as the state holds it, or why it is too large. */
 export async function textOfFile(file: File): Promise<Text> {
   if (file.size > MOST_BYTES) {
-    throw new Error(`${file.name} has ${count(file.size)} bytes, the limit is ${count(MOST_BYTES)}`);
+    throw new Error(`${file.name} is ${count(file.size)} bytes; the limit is ${count(MOST_BYTES)}`);
   }
   return file.size <= MOST_SHORT ? file.text() : file;
 }

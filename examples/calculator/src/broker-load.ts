@@ -40,7 +40,7 @@ export class LoadOfBrokers extends LitElement {
     const { domain, range } = podColours(this.brokers, this.pod);
     return html`<figure>
       <figcaption>
-        Each broker's leaders (full colour) and replicas (pale)
+        Leaders (solid) and replicas (pale) per broker
         <span class="pods">
           ${domain.map((pod, at) => html`<span><b style="color: ${range[at]}">■</b> ${pod}</span>`)}
         </span>

@@ -84,18 +84,18 @@ const READ = new Set<Kind>(["inventory", "stands", "judged", "mended", "rolledOu
 
 /** What is done, for who waits. */
 const WORK: { [K in Kind]: string } = {
-  placed: "Placing",
-  reached: "Counting what can be hurt",
-  pinned: "Placing what is pinned",
-  told: "Placing with a hundred seeds",
-  why: "Explaining",
-  inventory: "Reading what was pasted",
-  stands: "Counting what can be hurt",
-  judged: "Looking for faults",
+  placed: "Placing replicas",
+  reached: "Computing the blast radius",
+  pinned: "Placing the pinned configuration",
+  told: "Sampling 100 seeds",
+  why: "Explaining the placement",
+  inventory: "Parsing the input",
+  stands: "Computing the blast radius",
+  judged: "Checking the cluster",
   mended: "Planning",
-  anew: "Placing all anew",
-  rolledOut: "Ordering the roll-out",
-  handed: "Writing",
+  anew: "Generating a new assignment",
+  rolledOut: "Planning the rollout",
+  handed: "Exporting",
 };
 
 /** The topic that is placed, and what follows from it: that may be of a moment before. */
@@ -382,11 +382,11 @@ export class Calculator extends LitElement {
     const isOld = hasAnswer && (this.emptied.length > 0 || this.isOld(isDesign ? "placed" : "stands"));
     // What lasts a moment is not shown: to fade the picture at each keystroke takes longer than to draw it.
     const faded = isOld && this.isSeenOld(isDesign ? "placed" : "stands") ? "old" : "";
-    const name = isDesign ? `${asked.design.topic} (made up)` : (this.stands?.subject.name ?? "");
+    const name = isDesign ? `${asked.design.topic} (simulated)` : (this.stands?.subject.name ?? "");
     return html`
       <header>
         <h1>podstripe: placement calculator</h1>
-        <div class="modes" role="group" aria-label="What the page is about">
+        <div class="modes" role="group" aria-label="Mode">
           ${this.modeButton("design", "Design a cluster")} ${this.modeButton("cluster", "My cluster")}
         </div>
         <undo-buttons
@@ -403,7 +403,7 @@ export class Calculator extends LitElement {
           ${
             this.emptied.length > 0
               ? html`<p class="fault" role="alert">
-                  ${this.emptied.join(", ")}: no number is there. This is the answer for the last one.
+                  ${this.emptied.join(", ")}: enter a number. The results are for the previous value.
                 </p>`
               : nothing
           }
@@ -421,7 +421,7 @@ export class Calculator extends LitElement {
         </div>
         <div class="columns ${isDesign || hasAnswer ? "" : "bare"}">
           <section class="asked" aria-label="Cluster, topic and rule">${isDesign ? this.design : this.cluster}</section>
-          <section class="picture" aria-label="Picture">
+          <section class="picture" aria-label="Diagram">
             ${isDesign ? html`<first-steps .setting=${asked.design}></first-steps>` : nothing}
             ${
               pinned && isDesign
@@ -444,7 +444,7 @@ export class Calculator extends LitElement {
                   : nothing
             }
           </section>
-          <section class="more" aria-label="More about it">
+          <section class="more" aria-label="Details">
             ${
               hasAnswer
                 ? html`<rollout-panel
@@ -460,7 +460,7 @@ export class Calculator extends LitElement {
                 : nothing
             }
           </section>
-          <section class="answers ${faded}" aria-label="Answers">
+          <section class="answers ${faded}" aria-label="Results">
             <answers-panel
               .reach=${fault === undefined && hasAnswer ? shown.reached : undefined}
               .name=${name}
@@ -510,12 +510,12 @@ export class Calculator extends LitElement {
     if (!this.isEmpty) return this.said;
     const { inventory, asked } = this;
     if (asked.cluster.texts.length === 0)
-      return "What can tonight's deployment hurt? Paste what Kafka's tools print of your cluster.";
-    if (!inventory) return "Reading what was pasted.";
-    if (inventory.entries.every(({ fault }) => fault)) return "Nothing that was pasted can be read.";
+      return "Paste the output of Kafka's tools to see which partitions a deployment can affect.";
+    if (!inventory) return "Parsing the input.";
+    if (inventory.entries.every(({ fault }) => fault)) return "None of the input could be parsed.";
     return inventory.brokers.length === 0
-      ? "No brokers and no topics yet. Paste the output of kafka-topics --describe."
-      : `${counted(inventory.brokers.length, "broker")}, and no topics yet. Paste the output of kafka-topics --describe.`;
+      ? "No brokers or topics yet. Paste the output of kafka-topics --describe."
+      : `${counted(inventory.brokers.length, "broker")}, but no topics yet. Paste the output of kafka-topics --describe.`;
   }
 
   private get design() {
@@ -555,7 +555,7 @@ export class Calculator extends LitElement {
   private get card() {
     const isDesign = this.asked.mode === "design";
     const subject = isDesign
-      ? this.known && { name: `${this.topic} (made up)`, brokers: this.known.setting.brokers }
+      ? this.known && { name: `${this.topic} (simulated)`, brokers: this.known.setting.brokers }
       : this.stands?.subject;
     const partitions = this.shownGrid?.partitions.length;
     if (!subject || partitions === undefined) return undefined;
@@ -659,15 +659,13 @@ export class Calculator extends LitElement {
     const drawn = this.stands?.drawn?.topic ?? topic;
     const isMended = this.mended?.moves !== undefined || as === "running" || as === "isolated";
     const states = Object.entries({
-      current: "as it stands",
-      ...(planned > 0 && topics.length > 0 && { planned: "as the pasted plan leaves it" }),
-      ...(isMended && { running: "what moves to keep the rule", isolated: "after these moves" }),
+      current: "current assignment",
+      ...(planned > 0 && topics.length > 0 && { planned: "after the pasted plan" }),
+      ...(isMended && { running: "moves to satisfy the rule", isolated: "after those moves" }),
     });
     return html`<div class="choice">
       <topic-choice .names=${this.names(topics)} .drawn=${drawn}></topic-choice>
-      ${
-        states.length > 1 ? selectField("Shown", as, states, (as) => this.change({ as: as as Cluster["as"] })) : nothing
-      }
+      ${states.length > 1 ? selectField("View", as, states, (as) => this.change({ as: as as Cluster["as"] })) : nothing}
     </div>`;
   }
 }
@@ -686,6 +684,6 @@ function reachBar(known: Known) {
   return html`<wa-progress-bar
     class="reach"
     value=${percent}
-    label="${part} of ${whole} partitions reached"
+    label="${part} of ${whole} partitions affected"
   ></wa-progress-bar>`;
 }

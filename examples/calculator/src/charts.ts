@@ -65,16 +65,13 @@ export class Charts extends LitElement {
         .pod=${this.setting.pod}
         .loads=${this.placed && this.loads(this.placed)}
       ></broker-load>
-      ${figure("exposure", "Canary partitions, in % of all, by interval; the large dot is yours")}
-      ${figure("sizes", "Load of a canary broker, where any other has 1, by interval and brokers in the pod; ✕ does not fit")}
+      ${figure("exposure", "Canary partitions (%) by interval; the large dot is the current interval")}
+      ${figure("sizes", "Canary broker load relative to other brokers, by interval and pod size; ✕ too few brokers")}
       ${
         seeds > 0
-          ? figure(
-              "skew",
-              `Leaders of a broker over ${seeds} seeds: least to most, median ●, 95 of 100 below |, even share ┊`,
-            )
+          ? figure("skew", `Leaders per broker over ${seeds} seeds: range, median ●, 95th percentile |, even share ┊`)
           : this.fault
-            ? html`<p class="faint">Leaders over seeds: ${this.fault}</p>`
+            ? html`<p class="faint">Leader balance is unavailable: ${this.fault}</p>`
             : nothing
       }
     </div>`;

@@ -68,17 +68,17 @@ export class ClusterPanel extends LitElement {
       <h2>Cluster</h2>
       <p>${this.summary}</p>
       ${selectField(
-        "Start from",
+        "Preset",
         PRESETS.find(({ setting }) => isSetting(this.setting, setting))?.name ?? "",
         PRESETS.map(({ name }) => [name, name]),
         (own) => change(this, { design: PRESETS.find(({ name }) => name === own)?.setting ?? this.setting }),
-        "your own",
+        "custom",
       )}
       <details>
-        <summary>Build one</summary>
+        <summary>Generate brokers</summary>
         <div class="fields">
           ${numberField("Racks", racks, (racks) => this.build(racks, perRack ?? 1), { isBuilder: true })}
-          ${numberField("Brokers a rack", perRack, (perRack) => this.build(racks, perRack), { min: 1, isBuilder: true })}
+          ${numberField("Brokers per rack", perRack, (perRack) => this.build(racks, perRack), { min: 1, isBuilder: true })}
         </div>
         <p class="fault" role="status">${this.said}</p>
       </details>
@@ -87,7 +87,7 @@ export class ClusterPanel extends LitElement {
         ${this.canary}
       </details>
       <details @toggle=${({ target }: Event) => (this.isOpen = (target as HTMLDetailsElement).open)}>
-        <summary>One by one</summary>
+        <summary>Edit brokers</summary>
         ${this.isOpen ? this.table : nothing}
       </details>
     `;
@@ -99,15 +99,15 @@ export class ClusterPanel extends LitElement {
     const racks = [...new Set(this.brokers.flatMap(({ rack }) => rack ?? []))].sort();
     return html`<div class="fields">
       ${selectField(
-        "Its brokers",
+        "Canary brokers",
         pods === undefined ? "" : "rack" in pods ? `rack ${pods.rack}` : "some",
-        [["some", "the first of each rack"], ...racks.map((name) => [`rack ${name}`, `rack ${name}`] as const)],
+        [["some", "first brokers of each rack"], ...racks.map((name) => [`rack ${name}`, `rack ${name}`] as const)],
         (own) => this.choose(own === "some" ? { perRack: 1 } : { rack: own.replace(/^rack /, "") }),
-        "chosen one by one",
+        "custom",
       )}
       ${
         pods && "perRack" in pods
-          ? numberField("How many of each rack", pods.perRack, (perRack) => this.choose({ perRack }), {
+          ? numberField("Canary brokers per rack", pods.perRack, (perRack) => this.choose({ perRack }), {
               min: 1,
               isBuilder: true,
             })
@@ -138,7 +138,7 @@ export class ClusterPanel extends LitElement {
           </tbody>
         </table>
       </div>
-      ${this.brokers.length > MOST_ROWS ? html`<p class="faint">The first ${MOST_ROWS} are listed.</p>` : nothing}
+      ${this.brokers.length > MOST_ROWS ? html`<p class="faint">Only the first ${MOST_ROWS} brokers are shown.</p>` : nothing}
       <p class="row">
         <wa-button size="s" appearance="outlined" @click=${this.add}>Add a broker</wa-button>
       </p>`;
@@ -185,7 +185,7 @@ export class ClusterPanel extends LitElement {
   private build(racks: number, perRack: number): void {
     const isWhole = Number.isInteger(racks) && Number.isInteger(perRack) && racks >= 0 && perRack > 0;
     if (!isWhole || Math.max(1, racks) * perRack > MOST_BUILT) {
-      this.said = `${racks} racks of ${perRack} brokers: whole numbers from 1, and ${count(MOST_BUILT)} brokers at most`;
+      this.said = `Cannot generate ${racks} racks of ${perRack} brokers. Use whole numbers, at least 1 broker per rack and at most ${count(MOST_BUILT)} in total.`;
       return;
     }
     this.said = "";

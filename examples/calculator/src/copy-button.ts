@@ -30,9 +30,9 @@ export class CopyButton extends LitElement {
     try {
       const text = await this.text();
       await toClipboard(text);
-      this.said = `copied, ${count(text.length)} characters`;
+      this.said = `copied ${count(text.length)} characters`;
     } catch (fault) {
-      this.said = `not copied: ${(fault as Error).message}`;
+      this.said = `copy failed: ${(fault as Error).message}`;
     }
   }
 }
@@ -46,5 +46,5 @@ async function toClipboard(text: string): Promise<void> {
   field.select();
   const isDone = document.execCommand("copy");
   field.remove();
-  if (!isDone) throw new Error("the browser lets nothing be copied from a page without HTTPS");
+  if (!isDone) throw new Error("the browser blocks clipboard access without HTTPS");
 }

@@ -9,6 +9,6 @@ export const emptyCanary = ({ part, whole }: Isolated, { pod, interval }: Subjec
   part > 0
     ? nothing
     : html`<p class="warned" role="note">
-        <b>This canary tests nothing:</b> at an interval of ${count(interval)}, none of ${counted(whole, "partition")}
-        is kept in pod ${pod}. ${more} Choose ${interval === 0 ? "an" : "a smaller"} interval.
+        <b>This canary tests nothing:</b> with an interval of ${count(interval)}, none of ${counted(whole, "partition")}
+        is confined to pod ${pod}. ${more} Choose ${interval === 0 ? "an" : "a smaller"} interval.
       </p>`;

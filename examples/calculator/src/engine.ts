@@ -114,7 +114,7 @@ export class Engine {
     try {
       (await worker).postMessage(asked);
     } catch (fault) {
-      const message = `podstripe cannot be started here: ${String(fault)}`;
+      const message = `podstripe failed to start: ${String(fault)}`;
       this.heard({ id: asked.id, kind: asked.kind, fault: { code: "NOT_INITIALISED", message } });
     }
   }

@@ -26,7 +26,7 @@ export async function stateIn(text: Text): Promise<State | undefined> {
     );
     return { ...state, cluster: { ...state.cluster, texts } };
   } catch (fault) {
-    throw new Error(`This file was exported here, but it is damaged: ${message(fault)}. Nothing was changed.`);
+    throw new Error(`This calculator export is corrupt: ${message(fault)}. Nothing was changed.`);
   }
 }
 
@@ -42,10 +42,10 @@ export async function imported(name: string, text: Text): Promise<State> {
   const state = await stateIn(text);
   if (state) return state;
   const words = await wordsOf(text);
-  const kind = jsonOf(words) ?? (words.trim() === "" ? "empty" : "no JSON");
+  const kind = jsonOf(words) ?? (words.trim() === "" ? "empty" : "not valid JSON");
   throw new Error(
-    `${name} is ${kind}, not a file of this page's Export. Nothing was changed. ` +
-      "What Kafka's tools print is not imported: paste it, or drop it on the page.",
+    `${name} is ${kind}; expected a calculator export. Nothing was changed. ` +
+      "To load the output of Kafka's tools, paste it or drop it on the page.",
   );
 }
 
@@ -53,8 +53,7 @@ export async function imported(name: string, text: Text): Promise<State> {
 export function refusal(text: Text): string | undefined {
   const kind = typeof text === "string" ? jsonOf(text) : undefined;
   return (
-    kind &&
-    `This is ${kind}. Expected is what Kafka's tools print, or a file of this page's Export. Nothing was changed.`
+    kind && `The input is ${kind}; expected the output of Kafka's tools or a calculator export. Nothing was changed.`
   );
 }
 
@@ -69,10 +68,10 @@ function jsonOf(words: string): string | undefined {
   } catch {
     return undefined;
   }
-  if (Array.isArray(value)) return `a JSON list of ${value.length}`;
+  if (Array.isArray(value)) return `a JSON array of length ${value.length}`;
   if (typeof value !== "object" || value === null) return `the JSON value ${JSON.stringify(value).slice(0, 40)}`;
   const names = Object.keys(value);
   if (names.length === 0) return "an empty JSON object";
   const more = names.length > NAMED ? ` and ${names.length - NAMED} more` : "";
-  return `a JSON object with ${names.slice(0, NAMED).join(", ")}${more}`;
+  return `a JSON object with the keys ${names.slice(0, NAMED).join(", ")}${more}`;
 }

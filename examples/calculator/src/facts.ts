@@ -19,7 +19,8 @@ export function cardOf({ subject, judged, topic, partitions, sentence, plan }: S
   const { name, brokers } = subject;
   const { broken, interval, minIsr, pod } = judged;
   const racks = new Set(brokers.map(({ rack }) => rack ?? "")).size;
-  const rule = interval > 0 ? `1 in ${count(interval)} partitions is to stay in pod ${pod}` : "no canary partitions";
+  const rule =
+    interval > 0 ? `1 in ${count(interval)} partitions must be confined to pod ${pod}` : "no canary partitions";
   return {
     title: name,
     sentence,
@@ -28,7 +29,7 @@ export function cardOf({ subject, judged, topic, partitions, sentence, plan }: S
       ["Cluster", `${counted(brokers.length, "broker")}${racks > 1 ? ` in ${racks} racks` : ""}`],
       ["Rule", `${rule}; min ISR ${minIsr}`],
       // Without it nothing is said: brokers of a pasted cluster may be down.
-      ...(broken.length === 0 ? [] : [["Taken for broken", brokenOf(broken)] as const]),
+      ...(broken.length === 0 ? [] : [["Simulated failure", brokenOf(broken)] as const]),
       ...(plan === undefined ? [] : [["Plan", plan] as const]),
     ],
   };

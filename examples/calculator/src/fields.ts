@@ -70,7 +70,7 @@ export const selectField = (
   value: string,
   options: readonly (readonly [value: string, words: string])[],
   changed: (value: string) => void,
-  others = "another",
+  others = "other",
 ) => {
   const isKnown = options.some(([own]) => own === value);
   return html`<div class="field">

@@ -24,12 +24,12 @@ function causeItem({ severity, message, advice, findings }: Cause, own: readonly
   const isMore = own.length > 1 || own.some((finding) => finding.message !== message);
   return html`<li class=${severity}>
     <span><b>${severity}</b>: ${message}</span
-    >${advice ? html`<div class="faint">What helps: ${advice}.</div>` : nothing}
+    >${advice ? html`<div class="faint">Suggested fix: ${advice}.</div>` : nothing}
     ${
       isMore
         ? html`<details>
             <summary>${counted(all, "finding")}</summary>
-            <ul class="scroll" tabindex="0" aria-label="Findings of this cause">
+            <ul class="scroll" tabindex="0" aria-label="Findings with this cause">
               ${items(own)}
             </ul>
             ${all > own.length ? html`<p class="faint">... and ${count(all - own.length)} more.</p>` : nothing}

@@ -55,7 +55,7 @@ export class FirstSteps extends LitElement {
 
   override render() {
     const shown = STEPS.find(({ setting }) => isSetting(this.setting, setting));
-    return html`<ol aria-label="What pods are for">
+    return html`<ol aria-label="Introduction to pods">
         ${STEPS.map(
           ({ name, setting }, at) =>
             html`<li>
@@ -69,14 +69,14 @@ export class FirstSteps extends LitElement {
         )}
       </ol>
       <p aria-live="polite">
-        ${shown?.words ?? "Three steps on a cluster of six brokers; each sets the picture."}
+        ${shown?.words ?? "A three-step tour of a six-broker cluster. Each step updates the diagram."}
         ${
           shown === STEPS.at(-1)
-            ? html`The idea is
-                <a href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-1095" target="_blank">KIP-1095</a>'s.`
+            ? html`This design comes from
+                <a href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-1095" target="_blank">KIP-1095</a>.`
             : nothing
         }
-        ${DOCS ? html`<a href=${DOCS} target="_blank">What else the page can do</a>` : nothing}
+        ${DOCS ? html`<a href=${DOCS} target="_blank">Calculator documentation</a>` : nothing}
       </p>`;
   }
 }

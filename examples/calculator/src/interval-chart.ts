@@ -30,7 +30,7 @@ export function intervalChart(
             x: "interval",
             y: percent,
             title: ({ interval: every, isolated }: WhatIf) =>
-              `every ${every}th: ${isolated.part} of ${isolated.whole} (${isolated.percent} %)\nPress to choose it.`,
+              `Interval ${every}: ${isolated.part} of ${isolated.whole} (${isolated.percent}%)\nClick to select.`,
           }),
         ),
       ],

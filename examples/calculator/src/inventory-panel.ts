@@ -62,7 +62,7 @@ export class InventoryPanel extends LitElement {
   override render() {
     const { inventory } = this;
     if (!inventory || inventory.brokers.length === 0) return nothing;
-    return html`<h2>What is known</h2>
+    return html`<h2>Cluster summary</h2>
       <ul>
         ${this.facts(inventory).map((fact) => html`<li>${fact}</li>`)}
       </ul>
@@ -75,18 +75,20 @@ export class InventoryPanel extends LitElement {
     const fenced = brokers.filter((broker) => broker.fenced).length;
     const of = counted(brokers.length, "broker");
     return [
-      isListed ? `${of}${fenced > 0 ? `, ${count(fenced)} of them fenced` : ""}` : `${of}, named by topics alone`,
+      isListed ? `${of}${fenced > 0 ? `, ${count(fenced)} fenced` : ""}` : `${of}, inferred from replica lists`,
       without === 0
         ? racks > 0
           ? counted(racks, "rack")
           : "The brokers have no racks."
-        : `The racks of ${without === brokers.length ? "the" : count(without)} brokers are unknown: paste the brokers, by kafka-cluster list-endpoints say.`,
-      ...(unlisted.length > 0 ? [`Topics name ${idsOf(unlisted)}, which the list of brokers does not have.`] : []),
+        : `Racks are unknown for ${without === brokers.length ? "all brokers" : counted(without, "broker")}: paste the output of kafka-cluster list-endpoints.`,
+      ...(unlisted.length > 0 ? [`Referenced by topics but missing from the broker list: ${idsOf(unlisted)}.`] : []),
       topics.length > 0
         ? `${counted(topics.length, "topic")}, ${counted(partitions, "partition")}`
-        : "No topics yet: paste kafka-topics --describe.",
+        : "No topics yet: paste the output of kafka-topics --describe.",
       ...(planned > 0 ? [`A plan for ${counted(planned, "partition")}`] : []),
-      hasSizes ? "The sizes of replicas" : "Sizes are unknown: paste kafka-log-dirs to learn what a plan copies.",
+      hasSizes
+        ? "Replica sizes are known."
+        : "Replica sizes are unknown: paste the output of kafka-log-dirs to see how much data a plan copies.",
     ];
   }
 
@@ -110,12 +112,12 @@ export class InventoryPanel extends LitElement {
       </button>`;
     };
     return html`<fieldset>
-        <legend>${own.length === 0 ? html`<b>Which brokers are canary?</b>` : `In pod ${pod}: ${idsOf(own)}`}</legend>
-        ${[...racks].slice(0, MOST).map(([rack, ids]) => button(`rack ${rack}`, `rack ${rack} is canary`, ids))}
-        ${brokers.length > MOST ? nothing : inRows(brokers.map(withoutPod)).map(({ id }) => button(String(id), `broker ${id} is canary`, [id]))}
+        <legend>${own.length === 0 ? html`<b>Select the canary brokers</b>` : `In pod ${pod}: ${idsOf(own)}`}</legend>
+        ${[...racks].slice(0, MOST).map(([rack, ids]) => button(`rack ${rack}`, `rack ${rack} in the canary pod`, ids))}
+        ${brokers.length > MOST ? nothing : inRows(brokers.map(withoutPod)).map(({ id }) => button(String(id), `broker ${id} in the canary pod`, [id]))}
       </fieldset>
       <div class="field">
-        <label for="ids">or type their ids</label>
+        <label for="ids">Or enter broker ids</label>
         <input
           id="ids"
           placeholder="4, 5, 10-12"
@@ -136,8 +138,8 @@ export class InventoryPanel extends LitElement {
         if (first === "") return [NaN];
         return brokers.map(({ id }) => id).filter((id) => id >= Number(first) && id <= Number(end));
       });
-    if (ids.some(Number.isNaN)) this.said = `"${text}" is no list of broker ids, such as 4, 5, 10-12.`;
-    else if (text.trim() !== "" && ids.length === 0) this.said = `No broker has an id of ${text}.`;
+    if (ids.some(Number.isNaN)) this.said = `"${text}" is not a list of broker ids. Example: 4, 5, 10-12.`;
+    else if (text.trim() !== "" && ids.length === 0) this.said = `No broker id matches ${text}.`;
     else this.choose(ids);
   }
 

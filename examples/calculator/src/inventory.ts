@@ -57,7 +57,7 @@ export function known(cluster: Cluster, step: (step: Step) => void = () => {}): 
 
 function merged({ texts, canary, pod }: Cluster, step: (step: Step) => void): Known {
   const of = texts.length;
-  const read = readings(texts, (at) => step({ done: at, of, words: `text ${at + 1} of ${of}` }));
+  const read = readings(texts, (at) => step({ done: at, of, words: `input ${at + 1} of ${of}` }));
   const brokers = new Map<number, Broker>();
   const pods = new Map<number, string>();
   const topics = new Map<string, TopicState>();
@@ -143,7 +143,7 @@ function counts(document: Document, plan: Plan | undefined): string[] {
   const partitions = topics?.reduce((sum, topic) => sum + topic.partitions.length, 0);
   return [
     ...some(brokers?.length ?? brokerList?.length, "broker"),
-    ...some(brokerSets?.length, "set of brokers", "sets of brokers"),
+    ...some(brokerSets?.length, "broker set"),
     ...some(topics?.length ?? topicsToMove?.length, "topic"),
     ...some(partitions ?? plan?.partitions.length, "partition"),
     ...some(logDirs?.sizes.length, "replica"),

@@ -46,13 +46,13 @@ export function linkOf(state: object): string {
 export function fieldsOf(fragment: string): Fields {
   const value = fragment.startsWith(PREFIX) ? unpack(JSON.parse(textOf(fragment))) : JSON.parse(decoded(fragment));
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
-    throw new Error("it holds no state of this page");
+    throw new Error("it contains no calculator state");
   }
   return value as Fields;
 }
 
 function textOf(fragment: string): string {
-  const damaged = new Error("a part of it is missing or was changed");
+  const damaged = new Error("it is truncated or corrupt");
   let bytes: Uint8Array;
   let text: Uint8Array;
   try {
@@ -70,7 +70,7 @@ function textOf(fragment: string): string {
 }
 
 function decoded(fragment: string): string {
-  if (!/^#(%7B|%5B|[{[])/i.test(fragment)) throw new Error("it is none of this page");
+  if (!/^#(%7B|%5B|[{[])/i.test(fragment)) throw new Error("it is not a calculator link");
   return decodeURIComponent(fragment.slice(1));
 }
 

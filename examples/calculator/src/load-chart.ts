@@ -41,7 +41,7 @@ export function loadChart(
   const isTight = bars.length * (8 + 7 * longest) > width;
   return {
     options: {
-      ariaLabel: "Leaders and replicas of each broker",
+      ariaLabel: "Leaders and replicas per broker",
       width,
       marginBottom: isTight ? 62 : 38,
       height: isTight ? 204 : 180,
@@ -94,6 +94,6 @@ function barOf(line: Line, loads: ReadonlyMap<number, Load>): Bar {
     ...each,
     least,
     most,
-    title: `${nameOf(line)}\n${counts}${isOne ? "" : ` each (${least} to ${most})`}\nPress to break or heal.`,
+    title: `${nameOf(line)}\n${counts}${isOne ? "" : ` each (${least} to ${most})`}\nClick to fail or restore.`,
   };
 }

@@ -14,7 +14,7 @@ export function markdownOf({ title, sentence, facts, link }: Card, painted: Matr
     `**${escaped(sentence)}**`,
     list.join("\n"),
     ...(picture ? [`\`\`\`text\n${picture}\n\`\`\``] : []),
-    `[See it in the calculator](${link})`,
+    `[Open in the calculator](${link})`,
   ];
   return `${parts.join("\n\n")}\n`;
 }

@@ -18,7 +18,7 @@ export class NumberField extends LitElement {
   override render() {
     return html`<wa-number-input
       label=${this.label}
-      hint=${this.isEmpty ? "Type a number here." : this.fault}
+      hint=${this.isEmpty ? "Enter a number." : this.fault}
       .value=${this.isEmpty ? "" : String(this.value ?? "")}
       min=${this.min}
       step="1"

@@ -55,7 +55,7 @@ export function unpack(packed: Json): Json {
       return items.map((step) => (last += Number(step)));
     }
     const [first, ...others] = items;
-    if (!Array.isArray(first)) throw new Error("a list in it is none");
+    if (!Array.isArray(first)) throw new Error("it contains a malformed list");
     if (kind === CHOICES) {
       return [...String(others[0])].map((sign) => {
         const choice = first[placeOf(sign)];

@@ -56,7 +56,7 @@ export class PasteField extends LitElement {
   override render() {
     return html`
       <div class="field">
-        <label for="texts">Paste what Kafka's tools print</label>
+        <label for="texts">Paste the output of Kafka's tools</label>
         <textarea
           id="texts"
           rows="3"
@@ -73,11 +73,11 @@ export class PasteField extends LitElement {
         this.draft.trim() === ""
           ? nothing
           : html`<p class="row">
-              <wa-button size="s" appearance="outlined" @click=${this.add}>Add this text</wa-button>
+              <wa-button size="s" appearance="outlined" @click=${this.add}>Add input</wa-button>
             </p>`
       }
       <div class="field">
-        <label for="files">or choose files, or drop them anywhere</label>
+        <label for="files">Or choose files, or drop them on the page</label>
         <input id="files" type="file" multiple @change=${this.chosen} />
       </div>
       ${this.fault === "" ? nothing : html`<p class="fault" role="alert">${this.fault}</p>`}
@@ -85,7 +85,7 @@ export class PasteField extends LitElement {
         this.texts.length === 0
           ? nothing
           : html`<div role="status">
-              <ol aria-label="Texts">
+              <ol aria-label="Inputs">
                 ${this.texts.map((text, at) => this.item(text, at))}
               </ol>
             </div>`
@@ -97,10 +97,10 @@ export class PasteField extends LitElement {
   private item(text: Text, at: number) {
     const entry = this.entries[at];
     const name = typeof text === "string" ? "" : `${text.name} (${count(text.size)} bytes)`;
-    const remove = html`<button class="plain" aria-label="Remove text ${at + 1}" @click=${() => this.drop(at)}>
+    const remove = html`<button class="plain" aria-label="Remove input ${at + 1}" @click=${() => this.drop(at)}>
       Remove
     </button>`;
-    if (!entry) return html`<li>${name} ${this.fault === "" ? "is being read" : "was not read"}. ${remove}</li>`;
+    if (!entry) return html`<li>${name} ${this.fault === "" ? "is being parsed" : "was not parsed"}. ${remove}</li>`;
     if (entry.fault) return html`<li>${this.wrong(entry.fault, text, at)} ${remove}</li>`;
     return html`<li>
       <b>${entry.what}</b> ${name} ${remove} ${entry.notes.map((note) => html`<p class="faint">${note}</p>`)}
@@ -120,7 +120,7 @@ ${" ".repeat(excerpt.caret)}^</pre>`
       ${
         typeof text === "string"
           ? html`<button class="plain" @click=${() => void this.mend(text, at, line ?? 1)}>
-              ${line === undefined ? "Mend it" : `Mend line ${line}`}
+              ${line === undefined ? "Edit" : `Edit line ${line}`}
             </button>`
           : nothing
       }`;

@@ -48,9 +48,9 @@ export class PastedReport extends LitElement {
             : topics
               ? html`<p>
                   <wa-button size="s" appearance="outlined" @click=${() => this.dispatchEvent(new CustomEvent("anew"))}>
-                    Place all anew
+                    Generate a new assignment
                   </wa-button>
-                  as Kafka's --generate does
+                  like kafka-reassign-partitions --generate
                 </p>`
               : nothing
         }
@@ -61,7 +61,7 @@ export class PastedReport extends LitElement {
     return html`<div class="checked">
       <p>
         ${what}, checked against the brokers and the rule:
-        ${checked.found === 0 ? "nothing found" : counted(checked.found, "finding")}.
+        ${checked.found === 0 ? "no findings" : counted(checked.found, "finding")}.
       </p>
       ${list(checked)} ${gaps(checked)}
     </div>`;

@@ -37,17 +37,17 @@ export function costsList(costs: Costs, throttle: string) {
       `${leaders.forcedChanges === 0 ? "none" : count(leaders.forcedChanges)} must move; ` +
         `${counted(leaders.preferredChanged, "preferred leader differs", "preferred leaders differ")}`,
     )}
-    ${fact("groups", `those of ${count(bumped)} of ${counted(groups.length, "topic")} are bumped (KIP-1101)`)}
+    ${fact("groups", `epoch bump for consumers of ${count(bumped)} of ${counted(groups.length, "topic")} (KIP-1101)`)}
     ${
       exposure
         ? fact(
             "exposure",
-            `the canary pod has a replica of ${count(exposure.before.anyReplica)} of ` +
-              `${counted(exposure.before.partitions, "partition")} → ${count(exposure.after.anyReplica)}`,
+            `${count(exposure.before.anyReplica)} → ${count(exposure.after.anyReplica)} of ` +
+              `${counted(exposure.before.partitions, "partition")} with a replica in the canary pod`,
           )
         : nothing
     }
-    ${violations ? fact("rule", `partitions that break it: ${count(violations.before)} → ${count(violations.after)}`) : nothing}
+    ${violations ? fact("rule", `partitions in violation: ${count(violations.before)} → ${count(violations.after)}`) : nothing}
     ${strays > 0 ? fact("strays", `${counted(strays, "replica")} left on offline brokers`) : nothing}
   </dl>`;
 }
@@ -57,18 +57,18 @@ function copied({ moves, bytes, unknownSizes }: Costs) {
   if (replicaAdds + replicaContinues === 0) return "nothing";
   const parts = [
     replicaAdds > 0 && `${counted(replicaAdds, "replica")} of ${counted(partitionsWithAdds, "partition")}`,
-    replicaContinues > 0 && `the rest of ${counted(replicaContinues, "replica")} in flight`,
+    replicaContinues > 0 && `the remainder of ${counted(replicaContinues, "replica")} already being copied`,
   ].filter(Boolean);
-  if (bytes === null) return `${parts.join("; ")}; sizes unknown: paste what kafka-log-dirs prints`;
-  const unknown = unknownSizes > 0 ? `; ${counted(unknownSizes, "partition")} of unknown size left out` : "";
+  if (bytes === null) return `${parts.join("; ")}; sizes unknown: paste the output of kafka-log-dirs`;
+  const unknown = unknownSizes > 0 ? `, excluding ${counted(unknownSizes, "partition")} of unknown size` : "";
   return html`${parts.join("; ")}, ${sizeOf(bytes)}${unknown}`;
 }
 
 function time({ unfinished, moves, time, bytes }: Costs, throttle: string) {
-  if (unfinished > 0) return `never done: ${counted(unfinished, "partition")} cannot finish`;
+  if (unfinished > 0) return `never completes: ${counted(unfinished, "partition")} cannot finish`;
   if (moves.replicaAdds + moves.replicaContinues === 0) return "none";
   if (bytes === null) return "unknown without sizes";
   if (!time || throttle === "") return "unknown without a throttle";
-  if (time.seconds === null) return "never done: producers write faster than replicas are copied";
-  return html`at least ${timed(Number(time.seconds))} at ${sizeOf(throttle)} a second`;
+  if (time.seconds === null) return "never completes: producers write faster than replicas are copied";
+  return html`at least ${timed(Number(time.seconds))} at ${sizeOf(throttle)} per second`;
 }

@@ -17,7 +17,7 @@ import { EMPTY, type Cluster, type PlanOptions } from "./state.js";
 import { panel } from "./styles.js";
 import { count, counted, timed } from "./words.js";
 
-const DRAWN = { current: "the topics as they stand", running: "what moves", isolated: "the topics after the plan" };
+const DRAWN = { current: "current assignment", running: "planned moves", isolated: "resulting assignment" };
 
 /** Topics and batches that are listed; of the others it is said how many there are. */
 const SHOWN = 100;
@@ -97,7 +97,7 @@ export class PlanPanel extends LitElement {
     const { planned, fault } = this;
     if (!planned && fault === "") return nothing;
     return html`
-      <h2>The plan with the fewest moves${planned ? `: ${planned.subject.name}` : ""}</h2>
+      <h2>Plan with the fewest moves${planned ? `: ${planned.subject.name}` : ""}</h2>
       ${fault === "" ? nothing : html`<p class="fault" role="alert">No plan: ${fault}</p>`}
       ${planned ? this.answer(planned) : nothing}
     `;
@@ -131,8 +131,8 @@ export class PlanPanel extends LitElement {
           </p>`
         : nothing;
     return [
-      choice("partial", "PLAN_WITHHELD", "Plan for the partitions that can keep the rule"),
-      choice("internalTopics", "INTERNAL_TOPICS", "Change Kafka's internal topics too"),
+      choice("partial", "PLAN_WITHHELD", "Plan only for partitions that can satisfy the rule"),
+      choice("internalTopics", "INTERNAL_TOPICS", "Include Kafka's internal topics"),
     ];
   }
 
@@ -142,12 +142,12 @@ export class PlanPanel extends LitElement {
       ${
         withoutRacks
           ? html`<p class="warned">
-              The racks of the brokers are not known: replicas of one partition may come to share a rack.
+              Broker racks are unknown, so replicas of a partition may end up in the same rack.
             </p>`
           : nothing
       }
-      <div class="row" role="group" aria-label="The picture shows">
-        The picture shows
+      <div class="row" role="group" aria-label="Show in the diagram">
+        Show in the diagram:
         ${Object.entries(DRAWN).map(
           ([as, words]) =>
             html`<button
@@ -161,10 +161,10 @@ export class PlanPanel extends LitElement {
       </div>
       ${costsList(costs, throttle)} ${costs.checked.found > 0 ? list(costs.checked) : nothing}
       <div class="fields">
-        ${optionalField("Throttle, MB a second", Number(throttle) / MEGABYTE, "none", (rate) =>
+        ${optionalField("Throttle (MB/s)", Number(throttle) / MEGABYTE, "none", (rate) =>
           this.choose({ throttle: rate === 0 ? "" : String(Math.round(rate * MEGABYTE)) }),
         )}
-        ${optionalField("New replicas per broker and batch", perBroker, "all at once", (perBroker) =>
+        ${optionalField("New replicas per broker per batch", perBroker, "no limit", (perBroker) =>
           this.choose({ perBroker }),
         )}
       </div>
@@ -178,11 +178,11 @@ export class PlanPanel extends LitElement {
             </li>`,
         )}
       </ul>
-      <p class="faint">Cancel a plan that is still running before you undo it.</p>
+      <p class="faint">If the plan is still running, cancel it before you roll it back.</p>
       ${batches.length > 1 ? batchesTable(batches, this.old) : nothing}
       <h2>Changes by topic</h2>
       ${topics.slice(0, SHOWN).map((topic) => topicItem(topic, topics.length === 1))}
-      ${topics.length > SHOWN ? html`<p>... and ${counted(topics.length - SHOWN, "more topic")}: the plan has all.</p>` : nothing}
+      ${topics.length > SHOWN ? html`<p>... and ${counted(topics.length - SHOWN, "more topic")} in the full plan.</p>` : nothing}
     `;
   }
 
@@ -205,7 +205,7 @@ export class PlanPanel extends LitElement {
 
 /** Whether it is because everything is as it should be, the findings say. */
 const nothingMoves = (isFine: boolean): string =>
-  isFine ? "Nothing has to move: every partition keeps the rule." : "There is no plan.";
+  isFine ? "No moves are needed: every partition satisfies the rule." : "No plan was generated.";
 
 function batchesTable(batches: readonly Batch[], isOld: boolean) {
   const digits = Math.max(3, String(batches.length).length);
@@ -224,8 +224,10 @@ function batchesTable(batches: readonly Batch[], isOld: boolean) {
       <td>${link("plan", `${name}.json`, plan)} ${link("rollback", `${name}-rollback.json`, rollback)}</td>
     </tr>`;
   });
-  return html`<h2>${counted(batches.length, "batch", "batches")}, one after the other</h2>
-    <p class="faint">Each in a file of its own: execute the next one once --verify reports the one before complete.</p>
+  return html`<h2>${counted(batches.length, "batch", "batches")}, run in order</h2>
+    <p class="faint">
+      Each batch is a separate file. Execute it after --verify reports that the previous batch is complete.
+    </p>
     <div class="scroll" tabindex="0" role="region" aria-label="Batches">
       <table>
         <thead>
@@ -246,7 +248,7 @@ function batchesTable(batches: readonly Batch[], isOld: boolean) {
 const topicItem = ({ name, partitions, changes }: TopicChanges, isOpen: boolean) =>
   html`<details ?open=${isOpen}>
     <summary>${name}: ${counted(partitions, "partition")}</summary>
-    <div class="scroll" tabindex="0" role="region" aria-label="Changes of ${name}">
+    <div class="scroll" tabindex="0" role="region" aria-label="Changes to ${name}">
       <table>
         <tbody>
           ${changes.map(
@@ -261,6 +263,6 @@ const topicItem = ({ name, partitions, changes }: TopicChanges, isOpen: boolean)
           )}
         </tbody>
       </table>
-      ${partitions > changes.length ? html`<p>... and ${count(partitions - changes.length)} more: the plan has all.</p>` : nothing}
+      ${partitions > changes.length ? html`<p>... and ${count(partitions - changes.length)} more in the full plan.</p>` : nothing}
     </div>
   </details>`;

@@ -53,7 +53,7 @@ export interface Batch {
 /** Changes of a topic that are listed one by one. */
 const MOST_CHANGES = 50;
 
-const STEPS = ["finding the fewest moves", "counting what they cost", "parting them into batches"] as const;
+const STEPS = ["finding the fewest moves", "estimating the cost", "splitting the plan into batches"] as const;
 
 /** Undefined where no topics were pasted. */
 export function mended(cluster: Cluster, step: (step: Step) => void): Planned | undefined {

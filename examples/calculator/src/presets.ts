@@ -23,7 +23,7 @@ export const PRESETS: readonly Preset[] = [
     setting: { ...EXAMPLE, brokers: zones(["zone-a", "zone-b", "zone-c"], 10, 1), partitions: 120, interval: 20 },
   },
   {
-    name: "2 data centres, stretched",
+    name: "Stretched over 2 data centres",
     setting: {
       ...{ ...EXAMPLE, brokers: zones(["dc-1", "dc-2"], 6, 2), partitions: 60 },
       ...{ replicationFactor: 4, minIsr: 3 },
@@ -45,24 +45,24 @@ export interface Step extends Preset {
 /** KIP-1095's example, without pods, with pods, and with its rule. */
 export const STEPS: readonly Step[] = [
   {
-    name: "Any broker can be hit",
+    name: "Without pods",
     words:
-      "A topic's replicas are spread over all brokers. Put a bad build on one of them, and partitions all over the " +
-      "topic feel it. Here broker 4 is broken; press others beside the picture to break or heal them.",
+      "A topic's replicas are spread over all brokers. A bad build on one broker affects partitions across the " +
+      "topic. Here broker 4 is down; click a broker in the diagram to fail or restore it.",
     setting: { ...EXAMPLE, brokers: EXAMPLE.brokers.map(({ id }) => ({ id })), interval: 0, broken: [4] },
   },
   {
-    name: "A pod",
+    name: "With a canary pod",
     words:
-      "A pod is a set of brokers that get a new build together. Brokers 4, 5 and 6 are the canary pod: they get it " +
-      "first. That alone holds nothing back, as nearly every partition has a replica there.",
+      "A pod is a set of brokers that are deployed together. Brokers 4, 5 and 6 form the canary pod, which is deployed " +
+      "first. This alone isolates nothing, because nearly every partition has a replica there.",
     setting: { ...EXAMPLE, interval: 0 },
   },
   {
-    name: "Every 10th partition stays in it",
+    name: "With canary partitions",
     words:
       "With an interval of 10, every 10th partition is a canary partition: all its replicas are in the canary pod, and " +
-      "no other partition has one there. A bad build reaches these, and nothing else.",
+      "no other partition has one there. A bad build affects only the canary partitions.",
     setting: EXAMPLE,
   },
 ];

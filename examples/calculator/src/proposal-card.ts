@@ -66,10 +66,10 @@ export class ProposalCard extends LitElement {
         ${term("preferred leaders that change", count(summary.preferredLeaderChanges))}
         ${cost ? this.cost(cost) : nothing}
       </dl>
-      ${costFault === undefined ? nothing : html`<p class="faint">What it costs is not known: ${costFault}</p>`}
+      ${costFault === undefined ? nothing : html`<p class="faint">Cannot estimate the cost: ${costFault}</p>`}
       <p class="row">
         <copy-button words="Copy the plan" .text=${() => plan ?? ""}></copy-button>
-        <copy-button words="Copy the way back" .text=${() => rollback ?? ""}></copy-button>
+        <copy-button words="Copy the rollback" .text=${() => rollback ?? ""}></copy-button>
       </p>
       ${
         changes.length === 0
@@ -91,7 +91,7 @@ export class ProposalCard extends LitElement {
                     )}
                   </tbody>
                 </table>
-                ${differs > changes.length ? html`<p>... and ${count(differs - changes.length)} more: the plan has all.</p>` : nothing}
+                ${differs > changes.length ? html`<p>... and ${count(differs - changes.length)} more in the full plan.</p>` : nothing}
               </div>
             </details>`
       }
@@ -100,9 +100,9 @@ export class ProposalCard extends LitElement {
 
   private exposure({ before, after }: NonNullable<Cost["exposure"]>) {
     return html`<p class="exposure">
-      A bad build on the canary pod reaches ${count(before.anyReplica)} of ${count(before.partitions)} partitions now,
+      A bad build on the canary pod affects ${count(before.anyReplica)} of ${count(before.partitions)} partitions now,
       and ${count(after.anyReplica)} after this
-      plan.${after.anyReplica === 0 ? html` <b class="fault">Your canary then tests nothing.</b>` : nothing}
+      plan.${after.anyReplica === 0 ? html` <b class="fault">The canary would then test nothing.</b>` : nothing}
     </p>`;
   }
 
@@ -113,11 +113,11 @@ export class ProposalCard extends LitElement {
       ${term(
         "bytes copied",
         bytes === null
-          ? "paste log-dirs"
+          ? "needs kafka-log-dirs"
           : html`<wa-format-bytes value=${Number(bytes)} title="${bytes} bytes"></wa-format-bytes>
               ${unknownBytes > 0 ? ` and ${count(unknownBytes)} of unknown size` : nothing}`,
       )}
-      ${term("topics whose groups are bumped (KIP-1101)", `${count(bumped)} of ${count(groups.length)}`)}
+      ${term("topics with a group epoch bump (KIP-1101)", `${count(bumped)} of ${count(groups.length)}`)}
     `;
   }
 }

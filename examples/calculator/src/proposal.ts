@@ -1,5 +1,5 @@
 // A plan for pasted topics: what it changes, what that costs, and the way back.
-import { diff, generate, impact, rollback, toReassignmentJson } from "podstripe";
+import { PlacementError, diff, generate, impact, rollback, toReassignmentJson } from "podstripe";
 import type { Diff, Impact, Plan, TopicState } from "podstripe";
 import { isolatedOf, type Isolated } from "./isolated.js";
 import { message, type Cluster } from "./state.js";
@@ -33,7 +33,7 @@ const SEED = 42;
 export function anew(cluster: Cluster): Proposal {
   const subject = pasted({ ...cluster, as: "current" });
   const { brokers, canary, topics } = subject;
-  return proposed("Placed anew", () => {
+  return proposed("New assignment", () => {
     const { proposed, current } = generate({ brokers, canary, current: topics, seed: SEED });
     return weighed(subject, proposed, current);
   });
@@ -47,9 +47,15 @@ function proposed(name: string, make: () => Omit<Proposal, "name">): Proposal {
   try {
     return { name, ...make() };
   } catch (fault) {
-    // The page has no such option.
-    return { name, fault: message(fault).replace(/; choose one with .*$/, "") };
+    return { name, fault: reasonOf(fault) };
   }
+}
+
+/** For mixed replication factors, the library's message suggests an option that the page does not have. */
+function reasonOf(fault: unknown): string {
+  return fault instanceof PlacementError && fault.code === "INVALID_REPLICATION_FACTOR" && fault.field === "current"
+    ? `topic ${fault.topic}: partitions have different numbers of replicas, ${fault.value}`
+    : message(fault);
 }
 
 function weighed(subject: Subject, plan: Plan, back: Plan): Omit<Proposal, "name"> {

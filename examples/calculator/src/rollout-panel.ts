@@ -133,12 +133,12 @@ export class RolloutPanel extends LitElement {
   override render() {
     const { rolledOut, fault } = this;
     return html`
-      <h2>Roll-out: ${rolledOut?.subject.name ?? this.name}</h2>
-      ${fault === "" ? nothing : html`<p class="fault" role="alert">No roll-out: ${fault}</p>`}
+      <h2>Rollout: ${rolledOut?.subject.name ?? this.name}</h2>
+      ${fault === "" ? nothing : html`<p class="fault" role="alert">Cannot plan the rollout: ${fault}</p>`}
       ${
         rolledOut
           ? this.timeline(rolledOut)
-          : html`<p>In which order can the brokers get a new build, and how much can it reach at each step?</p>
+          : html`<p>Shows the order in which to deploy a new build, and the blast radius at each step.</p>
               <wa-button size="s" appearance="outlined" @click=${() => this.order(this.atOnce)}
                 >Show the steps</wa-button
               >`
@@ -159,11 +159,11 @@ export class RolloutPanel extends LitElement {
       ${findings.map(({ severity, message }) => html`<p><b>${severity}:</b> ${message}</p>`)}
       ${steps.length > 0 ? this.table(steps) : nothing}
       <p>
-        ${counted(brokers, "broker")} in ${counted(steps.length, "step")}. The brokers of a step can be down together.
-        ${down.length > 0 ? `Fenced already, so in no step: ${named(down)}.` : ""}
+        ${counted(brokers, "broker")} in ${counted(steps.length, "step")}. Brokers in the same step can restart
+        together. ${down.length > 0 ? `Skipped because already fenced: ${named(down)}.` : ""}
       </p>
       ${gaps({ notChecked })}
-      ${optionalField("Brokers down together, at most", this.atOnce, "no limit", (atOnce) => this.order(atOnce))}
+      ${optionalField("Maximum brokers down at once", this.atOnce, "no limit", (atOnce) => this.order(atOnce))}
     `;
   }
 
@@ -173,14 +173,14 @@ export class RolloutPanel extends LitElement {
     const button = (words: string, isOff: boolean, pressed: () => void) =>
       html`<wa-button size="s" appearance="outlined" ?disabled=${isOff} @click=${pressed}>${words}</wa-button>`;
     return html`
-      <div class="row" role="group" aria-label="Play the roll-out">
+      <div class="row" role="group" aria-label="Rollout playback">
         ${button("Back", at < 0, () => this.show(at - 1))}
         ${still.matches ? nothing : timer ? button("Pause", false, () => this.pause()) : button("Play", false, () => this.play())}
         ${button("Next", at === steps.length - 1, () => this.show(at + 1))}
-        ${button("Heal all", this.broken.length === 0, () => this.show(-1))}
+        ${button("Restore all", this.broken.length === 0, () => this.show(-1))}
       </div>
       <p class="now" role="status">
-        ${step ? told(step, at, steps.length) : "Play it, or press a step: the picture shows its brokers down."}
+        ${step ? told(step, at, steps.length) : "Play the rollout, or click a step to see its brokers down in the diagram."}
       </p>
     `;
   }
@@ -188,7 +188,7 @@ export class RolloutPanel extends LitElement {
   private table(steps: readonly RolloutStep[]) {
     return html`
       <p class="key faint">
-        If the new build fails on all brokers that have it by then, partitions
+        If the new build fails on every broker updated so far, partitions
         <i class="hosted"></i>lose a replica, <i class="below"></i>fall below min ISR, <i class="offline"></i>go offline
       </p>
       <div class="scroll" tabindex="0" role="region" aria-label="Steps">
@@ -198,7 +198,7 @@ export class RolloutPanel extends LitElement {
               <th scope="col">step</th>
               <th scope="col" class="names">pod</th>
               <th scope="col" class="names wide">brokers</th>
-              <th scope="col" class="bar names">reached so far</th>
+              <th scope="col" class="bar names">affected so far</th>
               <th scope="col">%</th>
               <th scope="col" class="wide">below min ISR</th>
               <th scope="col">offline</th>
@@ -260,7 +260,7 @@ const named = (brokers: readonly number[]): string =>
     : counted(brokers.length, "broker");
 
 const mustWait = (waiting: RolledOut["waiting"]) =>
-  html`<p><b>Must wait</b>, as their restart alone takes partitions below min ISR:</p>
+  html`<p><b>These brokers must wait</b>, because restarting any one of them takes partitions below min ISR:</p>
     <ul>
       ${waiting.slice(0, NAMED).map(({ broker, count: partitions, partitions: first }) => {
         const names = first.slice(0, 3).map(({ topic, partition }) => `${topic}-${partition}`);
@@ -273,12 +273,14 @@ const mustWait = (waiting: RolledOut["waiting"]) =>
 function told(step: RolloutStep, at: number, steps: number) {
   const { pod, brokers, hosted, atMinIsr, cannotCreate, endsWave, meanwhile, soFar } = step;
   const blocked = cannotCreate.map(
-    ({ replicationFactor, pod }) => `of replication factor ${replicationFactor}${pod === null ? "" : ` in pod ${pod}`}`,
+    ({ replicationFactor, pod }) =>
+      `with replication factor ${replicationFactor}${pod === null ? "" : ` in pod ${pod}`}`,
   );
   return html`<b>Step ${at + 1} of ${steps}${pod === null ? "" : `, pod ${pod}`}:</b> ${named(brokers)}
-    ${brokers.length === 1 ? "restarts" : "restart"}. Meanwhile ${counted(hosted.part, "partition")} of
-    ${count(hosted.whole)} ${hosted.part === 1 ? "lacks" : "lack"} a replica, ${count(atMinIsr)} have none to spare,
-    ${count(meanwhile.belowMinIsr.part)} fall below min ISR and ${count(meanwhile.offline.part)} go offline.
-    ${blocked.length > 0 ? `No partition ${blocked.join(" or ")} can be created.` : ""} Then a bad build could reach
-    ${soFar.hosted.percent} % of all partitions. ${endsWave ? html`<b>Then check the new build.</b>` : nothing}`;
+    ${brokers.length === 1 ? "restarts" : "restart"}. During the restart, ${count(hosted.part)} of
+    ${counted(hosted.whole, "partition")} ${hosted.part === 1 ? "lacks" : "lack"} a replica, ${count(atMinIsr)} are at
+    min ISR, ${count(meanwhile.belowMinIsr.part)} fall below min ISR and ${count(meanwhile.offline.part)} go offline.
+    ${blocked.length > 0 ? `No partition ${blocked.join(" or ")} can be created.` : ""} After this step, a bad build
+    could affect ${soFar.hosted.percent}% of all partitions.
+    ${endsWave ? html`<b>Verify the new build before you continue.</b>` : nothing}`;
 }

@@ -30,7 +30,7 @@ export function rolloutOf(subject: Subject, atOnce: number, step: (step: Step) =
   const { notes: _notes, ...order } = rollout({ ...shared, atOnce: atOnce === 0 ? null : atOnce });
   const reachOf = (brokerIds: number[]): Reach => {
     const { radius } = blastRadius({ ...shared, brokerIds, whatIf: { intervals: [], podSizes: [] } });
-    if (!radius) throw new Error("there is no answer for these brokers");
+    if (!radius) throw new Error("no blast radius was returned for these brokers");
     const { hosted, belowMinIsr, offline } = radius;
     return { hosted, belowMinIsr, offline };
   };

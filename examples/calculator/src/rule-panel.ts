@@ -27,11 +27,11 @@ export class RulePanel extends LitElement {
       <h2>Rule</h2>
       <div class="fields">
         ${selectField(
-          "A bad build may reach",
+          "Target exposure",
           String(100 / interval),
-          SHARES.map((percent) => [String(percent), `at most ${percent} % of each topic`]),
+          SHARES.map((percent) => [String(percent), `at most ${percent}% of each topic`]),
           (percent) => put(this, { interval: 100 / Number(percent) }),
-          "what the interval says",
+          "set by the interval",
         )}
         ${sliderField(
           "Canary interval",
@@ -50,13 +50,16 @@ export class RulePanel extends LitElement {
         ${numberField("Min in-sync replicas", minIsr, (minIsr) => put(this, { minIsr }), { min: 1, ...faultOf("Min in-sync replicas") })}
       </div>
       <details>
-        <summary>What do these words mean?</summary>
-        <p><b>Pod</b>: brokers that get a new build together. The canary pod gets it first.</p>
-        <p><b>Canary partition</b>: one that has all its replicas in the canary pod. The others have none there.</p>
-        <p><b>Canary interval</b>: 10 makes every 10th partition of each topic a canary partition.</p>
-        <p><b>Min in-sync replicas</b>: with fewer, a partition takes no write with <code>acks=all</code>.</p>
+        <summary>Definitions</summary>
+        <p><b>Pod</b>: a set of brokers that are deployed together. The canary pod is deployed first.</p>
         <p>
-          More in
+          <b>Canary partition</b>: a partition with all its replicas in the canary pod. Other partitions have none
+          there.
+        </p>
+        <p><b>Canary interval</b>: 10 makes every 10th partition of each topic a canary partition.</p>
+        <p><b>Min in-sync replicas</b>: below this number, a partition rejects writes with <code>acks=all</code>.</p>
+        <p>
+          For details, see
           <a href="https://cwiki.apache.org/confluence/display/KAFKA/KIP-1095" target="_blank">KIP-1095</a>.
         </p>
       </details>
@@ -65,7 +68,7 @@ export class RulePanel extends LitElement {
 }
 
 function wordsOf(interval: number): string {
-  if (interval === 0) return "0: no partition is a canary, and every partition may be anywhere.";
+  if (interval === 0) return "0: there are no canary partitions, and any partition can be placed on any broker.";
   if (interval === 1) return "1: every partition is a canary partition.";
   return `Every ${ordinal(interval)} partition is a canary. A topic with fewer than ${interval} partitions has none.`;
 }

@@ -22,18 +22,18 @@ export function seedChart(
     own: pod,
     even: partitions / Math.max(1, brokers),
     pod: pod ?? OTHERS,
-    title: `${pod === null ? OTHERS : `pod ${pod}`}: ${leaders.min} to ${leaders.max} leaders, median ${leaders.median}\nPress to break or heal its brokers.`,
+    title: `${pod === null ? OTHERS : `pod ${pod}`}: ${leaders.min} to ${leaders.max} leaders, median ${leaders.median}\nClick to fail or restore these brokers.`,
   }));
   const colours = podColours(brokers, canary);
   const colour = ({ own }: (typeof rows)[number]): string => colours.range[colours.domain.indexOf(own ?? "")] ?? "gray";
   return {
     options: {
-      ariaLabel: "Leaders of a broker over seeds",
+      ariaLabel: "Leaders per broker over seeds",
       height: 44 + 44 * rows.length,
       marginLeft: 12,
       marginRight: 24,
       marginBottom: 38,
-      x: { label: "leaders of a broker", labelOffset: 34, grid: true, zero: true },
+      x: { label: "leaders per broker", labelOffset: 34, grid: true, zero: true },
       y: { type: "band", axis: null, domain: rows.map(({ pod }) => pod) },
       marks: [
         Plot.ruleY(rows, { y: "pod", x1: "min", x2: "max", stroke: colour, strokeWidth: 4 }),
@@ -59,4 +59,4 @@ export function seedChart(
   };
 }
 
-const OTHERS = "all others";
+const OTHERS = "other brokers";

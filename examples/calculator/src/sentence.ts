@@ -31,7 +31,7 @@ export function sentence(known: Known): string | undefined {
   if (!reach) {
     return (
       reached &&
-      `No broker is in pod ${setting.pod}: a new build starts anywhere. Choose the canary brokers to see what it reaches.`
+      `No broker is in pod ${setting.pod}. Select the canary brokers to see which partitions a bad build affects.`
     );
   }
   return ofPod(setting.pod, reach);

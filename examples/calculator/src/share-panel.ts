@@ -53,7 +53,7 @@ export class SharePanel extends LitElement {
       html`<wa-button size="s" appearance="outlined" ?disabled=${!isThere} @click=${clicked}>${words}</wa-button>`;
     const hasCard = this.card !== undefined;
     return html`
-      <h2>Share and keep</h2>
+      <h2>Share and export</h2>
       <div class="row">
         <copy-button words="Copy link" .text=${this.link}></copy-button>
         <copy-button words="Copy card as Markdown" .text=${this.markdown}></copy-button>
@@ -61,8 +61,8 @@ export class SharePanel extends LitElement {
         ${button("Export", async () => save("podstripe.json", await exported(this.asked)))}
         ${button("Import", () => this.file.click())}
       </div>
-      <input type="file" accept=".json,application/json" hidden aria-label="A file of Export" @change=${this.read} />
-      ${isLinked(this.asked) ? nothing : html`<p class="faint">The pasted text is too long for a link; Export has it.</p>`}
+      <input type="file" accept=".json,application/json" hidden aria-label="File to import" @change=${this.read} />
+      ${isLinked(this.asked) ? nothing : html`<p class="faint">The input is too long for a link. Use Export to include it.</p>`}
       <p role="status">${this.said}</p>
       <a class="paper" href="./"></a>
     `;
@@ -82,7 +82,7 @@ export class SharePanel extends LitElement {
   private readonly link = (): string => location.href.replace(/#.*/, "") + fragmentOf(this.asked);
 
   private get whole(): Card {
-    if (!this.card) throw new Error("there is no answer yet");
+    if (!this.card) throw new Error("there is no result yet");
     return { ...this.card, link: this.link() };
   }
 

@@ -16,7 +16,7 @@ export function sizeChart(
   const place = { x: "interval", y: "podSize" };
   return {
     options: {
-      ariaLabel: "Load of a canary broker by interval and pod size",
+      ariaLabel: "Canary broker load by interval and pod size",
       marginBottom: 38,
       height: 56 + 22 * new Set(rows.map(({ podSize }) => podSize)).size,
       x: { type: "band", label: "interval", labelOffset: 34, tickSize: 0 },
@@ -37,7 +37,7 @@ export function sizeChart(
           Plot.pointer({
             ...place,
             title: ({ interval: every, podSize, fits, times }) =>
-              `every ${every}th partition, ${podSize} brokers in the pod:\n${fits ? `${short(times)} times the load of another broker` : "does not fit"}\nPress to choose them.`,
+              `Interval ${every}, pod size ${podSize}:\n${fits ? `${short(times)} times the load of other brokers` : "too few brokers"}\nClick to select.`,
           }),
         ),
       ],

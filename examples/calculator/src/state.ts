@@ -87,7 +87,7 @@ export function stateOf(fragment: string): { state: State; fault?: string } {
   try {
     return { state: checked(fieldsOf(fragment)) };
   } catch (fault) {
-    return { state: FIRST, fault: `This link cannot be read, so here is the example: ${message(fault)}` };
+    return { state: FIRST, fault: `Cannot read this link: ${message(fault)}. Showing the example instead.` };
   }
 }
 
@@ -111,16 +111,16 @@ export function fragmentOf(state: State): string {
 
 /** A state from elsewhere, with the kinds of values that it must have; what they mean is for podstripe to judge. */
 export function checked(value: unknown): State {
-  const given = objectOf(value, "it");
+  const given = objectOf(value, "the state");
   const names = Object.keys(given);
   if (!names.some((name) => name in FIRST || name in EXAMPLE)) {
     throw new Error(
-      `it has none of the calculator's fields${names.length > 0 ? `, but ${names.slice(0, 3).join(", ")}` : ""}`,
+      `it has none of the calculator's fields${names.length > 0 ? ` (found ${names.slice(0, 3).join(", ")})` : ""}`,
     );
   }
   if (!("mode" in given)) return ofVersionBefore(given);
   const { mode, pinned } = given;
-  if (mode !== "design" && mode !== "cluster") throw new Error(`mode is ${JSON.stringify(mode)}`);
+  if (mode !== "design" && mode !== "cluster") throw new Error(`invalid value for mode: ${JSON.stringify(mode)}`);
   const cluster = clusterOf(given["cluster"] ?? {});
   return { mode, design: settingOf(given["design"] ?? {}), cluster, pinned: pinned ? settingOf(pinned) : null };
 }
@@ -154,25 +154,26 @@ function settingOf(value: unknown): Setting {
 function clusterOf(value: unknown): Cluster {
   const { canary, ...given } = objectOf(value, "cluster");
   if (canary !== undefined && canary !== null && !Array.isArray(canary)) {
-    throw new Error(`canary is ${JSON.stringify(canary)}`);
+    throw new Error(`invalid value for canary: ${JSON.stringify(canary)}`);
   }
   const cluster = likeOf(given, EMPTY);
   return { ...cluster, canary: canary ?? null, texts: textsOf(cluster.texts), plan: likeOf(cluster.plan, EMPTY.plan) };
 }
 
 function textsOf(texts: readonly unknown[]): string[] {
-  for (const text of texts) if (typeof text !== "string") throw new Error(`a text is ${JSON.stringify(text)}`);
+  for (const text of texts)
+    if (typeof text !== "string") throw new Error(`an input is ${JSON.stringify(text)}, not a string`);
   return texts as string[];
 }
 
 /** The fields that an example has, each of the same kind of value. */
 function likeOf<T extends object>(value: unknown, example: T): T {
-  const given = objectOf(value, "it");
+  const given = objectOf(value, "a configuration");
   const like: Record<string, unknown> = {};
   for (const [name, other] of Object.entries(example)) {
     const own = given[name] ?? other;
     if (typeof own !== typeof other || Array.isArray(own) !== Array.isArray(other)) {
-      throw new Error(`${name} is ${JSON.stringify(own)}`);
+      throw new Error(`invalid value for ${name}: ${JSON.stringify(own)}`);
     }
     like[name] = own;
   }

@@ -42,7 +42,7 @@ function madeUp(setting: Setting): Subject {
   }));
   const { topic, brokers, pod, interval, minIsr } = setting;
   const topics = [{ name: topic, partitions }];
-  const subject = { name: `${topic} (made up)`, brokers, topics, sizes: "", canary: { pod, interval }, minIsr };
+  const subject = { name: `${topic} (simulated)`, brokers, topics, sizes: "", canary: { pod, interval }, minIsr };
   last = { key, subject };
   return subject;
 }

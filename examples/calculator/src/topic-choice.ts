@@ -32,7 +32,7 @@ export class TopicChoice extends LitElement {
     }
     const matches = names.filter((name) => name.includes(typed ?? ""));
     return html`<div class="field">
-      <label for="topic">Topic, one of ${count(names.length)}</label>
+      <label for="topic">Topic (${count(names.length)} available)</label>
       <input
         id="topic"
         list="topics"
@@ -49,7 +49,7 @@ export class TopicChoice extends LitElement {
 
   private choose(topic: string): void {
     const isKnown = this.names.includes(topic);
-    this.fault = isKnown ? "" : `No topic is called "${topic}".`;
+    this.fault = isKnown ? "" : `No topic is named "${topic}".`;
     if (!isKnown) return;
     this.typed = undefined;
     put(this, { topic });

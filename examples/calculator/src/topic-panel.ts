@@ -52,14 +52,14 @@ export class TopicPanel extends LitElement {
         )}
         <div class="row seed">
           ${textField("Seed", seed, (seed) => put(this, { seed }), faultOf("Seed"))}
-          <wa-button size="s" appearance="outlined" @click=${() => put(this, { seed: drawn() })}>Draw</wa-button>
+          <wa-button size="s" appearance="outlined" @click=${() => put(this, { seed: drawn() })}>New seed</wa-button>
         </div>
         ${selectField(
           "Spread",
           spread,
           [
-            ["controller", "as Kafka's controller"],
-            ["grouped", "all partitions of a pod as one"],
+            ["controller", "like Kafka's controller"],
+            ["grouped", "grouped by pod"],
           ],
           (spread) => put(this, { spread: spread as Setting["spread"] }),
         )}

@@ -2,17 +2,20 @@
 import { html } from "lit";
 
 const WAYS = [
-  ["Topics and who has their replicas", "kafka-topics.sh --bootstrap-server HOST:9092 --describe > topics.txt"],
+  ["Topics and their replica assignments", "kafka-topics.sh --bootstrap-server HOST:9092 --describe > topics.txt"],
   [
     "Brokers and their racks",
     "kafka-cluster.sh list-endpoints --include-fenced-brokers --bootstrap-server HOST:9092 > brokers.txt",
   ],
-  ["Sizes, for what a plan copies", "kafka-log-dirs.sh --bootstrap-server HOST:9092 --describe > sizes.txt"],
-  ["All at once", "podstripe snapshot --bootstrap-server HOST:9092 -o cluster.json"],
+  [
+    "Replica sizes, to estimate how much data a plan copies",
+    "kafka-log-dirs.sh --bootstrap-server HOST:9092 --describe > sizes.txt",
+  ],
+  ["All of the above", "podstripe snapshot --bootstrap-server HOST:9092 -o cluster.json"],
 ] as const;
 
 export const waysIn = html`<div class="ways">
-  <p>Each of these commands only reads. Drop the files here together, or paste one text after the other.</p>
+  <p>These commands are read-only. Drop their output files here, or paste each output in turn.</p>
   <dl>
     ${WAYS.map(
       ([what, command]) =>
@@ -20,5 +23,5 @@ export const waysIn = html`<div class="ways">
           <dd><code>${command}</code></dd>`,
     )}
   </dl>
-  <p>Nothing leaves this page: your browser reads the texts itself.</p>
+  <p>The input is processed in your browser and is never uploaded.</p>
 </div>`;

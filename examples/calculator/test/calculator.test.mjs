@@ -12,13 +12,13 @@ after(() => site?.close());
 
 test("it opens on KIP-1095's example, and a broken pod is counted", async () => {
   const { page, faults, close } = await site.page();
-  await says(page, "A bad build on pod canary reaches 2 of 20 partitions (10 %). 18 stay untouched.");
+  await says(page, "A bad build on pod canary affects 2 of 20 partitions (10%). 18 are unaffected.");
   await page.getByRole("button", { name: "pod canary", exact: true }).click();
-  await says(page, "With brokers 4, 5, 6 broken, of 20 partitions: 2 offline, 2 without their leader.");
+  await says(page, "With brokers 4, 5, 6 down, out of 20 partitions: 2 offline, 2 without their leader.");
   await page.getByRole("button", { name: "broker 4, pod canary" }).click();
-  await says(page, "With brokers 5, 6 broken, of 20 partitions: 2 under min ISR");
+  await says(page, "With brokers 5, 6 down, out of 20 partitions: 2 under min ISR");
   await page.getByRole("button", { name: "broker 6, pod canary" }).click();
-  await says(page, "With broker 5 broken, of 20 partitions: 2 with fewer replicas.");
+  await says(page, "With broker 5 down, out of 20 partitions: 2 with fewer replicas.");
   assert.deepEqual(faults, []);
   await close();
 });
@@ -26,19 +26,19 @@ test("it opens on KIP-1095's example, and a broken pod is counted", async () => 
 test("KIP-1095's example is built by hand from another cluster", async () => {
   const { page, close } = await site.page({ brokers: [{ id: 1 }], partitions: 1, replicationFactor: 1, interval: 0 });
   const field = (name) => page.getByRole("spinbutton", { name, exact: true });
-  await page.getByText("Build one").click();
+  await page.getByText("Generate brokers").click();
   await field("Racks").fill("2");
   await field("Racks").press("Tab");
   await page.getByText("2 brokers, 2 racks").waitFor();
-  await field("Brokers a rack").fill("3");
-  await field("Brokers a rack").press("Enter");
+  await field("Brokers per rack").fill("3");
+  await field("Brokers per rack").press("Enter");
   await page.getByText("6 brokers, 2 racks").waitFor();
   await page.getByText("Choose the canary pod").click();
-  await page.getByRole("combobox", { name: "Its brokers" }).selectOption("rack a");
+  await page.getByRole("combobox", { name: "Canary brokers" }).selectOption("rack a");
   await field("Partitions").fill("20");
   await field("Replication factor").fill("3");
   await field("Canary interval").fill("10");
-  await says(page, "A bad build on pod canary reaches 2 of 20 partitions (10 %). 18 stay untouched.");
+  await says(page, "A bad build on pod canary affects 2 of 20 partitions (10%). 18 are unaffected.");
   await page.getByText("6 brokers, 2 racks, 2 pods").waitFor();
   await close();
 });
@@ -48,14 +48,14 @@ test("a canary pod of some brokers of each rack", async () => {
     brokers: Array.from({ length: 9 }, (_, at) => ({ id: at + 1, rack: "abc"[at % 3] })),
   });
   await page.getByText("Choose the canary pod").click();
-  await page.getByRole("combobox", { name: "Its brokers" }).selectOption("the first of each rack");
-  const number = page.getByRole("spinbutton", { name: "How many of each rack" });
+  await page.getByRole("combobox", { name: "Canary brokers" }).selectOption("first brokers of each rack");
+  const number = page.getByRole("spinbutton", { name: "Canary brokers per rack" });
   await number.fill("2");
   await number.press("Enter");
-  await says(page, "reaches 2 of 20");
+  await says(page, "affects 2 of 20");
   await number.fill("1");
   await number.press("Enter");
-  await says(page, "reaches 2 of 20");
+  await says(page, "affects 2 of 20");
   for (const name of ["broker 1, pod canary, rack a", "broker 2, pod canary, rack b", "broker 4, pod stable, rack a"]) {
     await page.getByRole("button", { name, exact: true }).waitFor();
   }
@@ -64,19 +64,19 @@ test("a canary pod of some brokers of each rack", async () => {
 
 test("three steps explain what pods are for, and presets are clusters to start from", async () => {
   const { page, faults, close } = await site.page();
-  await page.getByRole("button", { name: "1. Any broker can be hit" }).click();
-  await says(page, /With broker 4 broken, of 20 partitions: \d+ with fewer replicas/);
-  await page.getByRole("button", { name: "2. A pod" }).click();
-  await says(page, "A bad build on pod canary reaches 18 of 20 partitions (90 %).");
-  await page.getByRole("button", { name: "3. Every 10th partition stays in it" }).click();
-  await says(page, "A bad build on pod canary reaches 2 of 20 partitions (10 %).");
+  await page.getByRole("button", { name: "1. Without pods" }).click();
+  await says(page, /With broker 4 down, out of 20 partitions: \d+ with fewer replicas/);
+  await page.getByRole("button", { name: "2. With a canary pod" }).click();
+  await says(page, "A bad build on pod canary affects 18 of 20 partitions (90%).");
+  await page.getByRole("button", { name: "3. With canary partitions" }).click();
+  await says(page, "A bad build on pod canary affects 2 of 20 partitions (10%).");
   for (const [name, words] of [
-    ["3 zones of 10 brokers", "reaches 6 of 120"],
-    ["2 data centres, stretched", "reaches 6 of 60"],
-    ["1 zone for development", "reaches 2 of 12"],
-    ["KIP-1095's example", "reaches 2 of 20"],
+    ["3 zones of 10 brokers", "affects 6 of 120"],
+    ["Stretched over 2 data centres", "affects 6 of 60"],
+    ["1 zone for development", "affects 2 of 12"],
+    ["KIP-1095's example", "affects 2 of 20"],
   ]) {
-    await page.getByRole("combobox", { name: "Start from" }).selectOption(name);
+    await page.getByRole("combobox", { name: "Preset" }).selectOption(name);
     await says(page, words);
   }
   assert.deepEqual(faults, []);
@@ -85,11 +85,11 @@ test("three steps explain what pods are for, and presets are clusters to start f
 
 test("a share gives the interval, and a canary that tests nothing is said to", async () => {
   const { page, close } = await site.page({ partitions: 60 });
-  await page.getByRole("combobox", { name: "A bad build may reach" }).selectOption("at most 5 % of each topic");
-  await says(page, "reaches 3 of 60 partitions (5 %)");
+  await page.getByRole("combobox", { name: "Target exposure" }).selectOption("at most 5% of each topic");
+  await says(page, "affects 3 of 60 partitions (5%)");
   await page.getByText("A topic with fewer than 20 partitions has none.").waitFor();
   await page.getByRole("spinbutton", { name: "Partitions" }).fill("19");
-  await says(page, "Your canary tests nothing: none of 19 partitions has a replica in pod canary.");
+  await says(page, "The canary tests nothing: none of 19 partitions has a replica in pod canary.");
   await close();
 });
 
@@ -102,7 +102,7 @@ test("steppers step, and an emptied field says so", async () => {
   await says(page, "of 20 partitions");
   const input = page.getByRole("spinbutton", { name: "Partitions" });
   await input.fill("");
-  await page.getByRole("alert").getByText("Partitions: no number is there.").waitFor();
+  await page.getByRole("alert").getByText("Partitions: enter a number.").waitFor();
   assert.equal(await input.getAttribute("aria-invalid"), "true");
   await page.locator("placement-matrix.old").waitFor();
   await input.fill("24");
@@ -118,14 +118,14 @@ test("steppers step, and an emptied field says so", async () => {
 
 test("a table row is edited, added and removed", async () => {
   const { page, close } = await site.page();
-  await page.getByText("One by one", { exact: true }).click();
+  await page.getByText("Edit brokers", { exact: true }).click();
   await page.getByLabel("pod of broker 6").fill("stable");
   await page.getByLabel("pod of broker 6").blur();
   await says(page, "only 2 broker(s) are registered");
   await page.getByRole("button", { name: "Add a broker" }).click();
   await page.getByLabel("pod of broker 7").fill("canary");
   await page.getByLabel("pod of broker 7").blur();
-  await says(page, "reaches 2 of 20");
+  await says(page, "affects 2 of 20");
   await page.getByLabel("id of broker 7").fill("70");
   await page.getByLabel("id of broker 7").blur();
   await page.getByRole("button", { name: "broker 70, pod canary" }).waitFor();
@@ -189,9 +189,9 @@ test("odd settings get a sentence each, and the page goes on", async () => {
     [{ brokers: [] }, "No broker can take replicas: none is registered"],
     [{ pod: "nope" }, "No broker is in pod nope"],
     [{ broken: [77] }, "77"],
-    [{ interval: 0 }, "reaches 18 of 20 partitions (90 %). 2 stay untouched."],
-    [{ ...hundred(1_000_000) }, "reaches 100,000 of 1,000,000 partitions (10 %)."],
-    [{ brokers: Array.from({ length: 2000 }, (_, id) => ({ id, pod: id < 9 ? "canary" : "x" })) }, "reaches 2 of 20"],
+    [{ interval: 0 }, "affects 18 of 20 partitions (90%). 2 are unaffected."],
+    [{ ...hundred(1_000_000) }, "affects 100,000 of 1,000,000 partitions (10%)."],
+    [{ brokers: Array.from({ length: 2000 }, (_, id) => ({ id, pod: id < 9 ? "canary" : "x" })) }, "affects 2 of 20"],
   ]) {
     const { page, faults, close } = await site.page(state);
     await says(page, words);
@@ -214,7 +214,7 @@ test("long names do not widen the page, and the answer stays in sight", async ()
       const { page, close } = await site.page(state, { viewport: { width, height: 844 } });
       await page.locator("placement-matrix canvas").waitFor();
       await settled(page);
-      for (const words of ["Build one", "Choose the canary pod", "One by one"]) {
+      for (const words of ["Generate brokers", "Choose the canary pod", "Edit brokers"]) {
         const summary = page.getByText(words, { exact: true });
         if ((await summary.count()) > 0) await summary.click();
       }
@@ -229,31 +229,31 @@ test("long names do not widen the page, and the answer stays in sight", async ()
 
 test("the address holds the state", async () => {
   const { page, close } = await site.page({ partitions: 24, interval: 6, seed: "7", broken: [4, 5] });
-  await says(page, "With brokers 4, 5 broken, of 24 partitions");
+  await says(page, "With brokers 4, 5 down, out of 24 partitions");
   await page.getByRole("button", { name: "broker 1, pod stable" }).click();
-  await says(page, "With brokers 1, 4, 5 broken");
+  await says(page, "With brokers 1, 4, 5 down");
   await page.getByRole("button", { name: "Pin to compare" }).click();
   await page.getByRole("button", { name: "broker 1, pod stable" }).click();
   const shown = () => page.locator(".sentence, .pinned, paste-field b, .name").allInnerTexts();
   await settled(page);
   const design = await shown();
-  assert.match(design.join(), /With brokers 4, 5 broken.*Pinned: With brokers 1, 4, 5 broken/s);
+  assert.match(design.join(), /With brokers 4, 5 down.*Pinned: With brokers 1, 4, 5 down/s);
   await page.reload();
   await settled(page);
   await page.locator(".pinned", { hasText: /\w/ }).waitFor();
   assert.deepEqual(await shown(), design);
   await paste(page, data("kafka-4.4/describe.txt"));
-  await page.getByRole("button", { name: "broker 4 is canary" }).click();
-  await says(page, "A bad build on pod canary reaches");
+  await page.getByRole("button", { name: "broker 4 in the canary pod" }).click();
+  await says(page, "A bad build on pod canary affects");
   await settled(page);
   const cluster = await shown();
   await page.reload();
   await settled(page);
-  await says(page, "A bad build on pod canary reaches");
+  await says(page, "A bad build on pod canary affects");
   await page.locator("paste-field b").waitFor();
   assert.deepEqual(await shown(), cluster);
   await page.getByRole("button", { name: "Design a cluster" }).click();
-  await says(page, "With brokers 4, 5 broken, of 24 partitions");
+  await says(page, "With brokers 4, 5 down, out of 24 partitions");
   await close();
 });
 
@@ -263,9 +263,9 @@ test("once it is loaded nothing is asked of anybody", async () => {
   const asked = [];
   page.on("request", (request) => /^(data|blob):/.test(request.url()) || asked.push(request.url()));
   await paste(page, data("kafka-4.4/kcat.txt"));
-  await page.getByRole("button", { name: "broker 4 is canary" }).click();
+  await page.getByRole("button", { name: "broker 4 in the canary pod" }).click();
   await page.getByRole("button", { name: "Design a cluster" }).click();
-  await page.getByRole("button", { name: "Draw" }).click();
+  await page.getByRole("button", { name: "New seed" }).click();
   await page.getByRole("button", { name: "Copy link" }).click();
   await page.locator("placement-matrix canvas").hover();
   await settled(page);
@@ -302,7 +302,7 @@ test("keys walk over the replicas, and each says why it is there", async () => {
   await page.locator("placement-matrix canvas").focus();
   const said = page.locator("placement-matrix output");
   for (const key of ["ArrowRight", ...Array(9).fill("ArrowRight")]) await page.keyboard.press(key);
-  await said.filter({ hasText: "Partition 9 is a canary, confined to pod canary, and on 6, 4, 5." }).waitFor();
+  await said.filter({ hasText: "Partition 9 is a canary, confined to pod canary, and assigned to 6, 4, 5." }).waitFor();
   await said.filter({ hasText: "Broker 4 follows: rack a is next in turn; its only unfenced broker." }).waitFor();
   for (const key of ["ArrowDown", "ArrowDown"]) await page.keyboard.press(key);
   await said.filter({ hasText: "Broker 6 leads: rack c is next in turn" }).waitFor();
@@ -315,7 +315,7 @@ test("a row's name is reached with keys", async () => {
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
-  await says(page, "With broker 5 broken");
+  await says(page, "With broker 5 down");
   await close();
 });
 
@@ -371,10 +371,10 @@ test("what takes long is told, and can be ended", async () => {
   );
   const text = `Topic: big\tPartitionCount: 400000\tReplicationFactor: 3\tConfigs: \n${rows.join("\n")}`;
   await drop(page, { "describe.txt": text });
-  await page.getByRole("progressbar", { name: "Reading what was pasted" }).waitFor();
+  await page.getByRole("progressbar", { name: "Parsing the input" }).waitFor();
   await page.getByRole("button", { name: "Cancel" }).first().click();
-  await says(page, "Reading what was pasted was cancelled.");
-  await page.getByText(/^describe.txt \([\d,]+ bytes\) was not read/).waitFor();
+  await says(page, "Parsing the input was cancelled.");
+  await page.getByText(/^describe.txt \([\d,]+ bytes\) was not parsed/).waitFor();
   await page.getByRole("button", { name: "Design a cluster" }).click();
   await page.getByRole("spinbutton", { name: "Partitions" }).fill("30");
   await says(page, "3 of 30 partitions");
@@ -389,6 +389,6 @@ test("a file that is too large is not read", async () => {
     return transfer;
   });
   await page.dispatchEvent("placement-calculator", "drop", { dataTransfer: handle });
-  await page.getByText("large.txt has 269,484,032 bytes, the limit is 268,435,456").waitFor();
+  await page.getByText("large.txt is 269,484,032 bytes; the limit is 268,435,456").waitFor();
   await close();
 });

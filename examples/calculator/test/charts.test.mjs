@@ -29,12 +29,12 @@ test("a broker, an interval and a pod size are chosen in the charts", async () =
   await chart(page, "sizes").waitFor();
   // Brokers 4, 5, 6, 1, 2, 3; the pale bars come first.
   await press(page, "load", "rect", 4);
-  await says(page, "With broker 2 broken");
+  await says(page, "With broker 2 down");
   await press(page, "load", "rect", 4);
-  await says(page, "A bad build on pod canary reaches 6 of 60");
+  await says(page, "A bad build on pod canary affects 6 of 60");
   // Intervals 2, 3, 4, 5, ...
   await press(page, "exposure", "circle", 3);
-  await says(page, "A bad build on pod canary reaches 12 of 60");
+  await says(page, "A bad build on pod canary affects 12 of 60");
   await press(page, "sizes", "rect", 0);
   await page.waitForFunction(() => {
     const { asked } = document.querySelector("placement-calculator");

@@ -21,8 +21,8 @@ for (const way of ["pasted", "dropped"]) {
     assert.ok(size > 30e6, `${size} characters`);
     await says(page, "No broker is in pod canary");
     const { frames, shown } = await page.evaluate(() => globalThis.seen);
-    await page.getByRole("button", { name: "broker 7 is canary" }).click();
-    await says(page, "A bad build on pod canary reaches 18,780 of 313,000 partitions (6 %).");
+    await page.getByRole("button", { name: "broker 7 in the canary pod" }).click();
+    await says(page, "A bad build on pod canary affects 18,780 of 313,000 partitions (6%).");
     const longest = Math.max(...(await page.evaluate(() => globalThis.seen.frames)));
     context.diagnostic(
       `shown after ${(shown / 1000).toFixed(1)} s, the longest frame until then ${Math.max(...frames).toFixed(0)} ms, in all ${longest.toFixed(0)} ms`,

@@ -115,7 +115,7 @@ test("a link with a character less, more or another one is damaged", () => {
       try {
         fields = fieldsOf(wrong);
       } catch ({ message }) {
-        assert.equal(message, "a part of it is missing or was changed");
+        assert.equal(message, "it is truncated or corrupt");
         continue;
       }
       // Some bits of the last character say nothing.

@@ -64,7 +64,7 @@ async function shown(page, text) {
       causes: [...checked.querySelectorAll(".findings > li > span")].map((cause) => cause.textContent.trim()),
     })),
   );
-  const anew = report.getByRole("button", { name: "Place all anew" });
+  const anew = report.getByRole("button", { name: "Generate a new assignment" });
   if ((await anew.count()) === 0) return said;
   await anew.click();
   said.anew = await carded(page, report.locator("proposal-card").last());
@@ -73,7 +73,7 @@ async function shown(page, text) {
 
 /** What a card says of a plan, and what it copies. */
 async function carded(page, card) {
-  await card.getByRole("heading", { name: "Placed anew" }).waitFor();
+  await card.getByRole("heading", { name: "New assignment" }).waitFor();
   if ((await card.locator("p.fault").count()) > 0) return { fault: await card.locator("p.fault").innerText() };
   const [plan, rollback] = [
     await pressed(page, card.locator("copy-button").first()),
@@ -122,14 +122,14 @@ test("an error names the line, shows it, and goes there", async () => {
   const [own, caret] = (await field.locator("pre").textContent()).split("\n");
   assert.equal(own, lines[1]);
   assert.equal(caret, `${" ".repeat(19)}^`);
-  await field.getByRole("button", { name: "Mend line 2" }).click();
+  await field.getByRole("button", { name: "Edit line 2" }).click();
   const textarea = field.locator("textarea");
   const chosen = await textarea.evaluate(({ value, selectionStart, selectionEnd }) =>
     value.slice(selectionStart, selectionEnd),
   );
   assert.equal(chosen, lines[1]);
   await textarea.fill(lines.join("\n").replace('" "', '","'));
-  await field.getByRole("button", { name: "Add this text" }).click();
+  await field.getByRole("button", { name: "Add input" }).click();
   await field.getByText("1 partition").waitFor();
   assert.equal(await field.locator("li").count(), 1);
   await close();
@@ -140,31 +140,31 @@ test("the first paste is judged by its own brokers alone, and each text adds wha
   await paste(page, data("kafka-4.4/describe.txt"));
   await says(page, "No broker is in pod canary");
   const known = page.locator("inventory-panel li");
-  await known.filter({ hasText: "6 brokers, named by topics alone" }).waitFor();
-  await known.filter({ hasText: "The racks of the brokers are unknown" }).waitFor();
+  await known.filter({ hasText: "6 brokers, inferred from replica lists" }).waitFor();
+  await known.filter({ hasText: "Racks are unknown for all brokers" }).waitFor();
   assert.ok(!/no such broker|broker [1-6] is not registered/.test(await page.locator("main").innerText()));
-  await page.getByRole("button", { name: "broker 3 is canary" }).click();
-  await says(page, "A bad build on pod canary reaches 6 of 10 partitions (60 %).");
+  await page.getByRole("button", { name: "broker 3 in the canary pod" }).click();
+  await says(page, "A bad build on pod canary affects 6 of 10 partitions (60%).");
   await drop(page, {
     "brokers.txt": data("kafka-4.4/list-endpoints.txt"),
     "sizes.txt": data("kafka-4.4/log-dirs.txt"),
   });
   await known.filter({ hasText: "3 racks" }).waitFor();
-  await known.filter({ hasText: "The sizes of replicas" }).waitFor();
+  await known.filter({ hasText: "Replica sizes are known" }).waitFor();
   assert.equal(await page.locator("paste-field li").count(), 3);
-  await page.getByRole("button", { name: "rack a is canary" }).click();
+  await page.getByRole("button", { name: "rack a in the canary pod" }).click();
   await page.getByText(/^In pod canary: brokers [\d, ]+$/).waitFor();
-  const ids = page.getByLabel("or type their ids");
+  const ids = page.getByLabel("Or enter broker ids");
   await ids.fill("0, 2-3");
   await ids.press("Enter");
   await page.getByText("In pod canary: brokers 0, 2, 3").waitFor();
   await ids.fill("x");
   await ids.press("Enter");
-  await page.getByRole("alert").getByText('"x" is no list of broker ids').waitFor();
-  await page.getByRole("button", { name: "Remove text 2" }).click();
-  await known.filter({ hasText: "named by topics alone" }).waitFor();
+  await page.getByRole("alert").getByText('"x" is not a list of broker ids').waitFor();
+  await page.getByRole("button", { name: "Remove input 2" }).click();
+  await known.filter({ hasText: "inferred from replica lists" }).waitFor();
   await page.getByRole("button", { name: "Remove all" }).click();
-  await says(page, "Paste what Kafka's tools print of your cluster");
+  await says(page, "Paste the output of Kafka's tools to see");
   assert.deepEqual(faults, []);
   await close();
 });
@@ -175,13 +175,13 @@ test("what is handed over is the pasted topic, not the example's of the same nam
   await page.getByRole("combobox", { name: "Topic" }).selectOption("orders");
   const { topics } = JSON.parse(printed("show", "--json", inRepository("examples/data/kafka-4.4/describe.txt")));
   const { partitions } = topics.find(({ name }) => name === "orders");
-  await page.getByRole("heading", { name: "Hand over orders" }).waitFor();
+  await page.getByRole("heading", { name: "Export orders" }).waitFor();
   const copied = JSON.parse(await pressed(page, page.locator("answers-panel copy-button#plan")));
   assert.deepEqual(
     copied.partitions.map(({ replicas }) => replicas),
     partitions.map(({ replicas }) => replicas),
   );
-  for (const words of ["made up", "20 partitions"]) {
+  for (const words of ["(simulated)", "20 partitions"]) {
     assert.equal(await page.getByText(words).count(), 0, `${words} is of the example`);
   }
   await close();
@@ -191,7 +191,7 @@ test("a snapshot is a cluster at once", async () => {
   const { page, close } = await site.page();
   await drop(page, { "cluster.json": data("kafka-4.4/snapshot.json") });
   const known = page.locator("inventory-panel li");
-  for (const words of ["6 brokers", "3 racks", "3 topics", "The sizes of replicas"]) {
+  for (const words of ["6 brokers", "3 racks", "3 topics", "Replica sizes are known"]) {
     await known.filter({ hasText: words }).first().waitFor();
   }
   await close();
@@ -200,15 +200,15 @@ test("a snapshot is a cluster at once", async () => {
 test("sizes make bytes of what a plan copies", async () => {
   const { page, close } = await site.page();
   await paste(page, data("kafka-4.4/describe.txt"));
-  await page.getByRole("button", { name: "Place all anew" }).click();
+  await page.getByRole("button", { name: "Generate a new assignment" }).click();
   const card = page.locator("proposal-card");
-  await card.getByText("paste log-dirs").waitFor();
+  await card.getByText("needs kafka-log-dirs").waitFor();
   await paste(page, data("kafka-4.4/log-dirs.txt"));
-  await page.getByRole("button", { name: "Place all anew" }).click();
+  await page.getByRole("button", { name: "Generate a new assignment" }).click();
   await card.locator("dd wa-format-bytes").first().waitFor();
-  await page.getByRole("button", { name: "Remove text 2" }).click();
-  await page.getByRole("button", { name: "Place all anew" }).click();
-  await card.getByText("paste log-dirs").waitFor();
+  await page.getByRole("button", { name: "Remove input 2" }).click();
+  await page.getByRole("button", { name: "Generate a new assignment" }).click();
+  await card.getByText("needs kafka-log-dirs").waitFor();
   await close();
 });
 
@@ -227,7 +227,7 @@ test("a plan that is pasted after the topics is held against them, and drawn as 
     [["orders", 1, [2, 3, 1]]],
   );
   await page.getByRole("combobox", { name: "Topic" }).selectOption("orders");
-  await page.getByRole("combobox", { name: "Shown" }).selectOption("as the pasted plan leaves it");
+  await page.getByRole("combobox", { name: "View" }).selectOption("after the pasted plan");
   await page.getByText("6 brokers, 2 topics (pasted, as planned)").first().waitFor();
   const drawn = () => page.locator("placement-matrix").evaluate(({ grid }) => [...grid.ids.subarray(3, 6)]);
   assert.deepEqual(await drawn(), [2, 0, 1]);
@@ -246,7 +246,7 @@ test("sets of brokers become pods", async () => {
   const sets = { canary: [3, 4, 5], stable: [0, 1, 2] };
   const brokerSets = Object.entries(sets).map(([brokerSetId, brokerIds]) => ({ brokerSetId, brokerIds }));
   await paste(page, JSON.stringify({ brokerSets }));
-  await says(page, "reaches 9 of 10");
+  await says(page, "affects 9 of 10");
   await page.getByRole("button", { name: "broker 4, pod canary" }).waitFor();
   await close();
 });
@@ -257,7 +257,7 @@ test("a text is pasted beside all fields", async () => {
   await page.evaluate((text) => navigator.clipboard.writeText(text), data("kafka-4.4/list-endpoints.txt"));
   await page.keyboard.press("Control+v");
   await page.locator("paste-field b", { hasText: "brokers" }).waitFor();
-  await says(page, "6 brokers, and no topics yet.");
+  await says(page, "6 brokers, but no topics yet.");
   await close();
 });
 
@@ -268,20 +268,20 @@ test("thousands of topics and findings are a field and a few causes", async () =
     return `\tTopic: topic-${Math.floor(at / 10)}\tPartition: ${at % 10}\tLeader: ${at % 6}\tReplicas: ${ids}\tIsr: ${ids}`;
   });
   await drop(page, { "describe.txt": rows.join("\n") });
-  await page.getByRole("button", { name: "broker 3 is canary" }).click();
+  await page.getByRole("button", { name: "broker 3 in the canary pod" }).click();
   const topics = page.locator("pasted-report .checked").last();
   await topics.getByText(/[\d,]{5,} findings\./).waitFor();
   assert.ok((await topics.locator(".findings > li").count()) < 10);
   await topics.locator("summary").first().click();
   await topics.getByText(/\.\.\. and [\d,]+ more/).waitFor();
-  const topic = page.getByRole("combobox", { name: "Topic, one of 1,200" });
+  const topic = page.getByRole("combobox", { name: "Topic (1,200 available)" });
   await topic.fill("topic-117");
   assert.equal(await page.locator("topic-choice option").count(), 11);
   await topic.press("Enter");
-  await page.getByRole("heading", { name: "Hand over topic-117," }).waitFor();
+  await page.getByRole("heading", { name: "Export topic-117 as shown" }).waitFor();
   await topic.fill("nope");
   await topic.press("Enter");
-  await page.getByRole("alert").getByText('No topic is called "nope".').waitFor();
+  await page.getByRole("alert").getByText('No topic is named "nope".').waitFor();
   await close();
 });
 

@@ -82,23 +82,20 @@ def sentence(radius: Any) -> str:
     """What the canary pod can hurt."""
     hosted = next((pod.hosted for pod in radius.pods if pod.name == "canary"), None)
     if hosted is None:
-        return (
-            "No broker is in pod canary: a new build starts anywhere. Choose the canary brokers to see what it reaches."
-        )
+        return "No broker is in pod canary. Select the canary brokers to see which partitions a bad build affects."
     if hosted.part == 0:
-        return f"Your canary tests nothing: none of {hosted.whole:,} partitions has a replica in pod canary."
+        return f"The canary tests nothing: none of {hosted.whole:,} partitions has a replica in pod canary."
     rest = hosted.whole - hosted.part
-    stay = f"{rest:,} {'stays' if rest == 1 else 'stay'}" if rest else "None stays"
+    others = f" {rest:,} {'is' if rest == 1 else 'are'} unaffected." if rest else ""
     return (
-        f"A bad build on pod canary reaches {hosted.part:,} of {hosted.whole:,} partitions ({hosted.percent} %). "
-        f"{stay} untouched."
+        f"A bad build on pod canary affects {hosted.part:,} of {hosted.whole:,} partitions ({hosted.percent}%).{others}"
     )
 
 
 def found(what: str, answer: Any) -> dict[str, Any]:
     """How many findings there are, and the causes, as a list shows them."""
     number = len(answer.findings)
-    how_many = f"{number:,} finding{'' if number == 1 else 's'}" if number else "nothing found"
+    how_many = f"{number:,} finding{'' if number == 1 else 's'}" if number else "no findings"
     return {
         "head": f"{what}, checked against the brokers and the rule: {how_many}.",
         "causes": [f"{cause.severity}: {cause.message}" for cause in answer.causes],
@@ -130,7 +127,7 @@ def proposal(brokers: Any, topics: Any, log_dirs: str | None) -> dict[str, Any]:
             str(summary.replicas_added),
             str(summary.preferred_leader_changes),
             str(costs.leaders.forced_changes),
-            "paste log-dirs" if costs.bytes.full_local is None else str(costs.bytes.full_local),
+            "needs kafka-log-dirs" if costs.bytes.full_local is None else str(costs.bytes.full_local),
             f"{bumped} of {len(costs.groups)}",
         ],
         "plan": podstripe.convert(json.dumps({"version": 1, "partitions": rows_of(made.proposed)}), "reassignment"),
@@ -141,10 +138,10 @@ def proposal(brokers: Any, topics: Any, log_dirs: str | None) -> dict[str, Any]:
 def exposed(before: Any, after: Any) -> str:
     """What a plan changes about the reach of the canary pod."""
     said = (
-        f"A bad build on the canary pod reaches {before.any_replica} of {before.partitions} partitions now, "
+        f"A bad build on the canary pod affects {before.any_replica} of {before.partitions} partitions now, "
         f"and {after.any_replica} after this plan."
     )
-    return said if after.any_replica else f"{said} Your canary then tests nothing."
+    return said if after.any_replica else f"{said} The canary would then test nothing."
 
 
 def value(of: Any, name: str) -> Any:
@@ -197,7 +194,7 @@ def counts(document: Any, plan: Any) -> list[str]:
     if brokers is not None:
         said.append(counted(len(brokers), "broker", "brokers"))
     if document.broker_sets is not None:
-        said.append(counted(len(document.broker_sets), "set of brokers", "sets of brokers"))
+        said.append(counted(len(document.broker_sets), "broker set", "broker sets"))
     topics = document.topics_to_move if document.topics is None else document.topics
     if topics is not None:
         said.append(counted(len(topics), "topic", "topics"))

@@ -76,7 +76,7 @@ test("pasted topics have the leader and the ISR of the text", async () => {
     [3, 3],
   ]);
   for (const [row, column, words] of [
-    [3, 0, "It is offline. Broker 1 is a follower, though the preferred leader, not in the ISR."],
+    [3, 0, "It is offline. Broker 1 is a follower, the preferred leader, not in the ISR."],
     [4, 1, "It is not under-replicated. Broker 2 is the leader, in the ISR."],
     [5, 2, "It is under min ISR. Broker 3 is a follower, not in the ISR."],
     [0, 3, "Broker 4 is a follower, not in the ISR, being added."],
@@ -100,7 +100,7 @@ test("a partial listing has a column for each partition that it lists", async ()
     return matrix.grid.partitions.includes(4);
   });
   const { words } = await cellOf(page, 0, 2);
-  assert.match(words, /^Partition 4 is on 4, 5, 3. It is offline./);
+  assert.match(words, /^Partition 4 is assigned to 4, 5, 3. It is offline./);
   await close();
 });
 
@@ -110,7 +110,7 @@ test("nothing is said of an ISR that is not known", async () => {
   await page.locator(".choice select").waitFor();
   const { words, isLeader } = await cellOf(page, 4, 0);
   assert.ok(isLeader);
-  assert.equal(words, "Partition 0 is on 2, 1, 3. Broker 2 is the preferred leader.");
+  assert.equal(words, "Partition 0 is assigned to 2, 1, 3. Broker 2 is the preferred leader.");
   await page
     .locator("pasted-report")
     .getByText("Not checked: what the plan changes, and whether it can finish")
@@ -152,7 +152,7 @@ test("as many marks as podstripe counts", async () => {
 
 test("marks are never those of another placement", async () => {
   const { page, close } = await site.page({ brokers: racked, broken: [4, 5], partitions: 40, interval: 4 });
-  await says(page, "With brokers 4, 5 broken, of 40 partitions");
+  await says(page, "With brokers 4, 5 down, out of 40 partitions");
   await page.evaluate(() => {
     globalThis.seen = new Map();
     const matrix = document.querySelector("placement-calculator").shadowRoot.querySelector("placement-matrix");
@@ -185,14 +185,14 @@ test("marks are never those of another placement", async () => {
 
 test("the legend lists what is drawn at this size", async () => {
   const { page, close } = await site.page(hundred(10_000));
-  const zoom = "wheel, pinch or + and - zoom".replace(/^\S+ /, "");
-  const shades = ["leaders: the darker, the more for each broker", "followers", "canary partitions", zoom];
+  const zoom = "zoom: wheel, pinch, + or -".replace(/^\S+ /, "");
+  const shades = ["leaders (darker means more per broker)", "followers", "canary partitions", zoom];
   assert.deepEqual((await legendOf(page)).toSorted(), shades.toSorted());
   const canvas = page.locator("placement-matrix canvas");
   for (const key of "+++++++++") await canvas.press(key);
   await settled(page);
   assert.deepEqual(await legendOf(page), [
-    "replicas in a band, the leader among them",
+    "replicas in a band, including the leader",
     "replicas in a band",
     "canary partition",
     zoom,
@@ -286,8 +286,8 @@ test("a thousand brokers fit the window, and a band opens", async () => {
     assert.equal(await names.locator(".broker").count(), 25);
     const first = names.getByRole("button", { name: "broker 0, pod canary, rack r0" });
     await first.click();
-    await says(page, "With broker 0 broken");
-    await names.getByRole("button", { name: "close the band" }).click();
+    await says(page, "With broker 0 down");
+    await names.getByRole("button", { name: "collapse band" }).click();
     assert.equal(await names.locator(".broker").count(), 6);
     assert.deepEqual(faults, []);
     await close();

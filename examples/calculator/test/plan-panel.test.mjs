@@ -48,39 +48,39 @@ test("a plan is saved, run and drawn as the command gives it", async () => {
   assert.deepEqual(await saved(page, "Save plan.json"), ["plan.json", isolate(3, "--reassignment-json")]);
   assert.deepEqual(await saved(page, "Save rollback.json"), ["rollback.json", isolate(3, "--rollback-json")]);
 
-  await panel.getByLabel("Throttle, MB a second").fill("0.1");
-  await panel.getByLabel("New replicas per broker and batch").fill("1");
+  await panel.getByLabel("Throttle (MB/s)").fill("0.1");
+  await panel.getByLabel("New replicas per broker per batch").fill("1");
   const [time] = /at least .+ at /.exec(isolate(3, "--throttle", "100000"));
   await panel.getByText(time).waitFor();
-  await panel.getByRole("heading", { name: /batches, one after the other/ }).waitFor();
+  await panel.getByRole("heading", { name: /batches, run in order/ }).waitFor();
   const execute = await pressed(page, panel.locator("copy-button").first());
   assert.match(execute, /--execute \\\n {4}--throttle 100000 \\\n {4}--reassignment-json-file plan.json$/);
 
-  await says(page, "reaches 9 of 10 partitions");
-  await panel.getByRole("button", { name: "what moves" }).click();
+  await says(page, "affects 9 of 10 partitions");
+  await panel.getByRole("button", { name: "planned moves" }).click();
   await page.locator("placement-matrix").getByText("being added").waitFor();
-  await panel.getByRole("button", { name: "the topics after the plan" }).click();
-  await says(page, "reaches 3 of 10 partitions");
+  await panel.getByRole("button", { name: "resulting assignment" }).click();
+  await says(page, "affects 3 of 10 partitions");
   await page
     .locator("pasted-report")
-    .getByText("The topics, checked against the brokers and the rule: nothing found.")
+    .getByText("The topics, checked against the brokers and the rule: no findings.")
     .waitFor();
   await page.waitForFunction(() => location.hash.length > 1);
   await settled(page);
   await page.reload();
   await settled(page);
-  await says(page, "reaches 3 of 10 partitions");
-  await panel.getByRole("button", { name: "the topics as they stand" }).click();
-  await says(page, "reaches 9 of 10 partitions");
+  await says(page, "affects 3 of 10 partitions");
+  await panel.getByRole("button", { name: "current assignment" }).click();
+  await says(page, "affects 9 of 10 partitions");
   assert.deepEqual(faults, []);
   await close();
 });
 
 test("an empty canary is said to test nothing, wherever a plan is offered", async () => {
   const { page, close } = await site.page(six(30));
-  const warning = "This canary tests nothing: at an interval of 30, none of 10 partitions is kept in pod canary.";
+  const warning = "This canary tests nothing: with an interval of 30, none of 10 partitions is confined to pod canary.";
   await page.locator("plan-panel").getByRole("note").filter({ hasText: warning }).waitFor();
-  await page.getByRole("button", { name: "Place all anew" }).click();
+  await page.getByRole("button", { name: "Generate a new assignment" }).click();
   await page.locator("proposal-card").getByRole("note").filter({ hasText: warning }).waitFor();
   await page.getByRole("button", { name: "Show the steps" }).click();
   await page.locator("rollout-panel").getByRole("note").filter({ hasText: warning }).waitFor();
@@ -94,7 +94,7 @@ test("where nothing has to move there is no table and no file", async () => {
     cluster: { ...six(3).cluster, texts: [describeOf(JSON.parse(plan)), texts[1]] },
   });
   const panel = page.locator("plan-panel");
-  await panel.getByText("Nothing has to move: every partition keeps the rule.").waitFor();
+  await panel.getByText("No moves are needed: every partition satisfies the rule.").waitFor();
   assert.equal(await panel.locator("table, wa-button, pre").count(), 0);
   await close();
 });
@@ -113,19 +113,19 @@ test("a roll-out breaks the brokers of each step on the picture, and can be play
   const press = (name) => panel.getByRole("button", { name, exact: true }).click();
   await press("Show the steps");
   await press("Step 2");
-  await says(page, "With broker 4 broken");
+  await says(page, "With broker 4 down");
   await panel.getByText("Step 2 of 6, pod canary: broker 4 restarts.").waitFor();
   await press("Next");
-  await says(page, "With broker 5 broken");
+  await says(page, "With broker 5 down");
   await press("Back");
-  await says(page, "With broker 4 broken");
+  await says(page, "With broker 4 down");
   await press("Play");
-  await says(page, "With broker 0 broken");
+  await says(page, "With broker 0 down");
   await press("Pause");
-  await press("Heal all");
+  await press("Restore all");
   await says(page, "A bad build on pod canary");
   // Other brokers are no step of it, and what it says stays.
-  await panel.getByLabel("Brokers down together, at most").fill("1");
+  await panel.getByLabel("Maximum brokers down at once").fill("1");
   await panel.getByText("6 brokers in 6 steps").waitFor();
   assert.deepEqual(faults, []);
   await close();
@@ -135,7 +135,7 @@ test("who wants no motion steps through it", async () => {
   const { page, close } = await site.page(undefined, { reducedMotion: "reduce" });
   await page.getByRole("button", { name: "Show the steps" }).click();
   await page.getByRole("button", { name: "Next", exact: true }).click();
-  await says(page, /With brokers? [\d, and]+ broken/);
+  await says(page, /With brokers? [\d, and]+ down/);
   assert.equal(await page.getByRole("button", { name: "Play", exact: true }).count(), 0);
   await close();
 });
@@ -145,7 +145,7 @@ for (const options of [{ viewport: { width: 320, height: 800 } }, { colorScheme:
     const { page, close } = await site.page(six(30), { bypassCSP: true, ...options });
     await page.getByRole("button", { name: "Show the steps" }).click();
     await page.getByRole("button", { name: "Step 1", exact: true }).click();
-    await page.locator("plan-panel").getByLabel("New replicas per broker and batch").fill("1");
+    await page.locator("plan-panel").getByLabel("New replicas per broker per batch").fill("1");
     await page.locator("plan-panel").getByRole("region", { name: "Batches" }).waitFor();
     assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= (options.viewport?.width ?? 1400));
     await page.evaluate(axe);

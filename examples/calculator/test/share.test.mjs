@@ -38,12 +38,12 @@ async function drop(page, name, text) {
 
 test("a link that is damaged is said to be one, and the example is shown", async () => {
   for (const [fragment, words] of [
-    ["#{", "This link cannot be read"],
-    ["#[]", "it holds no state of this page"],
+    ["#{", "Cannot read this link"],
+    ["#[]", "it contains no calculator state"],
     ["#{}", "it has none of the calculator's fields"],
-    ["#2.AAAABBBBCCCC", "a part of it is missing or was changed"],
+    ["#2.AAAABBBBCCCC", "it is truncated or corrupt"],
     [fragmentOf({ brokers: [null] }), "a broker is null, not an object"],
-    [fragmentOf({ partitions: "many" }), 'partitions is "many"'],
+    [fragmentOf({ partitions: "many" }), 'invalid value for partitions: "many"'],
   ]) {
     const { page, faults, close } = await site.page(fragment);
     await page.getByRole("alert").getByText(words).waitFor();
@@ -55,7 +55,7 @@ test("a link that is damaged is said to be one, and the example is shown", async
 
 test("a link that is copied opens with all that was seen", async () => {
   const { page, close } = await site.page({ brokers: racked, partitions: 24, interval: 6, broken: [1] });
-  await says(page, "With broker 1 broken, of 24 partitions");
+  await says(page, "With broker 1 down, out of 24 partitions");
   const link = await pressed(page, page.locator("copy-button[words='Copy link']"));
   assert.ok(link.length < 200, link);
   const sentence = await page.locator(".sentence").innerText();
@@ -71,7 +71,7 @@ test("undo and redo: buttons, keys, and the browser's Back and Forward", async (
   await partitions(page).fill("30");
   await linkedTo(30);
   await button(page, "broker 1, pod stable").click();
-  await says(page, "With broker 1 broken, of 30 partitions");
+  await says(page, "With broker 1 down, out of 30 partitions");
   await linked(page, ({ design }) => design?.broken.length === 1);
   await page.goBack();
   await says(page, "3 of 30 partitions");
@@ -81,20 +81,20 @@ test("undo and redo: buttons, keys, and the browser's Back and Forward", async (
   await page.goForward();
   await says(page, "3 of 30 partitions");
   await button(page, "Redo").click();
-  await says(page, "With broker 1 broken, of 30 partitions");
+  await says(page, "With broker 1 down, out of 30 partitions");
   assert.ok(await button(page, "Redo").isDisabled());
   await page.locator("placement-matrix canvas").focus();
   await page.keyboard.press("Control+z");
   await says(page, "3 of 30 partitions");
   await page.keyboard.press("Control+Shift+Z");
-  await says(page, "With broker 1 broken");
+  await says(page, "With broker 1 down");
   // What has not settled is undone too.
   await button(page, "broker 2, pod stable").click();
   await button(page, "Undo").click();
-  await says(page, "With broker 1 broken");
+  await says(page, "With broker 1 down");
   await page.reload();
   await settled(page);
-  await says(page, "With broker 1 broken");
+  await says(page, "With broker 1 down");
   await button(page, "Undo").click();
   await says(page, "3 of 30 partitions");
   assert.deepEqual(faults, []);
@@ -153,14 +153,14 @@ test("another file is not imported, and said to be another one", async () => {
   const { page, faults, close } = await site.page({ partitions: 24, interval: 6 });
   const sentence = await page.locator(".sentence").innerText();
   for (const [given, words] of [
-    [file("list.json", "[1,2]"), "list.json is a JSON list of 2, not a file of this page's Export"],
-    [inRepository("examples/calculator/package.json"), "a JSON object with name, private, description, license and"],
-    [file("empty.json", ""), "empty.json is empty"],
-    [file("topics.json", "Topic: orders"), "topics.json is no JSON"],
+    [file("list.json", "[1,2]"), "list.json is a JSON array of length 2; expected a calculator export"],
     [
-      file("cut.json", '{"madeBy": "podstripe calculator", "brokers": ['),
-      "This file was exported here, but it is damaged",
+      inRepository("examples/calculator/package.json"),
+      "a JSON object with the keys name, private, description, license and",
     ],
+    [file("empty.json", ""), "empty.json is empty"],
+    [file("topics.json", "Topic: orders"), "topics.json is not valid JSON"],
+    [file("cut.json", '{"madeBy": "podstripe calculator", "brokers": ['), "This calculator export is corrupt"],
   ]) {
     await page.locator("share-panel input[type=file]").setInputFiles(given);
     await page.locator("share-panel").getByRole("status").getByText(words).waitFor();
@@ -182,8 +182,8 @@ test("JSON of no use that is dropped changes nothing, and is said to be of none"
     const shown = () => page.locator(".sentence, paste-field li").allInnerTexts();
     const before = await shown();
     for (const [name, text, words] of [
-      ["list.json", "[1,2]", "This is a JSON list of 2. Expected is what Kafka's tools print"],
-      ["package.json", '{"name":"x","version":"1.0.0"}', "This is a JSON object with name, version."],
+      ["list.json", "[1,2]", "The input is a JSON array of length 2; expected the output of Kafka's tools"],
+      ["package.json", '{"name":"x","version":"1.0.0"}', "The input is a JSON object with the keys name, version;"],
     ]) {
       await drop(page, name, text);
       await page.getByRole("alert").getByText(words).waitFor();
@@ -202,7 +202,7 @@ test("the card as SVG, PNG and Markdown", async () => {
     [hundred(10_000), /<image/],
   ]) {
     const { page, faults, close } = await site.page(state);
-    await says(page, state.broken ? "With brokers 4, 5, 6 broken" : "A bad build on pod canary reaches");
+    await says(page, state.broken ? "With brokers 4, 5, 6 down" : "A bad build on pod canary affects");
     await settled(page);
     const sentence = (await page.locator(".sentence").innerText()).trim();
     const svg = readFileSync(await saved(page, "Save card as SVG"), "utf8");
@@ -212,7 +212,13 @@ test("the card as SVG, PNG and Markdown", async () => {
       const { documentElement } = new DOMParser().parseFromString(text, "image/svg+xml");
       return [...documentElement.querySelectorAll("text")].map(({ textContent }) => textContent).join(" ");
     }, svg);
-    for (const words of [sentence, "pod canary, rack ", "1 in 10 partitions is to stay", "canary partition", "#2."]) {
+    for (const words of [
+      sentence,
+      "pod canary, rack ",
+      "1 in 10 partitions must be confined",
+      "canary partition",
+      "#2.",
+    ]) {
       assert.ok(written.includes(words), `${words}: ${written}`);
     }
     const png = readFileSync(await saved(page, "Save card as PNG"));
@@ -220,7 +226,7 @@ test("the card as SVG, PNG and Markdown", async () => {
     assert.equal(png.readUInt32BE(16), 1920);
     const markdown = await pressed(page, page.locator("copy-button[words='Copy card as Markdown']"));
     assert.ok(markdown.includes(`**${sentence}**`), markdown);
-    assert.match(markdown, /\n\[See it in the calculator\]\(http:[^)\s]+#2\.[\w-]+\)\n$/);
+    assert.match(markdown, /\n\[Open in the calculator\]\(http:[^)\s]+#2\.[\w-]+\)\n$/);
     // Few partitions are drawn in characters: a row for each broker, and what the signs mean.
     assert.equal(/\npod canary, rack a, 4  ━+[●○]/.test(markdown), state.broken !== undefined, markdown);
     assert.equal(markdown.includes("✕ goes offline"), state.broken !== undefined);
@@ -232,7 +238,7 @@ test("the card as SVG, PNG and Markdown", async () => {
 
 test("on paper there are the answer, the tables and the link, and no control", async () => {
   const { page, close } = await site.page({ broken: [4] }, { colorScheme: "dark" });
-  await says(page, "With broker 4 broken");
+  await says(page, "With broker 4 down");
   await settled(page);
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });

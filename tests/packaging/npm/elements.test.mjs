@@ -89,11 +89,11 @@ for (const name of pages) {
     await page.goto(`http://127.0.0.1:${server.httpServer.address().port}/${name}`);
     const says = (words) =>
       page.locator("podstripe-placement").getByText(words, { exact: true }).waitFor({ timeout: 20_000 });
-    await says("A bad build on pod canary reaches 1 of 2 partitions (50 %). 1 stays untouched.");
+    await says("A bad build on pod canary affects 1 of 2 partitions (50%). 1 is unaffected.");
     await page.getByRole("button", { name: "broker 5, pod canary" }).click();
-    await says("With broker 5 broken, of 2 partitions: 1 under min ISR, 1 without their leader.");
+    await says("With broker 5 down, out of 2 partitions: 1 under min ISR, 1 without their leader.");
     await page.getByRole("button", { name: "broker 5, pod canary" }).click();
-    await says("A bad build on pod canary reaches 1 of 2 partitions (50 %). 1 stays untouched.");
+    await says("A bad build on pod canary affects 1 of 2 partitions (50%). 1 is unaffected.");
     if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}.png`) });
     assert.deepEqual(complaints, []);
     await page.close();
