@@ -1,6 +1,7 @@
 // Requests and functions. The result types are generated.
 import type {
   Algorithm,
+  ApplyStep,
   Assigned,
   Audit,
   Batches,
@@ -10,6 +11,7 @@ import type {
   Comparison,
   CopyTime,
   Counts,
+  DeployStep,
   Diff,
   Document,
   ErrorCode,
@@ -687,6 +689,102 @@ export interface RolloutRequest extends RulesOptions, RolloutSafeguards {
 
 /** Orders brokers for a deployment: canary pod first, in groups that can restart together. */
 export function rollout(request: RolloutRequest): Rollout;
+
+export interface SavePlanRequest {
+  /** A plan, or a result of `place`. */
+  plan: string | object;
+  /** The topics that the plan was made for. A snapshot also supplies the cluster's id. */
+  current?: CurrentLike | null;
+}
+
+/** Returns a plan with its starting state as JSON, so that `applyStep` can detect that it is stale. */
+export function savePlan(request: SavePlanRequest): string;
+
+/** The fields that `applyStep` and `deployStep` share. */
+export interface StepRequest extends RulesOptions {
+  /** A snapshot of the cluster as it is now. */
+  cluster: string;
+  /** The current time in seconds, on a clock that continues across restarts of the driver. */
+  now: Wide;
+  /** The stored journal of the previous step. */
+  journal?: string | null;
+  /** Whether this is a driver's first call. */
+  first?: boolean | null;
+  /** The brokers with their pods, for the rules. */
+  brokers?: BrokersLike | null;
+  /** Whether to cancel the run. */
+  cancel?: boolean | null;
+}
+
+/** An action that Kafka rejected. */
+export interface ActionFailure {
+  broker?: number | null;
+  topic?: string | null;
+  partition?: number | null;
+  error: string;
+}
+
+export interface ApplyStepRequest extends StepRequest {
+  /** In a driver's first call: a saved plan, a result of `place`, or any other plan. */
+  plan?: string | object | null;
+  /** The actions of the previous step that Kafka rejected. */
+  failures?: readonly ActionFailure[] | null;
+  /** The replication throttle in bytes per second. */
+  throttle?: Wide | null;
+  /** The most replicas that a broker sends, and receives, at a time. Defaults to 5. */
+  maxMovesPerBroker?: number | null;
+  /** The highest allowed disk use. Defaults to 90. */
+  maxDiskPercent?: number | null;
+  /** How long to wait while nothing can progress. Defaults to 900. */
+  maxWaitSeconds?: number | null;
+  /** Whether a plan without a starting state may change replication factors. */
+  allowReplicationFactorChange?: boolean | null;
+  /** Whether the plan may add replicas that break the rules. */
+  allowIsolationViolations?: boolean | null;
+}
+
+/** Returns the next actions for applying a plan, or the reason to wait or stop. Store the journal before acting. */
+export function applyStep(request: ApplyStepRequest): ApplyStep;
+
+/** A command that the driver has started. */
+export interface CommandState {
+  /** Absent for the check command. */
+  broker?: number | null;
+  /** Absent while the command runs. */
+  exitCode?: number | null;
+}
+
+export interface DeployStepRequest extends StepRequest {
+  /** Identifies the build. Only the same build resumes a journal. */
+  build: string;
+  /** The commands that this driver started most recently. */
+  commands?: readonly CommandState[] | null;
+  /** The pods to deploy first, in order. */
+  podOrder?: readonly string[] | null;
+  /** The maximum number of brokers down at once. Defaults to 1. */
+  atOnce?: number | null;
+  /** The number of in-sync replicas to keep above the minimum. */
+  margin?: number | null;
+  /** Whether to restart brokers that interrupt service even on a healthy cluster. */
+  allowDowntime?: boolean | null;
+  /** The quorum's voters, if the snapshot lacks them. */
+  voters?: readonly number[] | null;
+  /** How long to watch the canary pod. Defaults to 600. */
+  soakSeconds?: number | null;
+  /** The time limit of each restart and each wait. Defaults to 900. */
+  deadlineSeconds?: number | null;
+  /** Whether the driver has a check command. */
+  hasCheck?: boolean | null;
+  /** Whether the driver has an undo command. */
+  hasUndo?: boolean | null;
+  /** Whether the user agrees to go on after the soak. */
+  promote?: boolean | null;
+  /** Whether to repeat the step that failed or was interrupted. */
+  retry?: boolean | null;
+}
+
+/** Returns the next actions of a canary deployment, or the reason to wait or stop. Store the journal before acting. */
+export function deployStep(request: DeployStepRequest): DeployStep;
 
 export interface ExplainRequest extends Omit<PlaceRequest, "bestOf" | "current"> {
   /** The number of seeds to sample for the leader distribution, or 0 for none. Defaults to 100. */

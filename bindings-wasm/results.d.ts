@@ -102,6 +102,7 @@ export type NoteCode =
   | "REASSIGNMENT_IN_FLIGHT"
   | "RENAMED_LOGS_NOT_SHOWN"
   | "ROLLBACK_REJECTED"
+  | "SOURCE_BROKER_DOWN"
   | "RULE_IGNORED"
   | "SEVERAL_OUTPUTS"
   | "SIMILAR_LABELS"
@@ -170,6 +171,8 @@ export type FindingCode =
   | "MIN_ISR_NEEDS_ALL_REPLICAS"
   | "MISSING_BROKER_KEPT"
   | "MIXED_REPLICATION_FACTORS"
+  | "MOVE_FAILED"
+  | "MOVE_UNSAFE"
   | "NOTHING_LEFT_IN_SYNC"
   | "NOTHING_TO_COPY_FROM"
   | "NOT_ALL_IN_SYNC"
@@ -186,6 +189,7 @@ export type FindingCode =
   | "PARTIAL_VIEW"
   | "PLAN_CHANGES_NOTHING"
   | "PLAN_NOT_JSON"
+  | "PLAN_STALE"
   | "PLAN_WITHHELD"
   | "PODLESS_BROKER"
   | "PODLESS_BROKERS"
@@ -207,7 +211,9 @@ export type FindingCode =
   | "RESTART_BLOCKED"
   | "RESTART_NEEDS_DOWNTIME"
   | "RULE_IGNORED"
+  | "RUN_UNFINISHED"
   | "SIMILAR_LABELS"
+  | "THROTTLE_LEFT_BEHIND"
   | "TOO_FEW_BROKERS"
   | "TOPIC_MARKED_FOR_DELETION"
   | "UNAVAILABLE_BROKER"
@@ -217,9 +223,15 @@ export type FindingCode =
   | "UNKNOWN_BROKER"
   | "UNKNOWN_PARTITION"
   | "UNKNOWN_POD"
-  | "VACUOUS_ISOLATION";
+  | "VACUOUS_ISOLATION"
+  | "WRONG_CLUSTER";
 /** The health of a partition: the worst state that applies. */
 export type PartitionHealth = "inSync" | "underReplicated" | "underMinIsr" | "offline";
+/** The status of a run after a step. All but `confirm`, `running` and `waiting` are final. */
+export type StepStatus = "confirm" | "running" | "waiting" | "done" | "cancelled" | "stopped" | "rejected";
+/** The kind of an action, which determines the fields that are set. */
+export type ActionKind =
+  "setConfig" | "reassign" | "cancel" | "elect" | "createTopic" | "addPartitions" | "restart" | "undo" | "check";
 
 /** The result of each call, by name. */
 export interface Results {
@@ -286,6 +298,9 @@ export interface Results {
   assignPartitions: Assigned;
   keyGrowth: KeyGrowth;
   copyTime: CopyTime;
+  savePlan: string;
+  applyStep: ApplyStep;
+  deployStep: DeployStep;
 }
 /** A partition in the result of `readMetadata`. */
 export interface PartitionMetadata {
@@ -2084,4 +2099,126 @@ export interface SetGrowth {
   after: number;
   /** Share of keys that change partition, as a reduced fraction. */
   moved: Share;
+}
+/** The next step of applying a plan. */
+export interface ApplyStep {
+  /** The status of the run. */
+  status: StepStatus;
+  /** What is happening, or why the run waits or has stopped. */
+  message: string;
+  /** The actions to perform in order, once the journal is stored. Skip the rest if setting a config fails. */
+  actions: ClusterAction[];
+  /** How far the run has come. */
+  progress: ApplyProgress;
+  /** The journal to store and pass to the next call, or `null` if there is nothing to store. */
+  journal: string | null;
+  /** With the status `confirm`, the partitions that will be reassigned. */
+  plan?: Plan;
+  /** With the status `confirm`, the saved plan that undoes the run. Store it before the journal. */
+  rollback?: string;
+  /** The overall result of the findings: fine if there are no warnings or errors. */
+  verdict: "fine" | "findings";
+  /** The number of findings of each severity. */
+  counts: Counts;
+  /** Before a run, the findings from validating the plan. After it, what was left undone. */
+  findings: Finding[];
+  /** The causes of the findings, most harmful first. */
+  causes: Cause[];
+  /** The checks that were skipped when the plan was validated. */
+  notChecked: NotChecked[];
+  /** Before a run, the data and disk use of each broker that reported its log directories. */
+  disks: BrokerDisk[];
+}
+/** A change to the cluster, or a command to start. */
+export interface ClusterAction {
+  /** The kind of action. */
+  kind: ActionKind;
+  /** The broker. */
+  broker?: number;
+  /** The broker's pod. */
+  pod?: string;
+  /** The topic. */
+  topic?: string;
+  /** The partition id. */
+  partition?: number;
+  /** The target replicas, preferred leader first. */
+  replicas?: number[];
+  /** The replicas of each new partition. */
+  assignment?: number[][];
+  /** The name of the config. */
+  name?: string;
+  /** The value of the config. */
+  value?: string;
+}
+/** The progress of a run. */
+export interface ApplyProgress {
+  /** Number of partitions that the plan changes or creates. */
+  partitions: number;
+  /** Number of partitions that have reached their target. */
+  done: number;
+  /** Number of partitions that this run is moving. */
+  moving: number;
+  /** The bytes to copy when the run began, or `null` if a size was unknown. */
+  bytes: string | null;
+  /** The bytes still to copy, or `null` if a size is unknown. */
+  bytesLeft: string | null;
+  /** The estimated time left in seconds, from the throttle and the speed so far. `null` if unknown. */
+  secondsLeft: string | null;
+}
+/** The next step of a deployment. */
+export interface DeployStep {
+  /** The status of the deployment. It is `confirm` before the first restart, and again after the soak. */
+  status: StepStatus;
+  /** What is happening, or why the deployment waits or has stopped. */
+  message: string;
+  /** The actions to perform once the journal is stored. Stop any earlier command before starting new ones. */
+  actions: ClusterAction[];
+  /** The brokers that have the new build or may have it, sorted by id. */
+  deployed: number[];
+  /** The other brokers, sorted by id. */
+  remaining: number[];
+  /** Whether the soak has passed and the deployment waits for `promote`. */
+  awaitsPromotion: boolean;
+  /** During the soak, the seconds left. Otherwise `null`. */
+  secondsLeft: number | null;
+  /** The journal to store and pass to the next call, or `null` if there is nothing to store. */
+  journal: string | null;
+  /** Before a deployment, the expected restart order. */
+  steps: {
+    /** The pod, or `null` for brokers without one. */
+    pod: string | null;
+    /** The brokers, sorted by id. */
+    brokers: number[];
+    /** Share of partitions with a replica on these brokers. */
+    hosted: Share;
+    /** Share of partitions led by these brokers. Their leadership moves away and back. */
+    led: Share;
+    /** Number of partitions on these brokers that a rule confines to the pod. */
+    confined: number;
+    /** Number of partitions at min ISR during this step. One more failure blocks their writes. */
+    atMinIsr: number;
+    /** Number of group coordinators on these brokers. */
+    groupCoordinators: number;
+    /** Number of transaction coordinators on these brokers. */
+    transactionCoordinators: number;
+    /** Number of share coordinators on these brokers. */
+    shareCoordinators: number;
+    /** Partitions that cannot be created during this step because too few brokers remain. */
+    cannotCreate: {
+      /** The pod that the partitions are confined to, or `null` for partitions without a rule. */
+      pod: string | null;
+      /** The highest replication factor in use that the remaining brokers cannot support. */
+      replicationFactor: number;
+      /** Number of remaining eligible brokers. */
+      brokers: number;
+    }[];
+    /** Whether this is the last step of a pod, and so a good time to check the new build. */
+    endsWave: boolean;
+  }[];
+  /** The overall result of the findings: fine if there are no warnings or errors. */
+  verdict: "fine" | "findings";
+  /** The number of findings of each severity. */
+  counts: Counts;
+  /** Before a deployment, its obstacles and risks. */
+  findings: Finding[];
 }

@@ -51,6 +51,7 @@ LAYERS: dict[str, list[tuple[str, ...]]] = {
         ("formats", "analysis"),
         ("reassign", "client"),
         ("planning",),
+        ("execute",),
         ("api",),
         ("deprecated",),
         ("lib",),

@@ -40,4 +40,7 @@ export const CALLS = {
   assignPartitions: "data",
   keyGrowth: "data",
   copyTime: "data",
+  savePlan: "text",
+  applyStep: "data",
+  deployStep: "data",
 };

@@ -46,6 +46,7 @@ pub mod client;
 mod codes;
 mod deprecated;
 pub mod error;
+pub mod execute;
 pub mod formats;
 pub mod limits;
 mod placement_error;

@@ -78,6 +78,7 @@ from ._reassign import (
     rollback as rollback,
 )
 from ._records import records as records
+from ._results.apply_step import ApplyProgress as ApplyProgress, ApplyStep as ApplyStep
 from ._results.assigned import (
     Assigned as Assigned,
     AssignedMember as AssignedMember,
@@ -108,11 +109,13 @@ from ._results.blast_radius import (
 )
 from ._results.brokers_text import BrokersText as BrokersText
 from ._results.common import (
+    BlockedCreation as BlockedCreation,
     BrokerChange as BrokerChange,
     BrokerDisk as BrokerDisk,
     BrokerLoad as BrokerLoad,
     BrokerTime as BrokerTime,
     Cause as Cause,
+    ClusterAction as ClusterAction,
     DiffSummary as DiffSummary,
     Exposure as Exposure,
     Finding as Finding,
@@ -124,6 +127,7 @@ from ._results.common import (
     Plan as Plan,
     PlanPartition as PlanPartition,
     Remedy as Remedy,
+    RolloutStep as RolloutStep,
     Share as Share,
     TopicState as TopicState,
     WhatIf as WhatIf,
@@ -134,6 +138,7 @@ from ._results.comparison import (
     Comparison as Comparison,
 )
 from ._results.copy_time import CopyTime as CopyTime
+from ._results.deploy_step import DeployStep as DeployStep
 from ._results.diff import Diff as Diff, PartitionChange as PartitionChange
 from ._results.document import (
     BrokerSet as BrokerSet,
@@ -200,12 +205,7 @@ from ._results.preflight import (
 )
 from ._results.reassigned import BalanceStep as BalanceStep, Reassigned as Reassigned, Unreachable as Unreachable
 from ._results.rollback import Rollback as Rollback
-from ._results.rollout import (
-    BlockedCreation as BlockedCreation,
-    Rollout as Rollout,
-    RolloutStep as RolloutStep,
-    WaitingBroker as WaitingBroker,
-)
+from ._results.rollout import Rollout as Rollout, WaitingBroker as WaitingBroker
 from ._results.strays import (
     FoundLog as FoundLog,
     MissingReplica as MissingReplica,
@@ -215,6 +215,7 @@ from ._results.strays import (
 from ._results.topic_hashes import GroupHash as GroupHash, TopicHash as TopicHash, TopicHashes as TopicHashes
 from ._results.validation import Validation as Validation
 from ._rollout import rollout as rollout
+from ._steps import apply_step as apply_step, deploy_step as deploy_step, save_plan as save_plan
 from ._types import (
     UNKNOWN as UNKNOWN,
     Broker as Broker,

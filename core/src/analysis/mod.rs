@@ -62,6 +62,7 @@ pub use partitions::condition::{Condition, PartitionHealth, lagging};
 pub(crate) use partitions::coordinators::Coordinates;
 pub use partitions::feasibility::{Block, BlockKind, BrokerStatus, Feasibility};
 pub use partitions::judge::Judge;
+pub(crate) use partitions::min_isr::known_min_isr;
 pub use partitions::min_isr::min_isr;
 pub use partitions::reassignment::{Completed, Reassignment};
 pub(crate) use partitions::unhealthy::listed_conditions;

@@ -94,6 +94,9 @@ calls! { it:
     "assignPartitions" => data(api::assign_partitions(&api::AssignPartitionsRequest::from_value(it.request())?)),
     "keyGrowth" => data(api::key_growth(&api::KeyGrowthRequest::from_value(it.request())?)),
     "copyTime" => data(api::copy_time(&api::CopyTimeRequest::from_value(it.request())?)),
+    "savePlan" => text(api::save_plan(it.request())?),
+    "applyStep" => data(api::apply_step(&api::ApplyRequest::from_value(it.request())?)?),
+    "deployStep" => data(api::deploy_step(&api::DeployRequest::from_value(it.request())?)?),
 }
 
 fn plan(purpose: api::Purpose, arguments: &Arguments<'_>) -> Result<crate::reassign::Reassigned, Error> {

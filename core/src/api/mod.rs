@@ -13,6 +13,9 @@
 //! | [`batches`](batches()) | [`BatchesRequest`] | [`Batches`] |
 //! | [`rollback`](rollback()) | [`RollbackRequest`] | [`Rollback`](crate::reassign::Rollback) |
 //! | [`elect`](elect()) | [`ElectRequest`] | [`Election`](crate::reassign::Election) |
+//! | [`save_plan`] | a plan and the current topics as plain data | text |
+//! | [`apply_step`] | [`ApplyRequest`] | [`ApplyStep`](crate::execute::ApplyStep) |
+//! | [`deploy_step`] | [`DeployRequest`] | [`DeployStep`](crate::execute::DeployStep) |
 //! | [`audit`](audit()) | [`AuditRequest`] | [`Audit`](crate::analysis::Audit) |
 //! | [`blast_radius`](blast_radius()) | [`BlastRadiusRequest`] | [`BlastRadius`](crate::analysis::BlastRadius) |
 //! | [`copy_time`](copy_time()) | [`CopyTimeRequest`] | [`CopyTime`](crate::analysis::CopyTime) |
@@ -48,6 +51,7 @@ mod blast_radius;
 mod call;
 mod clients;
 mod documents;
+mod execute;
 mod hashes;
 mod impact;
 mod placement;
@@ -58,6 +62,7 @@ mod request;
 mod strays;
 
 pub use crate::deprecated::api::*;
+pub use crate::execute::{ApplyRequest, DeployRequest, apply_step, deploy_step};
 pub use crate::placement::Spread;
 pub use crate::planning::compare::request::{Choice, CompareRequest};
 pub use crate::planning::compare::result::{ChoiceOutcome, ComparedChoice, Comparison};
@@ -91,6 +96,7 @@ pub use documents::brokers::{BrokersRequest, read_brokers};
 pub use documents::convert::{ConvertRequest, ParseRequest, convert, parse};
 pub use documents::metadata::{Metadata, read_metadata};
 pub use documents::snapshot::{SnapshotRequest, snapshot};
+pub use execute::save_plan::save_plan;
 pub use hashes::cluster::{TopicHashesRequest, topic_hashes};
 pub use hashes::single::{GroupHashRequest, HashAnswer, TopicHashRequest, group_hash, topic_hash};
 pub use impact::copy_time::{CopyTimeRequest, copy_time};

@@ -86,9 +86,9 @@ pub use log_dirs::{log_dirs_text, parse_log_dirs};
 pub use move_commands::{kafkactl_text, kcl_text, rpk_text};
 pub use reassignment::{GenerateOutput, Half, generate_text, parse_generate, parse_reassignment};
 pub(crate) use records::{
-    DiskReader, brokers_from, capacities_from, check_rows, check_whole, described_quorum_from, disks_from,
-    groups_from, names_from, nothing, one_topic, placed_rows, plan_from, rows_of_topic, state_from,
-    throttles_from, topic_id_from, topic_name, write_reassignment,
+    DiskReader, SAVED_PLAN, brokers_from, capacities_from, check_rows, check_whole, described_quorum_from,
+    disks_from, groups_from, names_from, nothing, one_topic, placed_rows, plan_from, rows_of_topic,
+    state_from, throttles_from, topic_id_from, topic_name, write_reassignment,
 };
 pub use records::{attribute_names, reassignment_json};
 pub use replica_assignment::{parse_replica_assignment, replica_assignment};

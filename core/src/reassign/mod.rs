@@ -72,5 +72,6 @@ pub use batches::{
 pub use election::{Elected, Election, election};
 pub use goal::{Goal, Limits};
 pub use rollback::{Rollback, rollback};
-pub(crate) use run::{Extras, broker_changes, plan, rejected_rollback};
+pub(crate) use run::{Extras, broker_changes, execution_notes, plan};
 pub use run::{PlanFor, reassign};
+pub(crate) use urgency::Urgency;

@@ -20,7 +20,7 @@ use crate::{
         PlanOptions, Review, Severity, Sizes, by_name, diff, leaders_left_skewed,
     },
     cluster::BrokerId,
-    error::{Error, count_of, named},
+    error::{Error, are, count_of, named},
     state::{ClusterState, LogDirs, Plan, Row},
     value::{Note, NoteCode},
 };
@@ -156,20 +156,38 @@ fn unchecked(planner: Planner<'_>) -> Reassigned {
     let rollback =
         Plan { entries: changes.iter().map(|change| change.now.planned(&change.topic.name)).collect() };
     let plan = Plan { entries: changes.into_iter().map(Change::into_entry).collect() };
-    let notes = rejected_rollback(judge, [&rollback]).into_iter().collect();
+    let notes = execution_notes(judge, [&rollback]);
     Reassigned { findings, plan, rollback, remaining, unreachable, notes, ..Reassigned::default() }
 }
 
-/// Returns a note if Kafka would reject one of these rollbacks.
-pub(crate) fn rejected_rollback<'p>(
+/// Returns notes on what Kafka would reject or time out on, because of the brokers in these rollbacks.
+pub(crate) fn execution_notes<'p>(
     judge: &Judge<'_>,
     rollbacks: impl IntoIterator<Item = &'p Plan>,
-) -> Option<Note> {
+) -> Vec<Note> {
     let replicas = rollbacks.into_iter().flat_map(|plan| &plan.entries).flat_map(|entry| &entry.replicas);
-    let ids = Vec::from_iter(replicas.copied().filter(|id| judge.is_refused(*id)).collect::<BTreeSet<_>>());
-    let message =
-        format!("Kafka would reject the rollback, because it names unregistered or cordoned {}", named(&ids));
-    (!ids.is_empty()).then(|| Note::new(NoteCode::RollbackRejected, message))
+    let ids: BTreeSet<_> =
+        replicas.copied().filter(|id| judge.is_refused(*id) || !judge.is_up(*id)).collect();
+    let refused: Vec<_> = ids.iter().copied().filter(|id| judge.is_refused(*id)).collect();
+    let down: Vec<_> = ids.iter().copied().filter(|id| !judge.is_up(*id)).collect();
+    let mut notes = Vec::new();
+    if !refused.is_empty() {
+        let message = format!(
+            "Kafka would reject the rollback, because it names unregistered or cordoned {}",
+            named(&refused)
+        );
+        notes.push(Note::new(NoteCode::RollbackRejected, message));
+    }
+    if !down.is_empty() {
+        let message = format!(
+            "{} {} down, so kafka-reassign-partitions --throttle times out and starts nothing; use podstripe apply, or \
+             execute without a throttle",
+            named(&down),
+            are(down.len())
+        );
+        notes.push(Note::new(NoteCode::SourceBrokerDown, message));
+    }
+    notes
 }
 
 /// What each broker carries before a plan and after it.

@@ -60,6 +60,7 @@ pub use plan::{Plan, PlanEntry, Row};
 pub(crate) use plan::{PrintedPlan, partition_repeated, sort_rows};
 pub use replica_counts::ReplicaCounts;
 pub use snapshot::{Fact, Part, Snapshot, Unknown};
+pub(crate) use topic::THROTTLED_REPLICAS;
 pub use topic::{ClusterState, Leader, PartitionState, TopicState};
 pub use topic_filter::TopicFilter;
 pub(crate) use topic_filter::is_internal;

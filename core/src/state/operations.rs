@@ -72,3 +72,11 @@ pub struct BrokerThrottle {
     /// `replica.alter.log.dirs.io.max.bytes.per.second` in bytes per second, or `None` if not set.
     pub log_dir_rate: Option<Decimal>,
 }
+
+impl BrokerThrottle {
+    /// Creates the throttles of a broker that has none set.
+    #[must_use]
+    pub const fn new(broker: BrokerId) -> Self {
+        Self { broker, leader_rate: None, follower_rate: None, log_dir_rate: None }
+    }
+}

@@ -211,7 +211,16 @@ impl ClusterState {
     }
 }
 
+/// The topic configs that list the throttled replicas of the leader side and of the follower side.
+pub(crate) const THROTTLED_REPLICAS: [&str; 2] =
+    ["leader.replication.throttled.replicas", "follower.replication.throttled.replicas"];
+
 impl TopicState {
+    /// Returns the value of a config, if it is known to be set.
+    pub(crate) fn config(&self, name: &str) -> Option<&str> {
+        self.configs.iter().flatten().find(|(key, _)| key == name).map(|(_, value)| value.as_str())
+    }
+
     /// A topic of which no more than the name is known.
     pub(crate) fn named(name: &str) -> Self {
         Self { name: name.into(), ..Self::default() }

@@ -72,6 +72,8 @@ codes! {
         RenamedLogsNotShown = "RENAMED_LOGS_NOT_SHOWN",
         /// The rollback names unregistered or cordoned brokers, so Kafka would reject it.
         RollbackRejected = "ROLLBACK_REJECTED",
+        /// A moving partition has a replica on a stopped broker, where Kafka's tool cannot set a throttle.
+        SourceBrokerDown = "SOURCE_BROKER_DOWN",
         /// A rule has no effect, because no broker declares its pod.
         RuleIgnored = "RULE_IGNORED",
         /// The input contains the outputs of several tools, which were read as one cluster.

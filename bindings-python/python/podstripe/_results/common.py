@@ -7,6 +7,7 @@ from .._answer import NOT_SET, Rows, with_rows
 from .._mixins import _Fraction, _PlanExports, _SnakeCaseCall
 from .._types import UNKNOWN, Unknown
 from .enums import (
+    ActionKind,
     Direction,
     FindingCode,
     NoteCode,
@@ -321,6 +322,35 @@ class WhatIf:
     """Whether this row loads brokers inside and outside the pod most evenly, among those that fit and have a canary."""
 
 
+@with_rows
+@dataclass(frozen=True, slots=True)
+class RolloutStep:
+    """Brokers that can be restarted together."""
+
+    pod: str | None
+    """The pod, or `None` for brokers without one."""
+    brokers: tuple[int, ...]
+    """The brokers, sorted by id."""
+    hosted: Share
+    """Share of partitions with a replica on these brokers."""
+    led: Share
+    """Share of partitions led by these brokers. Their leadership moves away and back."""
+    confined: int
+    """Number of partitions on these brokers that a rule confines to the pod."""
+    at_min_isr: int
+    """Number of partitions at min ISR during this step. One more failure blocks their writes."""
+    group_coordinators: int
+    """Number of group coordinators on these brokers."""
+    transaction_coordinators: int
+    """Number of transaction coordinators on these brokers."""
+    share_coordinators: int
+    """Number of share coordinators on these brokers."""
+    cannot_create: Rows[BlockedCreation]
+    """Partitions that cannot be created during this step because too few brokers remain."""
+    ends_wave: bool
+    """Whether this is the last step of a pod, and so a good time to check the new build."""
+
+
 @dataclass(frozen=True, slots=True)
 class PartitionAt:
     """A partition."""
@@ -329,6 +359,18 @@ class PartitionAt:
     """The topic."""
     partition: int
     """The partition's id."""
+
+
+@dataclass(frozen=True, slots=True)
+class BlockedCreation:
+    """Partitions that cannot be created while the brokers of a step shut down."""
+
+    pod: str | None
+    """The pod that the partitions are confined to, or `None` for partitions without a rule."""
+    replication_factor: int
+    """The highest replication factor in use that the remaining brokers cannot support."""
+    brokers: int
+    """Number of remaining eligible brokers."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -341,3 +383,28 @@ class BrokerTime:
     """The direction of replication traffic, relative to the broker."""
     seconds: int | None
     """The time in seconds, rounded up. `None` if the copy never finishes because new writes use the whole throttle."""
+
+
+@with_rows
+@dataclass(frozen=True, slots=True)
+class ClusterAction:
+    """A change to the cluster, or a command to start."""
+
+    kind: ActionKind
+    """The kind of action."""
+    broker: int | None = None
+    """The broker."""
+    pod: str | None = None
+    """The broker's pod."""
+    topic: str | None = None
+    """The topic."""
+    partition: int | None = None
+    """The partition id."""
+    replicas: tuple[int, ...] = ()
+    """The target replicas, preferred leader first."""
+    assignment: Rows[tuple[int, ...]] = ()
+    """The replicas of each new partition."""
+    name: str | None = None
+    """The name of the config."""
+    value: str | None = None
+    """The value of the config."""

@@ -35,6 +35,7 @@ NoteCode = Literal[
     "REASSIGNMENT_IN_FLIGHT",
     "RENAMED_LOGS_NOT_SHOWN",
     "ROLLBACK_REJECTED",
+    "SOURCE_BROKER_DOWN",
     "RULE_IGNORED",
     "SEVERAL_OUTPUTS",
     "SIMILAR_LABELS",
@@ -140,6 +141,8 @@ FindingCode = Literal[
     "MIN_ISR_NEEDS_ALL_REPLICAS",
     "MISSING_BROKER_KEPT",
     "MIXED_REPLICATION_FACTORS",
+    "MOVE_FAILED",
+    "MOVE_UNSAFE",
     "NOTHING_LEFT_IN_SYNC",
     "NOTHING_TO_COPY_FROM",
     "NOT_ALL_IN_SYNC",
@@ -156,6 +159,7 @@ FindingCode = Literal[
     "PARTIAL_VIEW",
     "PLAN_CHANGES_NOTHING",
     "PLAN_NOT_JSON",
+    "PLAN_STALE",
     "PLAN_WITHHELD",
     "PODLESS_BROKER",
     "PODLESS_BROKERS",
@@ -177,7 +181,9 @@ FindingCode = Literal[
     "RESTART_BLOCKED",
     "RESTART_NEEDS_DOWNTIME",
     "RULE_IGNORED",
+    "RUN_UNFINISHED",
     "SIMILAR_LABELS",
+    "THROTTLE_LEFT_BEHIND",
     "TOO_FEW_BROKERS",
     "TOPIC_MARKED_FOR_DELETION",
     "UNAVAILABLE_BROKER",
@@ -188,6 +194,7 @@ FindingCode = Literal[
     "UNKNOWN_PARTITION",
     "UNKNOWN_POD",
     "VACUOUS_ISOLATION",
+    "WRONG_CLUSTER",
 ]
 """A stable code to match on. See docs/codes.md."""
 
@@ -267,6 +274,14 @@ StartRule = Literal[
     "retry_leader_does_not_know_yet",
 ]
 """The rule that determines a follower's start offset."""
+
+StepStatus = Literal["confirm", "running", "waiting", "done", "cancelled", "stopped", "rejected"]
+"""The status of a run after a step. All but `confirm`, `running` and `waiting` are final."""
+
+ActionKind = Literal[
+    "setConfig", "reassign", "cancel", "elect", "createTopic", "addPartitions", "restart", "undo", "check"
+]
+"""The kind of an action, which determines the fields that are set."""
 
 Fact = Literal[
     "brokers",

@@ -10,7 +10,7 @@ from .common import (
     NotChecked,
     Note,
     PartitionAt,
-    Share,
+    RolloutStep,
 )
 from .enums import (
     GroupRule,
@@ -57,44 +57,3 @@ class WaitingBroker:
     canary pod."""
     partitions: Rows[PartitionAt]
     """The first few affected partitions, sorted by topic and partition."""
-
-
-@with_rows
-@dataclass(frozen=True, slots=True)
-class RolloutStep:
-    """Brokers that can be restarted together."""
-
-    pod: str | None
-    """The pod, or `None` for brokers without one."""
-    brokers: tuple[int, ...]
-    """The brokers, sorted by id."""
-    hosted: Share
-    """Share of partitions with a replica on these brokers."""
-    led: Share
-    """Share of partitions led by these brokers. Their leadership moves away and back."""
-    confined: int
-    """Number of partitions on these brokers that a rule confines to the pod."""
-    at_min_isr: int
-    """Number of partitions at min ISR during this step. One more failure blocks their writes."""
-    group_coordinators: int
-    """Number of group coordinators on these brokers."""
-    transaction_coordinators: int
-    """Number of transaction coordinators on these brokers."""
-    share_coordinators: int
-    """Number of share coordinators on these brokers."""
-    cannot_create: Rows[BlockedCreation]
-    """Partitions that cannot be created during this step because too few brokers remain."""
-    ends_wave: bool
-    """Whether this is the last step of a pod, and so a good time to check the new build."""
-
-
-@dataclass(frozen=True, slots=True)
-class BlockedCreation:
-    """Partitions that cannot be created while the brokers of a step shut down."""
-
-    pod: str | None
-    """The pod that the partitions are confined to, or `None` for partitions without a rule."""
-    replication_factor: int
-    """The highest replication factor in use that the remaining brokers cannot support."""
-    brokers: int
-    """Number of remaining eligible brokers."""

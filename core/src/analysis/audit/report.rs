@@ -17,6 +17,7 @@ use serde::Serialize;
 use super::{
     broker_tally::{Host, Hosts},
     health::HealthCount,
+    throttles::leftover_throttle,
 };
 use crate::{
     analysis::{
@@ -225,6 +226,7 @@ impl<'a> Walk<'a> {
             self.aims.highest_min_isr = self.aims.highest_min_isr.max(min_isr.into());
             self.out.findings.push(needs_all_replicas(&topic.name, min_isr, fewest));
         }
+        self.out.findings.extend(leftover_throttle(topic));
         let is_wanted = options.replication_factor.is_none_or(|wanted| factors == Factors::all(wanted));
         if factors.mixed || !is_wanted && !topic.partitions.is_empty() {
             let counts = topic.replica_counts();

@@ -33,6 +33,10 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::DiskFull => ("broker", "would run out of disk space"),
         FindingCode::DiskNearlyFull => ("broker", "would use more than 90% of their disks"),
         FindingCode::DiskPeak => ("broker", "could run out of disk space if all moves run at once"),
+        FindingCode::PlanStale => ("partition", "have changed since the plan was made"),
+        FindingCode::MoveFailed => ("partition", "could not be changed as planned"),
+        FindingCode::MoveUnsafe => ("partition", "would fall below min.insync.replicas"),
+        FindingCode::ThrottleLeftBehind => ("topic", "have throttled replicas but no reassignment"),
         FindingCode::NoOp => ("partition", "in the plan are unchanged"),
         _ => return None,
     })
@@ -85,7 +89,10 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::LeaderSkew => "reorder replicas to balance preferred leaders",
         FindingCode::ReplicaSkew => "move replicas to the brokers that have the fewest",
         FindingCode::LeadersNotPreferred => "elect the preferred leaders",
-        FindingCode::UnknownPartition => "regenerate the plan from the current assignment",
+        FindingCode::MoveUnsafe => "keep more replicas, or lower min.insync.replicas first",
+        FindingCode::UnknownPartition | FindingCode::PlanStale => {
+            "regenerate the plan from the current assignment"
+        }
         FindingCode::LeavesPod => "specify the canary pod and interval, or other rules",
         FindingCode::TopicMarkedForDeletion | FindingCode::NoOp => "leave them out of the plan",
         FindingCode::ObserversLost => "leave partitions with observers out of the plan",

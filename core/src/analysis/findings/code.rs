@@ -67,6 +67,10 @@ codes! {
         MissingBrokerKept = "MISSING_BROKER_KEPT",
         /// Partitions of one topic have different replication factors.
         MixedReplicationFactors = "MIXED_REPLICATION_FACTORS",
+        /// Kafka rejected a change to a partition, or its move could not be cancelled.
+        MoveFailed = "MOVE_FAILED",
+        /// The move would leave a partition with fewer in-sync replicas than min.insync.replicas.
+        MoveUnsafe = "MOVE_UNSAFE",
         /// A reassignment cannot finish because it would remove every replica that is in sync.
         NothingLeftInSync = "NOTHING_LEFT_IN_SYNC",
         /// A reassignment cannot finish because no in-sync replica is on a live broker.
@@ -99,6 +103,8 @@ codes! {
         PlanChangesNothing = "PLAN_CHANGES_NOTHING",
         /// The plan file has text before its JSON, so kafka-reassign-partitions rejects it.
         PlanNotJson = "PLAN_NOT_JSON",
+        /// A partition has changed since the plan was made, so the plan could undo newer work.
+        PlanStale = "PLAN_STALE",
         /// No plan is returned because the goal is unreachable. A partial plan can be requested.
         PlanWithheld = "PLAN_WITHHELD",
         /// A broker with replicas has no pod, so it belongs to every pod.
@@ -141,8 +147,12 @@ codes! {
         RestartNeedsDowntime = "RESTART_NEEDS_DOWNTIME",
         /// A rule has no effect because no usable broker declares its pod.
         RuleIgnored = "RULE_IGNORED",
+        /// The journal holds another plan or deployment that has not ended.
+        RunUnfinished = "RUN_UNFINISHED",
         /// Names of pods or racks are blank or look alike, but count as separate pods or racks.
         SimilarLabels = "SIMILAR_LABELS",
+        /// Replication is throttled although no reassignment needs it, so replicas may catch up slowly.
+        ThrottleLeftBehind = "THROTTLE_LEFT_BEHIND",
         /// Partitions have too few eligible brokers to reach the goal or satisfy their rule.
         TooFewBrokers = "TOO_FEW_BROKERS",
         /// A topic in the plan is marked for deletion.
@@ -163,6 +173,8 @@ codes! {
         UnknownPod = "UNKNOWN_POD",
         /// Every broker is in an isolated pod, so partitions without a rule may use any broker.
         VacuousIsolation = "VACUOUS_ISOLATION",
+        /// The plan or journal belongs to another cluster.
+        WrongCluster = "WRONG_CLUSTER",
     }
 }
 
@@ -182,7 +194,11 @@ impl FindingCode {
             | Self::ConflictingPodRules
             | Self::DiskFull
             | Self::DuplicateReplica
-            | Self::IsolationBroken
+            | Self::MoveFailed
+            | Self::MoveUnsafe
+            | Self::PlanStale
+            | Self::RunUnfinished
+            | Self::WrongCluster
             | Self::OfflinePartition
             | Self::OrdinaryInsidePod
             | Self::PodAllFenced
@@ -196,13 +212,21 @@ impl FindingCode {
             // An error of what cannot be done; a plan that is made around it warns.
             Self::CancelFirst
             | Self::CanaryNotDeployed
+            | Self::IsolationBroken
             | Self::KeptReplicaUnavailable
+            | Self::ObserversLost
+            | Self::PartialView
+            | Self::QuorumAtRisk
+            | Self::ReplicationFactorChange
+            | Self::RestartBlocked
+            | Self::RestartNeedsDowntime
             | Self::NothingLeftInSync
             | Self::NothingToCopyFrom
             | Self::TooFewBrokers => &[Error, Warning],
-            Self::DirectoriesUnknown | Self::NoIsolatedPartition | Self::ReassignmentInFlight => {
-                &[Warning, Info]
-            }
+            Self::DirectoriesUnknown
+            | Self::NoIsolatedPartition
+            | Self::ReassignmentInFlight
+            | Self::ThrottleLeftBehind => &[Warning, Info],
             Self::DirectoryMove
             | Self::ExposureBelowIntended
             | Self::Fragile

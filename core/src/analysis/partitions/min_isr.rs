@@ -12,7 +12,5 @@ pub fn min_isr(topic: &TopicState, given: Option<u32>) -> u32 {
 
 /// The same, and none if neither is known.
 pub(crate) fn known_min_isr(topic: &TopicState, given: Option<u32>) -> Option<u32> {
-    let configs = topic.configs.as_deref().unwrap_or_default();
-    let own = configs.iter().find(|(name, _)| name == CONFIG).and_then(|(_, value)| value.parse().ok());
-    own.or(given)
+    topic.config(CONFIG).and_then(|value| value.parse().ok()).or(given)
 }

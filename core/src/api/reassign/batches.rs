@@ -13,7 +13,7 @@ use crate::{
         request::{object::requested, place::RULES},
     },
     error::{Error, ErrorCode},
-    reassign::{Batch, BatchLimits, Splitter, Turn, rejected_rollback},
+    reassign::{Batch, BatchLimits, Splitter, Turn, execution_notes},
     setter::setter,
     spelling::Name,
     state::{ClusterState, LogDirs},
@@ -137,7 +137,9 @@ pub fn batches(request: &BatchesRequest) -> Result<Batches, Error> {
         })?;
         review.add_disks(&ledger, true);
         more.extend(
-            judge.and_then(|judge| rejected_rollback(judge, batches.iter().map(|batch| &batch.rollback))),
+            judge
+                .into_iter()
+                .flat_map(|judge| execution_notes(judge, batches.iter().map(|batch| &batch.rollback))),
         );
         Ok(())
     })?;

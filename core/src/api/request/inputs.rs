@@ -66,6 +66,15 @@ pub(crate) fn has_all_topics(field: &Field<'_>) -> Result<Option<bool>, Error> {
     of_snapshot(field, |snapshot| Ok(snapshot.has_all_topics()))
 }
 
+/// Returns the cluster's id if the field is a snapshot that has one.
+pub(crate) fn cluster_id_from(field: &Field<'_>) -> Result<Option<String>, Error> {
+    #[expect(
+        clippy::redundant_closure_for_method_calls,
+        reason = "the method is not generic over the lifetime"
+    )]
+    Ok(of_snapshot(field, |snapshot| snapshot.cluster_id())?.flatten())
+}
+
 /// The fields that an answer of a call has, by which it is known where it is given as an input.
 const ANSWERS: [[&str; 2]; 4] =
     [["format", "what"], ["current", "proposed"], ["plan", "rollback"], ["plan", "notes"]];

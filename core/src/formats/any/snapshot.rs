@@ -210,13 +210,16 @@ impl<'t> SnapshotText<'t> {
         self.read("kafkaVersion", |field| Ok(field.text("a Kafka release", MAX_NAME_BYTES)?.into()))
     }
 
+    /// Returns the cluster's id, if it is known.
+    pub(crate) fn cluster_id(&self) -> Result<Option<String>, Error> {
+        self.read("clusterId", |field| Ok(field.text("the cluster's id", MAX_NAME_BYTES)?.into()))
+    }
+
     /// All of it.
     pub(crate) fn whole(&self, notes: &mut Vec<Note>) -> Result<Snapshot, Error> {
         let has = |part: Part| self.text_of(part.name()).is_some();
-        let cluster_id =
-            self.read("clusterId", |field| Ok(field.text("the cluster's id", MAX_NAME_BYTES)?.into()))?;
         Ok(Snapshot {
-            cluster_id,
+            cluster_id: self.cluster_id()?,
             kafka_version: self.kafka_version()?,
             brokers: has(Part::Brokers).then(|| self.brokers(notes)).transpose()?,
             topics: has(Part::Topics).then(|| self.topics(notes)).transpose()?,

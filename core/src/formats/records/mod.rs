@@ -41,9 +41,9 @@ pub(crate) use operations::{
     capacities_from, described_quorum_from, disks_from, quorum_from, throttles_from,
 };
 pub(crate) use placed_rows::placed_rows;
-pub(crate) use plan::plan_from;
 pub use plan::reassignment_json;
 pub(crate) use plan::write_reassignment;
+pub(crate) use plan::{SAVED_PLAN, plan_from};
 pub(crate) use rows::{check_rows, check_whole, nothing, one_topic, rows_of_topic};
 pub(super) use tool_log_dirs::ToolLogDirs;
 pub(crate) use topics::state_from;

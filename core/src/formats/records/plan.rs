@@ -15,6 +15,9 @@ use crate::{
     value::{Field, Note, Value, add_text},
 };
 
+/// The field that marks a plan saved with its starting state, and holds the version of that format.
+pub(crate) const SAVED_PLAN: &str = "podstripePlan";
+
 /// Formats a plan byte for byte as Kafka's tool prints it: compact, keys in its order, sorted by topic and partition;
 /// log directories are `"any"` where they are not known.
 ///
@@ -116,7 +119,9 @@ pub(crate) fn plan_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Plan
         ));
     }
     check_repeated(&list, &plan)?;
-    ignored.note(notes);
+    if field.value().at(SAVED_PLAN).is_none() {
+        ignored.note(notes);
+    }
     Ok(plan)
 }
 

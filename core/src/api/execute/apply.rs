@@ -1,0 +1,80 @@
+//! Reads the request of `applyStep`.
+
+use alloc::vec::Vec;
+
+use super::inputs::{cluster_from, now_from, rules_from, saved_plan_from};
+use crate::{
+    api::{
+        impact::request::positive,
+        request::{object::requested, place::RULES},
+    },
+    error::{Error, ErrorCode},
+    execute::{ActionFailure, ApplyJournal, ApplyRequest},
+    limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
+    value::{Object, Value},
+};
+
+const FIELDS: [&str; 14] = [
+    "cluster",
+    "now",
+    "plan",
+    "journal",
+    "first",
+    "failures",
+    "brokers",
+    "cancel",
+    "throttle",
+    "maxMovesPerBroker",
+    "maxDiskPercent",
+    "maxWaitSeconds",
+    "allowReplicationFactorChange",
+    "allowIsolationViolations",
+];
+
+impl ApplyRequest {
+    /// Reads a request from plain data, with the names of its fields in camelCase.
+    ///
+    /// `cluster` and `journal` are text. The pods and rules are in `brokers`, `canary`, `rules` and `rackAware`.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` or a format error, with the field path.
+    pub fn from_value(request: &Value) -> Result<Self, Error> {
+        requested(request, "an applyStep request", &[&FIELDS, &RULES], |object| {
+            let number = |name, most| object.optional_number(name, most, ErrorCode::InvalidRequest);
+            let journal = object.optional_text("journal", "a journal", MAX_TEXT_BYTES)?;
+            let throttle =
+                object.get("throttle")?.map(|field| positive(&field, "bytes per second")).transpose()?;
+            Ok(Self {
+                cluster: cluster_from(&object)?,
+                now: now_from(&object)?,
+                plan: object.get("plan")?.as_ref().map(saved_plan_from).transpose()?,
+                journal: journal.map(ApplyJournal::from_text).transpose()?,
+                first: object.flag_or("first", false)?,
+                failures: failures_from(&object)?,
+                rules: rules_from(&object)?,
+                cancel: object.flag_or("cancel", false)?,
+                throttle: throttle.map(Into::into),
+                max_moves_per_broker: number("maxMovesPerBroker", i32::MAX)?,
+                max_disk_percent: number("maxDiskPercent", 100)?,
+                max_wait_seconds: number("maxWaitSeconds", i32::MAX)?,
+                allow_replication_factor_change: object.flag_or("allowReplicationFactorChange", false)?,
+                allow_isolation_violations: object.flag_or("allowIsolationViolations", false)?,
+            })
+        })
+    }
+}
+
+fn failures_from(object: &Object<'_>) -> Result<Vec<ActionFailure>, Error> {
+    let Some(field) = object.get("failures")? else { return Ok(Vec::new()) };
+    let mut failures = Vec::new();
+    for failure in field.list("failures", MAX_TOPICS)? {
+        let failure = failure.object("a failure", &["broker", "topic", "partition", "error"])?;
+        failures.push(ActionFailure {
+            broker: failure.optional_id("broker")?,
+            topic: failure.optional_text("topic", "the topic's name", MAX_NAME_BYTES)?.map(Into::into),
+            partition: failure.optional_id("partition")?,
+            error: failure.text("error", "Kafka's error", MAX_NAME_BYTES)?.into(),
+        });
+    }
+    Ok(failures)
+}

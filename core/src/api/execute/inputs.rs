@@ -1,0 +1,56 @@
+//! The fields that these requests share.
+
+use alloc::vec::Vec;
+
+use crate::{
+    api::request::inputs::{plan_from_input, state_from_input},
+    error::Error,
+    execute::SavedPlan,
+    formats::{Format, Half, SAVED_PLAN, SnapshotText},
+    limits::MAX_TEXT_BYTES,
+    planning::ruled_cluster::RuledCluster,
+    state::{Snapshot, missing},
+    value::{Field, Object, Top, Value, checked_text},
+};
+
+/// Reads `cluster`, a snapshot as text.
+pub(super) fn cluster_from(object: &Object<'_>) -> Result<Snapshot, Error> {
+    let field = object.required("cluster", "a snapshot")?;
+    let text = field.text("a snapshot", MAX_TEXT_BYTES)?;
+    let mut snapshot = SnapshotText::open(&field.path(), text)?.whole(&mut Vec::new())?;
+    let topics = snapshot.topics.iter_mut().flat_map(|state| &mut state.topics);
+    for now in topics.flat_map(|topic| &mut topic.partitions).filter(|now| !now.adding.is_empty()) {
+        // The controller lists a reassignment before a broker's metadata shows its new replicas.
+        now.replicas.extend(missing(&now.adding, &now.replicas));
+    }
+    Ok(snapshot)
+}
+
+/// Reads `now`, in seconds.
+pub(super) fn now_from(object: &Object<'_>) -> Result<u64, Error> {
+    let field = object.required("now", "the current time in seconds")?;
+    field.wide_integer()?.try_into().map_err(|_| field.expected(format_args!("seconds, at least 0")))
+}
+
+/// Reads `brokers` with the rules, if there are any.
+pub(super) fn rules_from(object: &Object<'_>) -> Result<Option<RuledCluster>, Error> {
+    RuledCluster::from_object(object, &mut Vec::new()).map(Some)
+}
+
+/// Reads a saved plan, a result of `place` or of a planner, the output of `--generate`, or any other plan.
+pub(super) fn saved_plan_from(field: &Field<'_>) -> Result<SavedPlan, Error> {
+    let own = match field.value() {
+        Value::Text(text) if Format::of(text) == Some(Format::Generate) => {
+            let proposed = SavedPlan::new(plan_from_input(field, Some(Half::Proposed), &mut Vec::new())?)?;
+            Some(proposed.starting_from(&state_from_input(field, &mut Vec::new())?, None)?)
+        }
+        Value::Text(text) if text.contains(SAVED_PLAN) || text.contains("\"seed\"") => {
+            let path = field.path();
+            let value = Value::from_json(&path, checked_text(&path, text, MAX_TEXT_BYTES)?)?;
+            SavedPlan::from_field(&Top::of_text(&path, &value).field())?
+        }
+        Value::Map(_) => SavedPlan::from_field(&field.open_object("a plan")?.get("plan")?.unwrap_or(*field))?,
+        _ => None,
+    };
+    own.map_or_else(|| SavedPlan::new(plan_from_input(field, None, &mut Vec::new())?), Ok)
+}

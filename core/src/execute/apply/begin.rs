@@ -1,0 +1,306 @@
+//! Validates a plan against the cluster, and creates the journal of its run.
+
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+
+use super::{
+    journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun},
+    outcome::progress,
+    request::ApplyRequest,
+    result::ApplyStep,
+    survey::{same_brokers, survey, topic_of},
+    throttles::unreadable,
+    window::shortfall,
+};
+use crate::{
+    analysis::{
+        DiskLimits, Finding, FindingCode, Judge, Ledger, NotChecked, PlanOptions, Reassignment, Review,
+        Severity, Sizes, check_plan,
+    },
+    cluster::BrokerId,
+    error::{Error, count_of, named},
+    execute::{
+        SavedPlan, StepStatus,
+        journal::VERSION,
+        observed::{Observed, partition},
+        saved_plan::Target,
+    },
+    state::{Fact, Plan, Row, missing},
+    value::ToJson,
+};
+
+const MOVES_PER_BROKER: u32 = 5;
+const DISK_PERCENT: u32 = 90;
+
+/// Starts a run. `earlier` is the closed run that had the same journal, if any.
+pub(super) fn begin(
+    request: &ApplyRequest,
+    observed: &Observed<'_>,
+    plan: &SavedPlan,
+    earlier: Option<&Run>,
+) -> Result<ApplyStep, Error> {
+    if let Some(finding) = observed.other_cluster("plan", plan.cluster_id.as_deref()) {
+        return Ok(ApplyStep::rejected([finding].into(), None));
+    }
+    if let Some(unknown) = observed.lacks(&[Fact::Reassignments]) {
+        let message = format_args!("{unknown}; grant the Describe permission on the cluster");
+        return Ok(ApplyStep::rejected(
+            [Finding::new(FindingCode::PartialView, Severity::Error, message)].into(),
+            None,
+        ));
+    }
+    let digest = plan.digest();
+    let mut findings = Vec::new();
+    let same_plan =
+        earlier.filter(|run| run.plan == digest && run.cluster_id == observed.snapshot.cluster_id);
+    let (targets, open) = resolve(plan, observed, same_plan, &mut findings);
+    if !findings.is_empty() {
+        return Ok(ApplyStep::rejected(findings, None));
+    }
+    let mut run = Run {
+        podstripe_apply: VERSION,
+        cluster_id: observed.snapshot.cluster_id.clone(),
+        plan: digest,
+        phase: Phase::Moving,
+        throttle: request.throttle,
+        max_moves_per_broker: request.max_moves_per_broker.unwrap_or(MOVES_PER_BROKER),
+        max_disk_percent: request
+            .max_disk_percent
+            .or((!request.cluster.disks.is_empty()).then_some(DISK_PERCENT)),
+        baseline: observed.health(),
+        bytes: None,
+        pace: None,
+        idle_since: None,
+        quiet: 0,
+        rates: earlier.map(|run| run.rates.clone()).unwrap_or_default(),
+        topics: targets.chunk_by(|left, right| left.topic == right.topic).filter_map(topic_run).collect(),
+    };
+    let sizes = Sizes::new(request.cluster.log_dirs.as_ref());
+    let mut progress = progress(&survey(&mut run.topics, observed), &sizes, request.throttle);
+    progress.bytes = progress.bytes_left;
+    run.bytes = progress.bytes.and_then(|bytes| bytes.get().try_into().ok());
+    if open.is_empty() {
+        return Ok(if run.rates.is_empty() {
+            ApplyStep { progress, ..ApplyStep::new(StepStatus::Done, "the cluster already matches the plan") }
+        } else {
+            let step = ApplyStep::new(StepStatus::Running, "restoring the throttles of the previous run");
+            ApplyStep { progress, journal: Some(ApplyJournal(run)), ..step }
+        });
+    }
+    let (new, moved): (Vec<&Target>, Vec<&Target>) =
+        open.iter().filter_map(|at| targets.get(*at)).partition(|target| target.is_new());
+    let rows: Vec<Row<'_>> = moved.iter().map(|target| target.row()).collect();
+    let step = observed.labelled(request.rules.as_ref())?.judged(|judge| {
+        let options = PlanOptions { min_isr: None, kafka_version: observed.version };
+        let mut review = Review::new(&rows, Some(judge), Some(observed.state), options)?;
+        let limits =
+            DiskLimits { capacities: request.cluster.disks.clone(), max_percent: run.max_disk_percent };
+        let ledger = Ledger::new(observed.state, request.cluster.log_dirs.as_ref(), &sizes, &limits);
+        review.check_disks(&rows, observed.state, &sizes, ledger);
+        if run.max_disk_percent.is_some() && review.not_checked.contains(&NotChecked::SIZES) {
+            let message =
+                "the size of a partition is unknown, so its move would wait; check that its brokers respond";
+            review.findings.push(Finding::new(FindingCode::PartialView, Severity::Warning, message));
+        }
+        let new_rows: Vec<Row<'_>> = new.iter().map(|target| target.row()).collect();
+        review.findings.extend(check_plan(&new_rows, Some(judge), None, options)?);
+        // The window keeps every disk under the limit.
+        review.findings.retain(|finding| finding.code != FindingCode::DiskPeak);
+        require_consent(&mut review.findings, request, plan, &targets, judge)?;
+        review.findings.extend(unsafe_to_run(request, observed, &moved));
+        let step = if review.findings.iter().any(|finding| finding.severity == Severity::Error) {
+            ApplyStep::rejected(review.findings, Some(judge))
+        } else {
+            ApplyStep::new(StepStatus::Confirm, summary(&moved, &new))
+                .with_findings(review.findings, Some(judge))
+        };
+        Ok(ApplyStep { not_checked: review.not_checked, disks: review.disks, progress, ..step })
+    })?;
+    if step.status == StepStatus::Rejected {
+        return Ok(step);
+    }
+    Ok(ApplyStep {
+        plan: (!rows.is_empty()).then(|| Plan::of(&rows)),
+        rollback: (!rows.is_empty()).then(|| reversed(&targets, run.cluster_id.clone()).to_json()),
+        journal: Some(ApplyJournal(run)),
+        ..step
+    })
+}
+
+/// Returns the targets that differ from their starting state, and the indexes of those not reached yet. Adds a finding
+/// for each partition that is at neither.
+fn resolve(
+    plan: &SavedPlan,
+    observed: &Observed<'_>,
+    earlier: Option<&Run>,
+    findings: &mut Vec<Finding>,
+) -> (Vec<Target>, Vec<usize>) {
+    let known = earlier.iter().flat_map(|run| &run.topics);
+    let known: BTreeMap<_, _> = known
+        .flat_map(|topic| {
+            topic.moves.iter().map(move |entry| ((&topic.name, entry.partition), (topic, entry)))
+        })
+        .collect();
+    let (mut targets, mut open) = (Vec::<Target>::new(), Vec::new());
+    for given in &plan.partitions {
+        let mut target = given.clone();
+        if let (None, Some((topic, entry))) = (&given.from, known.get(&(&given.topic, given.partition))) {
+            (target.from, target.topic_id) = (Some(entry.from.clone()), topic.id.clone());
+        }
+        let topic = topic_of(observed, &target.topic, target.topic_id.as_ref());
+        let now = topic.and_then(|topic| partition(topic, target.partition));
+        let settled = now.map(|now| Reassignment::of(now).cancelled());
+        target.from = target.from.or_else(|| settled.clone());
+        if !target.is_new() {
+            target.topic_id = topic.and_then(|topic| topic.id.clone());
+        }
+        if target.from.as_ref() == Some(&target.replicas) && now.is_some() {
+            continue;
+        }
+        let count = topic.map_or(0, |topic| topic.partitions.len());
+        let follows = targets.last().is_some_and(|last| last.topic == target.topic && last.is_new());
+        let has = |replicas: &Vec<BrokerId>| format!("its replicas are {}", replicas.to_json());
+        let change = match (now, &target.from) {
+            (None, _) if target.is_new() && (follows || usize::try_from(target.partition) == Ok(count)) => {
+                None
+            }
+            (None, _) if target.is_new() => {
+                Some(format!("the topic has {}, so this is not the next one", count_of("partition", count)))
+            }
+            (None, _) if topic.is_none() && observed.topics.contains_key(target.topic.as_str()) => {
+                Some("its topic was deleted and created again".into())
+            }
+            (None, _) => Some("the partition does not exist, or this user may not describe it".into()),
+            (Some(now), _) if now.is_moving() && !same_brokers(&now.target(), &target.replicas) => {
+                Some(format!("someone else is moving it to {}", now.target().to_json()))
+            }
+            (Some(now), _) if now.is_moving() || now.replicas == target.replicas => None,
+            (Some(now), _) if target.is_new() => {
+                Some(format!("it already exists, and {}", has(&now.replicas)))
+            }
+            (Some(now), from) => from
+                .as_ref()
+                .filter(|from| **from != now.replicas)
+                .map(|from| format!("{}, but the plan starts from {}", has(&now.replicas), from.to_json())),
+        };
+        if let Some(change) = change {
+            findings.push(about(&target, FindingCode::PlanStale, &change));
+        } else if now.is_none_or(|now| now.is_moving() || now.replicas != target.replicas) {
+            open.push(targets.len());
+        }
+        targets.push(target);
+    }
+    (targets, open)
+}
+
+fn about(target: &Target, code: FindingCode, what: &str) -> Finding {
+    let message = format_args!("{}-{}: {what}", target.topic, target.partition);
+    Finding::new(code, Severity::Error, message).with_topic(&target.topic).with_partition(target.partition)
+}
+
+fn topic_run(targets: &[Target]) -> Option<TopicRun> {
+    let first = targets.first()?;
+    let entry = |target: &Target| Move {
+        partition: target.partition,
+        from: target.from.clone().unwrap_or_default(),
+        to: target.replicas.clone(),
+        mark: Mark::Planned,
+        throttled: 0,
+        failures: 0,
+        error: None,
+    };
+    let moves = targets.iter().map(entry).collect();
+    Some(TopicRun { name: first.topic.clone(), id: first.topic_id.clone(), throttled_before: None, moves })
+}
+
+/// Makes errors of the findings that need consent and lack it, and warnings of the others.
+fn require_consent(
+    findings: &mut [Finding],
+    request: &ApplyRequest,
+    plan: &SavedPlan,
+    targets: &[Target],
+    judge: &Judge<'_>,
+) -> Result<(), Error> {
+    fn find<'t>(targets: &'t [Target], finding: &Finding) -> Option<&'t Target> {
+        let key = (finding.topic.as_deref()?, finding.partition?);
+        targets.get(targets.binary_search_by(|it| (it.topic.as_str(), it.partition).cmp(&key)).ok()?)
+    }
+    for finding in findings {
+        let is_allowed = match (finding.code, find(targets, finding)) {
+            // A saved plan was made for the current factor, so it changes it on purpose.
+            (FindingCode::ReplicationFactorChange, _) => {
+                request.allow_replication_factor_change
+                    || find(&plan.partitions, finding).is_some_and(|given| given.from.is_some())
+            }
+            (FindingCode::IsolationBroken, Some(target)) => {
+                let added = missing(&target.replicas, target.from.as_deref().unwrap_or_default());
+                let set = judge.set_for(&target.topic, target.partition)?;
+                request.allow_isolation_violations || judge.misplaced(set, &added).is_empty()
+            }
+            // Nothing can restore the observers afterwards.
+            (FindingCode::ObserversLost, _) => false,
+            _ => continue,
+        };
+        finding.severity = if is_allowed { Severity::Warning } else { Severity::Error };
+    }
+    Ok(())
+}
+
+/// Returns the problems that matter only when a plan is executed here.
+fn unsafe_to_run(request: &ApplyRequest, observed: &Observed<'_>, moved: &[&Target]) -> Vec<Finding> {
+    let (mut findings, mut copying) = (Vec::new(), Vec::new());
+    for target in moved {
+        let Some(topic) = observed.topics.get(target.topic.as_str()) else { continue };
+        let Some(now) = partition(topic, target.partition) else { continue };
+        let added = missing(&target.replicas, &now.replicas);
+        if topic.configs.is_none() {
+            let what = "its configs cannot be read; grant the DescribeConfigs permission on the topic";
+            findings.push(about(target, FindingCode::PartialView, what));
+        } else if let Some(what) =
+            shortfall(observed, topic, now, &target.replicas, added.len() + now.adding.len())
+        {
+            findings.push(about(target, FindingCode::MoveUnsafe, &what));
+        }
+        if !added.is_empty() {
+            copying.extend(now.replicas.iter().chain(&added));
+        }
+    }
+    let hidden = unreadable(observed, copying.iter());
+    if request.throttle.is_some() && !hidden.is_empty() {
+        let message = format!(
+            "cannot read the throttles of {}, so they could not be restored; check that the brokers respond, and \
+             grant the DescribeConfigs permission on the cluster",
+            named(&hidden)
+        );
+        findings.push(Finding::new(FindingCode::PartialView, Severity::Error, message).with_brokers(hidden));
+    }
+    if let Some(unknown) = observed.lacks(&[Fact::HiddenTopics]) {
+        let message = format_args!("{unknown}, so their health is not watched");
+        findings.push(Finding::new(FindingCode::PartialView, Severity::Warning, message));
+    }
+    findings
+}
+
+fn summary(moved: &[&Target], new: &[&Target]) -> String {
+    let mut parts = Vec::new();
+    if !moved.is_empty() {
+        parts.push(format!("reassign {}", count_of("partition", moved.len())));
+    }
+    for topic in new.chunk_by(|left, right| left.topic == right.topic) {
+        let Some(Target { topic: name, partition, .. }) = topic.first() else { continue };
+        let count = count_of("partition", topic.len());
+        parts.push(match partition {
+            0 => format!("create topic {name} with {count}"),
+            _ => format!("add {count} to topic {name}, which changes the partition of existing keys"),
+        });
+    }
+    parts.join("; ")
+}
+
+/// Returns the plan that undoes the reassignments. Partitions cannot be removed from a topic.
+fn reversed(targets: &[Target], cluster_id: Option<String>) -> SavedPlan {
+    let reversed = |target: &Target| {
+        let replicas = target.from.clone().filter(|from| !from.is_empty())?;
+        Some(Target { replicas, from: Some(target.replicas.clone()), ..target.clone() })
+    };
+    SavedPlan::of(cluster_id, targets.iter().filter_map(reversed).collect())
+}

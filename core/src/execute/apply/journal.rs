@@ -1,0 +1,137 @@
+//! The stored state of a run. Changing these types changes the journal's format.
+
+use alloc::{string::String, vec::Vec};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    cluster::BrokerId,
+    execute::{journal::journal, observed::Baseline},
+};
+
+journal! {
+    /// The state of a run of [`apply_step`](crate::api::apply_step), including the throttles to restore.
+    ApplyJournal(Run), "podstripeApply", "apply"
+}
+
+/// The number of consecutive snapshots that must agree before a conclusion is final.
+pub(super) const AGREEING: u8 = 2;
+/// The number of rejected actions after which a partition is given up.
+const MAX_FAILURES: u8 = 3;
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub(super) struct Run {
+    pub(super) podstripe_apply: u32,
+    pub(super) cluster_id: Option<String>,
+    /// The digest of the plan.
+    pub(super) plan: String,
+    pub(super) phase: Phase,
+    pub(super) throttle: Option<u64>,
+    pub(super) max_moves_per_broker: u32,
+    /// `None` if the cluster reports no capacities.
+    pub(super) max_disk_percent: Option<u32>,
+    pub(super) baseline: Baseline,
+    /// The bytes to copy when the run began.
+    pub(super) bytes: Option<u64>,
+    /// When the current driver began, and the bytes left then.
+    pub(super) pace: Option<(u64, u64)>,
+    /// Since when nothing has been able to progress.
+    pub(super) idle_since: Option<u64>,
+    /// The number of consecutive steps that had nothing left to do.
+    pub(super) quiet: u8,
+    pub(super) rates: Vec<SavedRate>,
+    pub(super) topics: Vec<TopicRun>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) enum Phase {
+    Moving,
+    /// Cancelling on the user's request.
+    Cancelling,
+    /// Cancelling because nothing progressed, for this reason.
+    GivingUp(String),
+    /// Ended. Only the rates of brokers that were down may remain to be restored.
+    Closed,
+}
+
+/// The two sides of a copy, which Kafka throttles separately.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) enum Side {
+    Leader,
+    Follower,
+}
+
+/// A throttle rate that the run has set on a broker.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub(super) struct SavedRate {
+    pub(super) broker: BrokerId,
+    pub(super) side: Side,
+    /// The value to restore.
+    pub(super) before: Option<u64>,
+    /// Every value that the run has set.
+    pub(super) ours: Vec<u64>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub(super) struct TopicRun {
+    pub(super) name: String,
+    pub(super) id: Option<String>,
+    /// The throttled replicas of the leader and follower side, as they were before the run added any.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) throttled_before: Option<[String; 2]>,
+    pub(super) moves: Vec<Move>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub(super) struct Move {
+    pub(super) partition: i32,
+    /// Empty for a partition to create.
+    pub(super) from: Vec<BrokerId>,
+    pub(super) to: Vec<BrokerId>,
+    pub(super) mark: Mark,
+    /// While above 0, the move's entries in the throttled replicas belong to the run. Counts down once they are gone.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub(super) throttled: u8,
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub(super) failures: u8,
+    /// Kafka's last error.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) error: Option<String>,
+}
+
+/// How far the run has taken a move. `Submitted` and `Cancelled` are stored before the action, which may never happen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) enum Mark {
+    Planned,
+    Submitted,
+    /// Seen in progress.
+    Running,
+    Cancelled,
+    /// At its target, but the preferred leader may still have to be elected.
+    Moved,
+    Done,
+}
+
+impl Move {
+    pub(super) const fn has_failed(&self) -> bool {
+        self.failures >= MAX_FAILURES
+    }
+
+    /// Sets the mark. Each mark has its own action, so failures are counted again.
+    pub(super) fn advance(&mut self, mark: Mark) {
+        if self.mark != mark {
+            (self.mark, self.failures, self.error) = (mark, 0, None);
+        }
+    }
+}
+
+#[allow(clippy::trivially_copy_pass_by_ref, reason = "serde passes a reference")]
+const fn is_zero(count: &u8) -> bool {
+    *count == 0
+}

@@ -1,0 +1,130 @@
+//! Reports the progress of a run, and what it left undone.
+
+use alloc::{format, string::String, vec::Vec};
+
+use super::{
+    journal::{Mark, Phase, Run},
+    result::{ApplyProgress, ApplyStep},
+    survey::{Position, Tracked},
+};
+use crate::{
+    analysis::{CopyMove, CopyRates, Finding, FindingCode, Severity, Sizes, copy_time, leader_of},
+    error::{count_of, named},
+    execute::StepStatus,
+    state::missing,
+    value::ToJson as _,
+};
+
+/// Counts the moves, and the bytes and the time that the unfinished ones need at the throttle's rate.
+pub(super) fn progress(moves: &[Tracked<'_, '_>], sizes: &Sizes, throttle: Option<u64>) -> ApplyProgress {
+    let count = |position| moves.iter().filter(|tracked| tracked.position == position).count() as u64;
+    let (mut copies, mut is_known) = (Vec::new(), true);
+    for tracked in moves.iter().filter(|it| matches!(it.position, Position::Pending | Position::Running)) {
+        let Some((topic, now)) = tracked.current else { continue };
+        let sizes = sizes.of(topic);
+        for dest in missing(&tracked.entry.to, &tracked.entry.from) {
+            let size = sizes.partition(now);
+            is_known &= size.is_some();
+            let bytes = size.unwrap_or(0).saturating_sub(sizes.replica(now, dest).unwrap_or(0));
+            copies.push(CopyMove {
+                leader: leader_of(now, &now.replicas).unwrap_or(dest),
+                dest,
+                bytes,
+                write_rate: 0,
+            });
+        }
+    }
+    let seconds = |rate| copy_time(&copies, CopyRates { leader: Some(rate), follower: Some(rate) }).seconds;
+    ApplyProgress {
+        partitions: moves.len() as u64,
+        done: count(Position::Done),
+        moving: count(Position::Running),
+        bytes: None,
+        bytes_left: is_known.then(|| copies.iter().map(|copy| i128::from(copy.bytes)).sum::<i128>().into()),
+        seconds_left: throttle.filter(|_| is_known).and_then(seconds),
+    }
+}
+
+/// Adds the total bytes, and raises the time left if copying has been slower than the throttle.
+pub(super) fn add_pace(progress: &mut ApplyProgress, run: &mut Run, now: u64) {
+    progress.bytes = run.bytes.map(Into::into);
+    let Some(left) = progress.bytes_left.and_then(|left| u64::try_from(left.get()).ok()) else { return };
+    let (since, left_then) = *run.pace.get_or_insert((now, left));
+    let elapsed = u128::from(now.saturating_sub(since));
+    let seconds = (u128::from(left) * elapsed).checked_div(left_then.saturating_sub(left).into());
+    let seconds = seconds.and_then(|seconds| u64::try_from(seconds).ok());
+    progress.seconds_left = progress.seconds_left.max(seconds.map(Into::into));
+}
+
+/// Returns a finding for each move that was not completed for a reason of its own.
+pub(super) fn unfinished(moves: &[Tracked<'_, '_>]) -> Vec<Finding> {
+    let finding = |tracked: &Tracked<'_, '_>| {
+        let entry = &tracked.entry;
+        let replicas = tracked.current.map(|(_, now)| now.replicas.to_json());
+        let error = entry.error.as_deref().unwrap_or("no reason given");
+        let (code, what): (_, String) = match tracked.position {
+            Position::Done if entry.mark == Mark::Moved => (
+                FindingCode::MoveFailed,
+                format!("moved, but its preferred leader could not be elected ({error})"),
+            ),
+            Position::Done | Position::Pending => return None,
+            Position::Reverted if entry.mark != Mark::Cancelled => {
+                (FindingCode::PlanStale, "someone else cancelled its reassignment".into())
+            }
+            Position::Reverted => {
+                let replicas = replicas.filter(|replicas| *replicas != entry.from.to_json())?;
+                (
+                    FindingCode::MoveFailed,
+                    format!("cancelled, but its replicas are now in the order {replicas} ({error})"),
+                )
+            }
+            Position::Failed => (FindingCode::MoveFailed, format!("Kafka rejected the change ({error})")),
+            Position::Running if entry.has_failed() => (
+                FindingCode::MoveFailed,
+                format!("still moving, because Kafka rejected the cancellation ({error})"),
+            ),
+            Position::Running => (
+                FindingCode::MoveFailed,
+                "still moving, because cancelling could take it below min ISR".into(),
+            ),
+            Position::Foreign => (FindingCode::PlanStale, "someone else is reassigning it".into()),
+            Position::Changed => match replicas {
+                Some(replicas) => {
+                    (FindingCode::PlanStale, format!("someone else changed its replicas to {replicas}"))
+                }
+                None => (FindingCode::PlanStale, "the topic's partition count has changed".into()),
+            },
+            Position::Gone => {
+                (FindingCode::PlanStale, "its topic was deleted or is no longer visible".into())
+            }
+        };
+        let finding = Finding::new(code, Severity::Error, format_args!("{}: {what}", tracked.label()));
+        Some(finding.with_topic(tracked.name).with_partition(entry.partition))
+    };
+    moves.iter().filter_map(finding).collect()
+}
+
+/// Returns the last step of a run.
+pub(super) fn conclusion(run: &Run, progress: &ApplyProgress, mut findings: Vec<Finding>) -> ApplyStep {
+    let mut brokers: Vec<_> = run.rates.iter().map(|rate| rate.broker).collect();
+    brokers.sort_unstable();
+    brokers.dedup();
+    if !brokers.is_empty() {
+        let message = format!(
+            "cannot reach {} to restore the throttle rates; apply or cancel again with this journal later",
+            named(&brokers)
+        );
+        findings.push(
+            Finding::new(FindingCode::ThrottleLeftBehind, Severity::Warning, message).with_brokers(brokers),
+        );
+    }
+    let count =
+        format!("{} of {} reached the target", progress.done, count_of("partition", progress.partitions));
+    let (status, message) = match &run.phase {
+        Phase::GivingUp(reason) => (StepStatus::Stopped, format!("{count}; gave up waiting: {reason}")),
+        Phase::Cancelling if findings.is_empty() => (StepStatus::Cancelled, count),
+        _ if findings.is_empty() && progress.done == progress.partitions => (StepStatus::Done, count),
+        _ => (StepStatus::Stopped, count),
+    };
+    ApplyStep::new(status, message).with_findings(findings, None)
+}

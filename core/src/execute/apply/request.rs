@@ -1,0 +1,78 @@
+//! The input of one step of applying a plan.
+
+use alloc::{string::String, vec::Vec};
+
+use super::journal::ApplyJournal;
+use crate::{cluster::BrokerId, execute::SavedPlan, planning::ruled_cluster::RuledCluster, state::Snapshot};
+
+/// Request for [`apply_step`](crate::api::apply_step).
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "each is an independent option")]
+pub struct ApplyRequest {
+    /// The cluster as it is now. Its throttles must be those set on each broker itself, not inherited defaults.
+    pub cluster: Snapshot,
+    /// The current time in seconds, on a clock that continues across restarts of the driver.
+    pub now: u64,
+    /// The plan. Give it in a driver's first call only.
+    pub plan: Option<SavedPlan>,
+    /// The journal of the previous step, if there is one.
+    pub journal: Option<ApplyJournal>,
+    /// Whether this is a driver's first call. Time limits then start again.
+    pub first: bool,
+    /// The actions of the previous step that Kafka rejected.
+    pub failures: Vec<ActionFailure>,
+    /// The pods, racks and rules that the plan is validated against.
+    pub rules: Option<RuledCluster>,
+    /// Whether to cancel the run.
+    pub cancel: bool,
+    /// The replication throttle in bytes per second. Defaults to that of the journal, or none.
+    pub throttle: Option<u64>,
+    /// The most replicas that a broker sends, and receives, at a time. Defaults to that of the journal, or 5.
+    pub max_moves_per_broker: Option<u32>,
+    /// The highest allowed disk use. Defaults to that of the journal, or 90 if capacities are known.
+    pub max_disk_percent: Option<u32>,
+    /// How long to wait while nothing can progress, in seconds. Defaults to 900.
+    pub max_wait_seconds: Option<u32>,
+    /// Whether a plan without a starting state may change replication factors.
+    pub allow_replication_factor_change: bool,
+    /// Whether the plan may add replicas that break the isolation rules.
+    pub allow_isolation_violations: bool,
+}
+
+impl ApplyRequest {
+    /// Creates a request without a plan or journal. At least one of them must be set.
+    #[must_use]
+    pub const fn new(cluster: Snapshot, now: u64) -> Self {
+        Self {
+            cluster,
+            now,
+            plan: None,
+            journal: None,
+            first: false,
+            failures: Vec::new(),
+            rules: None,
+            cancel: false,
+            throttle: None,
+            max_moves_per_broker: None,
+            max_disk_percent: None,
+            max_wait_seconds: None,
+            allow_replication_factor_change: false,
+            allow_isolation_violations: false,
+        }
+    }
+}
+
+/// An action that Kafka rejected.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct ActionFailure {
+    /// The action's broker, if any.
+    pub broker: Option<BrokerId>,
+    /// The action's topic, if any.
+    pub topic: Option<String>,
+    /// The action's partition, or `None` if the whole topic is affected.
+    pub partition: Option<i32>,
+    /// Kafka's error.
+    pub error: String,
+}

@@ -1,0 +1,86 @@
+//! The result of one step of applying a plan.
+
+use alloc::{string::String, vec::Vec};
+use serde::Serialize;
+
+use super::journal::ApplyJournal;
+use crate::{
+    analysis::{BrokerDisk, Cause, Counts, Finding, Judge, NotChecked, Verdict, causes},
+    execute::{ClusterAction, StepStatus},
+    state::Plan,
+    value::Decimal,
+};
+
+/// The next step of applying a plan.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ApplyStep {
+    /// The status of the run.
+    pub status: StepStatus,
+    /// What is happening, or why the run waits or has stopped.
+    pub message: String,
+    /// The actions to perform in order, once the journal is stored. Skip the rest if setting a config fails.
+    pub actions: Vec<ClusterAction>,
+    /// How far the run has come.
+    pub progress: ApplyProgress,
+    /// The journal to store and pass to the next call, or `None` if there is nothing to store.
+    pub journal: Option<ApplyJournal>,
+    /// With the status `confirm`, the partitions that will be reassigned.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub plan: Option<Plan>,
+    /// With the status `confirm`, the saved plan that undoes the run. Store it before the journal.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub rollback: Option<String>,
+    /// The overall result of the findings: fine if there are no warnings or errors.
+    pub verdict: Verdict,
+    /// The number of findings of each severity.
+    pub counts: Counts,
+    /// Before a run, the findings from validating the plan. After it, what was left undone.
+    pub findings: Vec<Finding>,
+    /// The causes of the findings, most harmful first.
+    pub causes: Vec<Cause>,
+    /// The checks that were skipped when the plan was validated.
+    pub not_checked: Vec<NotChecked>,
+    /// Before a run, the data and disk use of each broker that reported its log directories.
+    pub disks: Vec<BrokerDisk>,
+}
+
+/// The progress of a run.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ApplyProgress {
+    /// Number of partitions that the plan changes or creates.
+    pub partitions: u64,
+    /// Number of partitions that have reached their target.
+    pub done: u64,
+    /// Number of partitions that this run is moving.
+    pub moving: u64,
+    /// The bytes to copy when the run began, or `None` if a size was unknown.
+    pub bytes: Option<Decimal>,
+    /// The bytes still to copy, or `None` if a size is unknown.
+    pub bytes_left: Option<Decimal>,
+    /// The estimated time left in seconds, from the throttle and the speed so far. `None` if unknown.
+    pub seconds_left: Option<Decimal>,
+}
+
+impl ApplyStep {
+    pub(super) fn new(status: StepStatus, message: impl Into<String>) -> Self {
+        Self { status, message: message.into(), ..Self::default() }
+    }
+
+    pub(super) fn with_findings(mut self, mut findings: Vec<Finding>, judge: Option<&Judge<'_>>) -> Self {
+        self.causes = causes(&mut findings, judge, None);
+        self.counts = Counts::ordered(&mut findings);
+        self.verdict = self.counts.verdict();
+        Self { findings, ..self }
+    }
+
+    pub(super) fn rejected(findings: Vec<Finding>, judge: Option<&Judge<'_>>) -> Self {
+        Self::new(StepStatus::Rejected, "the plan was rejected, and nothing was changed")
+            .with_findings(findings, judge)
+    }
+}

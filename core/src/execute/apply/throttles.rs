@@ -1,0 +1,174 @@
+//! Sets replication throttles for the moves in progress, and restores what was there before.
+//!
+//! Kafka throttles a copy only if the brokers have a rate and the topic lists the replica. The run adds a move's entries
+//! just before it starts and removes them when it ends, so the lists stay short and finished partitions recover at full
+//! speed. Entries and rates that someone else sets in the meantime are kept.
+
+use alloc::{
+    collections::BTreeSet,
+    format,
+    string::{String, ToString as _},
+    vec::Vec,
+};
+
+use super::{
+    journal::{AGREEING, Move, SavedRate, Side, TopicRun},
+    survey::topic_of,
+};
+use crate::{
+    cluster::BrokerId,
+    execute::{ActionKind, ClusterAction, observed::Observed},
+    state::{Fact, THROTTLED_REPLICAS, missing},
+};
+
+const SIDES: [Side; 2] = [Side::Leader, Side::Follower];
+
+/// Returns a broker's rate, or `None` if it could not be read.
+#[expect(clippy::option_option, reason = "a rate that is not set differs from an unknown one")]
+fn rate(observed: &Observed<'_>, broker: BrokerId, side: Side) -> Option<Option<u64>> {
+    let throttle = observed.throttles.get(&broker)?;
+    let rate = if side == Side::Leader { throttle.leader_rate } else { throttle.follower_rate };
+    observed.is_live(broker).then(|| rate.and_then(|rate| rate.get().try_into().ok()))
+}
+
+/// Returns the live brokers among these whose rates could not be read, and so could not be restored.
+pub(super) fn unreadable<'i>(
+    observed: &Observed<'_>,
+    brokers: impl Iterator<Item = &'i BrokerId>,
+) -> Vec<BrokerId> {
+    let brokers: BTreeSet<BrokerId> = brokers.copied().collect();
+    brokers
+        .into_iter()
+        .filter(|id| observed.is_live(*id) && rate(observed, *id, Side::Leader).is_none())
+        .collect()
+}
+
+fn set_rate(broker: BrokerId, side: Side, value: Option<u64>) -> ClusterAction {
+    let name = match side {
+        Side::Leader => "leader.replication.throttled.rate",
+        Side::Follower => "follower.replication.throttled.rate",
+    };
+    let value = value.map(|rate| rate.to_string());
+    ClusterAction {
+        broker: Some(broker),
+        name: Some(name),
+        value,
+        ..ClusterAction::new(ActionKind::SetConfig)
+    }
+}
+
+/// Sets the rates of these brokers, except those that are down, and saves the values that they replace.
+pub(super) fn set_rates(
+    saved: &mut Vec<SavedRate>,
+    observed: &Observed<'_>,
+    brokers: &BTreeSet<BrokerId>,
+    throttle: u64,
+) -> Vec<ClusterAction> {
+    let mut actions = Vec::new();
+    for (broker, side) in brokers.iter().flat_map(|id| SIDES.map(|side| (*id, side))) {
+        let Some(now) = rate(observed, broker, side) else { continue };
+        let at = saved.iter().position(|it| (it.broker, it.side) == (broker, side)).unwrap_or_else(|| {
+            saved.push(SavedRate { broker, side, before: now, ours: Vec::new() });
+            saved.len() - 1
+        });
+        let Some(entry) = saved.get_mut(at) else { continue };
+        match now {
+            // Whoever had set the earlier rate has removed it.
+            None => entry.before = None,
+            // Someone has changed the rate during the run, perhaps to relieve the broker.
+            Some(rate) if now != entry.before && !entry.ours.contains(&rate) => continue,
+            Some(_) => {}
+        }
+        if now != Some(throttle) {
+            if !entry.ours.contains(&throttle) {
+                entry.ours.push(throttle);
+            }
+            actions.push(set_rate(broker, side, Some(throttle)));
+        }
+    }
+    actions
+}
+
+/// Restores the rates that still have a value set by the run.
+pub(super) fn restore_rates(saved: &[SavedRate], observed: &Observed<'_>) -> Vec<ClusterAction> {
+    let is_ours = |entry: &&SavedRate| {
+        let now = rate(observed, entry.broker, entry.side).flatten();
+        now != entry.before && now.is_some_and(|rate| entry.ours.contains(&rate))
+    };
+    saved.iter().filter(is_ours).map(|entry| set_rate(entry.broker, entry.side, entry.before)).collect()
+}
+
+/// Forgets the rates that are known to be restored. The others belong to brokers that are down.
+pub(super) fn forget_restored(saved: &mut Vec<SavedRate>, observed: &Observed<'_>) {
+    saved.retain(|entry| !entry.ours.is_empty() && rate(observed, entry.broker, entry.side).is_none());
+}
+
+fn entries(entry: &Move, side: Side) -> impl Iterator<Item = String> + use<> {
+    let brokers = if side == Side::Leader { entry.from.clone() } else { missing(&entry.to, &entry.from) };
+    let partition = entry.partition;
+    brokers.into_iter().map(move |id| format!("{partition}:{id}"))
+}
+
+fn listed(text: &str) -> BTreeSet<String> {
+    text.split(',').map(str::trim).filter(|entry| !entry.is_empty()).map(Into::into).collect()
+}
+
+/// Makes a topic's throttled replicas list the `active` partitions, and none of the run's other moves.
+pub(super) fn update_lists(
+    run: &mut TopicRun,
+    observed: &Observed<'_>,
+    is_active: impl Fn(i32) -> bool,
+    actions: &mut Vec<ClusterAction>,
+) {
+    let mut owned: Vec<&mut Move> =
+        run.moves.iter_mut().filter(|entry| entry.throttled > 0 || is_active(entry.partition)).collect();
+    if owned.is_empty() {
+        return;
+    }
+    let Some(topic) = topic_of(observed, &run.name, run.id.as_ref()) else {
+        let may_exist = observed.lacks(&[Fact::Topics, Fact::HiddenTopics]).is_some();
+        if !may_exist || observed.topics.contains_key(run.name.as_str()) {
+            for entry in &mut owned {
+                entry.throttled = entry.throttled.saturating_sub(1);
+            }
+        }
+        return;
+    };
+    if topic.configs.is_none() {
+        return;
+    }
+    let texts = THROTTLED_REPLICAS.map(|name| topic.config(name).unwrap_or_default());
+    let originals = run.throttled_before.get_or_insert_with(|| texts.map(Into::into));
+    let mut listed_still = BTreeSet::new();
+    for (((side, name), text), original) in
+        SIDES.into_iter().zip(THROTTLED_REPLICAS).zip(texts).zip(&*originals)
+    {
+        let (now, before) = (listed(text), listed(original));
+        if now.contains("*") {
+            continue;
+        }
+        let mut wanted = now.clone();
+        for entry in &owned {
+            for item in entries(entry, side) {
+                if is_active(entry.partition) {
+                    wanted.insert(item);
+                } else if !before.contains(&item) && wanted.remove(&item) {
+                    listed_still.insert(entry.partition);
+                }
+            }
+        }
+        if wanted != now {
+            let value = if wanted == before { original.clone() } else { Vec::from_iter(wanted).join(",") };
+            actions.push(ClusterAction {
+                topic: Some(run.name.clone()),
+                name: Some(name),
+                value: Some(value).filter(|value| !value.is_empty()),
+                ..ClusterAction::new(ActionKind::SetConfig)
+            });
+        }
+    }
+    for entry in owned {
+        let is_listed = is_active(entry.partition) || listed_still.contains(&entry.partition);
+        entry.throttled = if is_listed { AGREEING } else { entry.throttled.saturating_sub(1) };
+    }
+}

@@ -1,0 +1,110 @@
+//! The input of one step of a deployment.
+
+use alloc::{string::String, vec::Vec};
+
+use super::journal::DeployJournal;
+use crate::{cluster::BrokerId, planning::ruled_cluster::RuledCluster, state::Snapshot};
+
+/// Request for [`deploy_step`](crate::api::deploy_step). Give the same options in every call.
+#[derive(Clone, Debug)]
+#[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "each is an independent option")]
+pub struct DeployRequest {
+    /// The cluster as it is now.
+    pub cluster: Snapshot,
+    /// The current time in seconds, on a clock that continues across restarts of the driver.
+    pub now: u64,
+    /// Identifies the build, for example by the restart command. Only the same build resumes a journal.
+    pub build: String,
+    /// The journal of the previous step, if there is one.
+    pub journal: Option<DeployJournal>,
+    /// Whether this is a driver's first call. The soak then starts again.
+    pub first: bool,
+    /// The commands that this driver started most recently.
+    pub commands: Vec<CommandState>,
+    /// The pods, racks and rules. Pods with a rule are the canary.
+    pub rules: Option<RuledCluster>,
+    /// The pods to restart first, in order. Without a rule, the first is the canary.
+    pub pod_order: Vec<String>,
+    /// The most brokers that restart together. Defaults to 1.
+    pub at_once: Option<u32>,
+    /// The number of replicas above min ISR that must stay in sync.
+    pub margin: u32,
+    /// Whether to restart brokers that interrupt service even on a healthy cluster.
+    pub allow_downtime: bool,
+    /// The quorum's voters, for a cluster that does not show them.
+    pub voters: Option<Vec<BrokerId>>,
+    /// How long to watch the canary pod, in seconds. Defaults to 600.
+    pub soak_seconds: Option<u32>,
+    /// The time limit of each restart and each wait, in seconds. Defaults to 900.
+    pub deadline_seconds: Option<u32>,
+    /// Whether the driver has a check command.
+    pub has_check: bool,
+    /// Whether the driver has an undo command.
+    pub has_undo: bool,
+    /// Whether the user agrees to go on after the soak.
+    pub promote: bool,
+    /// In a driver's first call, whether to repeat the step that failed or was interrupted.
+    pub retry: bool,
+    /// In a driver's first call, whether to end the deployment, and undo it if there is an undo command.
+    pub cancel: bool,
+}
+
+impl DeployRequest {
+    /// Creates a request with the default options.
+    #[must_use]
+    pub fn new(cluster: Snapshot, now: u64, build: impl Into<String>) -> Self {
+        Self {
+            cluster,
+            now,
+            build: build.into(),
+            journal: None,
+            first: false,
+            commands: Vec::new(),
+            rules: None,
+            pod_order: Vec::new(),
+            at_once: None,
+            margin: 0,
+            allow_downtime: false,
+            voters: None,
+            soak_seconds: None,
+            deadline_seconds: None,
+            has_check: false,
+            has_undo: false,
+            promote: false,
+            retry: false,
+            cancel: false,
+        }
+    }
+
+    pub(super) fn soak(&self) -> u64 {
+        self.soak_seconds.unwrap_or(600).into()
+    }
+
+    pub(super) fn deadline(&self) -> u64 {
+        self.deadline_seconds.unwrap_or(900).into()
+    }
+
+    /// Returns the state of the command for a broker, or of the check command.
+    pub(super) fn command(&self, broker: Option<BrokerId>) -> Option<CommandState> {
+        self.commands.iter().find(|command| command.broker == broker).copied()
+    }
+}
+
+/// A command that the driver has started.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct CommandState {
+    /// The broker, or `None` for the check command.
+    pub broker: Option<BrokerId>,
+    /// The exit code, or `None` while it runs.
+    pub exit_code: Option<i64>,
+}
+
+impl CommandState {
+    /// Creates the state of a command.
+    #[must_use]
+    pub const fn new(broker: Option<BrokerId>, exit_code: Option<i64>) -> Self {
+        Self { broker, exit_code }
+    }
+}

@@ -1,0 +1,59 @@
+//! The result of one step of a deployment.
+
+use alloc::{string::String, vec::Vec};
+use serde::Serialize;
+
+use super::journal::DeployJournal;
+use crate::{
+    analysis::{Counts, Finding, RolloutStep, Verdict},
+    cluster::BrokerId,
+    execute::{ClusterAction, StepStatus},
+};
+
+/// The next step of a deployment.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct DeployStep {
+    /// The status of the deployment. It is `confirm` before the first restart, and again after the soak.
+    pub status: StepStatus,
+    /// What is happening, or why the deployment waits or has stopped.
+    pub message: String,
+    /// The actions to perform once the journal is stored. Stop any earlier command before starting new ones.
+    pub actions: Vec<ClusterAction>,
+    /// The brokers that have the new build or may have it, sorted by id.
+    pub deployed: Vec<BrokerId>,
+    /// The other brokers, sorted by id.
+    pub remaining: Vec<BrokerId>,
+    /// Whether the soak has passed and the deployment waits for `promote`.
+    pub awaits_promotion: bool,
+    /// During the soak, the seconds left. Otherwise `None`.
+    pub seconds_left: Option<u32>,
+    /// The journal to store and pass to the next call, or `None` if there is nothing to store.
+    pub journal: Option<DeployJournal>,
+    /// Before a deployment, the expected restart order.
+    pub steps: Vec<RolloutStep>,
+    /// The overall result of the findings: fine if there are no warnings or errors.
+    pub verdict: Verdict,
+    /// The number of findings of each severity.
+    pub counts: Counts,
+    /// Before a deployment, its obstacles and risks.
+    pub findings: Vec<Finding>,
+}
+
+impl DeployStep {
+    pub(super) fn new(status: StepStatus, message: impl Into<String>) -> Self {
+        Self { status, message: message.into(), ..Self::default() }
+    }
+
+    /// Returns a request for consent, or a rejection if there is an error.
+    pub(super) fn checked(message: String, mut findings: Vec<Finding>) -> Self {
+        let counts = Counts::ordered(&mut findings);
+        let step = match counts.error {
+            0 => Self::new(StepStatus::Confirm, message),
+            _ => Self::new(StepStatus::Rejected, "the deployment was rejected, and no command was run"),
+        };
+        Self { verdict: counts.verdict(), counts, findings, ..step }
+    }
+}

@@ -1,0 +1,35 @@
+//! Decides each step of executing a plan or a deployment. It performs no I/O and reads no clock.
+//!
+//! A driver repeats four things until the status is final:
+//!
+//! ```text
+//! read the cluster ──> call a step function ──> store the journal ──> perform the actions, in order
+//! ```
+//!
+//! The journal is the only state between two calls. It records each action before the driver performs it, and every
+//! decision is checked against the cluster, so the driver may crash at any point and start again.
+//!
+//! A snapshot can lag behind the controller. A run therefore ends only after two consecutive snapshots agree, and a
+//! driver should wait about a second after a step without actions.
+
+mod action;
+mod apply;
+mod deploy;
+mod journal;
+mod observed;
+mod saved_plan;
+
+pub use action::{ActionKind, ClusterAction, StepStatus};
+pub use apply::{
+    journal::ApplyJournal,
+    request::{ActionFailure, ApplyRequest},
+    result::{ApplyProgress, ApplyStep},
+    step::apply_step,
+};
+pub use deploy::{
+    journal::DeployJournal,
+    request::{CommandState, DeployRequest},
+    result::DeployStep,
+    step::deploy_step,
+};
+pub use saved_plan::SavedPlan;

@@ -1,0 +1,147 @@
+//! One snapshot of the cluster, indexed for a step, and its health compared with an earlier one.
+
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    analysis::{
+        BrokerIndex, BrokerStatus, Condition, Finding, FindingCode, KafkaVersion, Severity, Topics, min_isr,
+        place_of, topics_of,
+    },
+    cluster::{Broker, BrokerId, Cluster, Rack},
+    error::{Error, ErrorCode, are, count_of, named},
+    formats::nothing,
+    planning::ruled_cluster::RuledCluster,
+    state::{BrokerThrottle, ClusterState, Fact, PartitionState, Snapshot, TopicState, ids_where},
+    value::brief,
+};
+
+/// The brokers and topics of a snapshot.
+pub(super) struct Observed<'a> {
+    pub(super) snapshot: &'a Snapshot,
+    pub(super) brokers: &'a [Broker],
+    pub(super) state: &'a ClusterState,
+    pub(super) topics: Topics<'a>,
+    pub(super) version: KafkaVersion,
+    by_id: BTreeMap<BrokerId, &'a Broker>,
+    live: BrokerIndex,
+    pub(super) throttles: BTreeMap<BrokerId, &'a BrokerThrottle>,
+}
+
+impl<'a> Observed<'a> {
+    /// Fails unless the snapshot has brokers, and topics with their ISR.
+    pub(super) fn new(snapshot: &'a Snapshot) -> Result<Self, Error> {
+        let brokers = snapshot.brokers.as_deref().filter(|brokers| !brokers.is_empty());
+        let brokers = brokers.ok_or_else(|| nothing("cluster", "broker"))?;
+        let state = snapshot.topics.as_ref().filter(|state| state.shows_isr()).ok_or_else(|| {
+            let message = "cluster: expected a snapshot that has the topics with their in-sync replicas";
+            Error::new(ErrorCode::InvalidRequest, message).with_field("cluster")
+        })?;
+        Ok(Self {
+            snapshot,
+            brokers,
+            state,
+            topics: topics_of(state),
+            version: snapshot.kafka_version.as_deref().and_then(KafkaVersion::parse).unwrap_or_default(),
+            by_id: brokers.iter().map(|broker| (broker.id, broker)).collect(),
+            throttles: snapshot.throttles.iter().map(|throttle| (throttle.broker, throttle)).collect(),
+            live: BrokerIndex::new(ids_where(brokers, |broker| !broker.fenced)),
+        })
+    }
+
+    pub(super) fn is_live(&self, broker: BrokerId) -> bool {
+        self.live.place(broker).is_some()
+    }
+
+    pub(super) fn status(&self, broker: BrokerId) -> BrokerStatus {
+        BrokerStatus::of(self.by_id.get(&broker).copied())
+    }
+
+    pub(super) fn partitions(&self) -> impl Iterator<Item = (&'a TopicState, &'a PartitionState)> + use<'a> {
+        self.state.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |now| (topic, now)))
+    }
+
+    /// Describes the first of these facts that could not be read, if any.
+    pub(super) fn lacks(&self, facts: &[Fact]) -> Option<String> {
+        let unknown = self.snapshot.unknown.iter().find(|unknown| facts.contains(&unknown.what))?;
+        Some(format!("cannot read {} ({})", unknown.what.what(), unknown.why))
+    }
+
+    /// Returns an error if a plan or journal names another cluster.
+    pub(super) fn other_cluster(&self, what: &str, expected: Option<&str>) -> Option<Finding> {
+        let (expected, actual) = (expected?, self.snapshot.cluster_id.as_deref().unwrap_or("unknown"));
+        let message = format_args!(
+            "the {what} belongs to cluster {}, but this cluster is {}; check the bootstrap address",
+            brief(expected),
+            brief(actual)
+        );
+        (expected != actual).then(|| Finding::new(FindingCode::WrongCluster, Severity::Error, message))
+    }
+
+    /// Returns the observed brokers under the rules, pods and racks of `labels`.
+    pub(super) fn labelled(&self, labels: Option<&RuledCluster>) -> Result<RuledCluster, Error> {
+        let given = labels.iter().flat_map(|labels| labels.cluster.brokers());
+        let given: BTreeMap<BrokerId, &Broker> = given.map(|broker| (broker.id, broker)).collect();
+        let mut brokers = self.brokers.to_vec();
+        for broker in &mut brokers {
+            let Some(label) = given.get(&broker.id) else { continue };
+            broker.pod.clone_from(&label.pod);
+            if label.rack != Rack::Unknown {
+                broker.rack = label.rack.clone();
+            }
+        }
+        let mut ruled = RuledCluster::new(Cluster::new(brokers)?);
+        if let Some(labels) = labels {
+            (ruled.rules, ruled.rack_aware) = (labels.rules.clone(), labels.rack_aware);
+        }
+        Ok(ruled)
+    }
+
+    pub(super) fn health(&self) -> Baseline {
+        let mut health = Baseline { live: self.live.ids().into(), ..Baseline::default() };
+        for topic in &self.state.topics {
+            let min_isr = min_isr(topic, None);
+            for now in &topic.partitions {
+                let condition = Condition::of(now, min_isr, |id| self.is_live(id));
+                health.offline += u64::from(condition.offline());
+                health.under_min_isr += u64::from(condition.under_min_isr());
+                health.under_replicated += u64::from(condition.under_replicated());
+            }
+        }
+        health
+    }
+}
+
+/// Returns a partition of a topic by its id.
+pub(super) fn partition(topic: &TopicState, id: i32) -> Option<&PartitionState> {
+    topic.partitions.get(place_of(topic, id)?)
+}
+
+/// The health of a cluster at one time.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub(super) struct Baseline {
+    live: Vec<BrokerId>,
+    pub(super) offline: u64,
+    under_min_isr: u64,
+    under_replicated: u64,
+}
+
+impl Baseline {
+    /// Describes how the cluster's health has become worse, if it has.
+    pub(super) fn decline(&self, observed: &Observed<'_>) -> Option<String> {
+        let down: Vec<BrokerId> = self.live.iter().copied().filter(|id| !observed.is_live(*id)).collect();
+        if !down.is_empty() {
+            return Some(format!("{} went down", named(&down)));
+        }
+        let now = observed.health();
+        let counts = [
+            (self.offline, now.offline, "offline"),
+            (self.under_min_isr, now.under_min_isr, "below min ISR"),
+            (self.under_replicated, now.under_replicated, "under-replicated"),
+        ];
+        let (before, now, what) = counts.into_iter().find(|(before, now, _)| now > before)?;
+        let are = are(usize::try_from(now).unwrap_or(usize::MAX));
+        Some(format!("{} {are} {what}, up from {before}", count_of("partition", now)))
+    }
+}
