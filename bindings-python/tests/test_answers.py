@@ -15,10 +15,11 @@ from podstripe import Document, Placement, PlacementError, _native
 
 LINES = (Path(__file__).parents[2] / "tests/answers/table.jsonl").read_text(encoding="utf-8").splitlines()
 TABLE = [json.loads(line) for line in LINES]
-TEXTS = ("convert", "generateText", "snapshot", "toReassignmentJson", "toReplicaAssignment")
+TEXTS = ("convert", "generateText", "savePlan", "snapshot", "toReassignmentJson", "toReplicaAssignment")
 FUNCTIONS = (
     *("parse", "convert", "generate", "generateText", "diff", "validate"),
     *("audit", "preflight", "compare", "blastRadius", "rollout", "explain", "impact", "findStrays"),
+    *("savePlan", "applyStep", "deployStep"),
     # Those of a single hash give a number.
     *("topicHashes", "followerStart", "copyTime", "partitionFor", "keyGrowth", "assignPartitions"),
 )

@@ -75,6 +75,9 @@ fn each_row_has_its_name_and_every_case_call_and_file_has_rows() {
         "batches",
         "rollback",
         "elect",
+        "savePlan",
+        "applyStep",
+        "deployStep",
     ];
     let others = [
         "place",

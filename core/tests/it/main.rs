@@ -16,6 +16,7 @@ mod compare;
 mod consistency;
 mod corpus;
 mod deprecated;
+mod execute;
 mod explain;
 mod feasibility;
 mod flat;

@@ -25,7 +25,7 @@ impl Call {
 
     /// Whether the answer is JSON, not text.
     pub(crate) fn answers_json(&self) -> bool {
-        !["convert", "generateText", "snapshot", "toReassignmentJson", "toReplicaAssignment"]
+        !["convert", "generateText", "savePlan", "snapshot", "toReassignmentJson", "toReplicaAssignment"]
             .contains(&self.function)
     }
 }

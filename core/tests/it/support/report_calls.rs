@@ -17,6 +17,7 @@ pub(super) fn add(calls: &mut Calls) {
     strays(calls);
     hashes(calls);
     tiered(calls);
+    super::step_calls::add(calls);
 }
 
 /// What a call answers, without a row of its own.

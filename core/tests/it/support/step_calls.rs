@@ -1,0 +1,42 @@
+//! The calls that execute plans and deployments, on the snapshot of Kafka 4.4.
+
+use serde_json::{Value, json};
+
+use super::calls::{Calls, file};
+
+fn last(calls: &Calls) -> Value {
+    serde_json::from_str(&calls.last()).expect("it is JSON")
+}
+
+pub(super) fn add(calls: &mut Calls) {
+    let mut snapshot: Value = serde_json::from_str(&file("snapshot.json")).expect("it is JSON");
+    snapshot["podstripeSnapshot"] = json!(2);
+    snapshot["throttles"] = (0..6).map(|broker| json!({"broker": broker})).collect();
+    snapshot["quorum"] = json!({"voters": [100]});
+    let cluster = snapshot.to_string();
+    let plan = json!({"partitions": [{"topic": "orders", "partition": 0, "replicas": [2, 0, 4]}]});
+    calls.add("a plan with its starting state", "savePlan", json!({"plan": plan, "current": cluster}));
+    let plan = calls.last();
+    let request = json!({"cluster": cluster, "now": 0, "plan": plan, "first": true, "throttle": 1000});
+    calls.add("a plan is validated", "applyStep", request);
+    let request = json!({"cluster": cluster, "now": 1, "journal": last(calls)["journal"]});
+    calls.add("a move starts", "applyStep", request);
+    let failures = json!([{"topic": "orders", "partition": 0, "error": "POLICY_VIOLATION"}]);
+    let request =
+        json!({"cluster": cluster, "now": 2, "journal": last(calls)["journal"], "failures": failures});
+    calls.add("a rejected move starts again", "applyStep", request);
+    let stale = plan.replace("\"from\":[", "\"from\":[5,");
+    calls.add("a stale plan", "applyStep", json!({"cluster": cluster, "now": 0, "plan": stale}));
+
+    let brokers: Value =
+        (0..6).map(|id| json!({"id": id, "pod": if id < 3 { "stable" } else { "canary" }})).collect();
+    let canary = json!({"pod": "canary", "interval": 5});
+    let mut request =
+        json!({"cluster": cluster, "now": 0, "build": "v2", "brokers": brokers, "canary": canary});
+    calls.add("a deployment is checked", "deployStep", request.clone());
+    request["journal"] = last(calls)["journal"].clone();
+    calls.add("a canary restarts", "deployStep", request.clone());
+    request["journal"] = last(calls)["journal"].clone();
+    request["commands"] = json!([{"broker": 3, "exitCode": 1}]);
+    calls.add("a restart command fails", "deployStep", request);
+}
