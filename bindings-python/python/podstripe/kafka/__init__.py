@@ -1,4 +1,4 @@
-"""Reads a live cluster through your application's admin client.
+"""Reads and changes a live cluster through your application's admin client.
 
     from kafka.admin import KafkaAdminClient
     from podstripe import audit
@@ -9,6 +9,8 @@
 
 `read` never modifies the cluster. docs/kafka.md lists the data that each client provides.
 
+`apply` executes a plan, and `deploy` runs a canary deployment; see docs/apply.md and docs/deploy.md.
+
 `CanaryPartitioner` and `CanaryAssignor` are for producers and consumers; see docs/clients.md.
 """
 
@@ -16,13 +18,17 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Collection
+from importlib import import_module
 from typing import TYPE_CHECKING, Any, Literal
 
 from .. import _native
+from ._execute.error import ExecutionError
 from ._reader import Reader
 
 if TYPE_CHECKING:
     from ._assignor import CanaryAssignor
+    from ._execute.apply import apply
+    from ._execute.deploy import deploy
     from ._partitioner import CanaryPartitioner
 
 Part = Literal["brokers", "topics", "log_dirs", "groups"]
@@ -31,19 +37,30 @@ PARTS: tuple[Part, ...] = ("brokers", "log_dirs", "topics", "groups")
 
 _RETRY_SECONDS = 0.5
 
-__all__ = ["PARTS", "CanaryAssignor", "CanaryPartitioner", "Part", "Snapshot", "read"]
+__all__ = [
+    "PARTS",
+    "CanaryAssignor",
+    "CanaryPartitioner",
+    "ExecutionError",
+    "Part",
+    "Snapshot",
+    "apply",
+    "deploy",
+    "read",
+]
+
+_NEED_KAFKA_PYTHON = {
+    "CanaryAssignor": "._assignor",
+    "CanaryPartitioner": "._partitioner",
+    "apply": "._execute.apply",
+    "deploy": "._execute.deploy",
+}
 
 
 def __getattr__(name: str) -> Any:
-    """Both import kafka-python, which not everybody has who reads a cluster."""
-    if name == "CanaryPartitioner":
-        from ._partitioner import CanaryPartitioner
-
-        return CanaryPartitioner
-    if name == "CanaryAssignor":
-        from ._assignor import CanaryAssignor
-
-        return CanaryAssignor
+    """Imports on first use, because a cluster can be read without kafka-python."""
+    if name in _NEED_KAFKA_PYTHON:
+        return getattr(import_module(_NEED_KAFKA_PYTHON[name], __name__), name)
     raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
 
 

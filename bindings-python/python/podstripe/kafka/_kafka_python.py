@@ -29,6 +29,11 @@ THROTTLES = {
 }
 
 
+def is_transient(error: Exception) -> bool:
+    """Returns whether a retry may succeed."""
+    return isinstance(error, (RetriableError, UnknownBrokerIdError, OSError))
+
+
 class KafkaPython(Reader):
     """Reads through a `KafkaAdminClient`."""
 
@@ -45,7 +50,7 @@ class KafkaPython(Reader):
         return words_of(error)
 
     def is_transient(self, error: Exception) -> bool:
-        return isinstance(error, (RetriableError, UnknownBrokerIdError, OSError))
+        return is_transient(error)
 
     @cached_property
     def _cluster(self) -> dict[str, Any]:
@@ -89,8 +94,14 @@ class KafkaPython(Reader):
         for broker, response in self._responses("brokers", requests):
             (result,) = response.results
             if not result.error_code and not any(config.is_sensitive for config in result.configs):
-                rates = {THROTTLES[config.name]: config.value for config in result.configs if config.name in THROTTLES}
-                yield {"broker": broker, **rates}
+                rates = [
+                    config for config in result.configs if config.name in THROTTLES and self._includes_rate(config)
+                ]
+                yield {"broker": broker, **{THROTTLES[config.name]: config.value for config in rates}}
+
+    def _includes_rate(self, config: Any) -> bool:
+        """A snapshot has the rate in effect, wherever it is set."""
+        return True
 
     def _responses(self, what: str, requests: dict[int, Any]) -> Iterator[tuple[int, Any]]:
         """Yields each broker's response, and notes that `what` is unknown for the brokers that fail."""

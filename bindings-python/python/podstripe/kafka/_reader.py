@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from abc import ABC, abstractmethod
 from collections.abc import Callable
+from concurrent.futures import Future
+from threading import Thread
 from typing import Any, TypeVar
 
 Answer = TypeVar("Answer")
@@ -19,6 +21,20 @@ PROBES = ["0-podstripe-permission-check", "Z-podstripe-permission-check"]
 created, and no prefix ACL covers both."""
 
 RESTRICTED = "not authorized to describe all topics"
+
+
+def within(seconds: float, job: Callable[[], Answer]) -> Answer:
+    """Runs a job in a thread that ends with the process, because the client has no overall timeout."""
+    result: Future[Answer] = Future()
+
+    def work() -> None:
+        try:
+            result.set_result(job())
+        except BaseException as error:
+            result.set_exception(error)
+
+    Thread(target=work, daemon=True).start()
+    return result.result(seconds)
 
 
 class Reader(ABC):

@@ -10,7 +10,7 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
-from kafka.errors import AuthorizationError, KafkaError, for_code
+from kafka.errors import AuthorizationError, KafkaError, NodeNotReadyError, UnknownBrokerIdError, for_code
 from kafka.protocol.admin import DescribeConfigsRequest, DescribeLogDirsRequest, DescribeQuorumRequest
 from kafka.protocol.api_message import ApiMessage
 from kafka.protocol.metadata import MetadataRequest
@@ -34,12 +34,15 @@ def words_of(error: Exception) -> str:
     """An error of the client in a few words. Those of authorization repeat the whole request."""
     if isinstance(error, AuthorizationError):
         return "not authorized"
+    if isinstance(error, (NodeNotReadyError, UnknownBrokerIdError)):
+        # Their text is only the id of a node.
+        return "a broker is not reachable"
     return CLASSES.sub("", str(error), count=1) or type(error).__name__
 
 
 def metadata_brokers(admin: Any) -> dict[str, Any]:
     """Returns the cluster id and the live brokers from a Metadata request, in the form of `describe_cluster`."""
-    response = _ask_any(admin, MetadataRequest(topics=[], allow_auto_topic_creation=False))
+    response = send(admin, MetadataRequest(topics=[], allow_auto_topic_creation=False))
     brokers = [{"broker_id": broker.node_id, "rack": broker.rack} for broker in response.brokers]
     return {"cluster_id": response.cluster_id, "brokers": brokers}
 
@@ -48,7 +51,7 @@ def describe_quorum(admin: Any) -> dict[str, Any]:
     """Returns the leader and the voters. The client's own call fails on the responses of Kafka before 3.9."""
     topic = DescribeQuorumRequest.TopicData
     wanted = topic(topic_name="__cluster_metadata", partitions=[topic.PartitionData(partition_index=0)])
-    response = _ask_any(admin, DescribeQuorumRequest(topics=[wanted]))
+    response = send(admin, DescribeQuorumRequest(topics=[wanted]))
     if code := response.error_code or response.topics[0].partitions[0].error_code:
         raise for_code(code)()
     partition = response.topics[0].partitions[0]
@@ -59,9 +62,11 @@ def describe_quorum(admin: Any) -> dict[str, Any]:
     return {"leaderId": partition.leader_id, "currentVoters": voters}
 
 
-def _ask_any(admin: Any, request: Any) -> Any:
+def send(admin: Any, request: Any, broker: int | None = None) -> Any:
+    """Sends a request to one broker, or to any."""
+
     async def ask() -> Any:
-        return await admin._manager.send(request)
+        return await admin._manager.send(request, node_id=broker)
 
     return admin._manager.run(ask)
 

@@ -1,0 +1,97 @@
+"""Sends the core's actions to Kafka. Each function yields the actions that were rejected, with the error."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import TYPE_CHECKING, Any
+
+from kafka import TopicPartition
+from kafka.admin import AlterConfigOp, ConfigResourceType
+from kafka.errors import ElectionNotNeededError, NoReassignmentInProgressError, for_code
+from kafka.protocol.admin import ElectionType, IncrementalAlterConfigsRequest
+
+from .._requests import send
+
+if TYPE_CHECKING:
+    from ... import ClusterAction
+
+Rejections = Iterator[tuple["ClusterAction", Exception]]
+Sender = Callable[[Any, Sequence["ClusterAction"]], Rejections]
+
+
+def set_configs(admin: Any, actions: Sequence[ClusterAction], *, validate_only: bool = False) -> Rejections:
+    """Alters configs incrementally. The client's own call returns errors as text, without their codes."""
+    by_broker: dict[int | None, dict[str, list[ClusterAction]]] = {}
+    for action in actions:
+        name = str(action.topic if action.broker is None else action.broker)
+        by_broker.setdefault(action.broker, {}).setdefault(name, []).append(action)
+    for broker, resources in by_broker.items():
+        kind = ConfigResourceType.TOPIC if broker is None else ConfigResourceType.BROKER
+        request = IncrementalAlterConfigsRequest(
+            resources=[(kind, name, list(map(_entry, changes))) for name, changes in resources.items()],
+            validate_only=validate_only,
+        )
+        for response in send(admin, request, broker).responses:
+            if response.error_code:
+                yield resources[response.resource_name][0], _error(response)
+
+
+def _entry(action: ClusterAction) -> tuple[str | None, int, str | None]:
+    return action.name, AlterConfigOp.DELETE if action.value is None else AlterConfigOp.SET, action.value
+
+
+def _error(response: Any) -> Exception:
+    error: Exception = for_code(response.error_code)(response.error_message or "")
+    return error
+
+
+def _by_partition(actions: Sequence[ClusterAction]) -> dict[Any, ClusterAction]:
+    return {TopicPartition(action.topic, action.partition): action for action in actions}
+
+
+def reassign(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:
+    """Starts or cancels reassignments."""
+    wanted = _by_partition(actions)
+    results = admin.alter_partition_reassignments({at: action.replicas or None for at, action in wanted.items()})
+    for at, error in results.items():
+        if error not in (None, NoReassignmentInProgressError):
+            yield wanted[at], error()
+
+
+def elect(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:
+    """Elects preferred leaders."""
+    wanted = _by_partition(actions)
+    topics: dict[str, list[int]] = {}
+    for topic, partition in wanted:
+        topics.setdefault(topic, []).append(partition)
+    response = admin.elect_leaders(ElectionType.PREFERRED, topics, raise_errors=False)
+    if response.error_code:
+        raise for_code(response.error_code)()
+    for topic in response.replica_election_results:
+        for result in topic.partition_result:
+            if result.error_code not in (0, ElectionNotNeededError.errno):
+                yield wanted[topic.topic, result.partition_id], _error(result)
+
+
+def create_topics(admin: Any, actions: Sequence[ClusterAction], configs: Mapping[str, str]) -> Rejections:
+    """Creates topics with manual assignments."""
+    wanted = {action.topic: action for action in actions}
+    topics = {
+        name: {"assignments": dict(enumerate(map(list, action.assignment))), "configs": dict(configs)}
+        for name, action in wanted.items()
+    }
+    for topic in admin.create_topics(topics, raise_errors=False)["topics"]:
+        if topic["error_code"]:
+            yield wanted[topic["name"]], for_code(topic["error_code"])(topic["error_message"] or "")
+
+
+def add_partitions(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:
+    """Grows topics. Kafka rejects the request if the partition count has changed meanwhile."""
+    wanted = {action.topic: action for action in actions}
+    topics = {
+        name: {"count": (it.partition or 0) + len(it.assignment), "assignments": list(map(list, it.assignment))}
+        for name, it in wanted.items()
+    }
+    for result in admin.create_partitions(topics, raise_errors=False).results:
+        if result.error_code:
+            yield wanted[result.name], _error(result)

@@ -1,0 +1,133 @@
+"""A driver's connection: reads with retries, performs actions, and names the permission that is missing."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import suppress
+from functools import partial
+from itertools import groupby
+from typing import TYPE_CHECKING, Any, TypeVar
+
+from kafka.errors import AuthorizationError, KafkaError, NotControllerError
+
+from .._connection.bootstrap import security_failure
+from .._kafka_python import is_transient
+from .._reader import within
+from .._requests import words_of
+from . import actions
+from .error import ExecutionError
+from .observer import Observer
+
+if TYPE_CHECKING:
+    from ... import ClusterAction
+
+Result = TypeVar("Result")
+
+PAUSE_SECONDS = 1.0
+
+PERMISSIONS = {
+    "setConfig": "AlterConfigs",
+    "reassign": "Alter",
+    "cancel": "Alter",
+    "elect": "Alter",
+    "createTopic": "Create",
+    "addPartitions": "Alter",
+}
+
+
+class Cluster:
+    """A cluster behind a `KafkaAdminClient`. No call takes much longer than `timeout` seconds."""
+
+    def __init__(self, admin: Any, timeout: float, topic_configs: Mapping[str, str] | None = None) -> None:
+        if not hasattr(admin, "alter_partition_reassignments"):
+            raise TypeError(f"expected a KafkaAdminClient of kafka-python 3, got {type(admin).__qualname__}")
+        self._admin, self._timeout = admin, timeout
+        self._observer: Observer | None = None
+        self._read_seconds = 0.0
+        self._senders: dict[str, actions.Sender] = {
+            "setConfig": actions.set_configs,
+            "reassign": actions.reassign,
+            "cancel": actions.reassign,
+            "elect": actions.elect,
+            "createTopic": partial(actions.create_topics, configs=topic_configs or {}),
+            "addPartitions": actions.add_partitions,
+        }
+
+    def observe(self, *, sizes: bool) -> str:
+        """Returns a snapshot. The first one is retried until it is complete, because a run is validated against it."""
+        deadline, is_first = time.monotonic() + self._timeout, self._observer is None
+        while True:
+            observer, started = Observer(self._admin, self._observer), time.monotonic()
+            try:
+                snapshot = self._call(partial(observer.snapshot, sizes=sizes))
+            except _Transient as error:
+                if time.monotonic() >= deadline:
+                    raise ExecutionError(f"lost the connection to the cluster: {error}") from error
+            else:
+                if not (is_first and observer.should_retry and time.monotonic() < deadline):
+                    self._observer, self._read_seconds = observer, time.monotonic() - started
+                    return snapshot
+            time.sleep(PAUSE_SECONDS / 2)
+
+    def pause(self) -> None:
+        """Waits for the next step. On a large cluster, reading takes at most half of the time."""
+        time.sleep(max(PAUSE_SECONDS, min(self._read_seconds, 30)))
+
+    def require_alter(self) -> None:
+        """Fails early if this user may not reassign partitions and elect leaders. An empty request changes nothing."""
+        with suppress(_Transient):
+            self._call(partial(self._admin.alter_partition_reassignments, {}), "Alter on the cluster")
+
+    def perform(self, steps: Sequence[ClusterAction]) -> list[dict[str, Any]]:
+        """Performs actions in order and returns those that Kafka rejected. The core repeats any that were not sent."""
+        failures: list[dict[str, Any]] = []
+        for kind, group in groupby(steps, lambda action: action.kind):
+            same = list(group)
+            try:
+                rejected = self._call(partial(self._send, kind, same), _permission(same[0]))
+            except _Transient:
+                break
+            for action, error in rejected:
+                if isinstance(error, AuthorizationError):
+                    raise _denied(_permission(action)) from error
+                where = {"broker": action.broker, "topic": action.topic, "partition": action.partition}
+                detail = str(error.args[0])[:500] if error.args else ""
+                failures.append({**where, "error": ": ".join(filter(None, (getattr(error, "message", ""), detail)))})
+            if failures and kind == "setConfig":
+                # The moves would run without their throttle.
+                break
+        return failures
+
+    def _send(self, kind: str, same: Sequence[ClusterAction]) -> list[tuple[ClusterAction, Exception]]:
+        return list(self._senders[kind](self._admin, same))
+
+    def _call(self, job: Callable[[], Result], permission: str = "Describe on the cluster and all topics") -> Result:
+        # The client would keep using a controller that has stopped.
+        self._admin._controller_id = None
+        try:
+            return within(self._timeout, job)
+        except TimeoutError as error:
+            raise ExecutionError(f"the cluster did not respond within {self._timeout:g} s") from error
+        except AuthorizationError as error:
+            raise _denied(permission) from error
+        except RuntimeError as error:
+            # The client's way to say that the controller has moved twice.
+            raise _Transient(words_of(NotControllerError(str(error)))) from error
+        except (KafkaError, OSError) as error:
+            if (failure := security_failure(error)) or not is_transient(error):
+                raise ExecutionError(failure or f"Kafka rejected a request: {words_of(error)}") from error
+            raise _Transient(words_of(error)) from error
+
+
+class _Transient(Exception):
+    """A request failed, but a later one may succeed."""
+
+
+def _permission(action: ClusterAction) -> str:
+    on_topic = action.kind in ("setConfig", "createTopic", "addPartitions") and action.broker is None
+    return f"{PERMISSIONS[action.kind]} on {f'topic {action.topic}' if on_topic else 'the cluster'}"
+
+
+def _denied(permission: str) -> ExecutionError:
+    return ExecutionError(f"permission denied: this user needs {permission}")

@@ -1,0 +1,76 @@
+"""The file that holds the state of a run, and the lock that keeps a second driver away from it."""
+
+from __future__ import annotations
+
+import os
+import sys
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+from typing import BinaryIO
+
+from ..._atomic import replacing
+from ..._files import text_of
+from .error import ExecutionError
+
+
+class Journal:
+    """A journal file. `text` is `None` until there is one."""
+
+    def __init__(self, path: Path) -> None:
+        self.path = path
+        try:
+            self.text = text_of(path) if path.exists() else None
+        except (OSError, EOFError, UnicodeError) as error:
+            raise ExecutionError(f"cannot read {path}: {getattr(error, 'strerror', None) or error}") from error
+
+    def store(self, text: str | None) -> None:
+        """Writes the journal if it has changed."""
+        if text is not None and text != self.text:
+            write_durably(self.path, text)
+            self.text = text
+
+
+def write_durably(path: Path, text: str) -> None:
+    """Replaces a file so that the new content survives a power failure."""
+    try:
+        with replacing(path) as temporary:
+            temporary.write_text(text + "\n", encoding="utf-8", newline="\n")
+        if sys.platform != "win32":
+            folder = os.open(path.resolve().parent, os.O_RDONLY)
+            try:
+                os.fsync(folder)
+            finally:
+                os.close(folder)
+    except OSError as error:
+        raise ExecutionError(f"cannot write {path}: {error.strerror}") from error
+
+
+@contextmanager
+def opened(path: Path, *, read_only: bool) -> Iterator[Journal]:
+    """Opens a journal for one driver. The system releases the lock when the process ends, however it ends."""
+    if read_only:
+        yield Journal(path)
+        return
+    target = path.resolve()
+    try:
+        lock = target.with_name(f".{target.name}.lock").open("ab")
+    except OSError as error:
+        raise ExecutionError(f"cannot write {path}: {error.strerror}") from error
+    with lock:
+        try:
+            _acquire(lock)
+        except OSError as error:
+            raise ExecutionError(f"{path} is in use by another process; wait for it, or stop it first") from error
+        yield Journal(path)
+
+
+def _acquire(file: BinaryIO) -> None:
+    if sys.platform == "win32":
+        import msvcrt
+
+        msvcrt.locking(file.fileno(), msvcrt.LK_NBLCK, 1)
+    else:
+        import fcntl
+
+        fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
