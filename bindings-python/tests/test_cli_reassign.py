@@ -60,7 +60,7 @@ def test_the_report_answers_first() -> None:
         row.split()[0]
         for row in rows[rows.index("next steps: cancel a plan that is still running before you undo it") :]
         if row.startswith("  ") and row[2] != " "
-    ] == [*("save", "execute", "verify", "cancel", "undo")]
+    ] == [*("save", "apply", "execute", "verify", "cancel", "undo")]
 
 
 def test_the_costs_are_those_that_impact_shows(tmp_path: Path) -> None:

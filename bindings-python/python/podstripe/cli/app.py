@@ -25,7 +25,8 @@ GROUPS = {
     "Prepare a canary deployment": ("preflight", "fleet", "rollout"),
     "Plan a reassignment": (*PLANNERS, "generate"),
     "Review a plan": ("validate", "diff", "impact"),
-    "Prepare to execute a plan": ("batches", "rollback", "elect"),
+    "Change a cluster": ("apply", "deploy"),
+    "Execute a plan with Kafka's tools": ("batches", "rollback", "elect"),
     "Route client traffic": ("partition-for", "assign"),
     "Files and settings": ("show", "convert", "config"),
 }

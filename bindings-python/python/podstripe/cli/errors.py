@@ -80,6 +80,8 @@ OPTIONS = {
     "max_partitions": "--max-partitions",
     "max_bytes": "--max-bytes",
     "max_disk_percent": "--max-disk-percent",
+    "max_wait_seconds": "--max-wait",
+    "deadline_seconds": "--deadline",
 }
 """The option for each field of the request that has another name."""
 

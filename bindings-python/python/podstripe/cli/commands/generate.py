@@ -8,7 +8,7 @@ from typing import Annotated
 
 import typer
 
-from ... import diff, generate as propose, generate_text
+from ... import diff, generate as propose, generate_text, save_plan
 from ..framework.command import Result, command
 from ..framework.options import RULES, TOPICS, integer
 from ..framework.request import Given
@@ -35,7 +35,7 @@ ReplicationFactor = Annotated[
     needs=("brokers", "current"),
     takes=("racks", "pods", *TOPICS, "broker_list", *RULES, "log_dirs", "algorithm", "spread", "seed"),
     cluster=("brokers", "current"),
-    ending=("as_text", "as_json", "as_reassignment", "everything"),
+    ending=("as_text", "as_json", "as_reassignment", "everything", "save"),
     filters=False,
 )
 def generate(
@@ -81,4 +81,5 @@ def generate(
         formats={"--text": lambda: generate_text(**request), "--reassignment-json": generated.to_reassignment_json},
         remarks=[*(() if is_seeded else [f"seed {generated.seed}"]), *finding_lines(generated)],
         failed=any(cause.code == "DISK_FULL" for cause in generated.causes),
+        saved=lambda: save_plan(request["current"], generated.proposed),
     )

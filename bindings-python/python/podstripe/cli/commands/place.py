@@ -6,7 +6,7 @@ from typing import Annotated
 
 import typer
 
-from ... import Topic, place as place_topics
+from ... import Topic, place as place_topics, save_plan
 from ..errors import CommandError
 from ..framework.command import Result, command
 from ..framework.options import RULES, integer
@@ -52,7 +52,7 @@ BestOf = Annotated[
     needs=("brokers",),
     takes=("racks", "pods", *RULES, "algorithm", "spread", "seed"),
     cluster=("brokers", "current"),
-    ending=("as_json", "as_reassignment", "as_argument", "everything"),
+    ending=("as_json", "as_reassignment", "as_argument", "everything", "save"),
 )
 def place(
     given: Given,
@@ -77,8 +77,8 @@ def place(
           --partitions 20 --replication-factor 3 \\
           --canary-name canary --canary-interval 10
     \b
-      Write a plan for kafka-reassign-partitions.sh:
-      podstripe place ... --seed 42 --reassignment-json > plan.json
+      Create the topic:
+      podstripe place ... --save orders.json && podstripe apply orders.json ...
     """
     from ..reports.place import write_placement
 
@@ -96,4 +96,5 @@ def place(
         streams={"--reassignment-json": placement.write_reassignment_json},
         formats={"--replica-assignment": placement.to_replica_assignment},
         remarks=() if is_known else (f"seed {placement.seed}",),
+        saved=lambda: save_plan(given.snapshot, placement),
     )

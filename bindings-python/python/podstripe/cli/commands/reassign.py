@@ -22,6 +22,7 @@ from ... import (
     impact as impact_of,
     isolate as plan_isolation,
     rebalance as plan_rebalance,
+    save_plan,
 )
 from ..errors import CommandError, only_one_of
 from ..framework.command import Result, command
@@ -102,7 +103,7 @@ def _planning(
                 * moves,
             ),
             cluster=("brokers", "current", *("log_dirs",) * moves),
-            ending=("fail_on", "as_json", "as_reassignment", "as_rollback", "everything"),
+            ending=("fail_on", "as_json", "as_reassignment", "as_rollback", "everything", "save"),
             filters=False,
         )(declare(planned, [*own, *limit_options]))
 
@@ -136,6 +137,7 @@ def _plan(plan: Callable[..., Reassigned], given: Given, arguments: Arguments) -
         keeps_output=not planned.plan.partitions and bool(planned.unreachable or planned.remaining),
         # A planner never adds a violation, so those that `validate` finds were there before.
         accepted=(*accepted, "ISOLATION_BROKEN"),
+        saved=lambda: save_plan(request["current"], planned.plan),
     )
 
 

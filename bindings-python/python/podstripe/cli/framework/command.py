@@ -64,6 +64,8 @@ class Result:
     """Whether the result must not replace an existing output file."""
     accepted: Sequence[str] = ()
     """The codes of findings that the user asked for, which do not affect the exit code."""
+    saved: Callable[[], str] = str
+    """Returns the file of --save."""
 
     @property
     def warnings(self) -> Sequence[PlacementWarning]:
@@ -119,9 +121,10 @@ def _run(
     accepts_rules = options.get("ignore_unknown_pod", False)
     name = function.__name__.replace("_", "-")
     given = Given(wanted)
-    output = options.pop("output", None)
+    output, save = options.pop("output", None), options.pop("save", None)
     inputs = [own[name] for name in own if name not in OUTPUTS]
-    check_outputs({"--output": output, "--plot": own.get("plot")}, [*options.values(), *inputs, config_file()])
+    outputs = {"--output": output, "--plot": own.get("plot"), "--save": save}
+    check_outputs(outputs, [*options.values(), *inputs, config_file()])
     with working(name) as doing, naming(given.names, "--allow-empty" if "allow_empty" in own else ""):
         read_given(given, name, needs, cluster, inputs, options)
         if filters and given.topics:
@@ -132,13 +135,18 @@ def _run(
     if not accepts_rules:
         # Findings may be many; their causes are few.
         check_rules((*result.warnings, *result.notes, *_causes(result.answer)))
+    if save is not None and not result.keeps_output:
+        with written_to(save, "--save"):
+            write_bytes(result.saved())
     is_kept = result.keeps_output and output is not None and os.path.isfile(output)
     with written_to(None if is_kept else output):
         _show(given, result, everything)
     if is_kept:
         say(f"{output} was not changed, because there is no plan to write")
+    if is_unsaved := save is not None and result.keeps_output:
+        say(f"{save} was not written, because there is no plan")
     # A script must not take the old file for the new plan.
-    if is_kept or result.failed:
+    if is_kept or is_unsaved or result.failed:
         return FOUND
     return exit_code(
         result.answer, fail_on, found=result.found, accepted=[*result.accepted, *[UNKNOWN_POD] * accepts_rules]

@@ -31,7 +31,7 @@ HEADINGS = {
     "Topic filters": (*TOPICS, "internal_topics"),
     "Limits": ("max_moves", "max_moves_per_broker", "max_bytes", "max_disk_percent"),
     "Output": (
-        *("fail_on", "everything", "output", "color"),
+        *("fail_on", "everything", "output", "save", "color"),
         *("as_json", "as_reassignment", "as_rollback", "as_argument", "as_text"),
     ),
 }
@@ -67,6 +67,14 @@ def bytes_of(text: str) -> int:
     if number.denominator != 1:
         raise typer.BadParameter(f"expected a whole number of bytes, got {text[:60]!r}")
     return number.numerator
+
+
+def duration(text: str) -> int:
+    """A number of seconds: 90, 90s, 10m, 2h or 1h30m."""
+    match = re.fullmatch(r"(?:([0-9]{1,5})h)?(?:([0-9]{1,7})m(?:in)?)?(?:([0-9]{1,9})s)?|([0-9]{1,9})", text)
+    if not text or match is None:
+        raise typer.BadParameter(f"expected a duration, such as 90s, 10m or 1h30m, got {text[:60]!r}")
+    return sum(int(count or 0) * unit for count, unit in zip(match.groups(), (3600, 60, 1, 1), strict=True))
 
 
 def rule_of(text: str) -> dict[str, Any]:
@@ -278,6 +286,7 @@ _DECLARED = (
     _number("timeout", "Time limit for reading the cluster, including retries. [default: 30]", metavar="SECONDS"),
     _file("snapshot", "Read from a saved snapshot. Other files take precedence."),
     _file("output", "Write to a file instead of standard output.", short=("-o",)),
+    _file("save", "Also save the result with its starting state, for podstripe apply."),
     option(
         Literal["auto", "always", "never"] | None,
         "color",

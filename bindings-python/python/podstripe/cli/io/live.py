@@ -4,25 +4,65 @@ from __future__ import annotations
 
 import signal
 import time
-from collections.abc import Callable, Collection, Iterator
-from concurrent.futures import Future
-from contextlib import contextmanager
+from collections.abc import Collection, Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from dataclasses import dataclass
 from importlib.util import find_spec
 from pathlib import Path
-from threading import Thread
 from typing import Any
 
 from ...kafka import read
+from ...kafka._reader import within
 from ..errors import CommandError
 from ..layout.progress import working
 
-DEFAULT_SECONDS = 30
+DEFAULT_SECONDS, CLOSE_SECONDS = 30, 2
 CONNECT_SECONDS, RECONNECT_SECONDS = 15, 1
 """Without --timeout, a wrong address fails early: how long to wait for it, and how long to retry it."""
 
 
 def read_live(server: str, config: Path | None, timeout: int | None, parts: Collection[str]) -> str:
     """Returns a snapshot with these parts."""
+    with connected(server, config, timeout) as live:
+        return live.read(parts)
+
+
+@dataclass
+class Live:
+    """An open connection. `deadline` limits connecting and the first read together."""
+
+    server: str
+    admin: Any
+    seconds: int
+    deadline: float
+
+    def read(self, parts: Collection[str]) -> str:
+        """Returns a snapshot with these parts."""
+        from kafka.errors import KafkaError
+
+        from ...kafka._connection.bootstrap import security_failure
+        from ...kafka._requests import words_of
+
+        stage, left = "brokers", self.deadline - time.monotonic()
+        with working(f"reading {self.server}") as tell:
+
+            def progress(part: str) -> None:
+                nonlocal stage
+                stage = part
+                tell(f"reading {part} of {self.server}")
+
+            try:
+                return within(left, lambda: read(self.admin, parts, progress=progress, retry_for=0.9 * left))  # type: ignore[arg-type]
+            except TimeoutError:
+                problem = f"still reading {stage} after {self.seconds} s; increase --timeout"
+            except (KafkaError, OSError) as error:
+                problem = f"{security_failure(error) or words_of(error)}, while reading {stage}"
+        raise CommandError(f"--bootstrap-server {self.server}: {problem}")
+
+
+@contextmanager
+def connected(server: str, config: Path | None, timeout: int | None) -> Iterator[Live]:
+    """Connects to a cluster. After an error the client stays open, because it may be stuck in a request."""
     if timeout is not None and timeout < 1:
         raise CommandError(f"--timeout: expected at least 1 second, got {timeout}")
     seconds = min(timeout or DEFAULT_SECONDS, 24 * 3600)
@@ -31,34 +71,20 @@ def read_live(server: str, config: Path | None, timeout: int | None, parts: Coll
     options["request_timeout_ms"] = min(options.get("request_timeout_ms", 2**31), 250 * seconds)
     options.setdefault("reconnect_backoff_max_ms", 500)
 
-    from kafka.errors import KafkaError
-
-    from ...kafka._connection.bootstrap import ConnectError, connect, security_failure
-    from ...kafka._requests import words_of
+    from ...kafka._connection.bootstrap import ConnectError, connect
 
     deadline = time.monotonic() + seconds
-    stage = "brokers"
-    with _ignoring_sigpipe(), working(f"connecting to {server}") as tell:
-
-        def progress(part: str) -> None:
-            nonlocal stage
-            stage = part
-            tell(f"reading {part} of {server}")
-
-        def snapshot() -> str:
-            with admin:
-                return read(admin, parts, progress=progress, retry_for=0.9 * (deadline - time.monotonic()))  # type: ignore[arg-type]
-
+    with _ignoring_sigpipe():
         try:
-            admin = connect(server, options, *((seconds, seconds) if timeout else (CONNECT_SECONDS, RECONNECT_SECONDS)))
-            return _within(deadline - time.monotonic(), snapshot)
+            with working(f"connecting to {server}"):
+                limits = (seconds, seconds) if timeout else (CONNECT_SECONDS, RECONNECT_SECONDS)
+                admin = connect(server, options, *limits)
         except ConnectError as error:
-            problem = str(error)
-        except TimeoutError:
-            problem = f"still reading {stage} after {seconds} s; increase --timeout"
-        except (KafkaError, OSError) as error:
-            problem = f"{security_failure(error) or words_of(error)}, while reading {stage}"
-    raise CommandError(f"--bootstrap-server {server}: {problem}")
+            raise CommandError(f"--bootstrap-server {server}: {error}") from None
+        opened = ExitStack()
+        yield Live(server, opened.enter_context(admin), seconds, deadline)
+        with suppress(TimeoutError):
+            within(CLOSE_SECONDS, opened.close)
 
 
 @contextmanager
@@ -84,17 +110,3 @@ def _options(config: Path | None) -> dict[str, Any]:
     from .client_config import client_config
 
     return client_config(config)
-
-
-def _within(seconds: float, job: Callable[[], str]) -> str:
-    """Runs a job in a thread that ends with the process, because the client has no overall timeout."""
-    result: Future[str] = Future()
-
-    def work() -> None:
-        try:
-            result.set_result(job())
-        except BaseException as error:
-            result.set_exception(error)
-
-    Thread(target=work, daemon=True).start()
-    return result.result(seconds)

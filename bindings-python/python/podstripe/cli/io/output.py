@@ -34,7 +34,7 @@ def check_outputs(outputs: Mapping[str, Path | None], inputs: Iterable[object]) 
 
 
 @contextmanager
-def written_to(path: Path | None) -> Iterator[None]:
+def written_to(path: Path | None, option: str = "--output") -> Iterator[None]:
     """Redirects standard output to a file, which is replaced only once the output is complete."""
     if path is None or path == STANDARD_INPUT:
         yield
@@ -47,4 +47,4 @@ def written_to(path: Path | None) -> Iterator[None]:
         ):
             yield
     except OSError as error:
-        raise CommandError(f"--output {path}: {error.strerror}") from error
+        raise CommandError(f"{option} {path}: {error.strerror}") from error

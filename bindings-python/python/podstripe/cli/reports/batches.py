@@ -40,7 +40,7 @@ def write_batches(
     if files:
         plan, rollback = map(str, files[0])
         following = ["run the next batch once --verify reports this one complete"] if len(files) > 1 else []
-        write_steps(page, plan, rollback, throttle, then=following)
+        write_steps(page, plan, rollback, throttle, answer.notes, then=following)
 
 
 def _columns(page: Page, rows: Sequence[tuple[int, Batch]]) -> list[Column]:

@@ -47,8 +47,8 @@ def write_plan_report(
         write_summary(page, list(cost_facts(page, costs, throttle)))
         write_not_checked(page, costs.not_checked)
         write_exposure(page, costs)
-        save = ["rerun with --reassignment-json > plan.json,", "and again with --rollback-json > rollback.json"]
-        write_steps(page, "plan.json", "rollback.json", throttle, save=save)
+        save = ["rerun with --save plan.json,", "and for Kafka's tool also with --rollback-json > rollback.json"]
+        write_steps(page, "plan.json", "rollback.json", throttle, planned.notes, save=save)
 
 
 def _write_progress(page: Page, steps: Sequence[BalanceStep]) -> None:

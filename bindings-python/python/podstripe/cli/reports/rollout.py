@@ -30,10 +30,14 @@ def write_rollout(page: Page, order: Rollout) -> None:
     if waiting := [row for row in order.waiting if row.count]:
         write_title(page, "must wait", "restarting any of these brokers takes partitions below min ISR")
         write_listing(page, waiting, lambda rows: _waiting(page, rows), noun="broker")
-    if order.steps:
+    write_restart_steps(page, order.steps)
+
+
+def write_restart_steps(page: Page, steps: Sequence[RolloutStep]) -> None:
+    """Write the steps, if there are any."""
+    if steps:
         write_title(page, "steps", "brokers in the same step can restart together")
-        numbered = list(enumerate(order.steps, 1))
-        write_listing(page, numbered, _steps, noun="step")
+        write_listing(page, list(enumerate(steps, 1)), _steps, noun="step")
 
 
 def _waiting(page: Page, rows: Sequence[WaitingBroker]) -> list[Column]:

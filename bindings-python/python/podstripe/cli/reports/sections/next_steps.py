@@ -1,24 +1,38 @@
-"""How to execute a plan with Kafka's own tool."""
+"""How to execute a plan with `podstripe apply`, or with Kafka's own tool."""
 
 from __future__ import annotations
 
 import shlex
 from collections.abc import Sequence
 
+from .... import Note
 from ...layout.grid import GAP
 from ...layout.page import Page, Span, Tone, printable
 from ...layout.summary import write_title
 
 
 def write_steps(
-    page: Page, plan: str, rollback: str, throttle: int | None, *, save: Sequence[str] = (), then: Sequence[str] = ()
+    page: Page,
+    plan: str,
+    rollback: str,
+    throttle: int | None,
+    notes: Sequence[Note],
+    *,
+    save: Sequence[str] = (),
+    then: Sequence[str] = (),
 ) -> None:
     """Write how to execute a plan that is in a file, and how to undo it.
 
     `save` tells how to get the files, `then` what follows.
     """
+    apply = [f"podstripe apply {_argument(plan)} --bootstrap-server b:9092"]
+    if throttle is not None:
+        apply = [f"{apply[0]} \\", f"    --throttle {throttle}"]
+    if any(note.code == "SOURCE_BROKER_DOWN" for note in notes):
+        throttle = None
     steps = {
         "save": save,
+        "apply": [*apply, "or, with Kafka's tool:"],
         "execute": _command("--execute", plan, throttle),
         "verify": _command("--verify", plan),
         "cancel": _command("--cancel", plan),
@@ -36,5 +50,9 @@ def _command(action: str, file: str, throttle: int | None = None) -> list[str]:
     return [
         f"kafka-reassign-partitions.sh --bootstrap-server b:9092 {action} \\",
         *([] if throttle is None else [f"    --throttle {throttle} \\"]),
-        f"    --reassignment-json-file {shlex.quote(f'./{file}' if file.startswith('-') else file)}",
+        f"    --reassignment-json-file {_argument(file)}",
     ]
+
+
+def _argument(file: str) -> str:
+    return shlex.quote(f"./{file}" if file.startswith("-") else file)

@@ -1,0 +1,174 @@
+"""`podstripe apply`."""
+
+from __future__ import annotations
+
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated
+
+import typer
+
+from ... import impact as impact_of
+from ..errors import FOUND, CommandError, naming
+from ..framework.options import bytes_of, duration, integer
+from ..framework.session import Session, changing, resumable
+from ..io.files import STANDARD_INPUT, name_of, read_text
+from ..layout.grid import counted
+from ..layout.page import say
+
+if TYPE_CHECKING:
+    from ... import ApplyStep, Impact
+
+PARTS = ("brokers", "topics", "log_dirs")
+
+PlanFile = Annotated[
+    Path, typer.Argument(help="Plan from --save, the JSON of place, or a plan for Kafka's tool.", show_default=False)
+]
+Throttle = Annotated[
+    int | None,
+    typer.Option(
+        "--throttle",
+        metavar="BYTES_PER_SECOND",
+        parser=bytes_of,
+        help="Replication throttle per broker, such as 50MB. [default: none]",
+        rich_help_panel="Limits",
+    ),
+]
+Window = Annotated[
+    int | None,
+    typer.Option(
+        "--max-moves-per-broker",
+        metavar="N",
+        parser=integer,
+        help="Replicas that a broker sends, and receives, at a time. [default: 5]",
+        rich_help_panel="Limits",
+    ),
+]
+DiskPercent = Annotated[
+    int | None,
+    typer.Option(
+        "--max-disk-percent",
+        metavar="N",
+        parser=integer,
+        help="Highest allowed disk use. [default: 90]",
+        rich_help_panel="Limits",
+    ),
+]
+MaxWait = Annotated[
+    int | None,
+    typer.Option(
+        "--max-wait",
+        metavar="DURATION",
+        parser=duration,
+        help="Give up and clean up when no move can progress for this long. [default: 15m]",
+        rich_help_panel="Limits",
+    ),
+]
+Cancel = Annotated[bool, typer.Option("--cancel", help="Cancel this run's moves and restore the throttles.")]
+JournalFile = Annotated[
+    Path | None,
+    typer.Option("--journal", metavar="FILE", help="State of the run. [default: plan.journal for plan.json]"),
+]
+AllowFactor = Annotated[
+    bool,
+    typer.Option("--allow-replication-factor-change", help="Let a plain plan change replication factors."),
+]
+AllowViolations = Annotated[
+    bool, typer.Option("--allow-isolation-violations", help="Let the plan break the rules, as a rollback may.")
+]
+TopicConfigs = Annotated[
+    list[str] | None,
+    typer.Option("--topic-config", metavar="NAME=VALUE", help="Config for created topics. Can be repeated."),
+]
+
+
+@changing
+def apply(
+    session: Session,
+    plan: PlanFile,
+    *,
+    throttle: Throttle = None,
+    max_moves_per_broker: Window = None,
+    max_disk_percent: DiskPercent = None,
+    max_wait: MaxWait = None,
+    cancel: Cancel = False,
+    journal: JournalFile = None,
+    allow_replication_factor_change: AllowFactor = False,
+    allow_isolation_violations: AllowViolations = False,
+    topic_config: TopicConfigs = None,
+) -> int:
+    """Execute a plan, or create placed topics.
+
+    Changes the cluster. Validates the plan, shows its cost and asks. Then saves the rollback, moves a few replicas per
+    broker at a time, elects preferred leaders and restores the throttles. Pauses if the cluster's health gets worse.
+    Run the same command again to resume.
+
+    \b
+    Examples:
+      podstripe isolate --bootstrap-server b:9092 ... --save plan.json
+      podstripe apply plan.json --bootstrap-server b:9092 --throttle 50MB
+      podstripe apply plan.json --bootstrap-server b:9092 --cancel
+    \b
+    Exit codes: 0 success, 1 rejected, declined or stopped early,
+    2 bad input, no permission or no connection, 130 interrupted.
+    """
+    from ..reports.execution import ApplyLog
+
+    if journal is None and (plan == STANDARD_INPUT or not plan.is_file()) and not cancel:
+        read_text("", plan)
+        raise CommandError("a plan from a pipe needs --journal, so that the run can be resumed")
+    journal = journal or plan.with_name(f"{plan.name.removesuffix('.json')}.journal")
+    text, configs = None if cancel else read_text("", plan), dict(map(_config, topic_config or ()))
+    log = ApplyLog(session.as_json)
+    names = {"plan": name_of(plan), "journal": str(journal)}
+    with resumable(journal, lambda: _state(log.last)), naming(names), session.connect(PARTS) as (given, shared):
+        from ...kafka import apply as run
+        from ...kafka._execute.apply import rollback_path
+
+        def costs(step: ApplyStep) -> Impact | None:
+            if step.plan is None or session.as_json or given.snapshot is None:
+                return None
+            known = given.request | dict.fromkeys(("current", "log_dirs", "kafka_version"), given.snapshot)
+            known.pop("rack_aware", None)
+            return impact_of(**known, plan=step.plan, throttle=throttle)
+
+        def confirm(step: ApplyStep) -> bool:
+            log.write_review(step, costs(step), throttle, rollback_path(journal))
+            return session.ask("Apply this plan?")
+
+        step = run(
+            plan=text,
+            journal=journal,
+            confirm=confirm,
+            progress=log.write_progress,
+            topic_configs=configs,
+            cancel=cancel,
+            throttle=throttle,
+            max_moves_per_broker=max_moves_per_broker,
+            max_disk_percent=max_disk_percent,
+            max_wait_seconds=max_wait,
+            allow_replication_factor_change=allow_replication_factor_change,
+            allow_isolation_violations=allow_isolation_violations,
+            **shared,
+        )
+        if step.status != "confirm":
+            log.write_end(step)
+        elif session.dry_run:
+            log.write_review(step, costs(step), throttle, rollback_path(journal))
+    if session.dry_run or step.status == "confirm":
+        say("nothing was changed")
+        return FOUND if step.status == "rejected" or not session.dry_run else 0
+    return 0 if step.status == ("cancelled" if cancel else "done") else FOUND
+
+
+def _config(text: str) -> tuple[str, str]:
+    name, separator, value = text.partition("=")
+    if not (name and separator):
+        raise CommandError(f"--topic-config: expected NAME=VALUE, got {text[:60]!r}")
+    return name, value
+
+
+def _state(step: ApplyStep | None) -> str | None:
+    if step is None:
+        return None
+    done, total = step.progress.done, counted("partition", step.progress.partitions)
+    return f"{done} of {total} done; Kafka goes on moving {step.progress.moving}, and any throttles stay in place"

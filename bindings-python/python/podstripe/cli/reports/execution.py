@@ -1,0 +1,134 @@
+"""The reports of `podstripe apply` and `podstripe deploy`, written step by step."""
+
+from __future__ import annotations
+
+import json
+import sys
+import time
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Generic, TypeVar
+
+from ... import ApplyStep, DeployStep, Impact
+from ..layout.byte_counts import size_text
+from ..layout.listing import ids
+from ..layout.page import BLANK, Tone, open_page, write_bytes
+from ..layout.summary import Fact, write_summary
+from .impact import cost_facts, timed
+from .rollout import write_restart_steps
+from .sections.disks import write_disks
+from .sections.findings import verdict_line, write_findings, write_not_checked
+
+Step = TypeVar("Step", ApplyStep, DeployStep)
+
+HEARTBEAT_SECONDS = 15
+TONES = {"done": Tone.GOOD, "waiting": Tone.WARNING, "stopped": Tone.BAD, "rejected": Tone.BAD}
+CONSENT = {
+    "REPLICATION_FACTOR_CHANGE": "--allow-replication-factor-change if the change is intended",
+    "ISOLATION_BROKEN": "--allow-isolation-violations if that is intended",
+    "DISK_FULL": "--max-disk-percent to raise the limit",
+    "RESTART_NEEDS_DOWNTIME": "--allow-downtime to restart them anyway",
+    "RUN_UNFINISHED": "--cancel to end it",
+}
+"""The option that lifts each error."""
+
+
+class _Log(Generic[Step]):
+    """Writes a line when the state changes, and now and then while it does not."""
+
+    def __init__(self, as_json: bool) -> None:
+        self.last: Step | None = None
+        """The latest step of the run, once it has begun."""
+        self._as_json, self._page = as_json, open_page(False)
+        self._shown: tuple[object, float] = (None, 0)
+
+    def _describe(self, step: Step) -> tuple[object, str]:
+        """Returns what counts as a change of state, and the line."""
+        raise NotImplementedError
+
+    def write_progress(self, step: Step) -> None:
+        """Writes a step of a run in progress."""
+        self.last = step
+        (state, line), now = self._describe(step), time.monotonic()
+        if state != self._shown[0] or now - self._shown[1] >= HEARTBEAT_SECONDS or (self._as_json and step.actions):
+            self._shown = state, now
+            if not self._wrote_json(step):
+                self._page.paragraph(f"{time.strftime('%H:%M:%S')}  {line}", TONES.get(step.status, Tone.NORMAL))
+                sys.stdout.flush()
+
+    def _wrote_json(self, step: Step) -> bool:
+        if self._as_json:
+            fields = json.loads(step.to_json()) | {"journal": None}
+            write_bytes(json.dumps(fields, ensure_ascii=False, separators=(",", ":")))
+        return self._as_json
+
+    def _write_findings(self, step: Step) -> None:
+        if step.findings:
+            self._page.lines([BLANK, (verdict_line(step),), BLANK])
+            write_findings(self._page, step)
+        for code in dict.fromkeys(row.code for row in step.findings if row.severity == "error" and row.code in CONSENT):
+            self._page.paragraph(f"{code}: pass {CONSENT[code]}", Tone.QUIET)
+
+    def write_end(self, step: Step) -> None:
+        """Writes the last step."""
+        if not self._wrote_json(step):
+            # Only a dry run ends on a step in progress.
+            status = "would resume" if step.status in ("running", "waiting") else step.status
+            self._page.paragraph(f"{status}: {step.message}", TONES.get(step.status, Tone.TITLE))
+            self._write_findings(step)
+
+
+class ApplyLog(_Log[ApplyStep]):
+    """The report of `apply`."""
+
+    def write_review(self, step: ApplyStep, costs: Impact | None, throttle: int | None, rollback: Path) -> None:
+        """Writes what the plan will do."""
+        if self._wrote_json(step):
+            return
+        page = self._page
+        page.paragraph(f"plan: {step.message}", Tone.TITLE)
+        if costs is not None:
+            facts = [*cost_facts(page, costs, throttle), Fact("rollback", f"will be saved as {rollback}")]
+            if throttle is None and costs.moves.replica_adds:
+                facts.append(Fact("throttle", "none, so copying competes with clients; see --throttle", Tone.WARNING))
+            page.lines([BLANK])
+            write_summary(page, facts)
+        write_not_checked(page, step.not_checked)
+        if costs is not None:
+            write_disks(page, step.disks)
+        self._write_findings(step)
+        page.lines([BLANK])
+
+    def _describe(self, step: ApplyStep) -> tuple[object, str]:
+        return (step.progress.done, step.message), f"{', '.join(self._figures(step))}: {step.message}"
+
+    def _figures(self, step: ApplyStep) -> Iterator[str]:
+        progress = step.progress
+        yield f"{progress.done} of {progress.partitions} done"
+        if progress.bytes_left:
+            yield f"{size_text(self._page, progress.bytes_left)} left"
+        if progress.seconds_left and step.status == "running":
+            yield f"about {timed(progress.seconds_left)}"
+
+
+class DeployLog(_Log[DeployStep]):
+    """The report of `deploy`."""
+
+    def write_review(self, step: DeployStep) -> None:
+        """Writes what the deployment will do next."""
+        if self._wrote_json(step):
+            return
+        self._page.paragraph(step.message if step.awaits_promotion else f"plan: {step.message}", Tone.TITLE)
+        if not step.awaits_promotion:
+            write_restart_steps(self._page, step.steps)
+            self._write_findings(step)
+            self._page.lines([BLANK])
+
+    def _describe(self, step: DeployStep) -> tuple[object, str]:
+        return step.message, step.message + (f", {timed(step.seconds_left)} left" if step.seconds_left else "")
+
+    def write_end(self, step: DeployStep) -> None:
+        """Also lists the brokers that have the new build, unless all have it."""
+        super().write_end(step)
+        if step.deployed and step.status != "done" and not self._as_json:
+            write_summary(self._page, [Fact("new build", ids(step.deployed)), Fact("old build", ids(step.remaining))])
