@@ -23,9 +23,22 @@ class Shell:
         self.cluster = cluster
         self.folder = folder
         (folder / "pods.json").write_text(json.dumps(PODS))
+        command = cluster.home / "bin/deploy-broker"
+        command.write_text('#!/bin/sh\n# Returns at once. Shell.serve_restarts does the work.\ntouch "restart.$1"\n')
+        command.chmod(0o755)
 
     def __call__(self, command: str, *, status: int = 0, meanwhile: Callable[[], object] = lambda: None) -> str:
         return self.cluster.run(command, folder=self.folder, status=status, meanwhile=meanwhile)
+
+    def serve_restarts(self) -> list[int]:
+        """Restarts the brokers that `deploy-broker` was called for, and returns them."""
+        brokers = sorted(int(request.suffix[1:]) for request in self.folder.glob("restart.*"))
+        for broker in brokers:
+            (self.folder / f"restart.{broker}").unlink()
+        if brokers:
+            self.cluster.stop(*(broker for broker in brokers if broker in self.cluster.processes))
+            self.cluster.start(*brokers)
+        return brokers
 
     def json(self, command: str, *, status: int = 0) -> Any:
         return json.loads(self(command + " --json", status=status))

@@ -5,34 +5,23 @@ from __future__ import annotations
 import re
 
 from cluster import ROOT
-from records import Member, Writer
+from records import Member, Writer, count, write
 from shell import PODS, Shell
 
 PAGE = (ROOT / "docs/tutorial.md").read_text(encoding="utf-8")
 STEPS: list[tuple[str, str]] = re.findall(r"^```sh\n(.*?)^```$(?:\n\n```text\n(.*?)^```$)?", PAGE, re.M | re.S)
-# The page's command for a deployment asks the test to restart a broker, and waits until it has.
-PRELUDE = """set -e +o pipefail
-deploy-broker() { echo "$1" > asked; mv asked deploy; while [ -e deploy ]; do sleep 0.1; done; }
-"""
+# The test machine's own disk may be nearly full, and a short soak is enough here.
+CHANGES = {"podstripe apply": "podstripe apply --max-disk-percent 100", "--soak 10m": "--soak 3s"}
 
 
 def run(shell: Shell, commands: str) -> tuple[str, list[int]]:
     """What the commands print, and the brokers that they deployed to."""
-    deployed = []
-    asked = shell.folder / "deploy"
-
-    def deploy() -> None:
-        if asked.exists():
-            deployed.append(int(asked.read_text()))
-            shell.cluster.stop(deployed[-1])
-            shell.cluster.start(deployed[-1])
-            asked.unlink()
-
-    try:
-        return shell(PRELUDE + commands.replace("localhost:9092", shell.cluster.bootstrap), meanwhile=deploy), deployed
-    except TimeoutError as error:
-        error.add_note(shell.read("audit.txt"))
-        raise
+    deployed: list[int] = []
+    for text, change in (CHANGES | {"localhost:9092": shell.cluster.bootstrap}).items():
+        commands = commands.replace(text, change)
+    # `head` may close a pipe early, but a failed `podstripe` before `tail` must fail the test.
+    prelude = "set -e +o pipefail\n" if "| head" in commands else "set -e\n"
+    return shell(prelude + commands, meanwhile=lambda: deployed.extend(shell.serve_restarts())), deployed
 
 
 def words(text: str) -> list[str]:
@@ -53,4 +42,16 @@ def test_the_walk_through_a_canary_rollout(shell: Shell) -> None:
                 assert words(printed) == words(shown), commands
     assert writer.failures == []
     assert len(writer.written) == 20
+    assert count(bootstrap, "orders", 20) == writer.written
     assert deployed == PODS["canary"] + PODS["stable"]
+
+
+def test_the_scheduled_job_isolates_a_foreign_topic_within_its_budget(shell: Shell) -> None:
+    page = (ROOT / "docs/how-to.md").read_text(encoding="utf-8")
+    (job,) = re.findall(r"^```sh\n(set -e\n.*?)^```$", page, re.M | re.S)
+    run(shell, STEPS[0][0].replace("--partitions 20 --replication-factor 3", "--replica-assignment 4:2:3,5:1:3"))
+    write(shell.cluster.bootstrap, "orders", 2, 100)
+    for moved in (1, 2, 2):
+        run(shell, job.replace("100GB", "150kB"))
+        shell.describe()
+        assert sum(set(row.replicas) == {1, 2, 3} for row in shell.topic("orders").values()) == moved

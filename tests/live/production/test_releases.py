@@ -1,12 +1,10 @@
-"""The commands on secured clusters of each release. `KAFKA_RELEASES` selects the releases."""
+"""The commands on secured clusters of each release."""
 
 import json
-import os
 import signal
 import socket
 import time
 from base64 import urlsafe_b64encode
-from contextlib import closing
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from threading import Thread
@@ -14,7 +12,7 @@ from threading import Thread
 import pytest
 from cluster import until
 from confluent_kafka.admin import AdminClient, AlterConfigOpType, ConfigEntry, ConfigResource
-from release import NEWEST, PODS, RACKS, SECURITY, TOPICS, VOTERS, Release
+from release import NEWEST, PODS, RACKS, SECURITY, TOPICS, VOTERS
 
 from podstripe.kafka import read
 
@@ -28,13 +26,6 @@ def login(user, mechanism="PLAIN"):
     module = "plain.Plain" if mechanism == "PLAIN" else "scram.Scram"
     jaas = f"{SECURITY}.{module}LoginModule required username='{user}' password='dummy';"
     return f"security.protocol=SASL_SSL\n{TRUST}sasl.mechanism={mechanism}\nsasl.jaas.config={jaas}\n"
-
-
-@pytest.fixture(scope="module", params=os.environ.get("KAFKA_RELEASES", f"{NEWEST}-kraft 3.6.2-kraft").split())
-def kafka(request, tmp_path_factory, classes):
-    with closing(Release(*request.param.split("-"), tmp_path_factory.mktemp("kafka"), classes)) as release:
-        release.start()
-        yield release
 
 
 @pytest.fixture

@@ -1,0 +1,59 @@
+"""Deployments that go wrong. test_walk.py has the one that succeeds."""
+
+import json
+import signal
+from contextlib import closing
+
+from confluent_kafka import Consumer, TopicPartition
+from records import Writer, client, count
+
+DEPLOY = (
+    "podstripe deploy --bootstrap-server $KAFKA --pods pods.json --canary-name canary --canary-interval 10 "
+    "--exempt-internal-topics --yes --json"
+)
+
+
+def last(printed):
+    return json.loads(printed.splitlines()[-1])
+
+
+def test_a_command_that_restarts_nothing_ends_in_a_timeout(shell):
+    step = last(shell(f"{DEPLOY} --exec 'true {{broker}}' --deadline 3s", status=1))
+    assert (step["status"], step["deployed"]) == ("stopped", [4])
+    assert step["message"] == "timed out after 3 s: no restart of broker 4 has been seen"
+
+
+def test_a_bad_build_stays_in_the_canary_pod_and_is_undone(shell):
+    shell.create_isolated("orders")
+    options = "--bootstrap-server $KAFKA --pods pods.json --canary-name canary --canary-interval 10"
+    shell(f"podstripe isolate {options} --exempt-internal-topics --internal-topics --save plan.json --fail-on error")
+    shell("podstripe apply plan.json --bootstrap-server $KAFKA --yes --max-disk-percent 100")
+    cluster, restarted, crashed = shell.cluster, [], []
+
+    def crash_during_the_soak():
+        restarted.extend(shell.serve_restarts())
+        if (shell.folder / "soaking").exists() and not crashed:
+            crashed.extend((4, 5, 6))
+            cluster.stop(*crashed, by=signal.SIGKILL)
+
+    ordinary = [("orders", id) for id in range(20) if id % 10 != 9]
+    with Writer(cluster.bootstrap, ordinary) as writer:
+        command = f"{DEPLOY} --exec 'deploy-broker {{broker}}' --check 'touch soaking' --soak 5m"
+        step = last(shell(command, status=1, meanwhile=crash_during_the_soak))
+        assert step["message"].startswith("the soak failed: broker")
+        assert (step["deployed"], restarted) == ([4, 5, 6], [4, 5, 6])
+        before = writer.written.copy()
+        writer.once()
+        writer.flush()
+        assert all(writer.written[partition] > before[partition] for partition in ordinary)
+        assert len(count(cluster.bootstrap, "orders", 9)) == 9
+        with closing(Consumer(client(cluster.bootstrap) | {"group.id": "during-the-outage"})) as consumer:
+            (committed,) = consumer.commit(offsets=[TopicPartition("orders", 0, 1)], asynchronous=False)
+        assert committed.error is None
+        undo = f"{DEPLOY} --cancel --undo 'deploy-broker {{broker}}'"
+        step = last(shell(undo, meanwhile=lambda: restarted.extend(shell.serve_restarts())))
+    assert (step["status"], step["deployed"], sorted(restarted[3:])) == ("cancelled", [], [4, 5, 6])
+    assert writer.failures == []
+    assert count(cluster.bootstrap, "orders", 20) == writer.written
+    # Later tests expect coordinators on every broker.
+    shell("podstripe apply plan.rollback.json --bootstrap-server $KAFKA --yes --max-disk-percent 100")
