@@ -13,7 +13,7 @@ from pathlib import Path
 
 from certificates import write_stores
 from cluster import JAVA, kafka_classpath, until
-from confluent_kafka import KafkaException
+from confluent_kafka import KafkaError, KafkaException
 from confluent_kafka.admin import (
     AclBinding,
     AdminClient,
@@ -150,24 +150,31 @@ class Release:
         with suppress(KafkaException):
             return self.admin.list_topics(timeout=1).brokers.keys() == RACKS.keys()
 
-    def populate(self):
-        def complete(futures):
-            return [future.result(60) for future in futures.values()]
+    def complete(self, call, resources):
+        """Makes an admin call, again if the client dropped it because metadata briefly omitted a broker."""
+        for is_repeated in (False, True, True, True):
+            try:
+                return [future.result(60) for future in getattr(self.admin, call)(resources).values()]
+            except KafkaException as failure:
+                code = failure.args[0].code()
+                if is_repeated and code == KafkaError.TOPIC_ALREADY_EXISTS:
+                    return []
+                if code not in (KafkaError._DESTROY_BROKER, KafkaError._TRANSPORT):
+                    raise
+        raise AssertionError(f"{call} lost its connection four times")
 
+    def populate(self):
         for mechanism in (ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512):
             credential = UserScramCredentialUpsertion("admin", ScramCredentialInfo(mechanism, 4096), b"dummy")
-            complete(self.admin.alter_user_scram_credentials([credential]))
+            self.complete("alter_user_scram_credentials", [credential])
         acls = [
             AclBinding(kind, name, "LITERAL", f"User:{user}", "*", operation, permission)
             for user, rules in ACLS.items()
             for kind, name, operation, permission in rules
         ]
-        complete(self.admin.create_acls(acls))
-        complete(
-            self.admin.create_topics(
-                [NewTopic(name, len(rows), replica_assignment=rows) for name, rows in TOPICS.items()]
-            )
-        )
+        self.complete("create_acls", acls)
+        for name, rows in TOPICS.items():
+            self.complete("create_topics", [NewTopic(name, len(rows), replica_assignment=rows)])
         replicas = 2 * sum(map(len, TOPICS.values()))
         until(
             "all replicas exist", lambda: sum(len([*self.home.glob(f"data-*/{name}-*")]) for name in TOPICS) == replicas

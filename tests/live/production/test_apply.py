@@ -24,13 +24,9 @@ NAMES = (f"moved-{number}" for number in numbers())
 RATE, REPLICAS = "leader.replication.throttled.rate", "leader.replication.throttled.replicas"
 
 
-def complete(futures):
-    return [future.result(60) for future in futures.values()]
-
-
 def set_config(kafka, kind, name, config, value):
     entry = ConfigEntry(config, value, incremental_operation=AlterConfigOpType.SET)
-    complete(kafka.admin.incremental_alter_configs([ConfigResource(kind, name, incremental_configs=[entry])]))
+    kafka.complete("incremental_alter_configs", [ConfigResource(kind, name, incremental_configs=[entry])])
     until(
         "the config is in effect", lambda: throttles(kafka, name if kind == "topic" else "orders").get((name, config))
     )
@@ -42,7 +38,7 @@ def throttles(kafka, topic):
     return {
         (resource.name, name): entry.value
         for resource in resources
-        for name, entry in complete(kafka.admin.describe_configs([resource]))[0].items()
+        for name, entry in kafka.complete("describe_configs", [resource])[0].items()
         if "throttled" in name and entry.source in (1, 2)
     }
 
@@ -57,7 +53,7 @@ def topic(kafka):
     """A topic with 3 MB in each partition, and a plain plan for it in the file of its name."""
     name = next(NAMES)
     new = NewTopic(name, PARTITIONS, replica_assignment=[FROM] * PARTITIONS, config={"min.insync.replicas": "2"})
-    complete(kafka.admin.create_topics([new]))
+    kafka.complete("create_topics", [new])
     write(kafka.address("PLAIN"), name, PARTITIONS, 3000)
     rows = [{"topic": name, "partition": id, "replicas": TO} for id in range(PARTITIONS)]
     (kafka.home / f"{name}.json").write_text(json.dumps({"version": 1, "partitions": rows}))
@@ -147,7 +143,7 @@ def test_ctrl_c_says_how_to_go_on_and_cancelling_cleans_up(kafka, topic):
 def test_each_missing_permission_is_named_and_the_run_resumes(kafka, topic):
     def grant(*rules):
         user = "User:nobody"
-        complete(kafka.admin.create_acls([AclBinding(*rule[:2], "LITERAL", user, "*", *rule[2:]) for rule in rules]))
+        kafka.complete("create_acls", [AclBinding(*rule[:2], "LITERAL", user, "*", *rule[2:]) for rule in rules])
 
     def ends_with(text, status):
         # An ACL takes a moment to reach every broker.
