@@ -51,7 +51,7 @@ for (const { name, viewport = wide, colorScheme = "light", state, drawing, point
   // The last chart of a design; a pasted cluster has others.
   if (!state?.text) await page.locator("placement-charts #skew svg").waitFor();
   if (drawing) await page.getByRole("combobox", { name: "Topic" }).selectOption(drawing);
-  const canvas = page.locator("placement-matrix canvas");
+  const canvas = page.locator("podstripe-matrix canvas");
   if (point) {
     const { width, height } = await canvas.boundingBox();
     await canvas.hover({ position: { x: width * point.x, y: height * point.y } });

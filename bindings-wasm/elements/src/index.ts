@@ -96,7 +96,7 @@ export class PodstripePlacement extends LitElement {
       ${
         grid === EMPTY
           ? nothing
-          : html`<placement-matrix .grid=${grid} @broken=${this.pressed} @looked=${this.looked}></placement-matrix>`
+          : html`<podstripe-matrix .grid=${grid} @broken=${this.pressed} @looked=${this.looked}></podstripe-matrix>`
       }
     `;
   }

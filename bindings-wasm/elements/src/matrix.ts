@@ -25,7 +25,7 @@ const SCROLLING = 300;
 /** The least that is shown of them. */
 const LEAST = 20;
 
-@customElement("placement-matrix")
+@customElement("podstripe-matrix")
 export class Matrix extends LitElement {
   @property({ attribute: false }) grid: Grid = EMPTY;
   /** Why the replicas of a partition are there, as far as that is known. */
@@ -49,7 +49,7 @@ export class Matrix extends LitElement {
       display: grid;
       grid-template-columns: max-content minmax(0, 1fr);
     }
-    placement-map {
+    podstripe-map {
       grid-column: 2;
     }
     .canvas {
@@ -117,20 +117,20 @@ export class Matrix extends LitElement {
       <div class="frame">
         ${
           partitions > STRIPPED
-            ? html`<placement-map
+            ? html`<podstripe-map
                 .partitions=${grid.partitions}
                 .window=${window}
                 @moved=${({ detail }: CustomEvent<number>) => this.show(detail, window.shown)}
-              ></placement-map>`
+              ></podstripe-map>`
             : nothing
         }
-        <placement-names
+        <podstripe-names
           .lines=${sheet.lines}
           .high=${sheet.high}
           .open=${this.open}
           .broken=${grid.broken}
           @opened=${({ detail }: CustomEvent<readonly string[]>) => this.opens(detail)}
-        ></placement-names>
+        ></podstripe-names>
         <div class="canvas">
           <canvas
             tabindex="0"

@@ -4,7 +4,7 @@ import { customElement, property } from "lit/decorators.js";
 import type { Window } from "./layout.js";
 import { count } from "./words.js";
 
-@customElement("placement-map")
+@customElement("podstripe-map")
 export class PlacementMap extends LitElement {
   /** Their ids. */
   @property({ attribute: false }) partitions = new Int32Array(0);

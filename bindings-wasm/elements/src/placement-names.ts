@@ -8,7 +8,7 @@ import { breaks } from "./breaks.js";
 import { AXIS, HEAD } from "./layout.js";
 import { whereOf, wordOf, type Line } from "./lines.js";
 
-@customElement("placement-names")
+@customElement("podstripe-names")
 export class PlacementNames extends LitElement {
   @property({ attribute: false }) lines: readonly Line[] = [];
   /** The path of the band that is open. */

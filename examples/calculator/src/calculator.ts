@@ -131,7 +131,7 @@ export class Calculator extends LitElement {
   private said = "";
   private quiet: ReturnType<typeof setTimeout> | undefined;
   private handing: { done: (text: string) => void; failed: (fault: Error) => void } | undefined;
-  @query("placement-matrix") private readonly matrix!: Matrix | null;
+  @query("podstripe-matrix") private readonly matrix!: Matrix | null;
 
   private readonly heard: { [K in Kind]: (answer: Answer<K>, question: Question<K>) => void } = {
     placed: (placed, asked) => {
@@ -434,11 +434,11 @@ export class Calculator extends LitElement {
             ${isDesign ? nothing : hasAnswer ? this.choice : waysIn}
             ${
               hasAnswer
-                ? html`<placement-matrix
+                ? html`<podstripe-matrix
                     class=${faded}
                     .grid=${this.shownGrid}
                     .why=${isDesign ? this.why : undefined}
-                  ></placement-matrix>`
+                  ></podstripe-matrix>`
                 : isDesign
                   ? html`<div class="coming"></div>`
                   : nothing

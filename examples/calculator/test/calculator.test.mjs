@@ -104,7 +104,7 @@ test("steppers step, and an emptied field says so", async () => {
   await input.fill("");
   await page.getByRole("alert").getByText("Partitions: enter a number.").waitFor();
   assert.equal(await input.getAttribute("aria-invalid"), "true");
-  await page.locator("placement-matrix.old").waitFor();
+  await page.locator("podstripe-matrix.old").waitFor();
   await input.fill("24");
   await says(page, "of 24 partitions");
   assert.equal(await input.getAttribute("aria-invalid"), "false");
@@ -170,7 +170,7 @@ test("what cannot be placed is said in podstripe's words, and the last picture s
   const { page, close } = await site.page();
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("7");
   await says(page, "The target replication factor of 7 cannot be reached");
-  await page.locator("placement-matrix.old").waitFor();
+  await page.locator("podstripe-matrix.old").waitFor();
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("3");
   await says(page, "2 of 20 partitions");
   await page.getByRole("textbox", { name: "Seed" }).fill("12x");
@@ -212,7 +212,7 @@ test("long names do not widen the page, and the answer stays in sight", async ()
   for (const width of [320, 390, 1440]) {
     for (const state of clusters) {
       const { page, close } = await site.page(state, { viewport: { width, height: 844 } });
-      await page.locator("placement-matrix canvas").waitFor();
+      await page.locator("podstripe-matrix canvas").waitFor();
       await settled(page);
       for (const words of ["Generate brokers", "Choose the canary pod", "Edit brokers"]) {
         const summary = page.getByText(words, { exact: true });
@@ -267,7 +267,7 @@ test("once it is loaded nothing is asked of anybody", async () => {
   await page.getByRole("button", { name: "Design a cluster" }).click();
   await page.getByRole("button", { name: "New seed" }).click();
   await page.getByRole("button", { name: "Copy link" }).click();
-  await page.locator("placement-matrix canvas").hover();
+  await page.locator("podstripe-matrix canvas").hover();
   await settled(page);
   assert.deepEqual(asked, []);
   await close();
@@ -299,8 +299,8 @@ test("it works under any path", async () => {
 
 test("keys walk over the replicas, and each says why it is there", async () => {
   const { page, close } = await site.page({ brokers: racked });
-  await page.locator("placement-matrix canvas").focus();
-  const said = page.locator("placement-matrix output");
+  await page.locator("podstripe-matrix canvas").focus();
+  const said = page.locator("podstripe-matrix output");
   for (const key of ["ArrowRight", ...Array(9).fill("ArrowRight")]) await page.keyboard.press(key);
   await said.filter({ hasText: "Partition 9 is a canary, confined to pod canary, and assigned to 6, 4, 5." }).waitFor();
   await said.filter({ hasText: "Broker 4 follows: rack a is next in turn; its only unfenced broker." }).waitFor();
@@ -321,10 +321,10 @@ test("a row's name is reached with keys", async () => {
 
 test("zoom by keys, wheel, fingers and the strip", async () => {
   const { page, close } = await site.page(hundred(10_000));
-  const strip = page.locator("placement-map p");
+  const strip = page.locator("podstripe-map p");
   const shown = async () => (await strip.innerText()).match(/[\d,]+/g).map((text) => Number(text.replaceAll(",", "")));
   assert.deepEqual(await shown(), [0, 9999, 10_000]);
-  const canvas = page.locator("placement-matrix canvas");
+  const canvas = page.locator("podstripe-matrix canvas");
   await canvas.focus();
   await page.keyboard.press("+");
   await strip.filter({ hasText: "0 to 4,999" }).waitFor();
@@ -336,11 +336,11 @@ test("zoom by keys, wheel, fingers and the strip", async () => {
   await page.waitForFunction((before) => scrollY > before, scrolled);
   // The wheel zooms only once the page has stopped scrolling, so move the last scroll into the past.
   await settled(page);
-  await page.locator("placement-matrix").evaluate((matrix) => (matrix.scrolled = -Infinity));
+  await page.locator("podstripe-matrix").evaluate((matrix) => (matrix.scrolled = -Infinity));
   for (let turn = 0; turn < 10; turn += 1) await page.mouse.wheel(0, -100);
   const [from, to] = await shown();
   assert.ok(from > 0 && to < 9999 && to - from < 1500, `${from} to ${to}`);
-  const map = page.locator("placement-map div");
+  const map = page.locator("podstripe-map div");
   await map.click({ position: { x: (await map.boundingBox()).width - 3, y: 5 } });
   await strip.filter({ hasText: "to 9,999" }).waitFor();
   await canvas.evaluate((canvas) => {

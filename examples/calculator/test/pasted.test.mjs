@@ -49,7 +49,7 @@ async function shown(page, text) {
   const report = page.locator("pasted-report");
   if ((await report.locator(".checked").count()) === 0) return said;
   said.sentence = await page.locator(".sentence").innerText();
-  said.columns = await page.locator("placement-matrix").evaluate(({ grid }) => {
+  said.columns = await page.locator("podstripe-matrix").evaluate(({ grid }) => {
     const { partitions, ids, factor, pods, conditions } = grid;
     return [...partitions].map((partition, at) => [
       partition,
@@ -229,7 +229,7 @@ test("a plan that is pasted after the topics is held against them, and drawn as 
   await page.getByRole("combobox", { name: "Topic" }).selectOption("orders");
   await page.getByRole("combobox", { name: "View" }).selectOption("after the pasted plan");
   await page.getByText("6 brokers, 2 topics (pasted, as planned)").first().waitFor();
-  const drawn = () => page.locator("placement-matrix").evaluate(({ grid }) => [...grid.ids.subarray(3, 6)]);
+  const drawn = () => page.locator("podstripe-matrix").evaluate(({ grid }) => [...grid.ids.subarray(3, 6)]);
   assert.deepEqual(await drawn(), [2, 0, 1]);
   await settled(page);
   await page.reload();
@@ -253,7 +253,7 @@ test("sets of brokers become pods", async () => {
 
 test("a text is pasted beside all fields", async () => {
   const { page, close } = await site.page();
-  await page.locator("placement-matrix canvas").focus();
+  await page.locator("podstripe-matrix canvas").focus();
   await page.evaluate((text) => navigator.clipboard.writeText(text), data("kafka-4.4/list-endpoints.txt"));
   await page.keyboard.press("Control+v");
   await page.locator("paste-field b", { hasText: "brokers" }).waitFor();

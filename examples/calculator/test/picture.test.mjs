@@ -26,23 +26,23 @@ const describe = (rows) =>
 
 /** What is said of a cell when the pointer is on it, and the colour in its middle. */
 async function cellOf(page, row, column) {
-  const canvas = page.locator("placement-matrix canvas");
+  const canvas = page.locator("podstripe-matrix canvas");
   const position = { x: (column + 0.5) * 34, y: 36 + (row + 0.5) * 28 };
   await canvas.hover({ position });
   const colour = await canvas.evaluate((canvas, { x, y }) => {
     const [left, top] = [x, y].map((at) => Math.round(at * devicePixelRatio));
     return `rgb(${[...canvas.getContext("2d").getImageData(left, top, 1, 1).data.slice(0, 3)].join(", ")})`;
   }, position);
-  const leader = await page.locator("placement-matrix").evaluate(({ painted: [, , , colours] }) => colours("--leader"));
-  return { words: await page.locator("placement-matrix output").innerText(), isLeader: colour === leader };
+  const leader = await page.locator("podstripe-matrix").evaluate(({ painted: [, , , colours] }) => colours("--leader"));
+  return { words: await page.locator("podstripe-matrix output").innerText(), isLeader: colour === leader };
 }
 
 const legendOf = async (page) =>
-  (await page.locator("placement-matrix .legend span").allInnerTexts()).map((words) => words.replace(/^\S+ /, ""));
+  (await page.locator("podstripe-matrix .legend span").allInnerTexts()).map((words) => words.replace(/^\S+ /, ""));
 
 /** How often each sign is drawn above the columns. */
 const signsOf = (page) =>
-  page.locator("placement-matrix").evaluate((matrix) => {
+  page.locator("podstripe-matrix").evaluate((matrix) => {
     const { fillText } = CanvasRenderingContext2D.prototype;
     const drawn = [];
     CanvasRenderingContext2D.prototype.fillText = (text) => drawn.push(text);
@@ -96,7 +96,7 @@ test("a partial listing has a column for each partition that it lists", async ()
   const { page, close } = await site.page({ brokers, text: data("kafka-4.4/describe-under-min-isr.txt") });
   await page.getByRole("combobox", { name: "Topic" }).selectOption("orders");
   await page.waitForFunction(() => {
-    const matrix = document.querySelector("placement-calculator").shadowRoot.querySelector("placement-matrix");
+    const matrix = document.querySelector("placement-calculator").shadowRoot.querySelector("podstripe-matrix");
     return matrix.grid.partitions.includes(4);
   });
   const { words } = await cellOf(page, 0, 2);
@@ -141,9 +141,9 @@ test("as many marks as podstripe counts", async () => {
     const made = await site.page({ brokers, broken });
     await made.page.waitForFunction(
       () =>
-        document.querySelector("placement-calculator").shadowRoot.querySelector("placement-matrix")?.grid.conditions,
+        document.querySelector("placement-calculator").shadowRoot.querySelector("podstripe-matrix")?.grid.conditions,
     );
-    const ids = await made.page.locator("placement-matrix").evaluate(({ grid }) => [...grid.ids]);
+    const ids = await made.page.locator("podstripe-matrix").evaluate(({ grid }) => [...grid.ids]);
     const row = (partition) => ({ topic: "orders", partition, replicas: ids.slice(3 * partition, 3 * partition + 3) });
     await count(made.page, { version: 1, partitions: Array.from({ length: 20 }, (_, partition) => row(partition)) });
     await made.close();
@@ -155,7 +155,7 @@ test("marks are never those of another placement", async () => {
   await says(page, "With brokers 4, 5 down, out of 40 partitions");
   await page.evaluate(() => {
     globalThis.seen = new Map();
-    const matrix = document.querySelector("placement-calculator").shadowRoot.querySelector("placement-matrix");
+    const matrix = document.querySelector("placement-calculator").shadowRoot.querySelector("podstripe-matrix");
     const look = () => {
       const { ids, broken, conditions } = matrix.grid;
       if (conditions) globalThis.seen.set(conditions, { ids: [...ids], broken, without: conditions.without });
@@ -188,7 +188,7 @@ test("the legend lists what is drawn at this size", async () => {
   const zoom = "zoom: wheel, pinch, + or -".replace(/^\S+ /, "");
   const shades = ["leaders (darker means more per broker)", "followers", "canary partitions", zoom];
   assert.deepEqual((await legendOf(page)).toSorted(), shades.toSorted());
-  const canvas = page.locator("placement-matrix canvas");
+  const canvas = page.locator("podstripe-matrix canvas");
   for (const key of "+++++++++") await canvas.press(key);
   await settled(page);
   assert.deepEqual(await legendOf(page), [
@@ -203,7 +203,7 @@ test("the legend lists what is drawn at this size", async () => {
 /** The picture's grid as the page has it: column by column the leader, the ISR, and what is being moved. */
 const drawnBy = (page) =>
   page.evaluate(() => {
-    const matrix = document.querySelector("placement-calculator").shadowRoot.querySelector("placement-matrix");
+    const matrix = document.querySelector("placement-calculator").shadowRoot.querySelector("podstripe-matrix");
     if (!matrix?.grid) return [];
     const { partitions, ids, replicas, factor } = matrix.grid;
     return [...partitions].map((partition, column) => {
@@ -274,8 +274,8 @@ test("a thousand brokers fit the window, and a band opens", async () => {
     { width: 390, height: 844 },
   ]) {
     const { page, faults, close } = await site.page({ brokers, partitions: 1000 }, { viewport });
-    const picture = page.locator("placement-matrix");
-    const names = picture.locator("placement-names");
+    const picture = page.locator("podstripe-matrix");
+    const names = picture.locator("podstripe-names");
     const bottom = () => picture.evaluate((own) => own.getBoundingClientRect().bottom + scrollY);
     assert.ok((await bottom()) <= viewport.height, `${await bottom()} of ${viewport.height}`);
     assert.equal(await names.locator(".broker").count(), 6);
@@ -296,7 +296,7 @@ test("a thousand brokers fit the window, and a band opens", async () => {
 
 test("what is pointed at is explained above the picture, in the window", async () => {
   const { page, close } = await site.page(hundred(10_000));
-  const picture = page.locator("placement-matrix");
+  const picture = page.locator("podstripe-matrix");
   await picture.locator("canvas").hover({ position: { x: 200, y: 80 } });
   const words = picture.locator("output");
   assert.match(

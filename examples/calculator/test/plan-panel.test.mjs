@@ -58,7 +58,7 @@ test("a plan is saved, run and drawn as the command gives it", async () => {
 
   await says(page, "affects 9 of 10 partitions");
   await panel.getByRole("button", { name: "planned moves" }).click();
-  await page.locator("placement-matrix").getByText("being added").waitFor();
+  await page.locator("podstripe-matrix").getByText("being added").waitFor();
   await panel.getByRole("button", { name: "resulting assignment" }).click();
   await says(page, "affects 3 of 10 partitions");
   await page

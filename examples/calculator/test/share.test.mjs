@@ -83,7 +83,7 @@ test("undo and redo: buttons, keys, and the browser's Back and Forward", async (
   await button(page, "Redo").click();
   await says(page, "With broker 1 down, out of 30 partitions");
   assert.ok(await button(page, "Redo").isDisabled());
-  await page.locator("placement-matrix canvas").focus();
+  await page.locator("podstripe-matrix canvas").focus();
   await page.keyboard.press("Control+z");
   await says(page, "3 of 30 partitions");
   await page.keyboard.press("Control+Shift+Z");
@@ -136,7 +136,7 @@ test("an export is taken where it is imported, dropped or pasted", async () => {
     (other) => drop(other, "podstripe.json", older),
     async (other) => {
       await other.evaluate((copied) => navigator.clipboard.writeText(copied), text);
-      await other.locator("placement-matrix canvas").focus();
+      await other.locator("podstripe-matrix canvas").focus();
       await other.keyboard.press("Control+v");
     },
   ]) {
