@@ -175,12 +175,17 @@ def test_the_canary_of_a_kip_848_group_reads_exactly_the_canary_partitions(shell
 
     def poll():
         for member, records in zip(members, read, strict=True):
-            records += [(one.partition(), int(one.value())) for one in member.consume(1000, 0.1)]
+            for one in member.consume(1000, 0.1):
+                if one.error():
+                    assert one.topic() == "missing", one.error()
+                else:
+                    records.append((one.partition(), int(one.value())))
         return [len(member.assignment()) for member in members]
 
     try:
         for member in members:
-            member.subscribe(["orders"])
+            # A topic that the coordinator does not know must not fail the assignment.
+            member.subscribe(["orders", "missing"])
         until("the group is balanced", lambda: poll() == [2, 9, 9])
         producer = Producer(connection)
         for number in range(2000):

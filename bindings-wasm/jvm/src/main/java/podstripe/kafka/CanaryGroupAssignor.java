@@ -84,9 +84,14 @@ public final class CanaryGroupAssignor implements ConsumerGroupPartitionAssignor
     var subscription = group.memberSubscription(id);
     Map<String, List<Integer>> held = new HashMap<>();
     group.memberAssignment(id).partitions().forEach((topic, ids) -> held.put(topic.toString(), ids.stream().sorted().toList()));
+    // Kafka's set counts topics that do not exist but skips them when iterating, which makes a sized stream throw.
+    List<String> topics = new ArrayList<>();
+    for (Uuid topic : subscription.subscribedTopicIds()) {
+      topics.add(topic.toString());
+    }
     return new Member(id)
         .withInstanceId(subscription.instanceId().orElse(null))
-        .withTopics(subscription.subscribedTopicIds().stream().map(Uuid::toString).toList())
+        .withTopics(topics)
         .withPartitions(held)
         .withCanary(subscription.instanceId().orElse("").startsWith(settings.instanceIdPrefix()));
   }
