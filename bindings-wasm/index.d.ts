@@ -25,6 +25,7 @@ import type {
   Impact,
   KeyGrowth,
   KeyPartitions,
+  Merged,
   Metadata,
   ParsedLogDirs,
   PlacedTopic,
@@ -253,6 +254,10 @@ export interface SnapshotRequest {
   disks?: object | null;
   /** Broker throttles, in the form that a snapshot stores. */
   throttles?: object | null;
+  /** A plan. The snapshot then shows the topics just after it starts. */
+  duringPlan?: string | PlanLike | null;
+  /** A plan. The snapshot then shows the topics once it completes. Replica sizes stay as they were read. */
+  afterPlan?: string | PlanLike | null;
 }
 
 /** A group in a request. */
@@ -689,6 +694,14 @@ export interface RolloutRequest extends RulesOptions, RolloutSafeguards {
 
 /** Orders brokers for a deployment: canary pod first, in groups that can restart together. */
 export function rollout(request: RolloutRequest): Rollout;
+
+export interface MergeRequest {
+  /** Texts in any supported format, oldest first. */
+  inputs: readonly string[];
+}
+
+/** Merges several inputs into one cluster, field by field. Inputs that agree give the same result in any order. */
+export function merge(request: MergeRequest): Merged;
 
 export interface SavePlanRequest {
   /** A plan, or a result of `place`. */

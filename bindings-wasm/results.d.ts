@@ -78,6 +78,7 @@ export type NoteCode =
   | "EMPTY_LISTING"
   | "FENCED_BROKERS_MISSING"
   | "FIELDS_IGNORED"
+  | "INPUTS_CONFLICT"
   | "LEADERS_NOT_PREFERRED"
   | "LEADERS_UNKNOWN"
   | "LINES_SKIPPED"
@@ -244,6 +245,7 @@ export interface Results {
   parse: Document;
   convert: string;
   snapshot: string;
+  merge: Merged;
   generate: Generated;
   generateText: string;
   isolate: Reassigned;
@@ -764,6 +766,42 @@ export interface ReplicaSize {
   offsetLag: string;
   /** Whether this is the target of a move between directories. */
   isFuture: boolean;
+}
+/** The cluster that several inputs describe together. */
+export interface Merged {
+  /** The cluster as a snapshot. Every call accepts it as `brokers`, `current` or `logDirs`. */
+  snapshot: string;
+  /** The last plan among the inputs, or `null` if there is none. */
+  plan: Plan | null;
+  /** What each input contains, in input order. */
+  inputs: MergedInput[];
+  /** Whether an input lists the brokers. If not, they are inferred from replica lists. */
+  brokersListed: boolean;
+  /** The brokers that hold replicas or occur in the plan, but are missing from the list of brokers. */
+  unlistedBrokers: number[];
+  /** The distinct `min.insync.replicas` settings of the topics, in ascending order. */
+  minInsyncReplicas: number[];
+  /** The number of topics whose `min.insync.replicas` is unknown. */
+  topicsWithoutMinIsr: number;
+  /** Notes about inputs that contradict earlier ones. */
+  notes: Note[];
+}
+/** A summary of one input of `merge`. */
+export interface MergedInput {
+  /** A description of the format, or `null` if the input was rejected. */
+  what: string | null;
+  /** The number of brokers, or `null` if the format has none. */
+  brokers: number | null;
+  /** The number of topics, or `null` if the format has none. */
+  topics: number | null;
+  /** The number of partitions, or `null` if the format has none. */
+  partitions: number | null;
+  /** The number of replica sizes, or `null` if the format has none. */
+  sizes: number | null;
+  /** Notes from parsing the input. */
+  notes: Note[];
+  /** The reason why the input was rejected. The other inputs are still merged. */
+  error: ErrorDetails | null;
 }
 /** The current and the proposed assignment. */
 export interface Generated {

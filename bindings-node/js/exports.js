@@ -12,6 +12,7 @@ export const {
   parse,
   convert,
   snapshot,
+  merge,
   generate,
   generateText,
   isolate,

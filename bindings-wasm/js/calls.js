@@ -10,6 +10,7 @@ export const CALLS = {
   parse: "data",
   convert: "text",
   snapshot: "text",
+  merge: "data",
   generate: "data",
   generateText: "text",
   isolate: "data",

@@ -61,6 +61,7 @@ from ._plans import (
     diff as diff,
     generate as generate,
     generate_text as generate_text,
+    merge as merge,
     parse as parse,
     validate as validate,
 )
@@ -191,6 +192,7 @@ from ._results.impact import (
 )
 from ._results.key_growth import KeyGrowth as KeyGrowth, SetGrowth as SetGrowth
 from ._results.key_partitions import KeyPartitions as KeyPartitions
+from ._results.merged import Merged as Merged, MergedInput as MergedInput
 from ._results.metadata import Metadata as Metadata
 from ._results.preflight import (
     Even as Even,

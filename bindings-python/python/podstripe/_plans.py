@@ -13,6 +13,7 @@ if TYPE_CHECKING:
     from ._results.diff import Diff
     from ._results.document import Document
     from ._results.generated import Generated
+    from ._results.merged import Merged
     from ._results.validation import Validation
     from .typing import (
         Algorithm,
@@ -49,6 +50,17 @@ def parse(
     ((0, 1), (1, 2))
     """
     answer: Document = _native.call("parse", dict(locals()))
+    return answer
+
+
+def merge(inputs: Sequence[TextLike]) -> Merged:
+    """Merge inputs in any supported format into one cluster, field by field. Where they disagree, the later one wins.
+
+    >>> merged = merge(["Topic: t\\tPartition: 0\\tLeader: 1\\tReplicas: 1,2\\tIsr: 1,2", '[{"id": 1, "rack": "a"}]'])
+    >>> merged.unlisted_brokers
+    (2,)
+    """
+    answer: Merged = _native.call("merge", dict(locals()))
     return answer
 
 

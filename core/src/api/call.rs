@@ -64,6 +64,7 @@ calls! { it:
     "parse" => data(api::parse(&api::ParseRequest::from_value(it.request())?)?),
     "convert" => text(api::convert(&api::ConvertRequest::from_value(it.request())?)?),
     "snapshot" => text(api::snapshot(&api::SnapshotRequest::from_value(it.request())?)),
+    "merge" => data(api::merge(it.request())?),
     "generate" => data(api::generate(api::GenerateRequest::from_value(it.request())?)?),
     "generateText" => text(api::generate(api::GenerateRequest::from_value(it.request())?)?.to_text()),
     "isolate" => data(plan(api::Purpose::Isolate, it)?),

@@ -35,6 +35,7 @@
 //! | [`assign_partitions`](assign_partitions()) | [`AssignPartitionsRequest`] | [`Assigned`](crate::client::Assigned) |
 //! | [`key_growth`](key_growth()) | [`KeyGrowthRequest`] | [`KeyGrowth`](crate::client::KeyGrowth) |
 //! | [`snapshot`](snapshot()) | [`SnapshotRequest`] | text |
+//! | [`merge`] | several texts as plain data | [`Merged`] |
 //! | [`validate`](validate()) | [`ValidateRequest`] | [`Validation`] |
 //! | [`parse`] | [`ParseRequest`] | [`Document`](crate::formats::Document) |
 //! | [`convert`] | [`ConvertRequest`] | text |
@@ -94,6 +95,7 @@ pub use clients::partition_for::{KeyPartitions, PartitionForRequest, partition_f
 pub use clients::partitioner::{next_partition, partitioner};
 pub use documents::brokers::{BrokersRequest, read_brokers};
 pub use documents::convert::{ConvertRequest, ParseRequest, convert, parse};
+pub use documents::merge::{Merged, MergedInput, merge};
 pub use documents::metadata::{Metadata, read_metadata};
 pub use documents::snapshot::{SnapshotRequest, snapshot};
 pub use execute::save_plan::save_plan;

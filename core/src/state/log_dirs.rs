@@ -73,6 +73,16 @@ pub struct ReplicaSize {
 }
 
 impl LogDirs {
+    /// Sorts the brokers, failed directories and replicas, which Kafka lists in no fixed order.
+    pub(crate) fn sort(&mut self) {
+        fn place(size: &ReplicaSize) -> (BrokerId, &str, &str, i32, bool) {
+            (size.broker, &size.log_dir, &size.topic, size.partition, size.is_future)
+        }
+        self.brokers.sort_unstable();
+        self.failed.sort_unstable();
+        self.sizes.sort_by(|left, right| place(left).cmp(&place(right)));
+    }
+
     /// Returns the state with each replica's directory if a plan names directories, and otherwise `None`.
     pub(crate) fn shown_for(&self, plan: &Plan, state: &ClusterState) -> Option<ClusterState> {
         let names_dirs =

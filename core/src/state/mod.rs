@@ -37,6 +37,7 @@ mod disk_log;
 mod group;
 mod ids;
 mod log_dirs;
+mod merge;
 mod name;
 mod operations;
 mod plan;

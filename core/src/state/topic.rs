@@ -3,7 +3,7 @@
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use serde::{Serialize, Serializer};
 
-use super::{Plan, PlanEntry, Row};
+use super::{Plan, PlanEntry, Row, missing};
 use crate::cluster::BrokerId;
 
 /// The topics of a cluster, in input order.
@@ -162,22 +162,40 @@ impl ClusterState {
     /// Returns the state after a plan completes. The plan's replicas are all in sync, and their leaders are unknown.
     #[must_use]
     pub fn after(&self, plan: &Plan) -> Self {
+        self.changed_by(plan, |partition, entry| PartitionState {
+            partition: partition.partition,
+            replicas: entry.replicas.clone(),
+            log_dirs: entry.log_dirs.clone(),
+            ..PartitionState::default()
+        })
+    }
+
+    /// Returns the state just after a plan starts, when no new replica has caught up.
+    pub(crate) fn during(&self, plan: &Plan) -> Self {
+        self.changed_by(plan, |partition, PlanEntry { replicas: target, .. }| {
+            let removing = missing(&partition.replicas, target);
+            PartitionState {
+                replicas: [target.as_slice(), &removing].concat(),
+                adding: missing(target, &missing(&partition.replicas, &partition.adding)),
+                removing,
+                log_dirs: None,
+                ..partition.clone()
+            }
+        })
+    }
+
+    fn changed_by(&self, plan: &Plan, change: fn(&PartitionState, &PlanEntry) -> PartitionState) -> Self {
         let planned: BTreeMap<_, &PlanEntry> =
             plan.entries.iter().map(|entry| (entry.key(), entry)).collect();
-        let mut after = self.clone();
-        for topic in &mut after.topics {
+        let mut changed = self.clone();
+        for topic in &mut changed.topics {
             for partition in &mut topic.partitions {
                 if let Some(entry) = planned.get(&(topic.name.as_str(), partition.partition)) {
-                    *partition = PartitionState {
-                        partition: partition.partition,
-                        replicas: entry.replicas.clone(),
-                        log_dirs: entry.log_dirs.clone(),
-                        ..PartitionState::default()
-                    };
+                    *partition = change(partition, entry);
                 }
             }
         }
-        after
+        changed
     }
 
     /// Returns the topic with this name.

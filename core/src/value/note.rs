@@ -24,6 +24,8 @@ codes! {
         FencedBrokersMissing = "FENCED_BROKERS_MISSING",
         /// Unknown fields or columns were ignored.
         FieldsIgnored = "FIELDS_IGNORED",
+        /// Inputs disagree about a broker, topic or partition. The later input is used.
+        InputsConflict = "INPUTS_CONFLICT",
         /// Most partitions are not led by their first replica; very old brokers list replicas in any order.
         LeadersNotPreferred = "LEADERS_NOT_PREFERRED",
         /// Partitions are omitted from an election, because their leaders are unknown.

@@ -82,6 +82,7 @@ fn each_row_has_its_name_and_every_case_call_and_file_has_rows() {
     let others = [
         "place",
         "snapshot",
+        "merge",
         "parse",
         "convert",
         "generate",

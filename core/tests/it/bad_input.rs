@@ -60,6 +60,7 @@ fn arguments(call: &str, request: &Value) -> Vec<value::Value> {
         | "batches"
         | "rollback"
         | "elect"
+        | "merge"
         | "savePlan"
         | "applyStep"
         | "deployStep"

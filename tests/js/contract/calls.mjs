@@ -15,6 +15,7 @@ export const REPORTS = [
   "batches",
   "rollback",
   "elect",
+  "merge",
   "savePlan",
   "applyStep",
   "deployStep",

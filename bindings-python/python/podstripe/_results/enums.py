@@ -11,6 +11,7 @@ NoteCode = Literal[
     "EMPTY_LISTING",
     "FENCED_BROKERS_MISSING",
     "FIELDS_IGNORED",
+    "INPUTS_CONFLICT",
     "LEADERS_NOT_PREFERRED",
     "LEADERS_UNKNOWN",
     "LINES_SKIPPED",
@@ -82,6 +83,37 @@ Trouble = Literal["offline", "underMinIsr", "underReplicated", "reassigning", "l
 
 GroupType = Literal["consumer", "share", "streams", "classic"]
 """The protocol that a group uses."""
+
+ErrorCode = Literal[
+    "INVALID_REQUEST",
+    "INVALID_TOPIC_EXCEPTION",
+    "UNKNOWN_TOPIC_OR_PARTITION",
+    "INVALID_PARTITIONS",
+    "INVALID_REPLICATION_FACTOR",
+    "INVALID_CONFIG",
+    "BROKER_ID_NOT_REGISTERED",
+    "CONFLICTING_POD_RULES",
+    "RACKS_UNKNOWN",
+    "RACKS_INCOMPLETE",
+    "PARSE_ERROR",
+    "UNEXPECTED_FORMAT",
+    "LIMIT_EXCEEDED",
+    "EMPTY_METADATA",
+    "BAD_PARTITION_NAME",
+    "BAD_DIR_NAME",
+    "NEGATIVE_SIZE",
+    "DUPLICATE_TOPIC",
+    "DUPLICATE_TOPIC_ID",
+    "DUPLICATE_LOG",
+    "NEGATIVE_OFFSET",
+    "OFFSETS_OUT_OF_ORDER",
+    "LOCAL_START_WITHOUT_TIERING",
+    "REMOTE_BEYOND_LOG_END",
+    "REASSIGNMENT_IN_PROGRESS",
+    "PARTITION_IDS_NOT_CONTIGUOUS",
+    "INTERNAL_ERROR",
+]
+"""A stable code to match on. See docs/codes.md."""
 
 Algorithm = Literal["striped", "classic"]
 """A Kafka placement algorithm."""
@@ -215,37 +247,6 @@ PodState = Literal["now", "allFenced", "allShuttingDown"]
 
 Outcome = Literal["confined", "fails", "spills"]
 """The outcome of placing new partitions."""
-
-ErrorCode = Literal[
-    "INVALID_REQUEST",
-    "INVALID_TOPIC_EXCEPTION",
-    "UNKNOWN_TOPIC_OR_PARTITION",
-    "INVALID_PARTITIONS",
-    "INVALID_REPLICATION_FACTOR",
-    "INVALID_CONFIG",
-    "BROKER_ID_NOT_REGISTERED",
-    "CONFLICTING_POD_RULES",
-    "RACKS_UNKNOWN",
-    "RACKS_INCOMPLETE",
-    "PARSE_ERROR",
-    "UNEXPECTED_FORMAT",
-    "LIMIT_EXCEEDED",
-    "EMPTY_METADATA",
-    "BAD_PARTITION_NAME",
-    "BAD_DIR_NAME",
-    "NEGATIVE_SIZE",
-    "DUPLICATE_TOPIC",
-    "DUPLICATE_TOPIC_ID",
-    "DUPLICATE_LOG",
-    "NEGATIVE_OFFSET",
-    "OFFSETS_OUT_OF_ORDER",
-    "LOCAL_START_WITHOUT_TIERING",
-    "REMOTE_BEYOND_LOG_END",
-    "REASSIGNMENT_IN_PROGRESS",
-    "PARTITION_IDS_NOT_CONTIGUOUS",
-    "INTERNAL_ERROR",
-]
-"""A stable code to match on. See docs/codes.md."""
 
 GroupRule = Literal["exact", "strict"]
 """The rule for grouping brokers into a restart step."""

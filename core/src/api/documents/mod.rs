@@ -2,5 +2,6 @@
 
 pub(super) mod brokers;
 pub(super) mod convert;
+pub(super) mod merge;
 pub(super) mod metadata;
 pub(super) mod snapshot;

@@ -4,7 +4,7 @@ use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
 
 use crate::{
     analysis::KafkaVersion,
-    api::request::object::requested,
+    api::request::{inputs::plan_from_input, object::requested},
     cluster::BrokerId,
     error::{Error, count_of, listed},
     formats::{
@@ -13,8 +13,8 @@ use crate::{
     },
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_TOPICS},
     setter::setter,
-    state::{ClusterState, Fact, LogDirs, ReplicaSize, Snapshot, TopicState, Unknown, add_stopped_brokers},
-    value::{Object, Value},
+    state::{ClusterState, Fact, Plan, Snapshot, TopicState, Unknown, add_stopped_brokers},
+    value::{Field, Object, Value},
 };
 
 /// Request for [`snapshot()`].
@@ -55,6 +55,9 @@ impl SnapshotRequest {
     /// | `groups` | groups with the topics that they read |
     /// | `unknown` | what could not be read: `{what, why}` |
     ///
+    /// With `duringPlan` or `afterPlan`, the topics are those that the cluster would have just after that plan starts, or
+    /// once it completes. Replica sizes stay as they were read.
+    ///
     /// # Errors
     /// Returns `INVALID_REQUEST` with the field path, or an error from parsing the snapshot.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
@@ -76,19 +79,40 @@ impl SnapshotRequest {
             "quorum",
             "disks",
             "throttles",
+            "duringPlan",
+            "afterPlan",
         ];
         requested(request, "a snapshot request", &[&known], |object| {
             let redact = object.flag_or("redact", false)?;
-            let read = match object.get("snapshot")? {
+            let mut read = match object.get("snapshot")? {
                 Some(field) => {
                     let text = field.text("a snapshot", MAX_TEXT_BYTES)?;
                     SnapshotText::open(&field.path(), text)?.whole(&mut Vec::new())?
                 }
                 None => read_from(&object)?,
             };
+            if let Some(field) = object.get("duringPlan")? {
+                project(&mut read, &field, ClusterState::during)?;
+            }
+            if let Some(field) = object.get("afterPlan")? {
+                project(&mut read, &field, ClusterState::after)?;
+            }
             Ok(Self { read, redact })
         })
     }
+}
+
+/// Replaces the topics with their state in a phase of a plan. Partitions that only the plan names are added.
+fn project(
+    read: &mut Snapshot,
+    plan: &Field<'_>,
+    phase: fn(&ClusterState, &Plan) -> ClusterState,
+) -> Result<(), Error> {
+    let plan = plan_from_input(plan, None, &mut Vec::new())?;
+    let state = read.topics.get_or_insert_default();
+    state.add_missing(ClusterState::from_plan(&plan));
+    *state = phase(state, &plan);
+    Ok(())
 }
 
 /// What clients say, in one order whoever says it.
@@ -111,7 +135,7 @@ fn read_from(object: &Object<'_>) -> Result<Snapshot, Error> {
     }
     if let Some(dirs) = object.get("logDirs")? {
         let (mut log_dirs, all_cordoned) = DiskReader::read_log_dirs(&dirs, &mut Vec::new())?;
-        sort_log_dirs(&mut log_dirs);
+        log_dirs.sort();
         // No broker may have answered.
         read.log_dirs = Some(log_dirs).filter(|log_dirs| !log_dirs.brokers.is_empty());
         cordoned = all_cordoned;
@@ -151,17 +175,6 @@ fn read_from(object: &Object<'_>) -> Result<Snapshot, Error> {
     }
     read.unknown.sort_by(|left, right| (left.what, &left.why).cmp(&(right.what, &right.why)));
     Ok(read)
-}
-
-/// Brokers list their replicas in no order.
-fn sort_log_dirs(log_dirs: &mut LogDirs) {
-    log_dirs.brokers.sort_unstable();
-    log_dirs.failed.sort_unstable();
-    log_dirs.sizes.sort_by(|left, right| place(left).cmp(&place(right)));
-}
-
-fn place(size: &ReplicaSize) -> (BrokerId, &str, &str, i32, bool) {
-    (size.broker, &size.log_dir, &size.topic, size.partition, size.is_future)
 }
 
 /// The field `configs`: `{"orders": {"min.insync.replicas": "2"}}`, or an object with the value as `value`.

@@ -2,6 +2,7 @@
 
 mod files;
 mod keys;
+mod merge;
 mod rollout;
 mod snapshots;
 

@@ -17,6 +17,8 @@ pub(super) fn add(calls: &mut Calls) {
     let plan = json!({"partitions": [{"topic": "orders", "partition": 0, "replicas": [2, 0, 4]}]});
     calls.add("a plan with its starting state", "savePlan", json!({"plan": plan, "current": cluster}));
     let plan = calls.last();
+    let inputs = [file("describe.txt"), file("list-running.txt"), file("generate.txt"), "hello".into()];
+    calls.add("inputs are merged", "merge", json!({"inputs": inputs}));
     let request = json!({"cluster": cluster, "now": 0, "plan": plan, "first": true, "throttle": 1000});
     calls.add("a plan is validated", "applyStep", request);
     let request = json!({"cluster": cluster, "now": 1, "journal": last(calls)["journal"]});

@@ -1,0 +1,246 @@
+//! Combines two descriptions of one cluster, field by field.
+//!
+//! A known value always replaces an unknown one. If both descriptions know a value and disagree, the later one wins
+//! and the conflict is recorded. Descriptions that agree give the same result in either order.
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet, btree_map::Entry},
+    format,
+    string::String,
+    vec::Vec,
+};
+use core::mem;
+
+use super::{ClusterState, Fact, Leader, LogDirs, PartitionState, Snapshot, TopicState};
+use crate::cluster::{Broker, BrokerId, Rack};
+
+impl Snapshot {
+    /// Adds a later description. Returns the names of the brokers, topics and partitions on which the two disagree.
+    pub(crate) fn merge(&mut self, later: Self) -> Vec<String> {
+        // Lists every field, so that a new one does not compile until it is considered here.
+        let Self {
+            cluster_id,
+            kafka_version,
+            brokers,
+            topics,
+            log_dirs,
+            groups,
+            unknown,
+            quorum,
+            disks,
+            throttles,
+        } = later;
+        let mut conflicts = Vec::new();
+        update(&mut self.cluster_id, cluster_id);
+        update(&mut self.kafka_version, kafka_version);
+        update(&mut self.quorum, quorum);
+        if let Some(brokers) = brokers {
+            let merge = |known: &mut Broker, later| merge_broker(known, later, &mut conflicts);
+            merge_by(self.brokers.get_or_insert_default(), brokers, |broker| broker.id, merge);
+        }
+        if let Some(state) = topics {
+            self.topics.get_or_insert_default().merge(state, &mut conflicts);
+        }
+        if let Some(log_dirs) = log_dirs {
+            merge_log_dirs(self.log_dirs.get_or_insert_default(), log_dirs);
+        }
+        if let Some(groups) = groups {
+            merge_by(self.groups.get_or_insert_default(), groups, |group| group.id.clone(), replace);
+        }
+        merge_by(&mut self.disks, disks, |disk| (disk.broker, disk.log_dir.clone()), replace);
+        merge_by(&mut self.throttles, throttles, |throttle| throttle.broker, replace);
+        merge_by(&mut self.unknown, unknown, |unknown| (unknown.what, unknown.why.clone()), replace);
+        if self.topics.as_ref().is_some_and(|state| state.topics.iter().all(|topic| topic.configs.is_some()))
+        {
+            self.unknown.retain(|unknown| unknown.what != Fact::Configs);
+        }
+        conflicts
+    }
+}
+
+impl ClusterState {
+    fn merge(&mut self, mut later: Self, conflicts: &mut Vec<String>) {
+        for configs in later.topics.iter_mut().filter_map(|topic| topic.configs.as_mut()) {
+            configs.sort_unstable();
+        }
+        let merge = |known: &mut TopicState, later| merge_topic(known, later, conflicts);
+        merge_by(&mut self.topics, later.topics, |topic| topic.name.clone(), merge);
+    }
+
+    /// Adds the topics and partitions that are missing, and leaves the others unchanged.
+    pub(crate) fn add_missing(&mut self, other: Self) {
+        let add = |known: &mut TopicState, other: TopicState| {
+            merge_by(&mut known.partitions, other.partitions, |row| row.partition, |_, _| ());
+            if known.partition_count.is_some() {
+                known.partition_count = known.partition_count.max(listed_count(known));
+            }
+        };
+        merge_by(&mut self.topics, other.topics, |topic| topic.name.clone(), add);
+    }
+}
+
+/// Returns the least partition count that includes all listed partitions.
+fn listed_count(topic: &TopicState) -> Option<i32> {
+    topic.partitions.last().map(|row| row.partition.saturating_add(1))
+}
+
+/// Merges the items that share a key, and sorts the result by key.
+fn merge_by<T, K: Ord>(
+    known: &mut Vec<T>,
+    later: Vec<T>,
+    key: impl Fn(&T) -> K,
+    mut merge: impl FnMut(&mut T, T),
+) {
+    let mut items = BTreeMap::new();
+    for item in mem::take(known).into_iter().chain(later) {
+        match items.entry(key(&item)) {
+            Entry::Vacant(entry) => drop(entry.insert(item)),
+            Entry::Occupied(entry) => merge(entry.into_mut(), item),
+        }
+    }
+    known.extend(items.into_values());
+}
+
+fn replace<T>(known: &mut T, later: T) {
+    *known = later;
+}
+
+/// Takes the later value if there is one. Returns whether it contradicts the known value.
+fn update<T: PartialEq>(known: &mut Option<T>, later: Option<T>) -> bool {
+    later.is_some_and(|later| {
+        let differs = known.as_ref().is_some_and(|known| *known != later);
+        *known = Some(later);
+        differs
+    })
+}
+
+/// Like [`update`], for brokers that tools list in different orders.
+fn update_set(known: &mut Option<Vec<BrokerId>>, later: Option<Vec<BrokerId>>) -> bool {
+    let set = |ids: &[BrokerId]| ids.iter().copied().collect::<BTreeSet<_>>();
+    match (&mut *known, later) {
+        (Some(known), Some(later)) if set(known) == set(&later) => {
+            *known = later.min(mem::take(known));
+            false
+        }
+        (_, later) => update(known, later),
+    }
+}
+
+fn merge_broker(known: &mut Broker, later: Broker, conflicts: &mut Vec<String>) {
+    let Broker { id, rack, pod, fenced, in_controlled_shutdown, cordoned } = later;
+    let mut differs = update(&mut known.pod, pod);
+    if rack != Rack::Unknown {
+        differs |= known.rack != Rack::Unknown && known.rack != rack;
+        known.rack = rack;
+    }
+    // Most formats cannot show these states, so `false` does not contradict `true`.
+    known.fenced |= fenced;
+    known.in_controlled_shutdown |= in_controlled_shutdown;
+    known.cordoned |= cordoned;
+    if differs {
+        conflicts.push(format!("broker {id}"));
+    }
+}
+
+fn merge_topic(known: &mut TopicState, later: TopicState, conflicts: &mut Vec<String>) {
+    if known.id.is_some() && later.id.is_some() && known.id != later.id {
+        // The topic was deleted and created again.
+        conflicts.push(format!("topic {}", later.name));
+        *known = later;
+        return;
+    }
+    let TopicState {
+        name,
+        id,
+        partition_count,
+        replication_factor,
+        configs,
+        partial,
+        marked_for_deletion,
+        partitions,
+    } = later;
+    update(&mut known.id, id);
+    update(&mut known.replication_factor, replication_factor);
+    let mut differs = update(&mut known.partition_count, partition_count);
+    if let Some(configs) = configs {
+        let merge = |known: &mut (String, String), later| {
+            differs |= *known != later;
+            *known = later;
+        };
+        merge_by(known.configs.get_or_insert_default(), configs, |(name, _)| name.clone(), merge);
+    }
+    if differs {
+        conflicts.push(format!("topic {name}"));
+    }
+    known.partial &= partial;
+    known.marked_for_deletion |= marked_for_deletion;
+    let merge = |known: &mut PartitionState, later| {
+        if merge_partition(known, later) {
+            conflicts.push(format!("{name}-{}", known.partition));
+        }
+    };
+    merge_by(&mut known.partitions, partitions, |row| row.partition, merge);
+    if known.partition_count.is_some() {
+        known.partition_count = known.partition_count.max(listed_count(known));
+    }
+}
+
+/// Returns whether the two disagree.
+fn merge_partition(known: &mut PartitionState, later: PartitionState) -> bool {
+    let PartitionState {
+        partition,
+        leader,
+        replicas,
+        isr,
+        elr,
+        last_known_elr,
+        adding,
+        removing,
+        observers,
+        log_dirs,
+    } = later;
+    let mut differs = known.replicas != replicas;
+    if differs {
+        // The earlier leader and ISR still apply only if their brokers are still replicas.
+        let isr = known.isr.take().filter(|isr| isr.iter().all(|id| replicas.contains(id)));
+        let leader = match known.leader {
+            Leader::Broker(id) if !replicas.contains(&id) => Leader::Unknown,
+            leader => leader,
+        };
+        *known = PartitionState { partition, leader, replicas, isr, ..PartitionState::default() };
+    }
+    if leader != Leader::Unknown {
+        differs |= known.leader != Leader::Unknown && known.leader != leader;
+        known.leader = leader;
+    }
+    differs |= update_set(&mut known.isr, isr);
+    differs |= update_set(&mut known.elr, elr);
+    differs |= update_set(&mut known.last_known_elr, last_known_elr);
+    differs |= update(&mut known.log_dirs, log_dirs);
+    // These lists are also empty if a format cannot show them.
+    for (known, later) in
+        [(&mut known.adding, adding), (&mut known.removing, removing), (&mut known.observers, observers)]
+    {
+        let mut ids = Some(mem::take(known)).filter(|ids| !ids.is_empty());
+        differs |= update_set(&mut ids, Some(later).filter(|ids| !ids.is_empty()));
+        *known = ids.unwrap_or_default();
+    }
+    differs
+}
+
+/// `kafka-log-dirs` can be limited to some brokers and topics. A later listing replaces only what it covers.
+fn merge_log_dirs(known: &mut LogDirs, later: LogDirs) {
+    let LogDirs { brokers, dirs, failed, sizes } = later;
+    let responded: BTreeSet<BrokerId> = brokers.iter().copied().collect();
+    let topics: BTreeSet<&str> = sizes.iter().map(|size| size.topic.as_str()).collect();
+    known.sizes.retain(|size| !responded.contains(&size.broker) || !topics.contains(size.topic.as_str()));
+    known.failed.retain(|dir| !responded.contains(&dir.broker));
+    known.brokers.extend(brokers);
+    known.dirs.extend(dirs);
+    known.failed.extend(failed);
+    known.sizes.extend(sizes);
+    known.sort();
+    known.brokers.dedup();
+    known.dirs.sort_unstable();
+    known.dirs.dedup();
+}
