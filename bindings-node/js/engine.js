@@ -3,6 +3,7 @@
 import { createRequire } from "node:module";
 
 import { bind } from "./api.js";
+import { argumentsText } from "./arguments.js";
 import { PlacementError as NativeError } from "./error.js";
 import { platform } from "./platform.js";
 
@@ -17,6 +18,13 @@ const ADDONS = {
   "linux-x64-gnu": () => require("podstripe-node-linux-x64-gnu"),
   "linux-x64-musl": () => require("podstripe-node-linux-x64-musl"),
   "win32-x64-gnu": () => require("podstripe-node-win32-x64-gnu"),
+};
+
+/** The addon exchanges these values as JSON text. It throws the core's error as the message of an Error. */
+const CONVERT = {
+  options: (options) => argumentsText([options]),
+  head: JSON.parse,
+  details: (thrown) => (thrown?.message?.startsWith('{"code":') ? JSON.parse(thrown.message) : undefined),
 };
 
 function native() {
@@ -54,7 +62,11 @@ function load() {
   } catch (reason) {
     return wasm(reason);
   }
-  return { ...bind(() => addon), PlacementError: NativeError, engine: () => ({ name: "native", reason: null }) };
+  return {
+    ...bind(() => addon, CONVERT),
+    PlacementError: NativeError,
+    engine: () => ({ name: "native", reason: null }),
+  };
 }
 
 export const api = load();

@@ -5,35 +5,27 @@ import { withFields } from "./fields.js";
 import { partitionersOf } from "./partitioner.js";
 import { seeded } from "./seed.js";
 
-// Answers come as JSON text from both engines. Milliseconds for objects of an answer of so many rows, each of a name, some
-// numbers and two lists, made by a call for each property (serde-wasm-bindgen, napi's serde) and by JSON.parse, in Node 20:
-//
-//              WebAssembly          addon
-//              calls     text      calls     text
-//   100         0.07      0.12      0.18      0.05
-//   1,000       0.7       1.2       1.8       0.5
-//   10,000      7.5      14        18         6.5
-//   100,000   218       206       338       136
-//
-// In WebAssembly, calls would save a millisecond here and there, and cost the standard library in the download.
-
 /**
- * The functions of the package over an engine's own, which take their arguments as text: `call(name, text, texts)`,
- * which answers text, `placeFlat(text, texts)`, and the class `Partitioner(text, texts)`.
+ * Builds the package's functions on those of an engine: `call(name, text, texts)`, which returns text,
+ * `placeFlat(text, texts)`, and the class `Partitioner`.
  *
- * @param {() => object} engine gives the engine's functions, or throws if it is not ready
+ * @param {() => object} engine returns the engine's functions, or throws if it is not ready
+ * @param {object} convert how small structured values cross this engine's boundary
+ * @param {(options: unknown) => unknown[]} convert.options returns the arguments that carry a partitioner's options
+ * @param {(head: any) => object} convert.head returns the head of `placeFlat` as an object
+ * @param {(thrown: any) => object | undefined} convert.details returns the core's error, if that is what was thrown
  */
-export function bind(engine) {
-  const enter = (values, run) => {
+export function bind(engine, convert) {
+  const enter = (write, value, run) => {
     const functions = engine();
-    const [text, texts] = argumentsText(values);
+    const written = write(value);
     try {
-      return run(functions, text, texts);
+      return run(functions, ...written);
     } catch (thrown) {
-      throw errorOf(thrown);
+      throw errorOf(thrown, convert.details(thrown));
     }
   };
-  const call = (name, ...values) => enter(values, ({ call }, text, texts) => call(name, text, texts));
+  const call = (name, ...values) => enter(argumentsText, values, ({ call }, text, texts) => call(name, text, texts));
   /** A call that takes some fields of its request as arguments, and the others as options. */
   const callWith = (name, options, fields) => call(name, withFields(options, fields));
   const placeJson = (request) => call("place", seeded(request));
@@ -47,8 +39,10 @@ export function bind(engine) {
     place: (request) => JSON.parse(placeJson(request)),
     placeJson,
     placeFlat(request) {
-      const [head, ...lists] = enter([seeded(request)], ({ placeFlat }, text, texts) => placeFlat(text, texts));
-      const answer = JSON.parse(head);
+      const [head, ...lists] = enter(argumentsText, [seeded(request)], ({ placeFlat }, text, texts) =>
+        placeFlat(text, texts),
+      );
+      const answer = convert.head(head);
       answer.topics.forEach((topic, at) => {
         const [replicas, specs] = lists.slice(2 * at, 2 * at + 2);
         if (replicas !== undefined) Object.assign(topic, { replicas, specs });
@@ -62,7 +56,7 @@ export function bind(engine) {
     generateText: (request) => call("generateText", seeded(request)),
     diff: (before, after, options) => JSON.parse(callWith("diff", options, { before, after })),
     explain: (request) => JSON.parse(call("explain", seeded(request))),
-    ...partitionersOf(enter),
+    ...partitionersOf((options, run) => enter(convert.options, options, run)),
     toReplicaAssignment: (placement, topic) => call("toReplicaAssignment", placement, topic),
     toClientCall: (placement, client, name) => JSON.parse(call("toClientCall", placement, client, name)),
   };

@@ -1,16 +1,10 @@
-// The arguments of a call as one JSON text, with long texts beside it, for both engines: core's `Value::arguments` reads it.
+// Prepares a caller's values for an engine, as JSON text or as a copy. core's `Value` reads both in the same way.
 //
-// Milliseconds to read a request, by one call for each property (serde-wasm-bindgen, napi's serde) and by a text, in Node 20:
+// Requests are written as text, which is about twice as fast as one engine call per property. Small options are copied
+// for serde-wasm-bindgen.
 //
-//                         WebAssembly        addon
-//                         calls    text      calls    text
-//   6 brokers             0.014   0.006      0.012   0.005
-//   1,000 brokers         1.6     0.6        1.4     0.5
-//   10,000 brokers       16       6.0       18       5.5
-//   100,000 partitions  290     130        276     130
-//
-// And all of the caller's own code (getters, proxies) runs here, before the engine is entered: what it throws passes
-// through no frame of WebAssembly, whose stack and tables would stay as they were at that moment.
+// Either way, the caller's getters and proxies run here, before the engine is entered. An exception that passed through
+// WebAssembly frames would leak their stack and allocations.
 
 import { isIterableRanges } from "./deprecated.js";
 
@@ -27,17 +21,38 @@ const [LEAST_INTEGER, BEYOND_INTEGERS] = [-(2n ** 63n), 2n ** 64n];
  * @returns {[text: string, texts: string[]]}
  */
 export function argumentsText(values) {
-  const writer = new Writer();
+  const writer = new Writer(TEXT);
   return [`[${values.map((value) => writer.value(value, 0)).join()}]`, writer.texts];
 }
 
-/** What JSON has no word for, as core reads it. */
-const mark = (what) => `{"\\u0000":${JSON.stringify(what)}}`;
+/** Returns a copy that consists of Maps, arrays and JSON primitives, and so runs no code when it is read. */
+export const inertCopy = (value) => new Writer(COPY).value(value, 0);
 
-function number(value) {
-  if (!Number.isFinite(value)) return mark(`${value}`);
+/** The two output forms. A mark stands for a value that JSON lacks: see core's `value::mark`. */
+const TEXT = {
+  primitive: (value) => `${value}`,
+  string: (value, texts) => (value.length < LONG ? JSON.stringify(value) : TEXT.mark(texts.push(value) - 1)),
+  digits: (text) => text,
+  mark: (what) => `{"\\u0000":${JSON.stringify(what)}}`,
+  list: (items) => `[${items.join()}]`,
+  entry: (key, value) => `${JSON.stringify(key)}:${value}`,
+  object: (entries) => `{${entries.join()}}`,
+};
+const COPY = {
+  primitive: (value) => value,
+  string: (value) => value,
+  // core's JSON parser may round the last digit of a float. Parsing both forms with it keeps error messages identical.
+  digits: (text) => COPY.mark(text),
+  mark: (what) => new Map([["\0", what]]),
+  list: (items) => items,
+  entry: (key, value) => [key, value],
+  object: (entries) => new Map(entries),
+};
+
+function number(value, form) {
+  if (!Number.isFinite(value)) return form.mark(`${value}`);
   // Beyond 2^53 a number may stand for its neighbours too: with an exponent, it is no integer to core.
-  return Number.isSafeInteger(value) ? `${value}` : value.toExponential();
+  return Number.isSafeInteger(value) ? form.primitive(value) : form.digits(value.toExponential());
 }
 
 const bigint = (value) => (value >= LEAST_INTEGER && value < BEYOND_INTEGERS ? `${value}` : "1e99");
@@ -48,36 +63,37 @@ const isId = (key) => /^\d+$/.test(key);
 class Writer {
   texts = [];
   #left = MOST;
+  #form;
+
+  constructor(form) {
+    this.#form = form;
+  }
 
   value(value, depth) {
     this.#left -= 1;
+    const form = this.#form;
     switch (typeof value) {
       case "number":
-        return number(value);
+        return number(value, form);
       case "string":
-        return this.#string(value);
+        // A lone surrogate is no text that any other engine could hold.
+        return value.isWellFormed() ? form.string(value, this.texts) : form.mark("string with a lone surrogate");
       case "bigint":
-        return bigint(value);
+        return form.digits(bigint(value));
       case "object":
-        return value === null ? "null" : this.#parts(value, depth);
+        return value === null ? form.primitive(null) : this.#parts(value, depth);
       case "boolean":
-        return `${value}`;
+        return form.primitive(value);
       case "undefined":
-        return "null";
+        return form.primitive(null);
       default:
-        return mark(typeof value);
+        return form.mark(typeof value);
     }
-  }
-
-  #string(value) {
-    // A lone surrogate is no text that any other engine could hold.
-    if (!value.isWellFormed()) return mark("string with a lone surrogate");
-    return value.length < LONG ? JSON.stringify(value) : mark(this.texts.push(value) - 1);
   }
 
   #parts(value, depth) {
     if (depth > DEEPEST) this.#left = 0;
-    if (depth <= LARGE) {
+    if (this.#form === TEXT && depth <= LARGE) {
       const budget = { left: this.#left };
       const plain = plainText(value, depth, budget);
       if (plain !== undefined) {
@@ -85,8 +101,8 @@ class Writer {
         return plain;
       }
     }
-    if (value instanceof Int32Array) return `[${Int32Array.prototype.join.call(value)}]`;
-    if (value instanceof DataView) return mark("DataView");
+    if (this.#form === TEXT && value instanceof Int32Array) return `[${Int32Array.prototype.join.call(value)}]`;
+    if (value instanceof DataView) return this.#form.mark("DataView");
     if (Array.isArray(value) || ArrayBuffer.isView(value)) return this.#list(value, depth);
     return value instanceof Map ? this.#map(value, depth) : this.#object(value, depth);
   }
@@ -97,29 +113,37 @@ class Writer {
       if (this.#left <= 0) break;
       items.push(this.value(item, depth + 1));
     }
-    return `[${items.join()}]`;
+    return this.#form.list(items);
   }
 
   #object(object, depth) {
     const entries = [];
     for (const key of Object.keys(object)) this.#entry(entries, key, object[key], depth);
-    return `{${entries.join()}}`;
+    return this.#form.object(entries);
   }
 
   /** Its keys may be anything: one that is no text is called by its JSON text. */
   #map(map, depth) {
     const entries = [];
     for (const [key, value] of map) {
-      this.#entry(entries, typeof key === "string" ? key : this.value(key, depth + 1), value, depth);
+      this.#entry(entries, typeof key === "string" ? key : this.#text(key, depth + 1), value, depth);
     }
-    return `{${entries.join()}}`;
+    return this.#form.object(entries);
+  }
+
+  #text(value, depth) {
+    const form = this.#form;
+    this.#form = TEXT;
+    const text = this.value(value, depth);
+    this.#form = form;
+    return text;
   }
 
   /** A property that is undefined is not there; an entry that is called by an id is, and has nothing. */
   #entry(entries, key, value, depth) {
     if ((value === undefined && !isId(key)) || this.#left <= 0) return;
-    const text = isIterableRanges(key, value) ? this.#list(value, depth + 1) : this.value(value, depth + 1);
-    entries.push(`${JSON.stringify(key.toWellFormed())}:${text}`);
+    const written = isIterableRanges(key, value) ? this.#list(value, depth + 1) : this.value(value, depth + 1);
+    entries.push(this.#form.entry(key.toWellFormed(), written));
   }
 }
 

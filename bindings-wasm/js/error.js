@@ -24,11 +24,9 @@ Object.defineProperty(PlacementError.prototype, "name", {
   writable: true,
 });
 
-/** What an engine threw, as what a caller catches. */
-export function errorOf(thrown) {
-  // WebAssembly throws the core's error as its JSON text, the addon an Error with that message.
-  const text = thrown?.message ?? thrown;
-  if (typeof text === "string" && text.startsWith('{"code":')) return new PlacementError(JSON.parse(text));
+/** Returns the error for the caller, from what an engine threw and the core's error in it, if any. */
+export function errorOf(thrown, details) {
+  if (details) return new PlacementError(details);
   if (thrown instanceof WebAssembly.RuntimeError) {
     const error = new PlacementError({
       code: "INTERNAL_ERROR",

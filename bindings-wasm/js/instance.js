@@ -1,8 +1,16 @@
 import { bind } from "./api.js";
+import { inertCopy } from "./arguments.js";
 import { PlacementError } from "./error.js";
 
 /** What runs the calls: this package always runs WebAssembly. */
 export const engine = () => ({ name: "wasm", reason: null });
+
+/** serde-wasm-bindgen reads and builds these values in the module. */
+const CONVERT = {
+  options: (options) => [inertCopy(options)],
+  head: (head) => head,
+  details: (thrown) => (thrown?.constructor === Object ? thrown : undefined),
+};
 
 /** The runtime's own words for a source that is no .wasm, or cannot be fetched, do not say what to give. */
 function unusable(failure, wanted) {
@@ -57,7 +65,7 @@ export function instance(glue) {
       code: "NOT_INITIALISED",
       message: "podstripe is not ready: await init() (or call initSync with the .wasm) before any other function",
     });
-  });
+  }, CONVERT);
   return { initSync, once, api };
 }
 

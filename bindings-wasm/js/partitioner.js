@@ -26,14 +26,13 @@ const optionOf = (options, name) => (options instanceof Map ? options.get(name) 
 const isLed = ({ leader }) => leader >= 0;
 
 /**
- * Producers' partitioners. They are asked for each record, so what has the right type is not written as text.
+ * Producers' partitioners. They are asked for each record, so a key of the right type is passed directly.
  *
- * @param {(values: unknown[], run: Function) => any} enter runs something with the engine and the values as text
+ * @param {(options: unknown, run: Function) => any} enter calls `run` with the engine and the converted options
  */
 export function partitionersOf(enter) {
-  const made = (producer) => enter([producer], ({ Partitioner }, text, texts) => new Partitioner(text, texts));
-  const checked = (own, record) =>
-    enter([withDrawn(record, "random", drawn)], (_, text, texts) => own.next(text, texts));
+  const made = (producer) => enter(producer, ({ Partitioner }, ...options) => new Partitioner(...options));
+  const checked = (own, record) => enter(withDrawn(record, "random", drawn), (_, ...options) => own.next(...options));
   const next = (own, key, size, available) =>
     isKey(key) ? own.partition(encoded(key) ?? undefined, size, drawn(), available) : checked(own, { key });
 

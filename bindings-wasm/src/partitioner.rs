@@ -1,15 +1,16 @@
 //! A producer's partitioner, which is asked for each record: no JSON on the way.
 
-use alloc::{string::String, vec::Vec};
-use core::convert::Infallible;
+use std::convert::Infallible;
+
 use podstripe::{
-    api,
+    Error, api,
     client::{Draw, Partitioner as OfCore},
     value::Value,
 };
+use serde_wasm_bindgen::Deserializer;
 use wasm_bindgen::prelude::*;
 
-use crate::{read, thrown};
+use crate::thrown;
 
 /// Says for each record that one producer sends to one topic which partition it goes to. The engine frees it with the
 /// object that stands for it.
@@ -18,16 +19,13 @@ pub struct Partitioner(OfCore);
 
 #[wasm_bindgen]
 impl Partitioner {
-    /// Reads the request, the one argument.
+    /// Creates a partitioner from its options.
     ///
     /// # Errors
-    /// The core's, as JSON text.
+    /// Throws the core's error.
     #[wasm_bindgen(constructor)]
-    pub fn new(arguments: String, texts: Vec<String>) -> Result<Self, String> {
-        read(arguments, texts)
-            .and_then(|values| api::partitioner(values.first().unwrap_or(&Value::Null)))
-            .map(Self)
-            .map_err(thrown)
+    pub fn new(options: JsValue) -> Result<Self, JsValue> {
+        from_js(options).and_then(|options| api::partitioner(&options)).map(Self).map_err(thrown)
     }
 
     /// The partition of the next record, whose parts are what they should be.
@@ -44,13 +42,15 @@ impl Partitioner {
         partition
     }
 
-    /// The same for a record that has yet to be checked, the one argument.
+    /// Like [`partition`](Self::partition), but validates the record.
     ///
     /// # Errors
-    /// The core's, as JSON text.
-    pub fn next(&mut self, arguments: String, texts: Vec<String>) -> Result<u32, String> {
-        read(arguments, texts)
-            .and_then(|values| api::next_partition(&mut self.0, values.first().unwrap_or(&Value::Null)))
-            .map_err(thrown)
+    /// Throws the core's error.
+    pub fn next(&mut self, record: JsValue) -> Result<u32, JsValue> {
+        from_js(record).and_then(|record| api::next_partition(&mut self.0, &record)).map_err(thrown)
     }
+}
+
+fn from_js(value: JsValue) -> Result<Value, Error> {
+    Value::from_deserializer(Deserializer::from(value))
 }

@@ -5,7 +5,7 @@
 //! bindings, a half to a third. And nothing of the caller's own (a getter, a proxy) runs while the core is on the stack.
 
 use alloc::{string::String, vec::Vec};
-use serde::de::DeserializeSeed as _;
+use serde::de::{DeserializeSeed as _, Deserializer};
 
 use super::{
     Value,
@@ -40,5 +40,19 @@ impl Value {
                 Error::internal(format_args!("a binding wrote arguments that are not JSON: {cause}"))
             })),
         }
+    }
+
+    /// Reads one argument from a runtime's deserializer. Unlike `deserialize`, this keeps the code of a limit error.
+    ///
+    /// # Errors
+    /// Returns `LIMIT_EXCEEDED` if the [`Budget`](super::Budget) is exhausted, and `INTERNAL_ERROR` if the deserializer
+    /// fails.
+    pub fn from_deserializer<'de>(deserializer: impl Deserializer<'de>) -> Result<Self, Error> {
+        let mut objects = Objects::default();
+        Tree::of_objects(&mut objects).deserialize(deserializer).map_err(|cause| {
+            objects.refused.unwrap_or_else(|| {
+                Error::internal(format_args!("a binding passed an unreadable argument: {cause}"))
+            })
+        })
     }
 }

@@ -6,6 +6,7 @@
 //! | written | is |
 //! |---|---|
 //! | `{"\u0000": "NaN"}`, `"Infinity"`, `"-Infinity"` | this float |
+//! | `{"\u0000": "1.5e+0"}` | this number, rounded exactly as in JSON text |
 //! | `{"\u0000": "function"}` | a [`Value::Foreign`] of this type |
 //! | `{"\u0000": 0}` | the first of the texts beside: a long one is neither escaped nor copied |
 
@@ -29,7 +30,7 @@ pub(super) fn marked(entries: &[(String, Value)], texts: &mut [String]) -> Optio
             "NaN" => Value::Float(f64::NAN),
             "Infinity" => Value::Float(f64::INFINITY),
             "-Infinity" => Value::Float(f64::NEG_INFINITY),
-            kind => Value::Foreign(kind.into()),
+            other => serde_json::from_str(other).unwrap_or_else(|_| Value::Foreign(other.into())),
         }),
         _ => None,
     }

@@ -9,7 +9,8 @@
 //! ```text
 //! JSON text ─ serde_json ─────────────────────┐
 //! Python objects ─────────────────────────────┼─> Value ─> Field (value + path) ─> request structs
-//! JavaScript values ─ JSON text ─ serde_json ─┘
+//! JavaScript requests ─ text ─ serde_json ────┤
+//! JavaScript options ─ serde-wasm-bindgen ────┘
 //! ```
 
 mod arguments;
