@@ -52,7 +52,7 @@ lint-rust: $(VENV)/check.group
 	cargo fmt --check
 	cargo clippy -q --workspace --exclude podstripe-wasm --exclude podstripe-portable --exclude podstripe-bindgen --all-targets -- -D warnings
 	cargo clippy -q -p podstripe-portable -p podstripe-wasm --target wasm32-unknown-unknown -- -D warnings
-	cargo clippy -q -p podstripe-wasm --no-default-features --target wasm32-unknown-unknown -- -D warnings
+	cargo clippy -q -p podstripe-wasm --no-default-features --features place,blast-radius --target wasm32-unknown-unknown -- -D warnings
 	cargo run -q -p podstripe-public-api
 	$(PYTHON) tools/acyclic.py
 	RUSTDOCFLAGS="-D warnings" cargo doc -q --no-deps -p podstripe-placement -p podstripe

@@ -1,21 +1,30 @@
-//! The calls of `podstripe/place` by name. What they do not reach is not linked: a third of the whole is left.
+//! The calls of the small modules. The linker drops the code that they do not reach.
 
+#[cfg(feature = "blast-radius")]
+use podstripe::value::ToJson as _;
 use podstripe::{
     Error,
     api::{self, Reply},
     value::Value,
 };
 
-/// As [`api::call`], of these alone: the glue has no others.
+/// Like [`api::call`], for the calls that the enabled features select.
 pub(crate) fn call(name: &str, arguments: &[Value]) -> Result<Reply, Error> {
     let argument = |at: usize| arguments.get(at).unwrap_or(&Value::Null);
     match name {
+        #[cfg(feature = "place")]
         "place" => api::PlaceRequest::from_value(argument(0))
             .and_then(|it| api::place(&it))
             .map(|placed| placed.to_json()),
+        #[cfg(feature = "place")]
         "toReassignmentJson" => api::reassignment_json(argument(0)),
+        #[cfg(feature = "place")]
         "toReplicaAssignment" => api::replica_assignment(argument(0), argument(1)),
-        _ => Err(Error::internal(format_args!("podstripe/place has no call {name}"))),
+        #[cfg(feature = "blast-radius")]
+        "blastRadius" => api::BlastRadiusRequest::from_objects(argument(0))
+            .and_then(|it| api::blast_radius(&it))
+            .map(|found| found.to_json()),
+        _ => Err(Error::internal(format_args!("this module has no call {name}"))),
     }
     .map(Reply::Text)
 }

@@ -23,11 +23,13 @@ const COMMON = [
 ];
 const ENTRIES = ["index.js", "inline.js", "node.js", "packed.js", "public.js", "slim.js", "workerd.js"];
 const PLACE = [...ENTRIES, "index.d.ts", "placer.js", "podstripe_place.js", "podstripe_place_bg.wasm"];
+const BLAST_RADIUS = ["index.d.ts", "index.js", "podstripe_blast_radius.js", "podstripe_blast_radius_bg.wasm"];
 const OWN = {
   podstripe: [
     ...ENTRIES.filter((name) => name !== "index.js"),
     ...["instance.js", "podstripe.js", "podstripe_bg.wasm", "results.d.ts", "whole.js"],
     ...PLACE.map((name) => `place/${name}`),
+    ...BLAST_RADIUS.map((name) => `blast-radius/${name}`),
   ],
   "podstripe-node": ["engine.js", "platform.js"],
 };

@@ -7,7 +7,8 @@ use crate::{
     api::request::{
         broker_set::Failing,
         inputs::{
-            groups_from_input, has_all_topics, log_dirs_from_input, quorum_from_input, state_from_input,
+            brokers_from_objects, groups_from_input, has_all_topics, log_dirs_from_input, quorum_from_input,
+            state_from_input, state_from_objects,
         },
         object::requested,
         place::RULES,
@@ -116,35 +117,56 @@ impl BlastRadiusRequest {
             let current = object.required("current", "the current topics")?;
             let current = state_from_input(&current, &mut notes)?;
             let cluster = RuledCluster::from_object(&object, &mut notes)?;
-            let failing = Failing::from_object(&object, &cluster.cluster)?;
-            let invalid = ErrorCode::InvalidRequest;
-            let min_insync_replicas = object.optional_number("minInsyncReplicas", i32::MAX, invalid)?;
-            let log_dirs = match object.get("logDirs")? {
-                Some(dirs) => Some(log_dirs_from_input(&dirs, &mut notes)?),
-                None => None,
-            };
-            let what_if = what_if_from(&object, &cluster.cluster)?.unwrap_or_default();
-            let group_ids = match object.get("groupIds")? {
+            let mut request = Self::with_options(&object, current, cluster)?;
+            if let Some(dirs) = object.get("logDirs")? {
+                request.log_dirs = Some(log_dirs_from_input(&dirs, &mut notes)?);
+            }
+            request.groups = groups_in(&object, &mut notes)?;
+            Ok(Self { notes, quorum: quorum_from_input(&object)?, ..request })
+        })
+    }
+
+    /// Like [`from_value`](Self::from_value), but does not link the readers of text formats, for small binaries.
+    ///
+    /// `current` and `brokers` must be objects, and `logDirs`, `groups` and `voters` are not accepted.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` or a format error, with the field path.
+    pub fn from_objects(request: &Value) -> Result<Self, Error> {
+        let known: Vec<_> =
+            KNOWN.into_iter().filter(|name| !["logDirs", "groups", "voters"].contains(name)).collect();
+        requested(request, "a blast radius request", &[&known, &RULES], |object| {
+            let mut notes = Vec::new();
+            let current = object.required("current", "the current topics")?;
+            let current = state_from_objects(&current, &mut notes)?;
+            let cluster = RuledCluster::from_object_with(&object, brokers_from_objects)?;
+            Ok(Self { notes, ..Self::with_options(&object, current, cluster)? })
+        })
+    }
+
+    /// Creates a request, and reads the fields that never hold a tool's output.
+    fn with_options(
+        object: &Object<'_>,
+        current: ClusterState,
+        cluster: RuledCluster,
+    ) -> Result<Self, Error> {
+        Ok(Self {
+            failing: Failing::from_object(object, &cluster.cluster)?,
+            min_insync_replicas: object.optional_number(
+                "minInsyncReplicas",
+                i32::MAX,
+                ErrorCode::InvalidRequest,
+            )?,
+            what_if: what_if_from(object, &cluster.cluster)?.unwrap_or_default(),
+            group_ids: match object.get("groupIds")? {
                 Some(field) => {
                     field.list("group ids", MAX_TOPICS)?.map(group_id).collect::<Result<_, Error>>()?
                 }
                 None => Vec::new(),
-            };
-            let list_partitions = object.flag_or("listPartitions", false)?;
-            let groups = groups_in(&object, &mut notes)?;
-            Ok(Self {
-                current,
-                cluster,
-                failing,
-                min_insync_replicas,
-                log_dirs,
-                what_if,
-                list_partitions,
-                group_ids,
-                notes,
-                groups,
-                quorum: quorum_from_input(&object)?,
-            })
+            },
+            list_partitions: object.flag_or("listPartitions", false)?,
+            cluster,
+            ..Self::new(current)
         })
     }
 }

@@ -127,7 +127,7 @@ pub(crate) fn quorum_from_input(object: &Object<'_>) -> Result<Option<Quorum>, E
 /// Brokers.
 pub(crate) fn brokers_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Vec<Broker>, Error> {
     if !matches!(field.value(), Value::Text(_)) {
-        return brokers_from(&part_of_answer(field, "brokers", &["brokers"])?.unwrap_or(*field));
+        return brokers_from_objects(field);
     }
     if let Some(brokers) = of_snapshot(field, |snapshot| snapshot.brokers(notes))? {
         return Ok(brokers);
@@ -141,9 +141,23 @@ pub(crate) fn brokers_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Re
     })
 }
 
+/// Like [`brokers_from_input`], but does not accept text.
+pub(crate) fn brokers_from_objects(field: &Field<'_>) -> Result<Vec<Broker>, Error> {
+    brokers_from(&part_of_answer(field, "brokers", &["brokers"])?.unwrap_or(*field))
+}
+
 /// Topics as they stand. A plan says what they are to be, and can stand for it.
 pub(crate) fn state_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
-    let state = match state_or_plan_from(field, Some(Half::Current), notes)? {
+    into_state(field, state_or_plan_from(field, Some(Half::Current), notes)?)
+}
+
+/// Like [`state_from_input`], but does not accept text.
+pub(crate) fn state_from_objects(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
+    into_state(field, state_or_plan_from_objects(field, Some(Half::Current), notes)?)
+}
+
+fn into_state(field: &Field<'_>, read: StateOrPlan) -> Result<ClusterState, Error> {
+    let state = match read {
         StateOrPlan::State(state) => state,
         StateOrPlan::Plan(plan) => ClusterState::from_plan(&plan),
     };
@@ -171,21 +185,7 @@ pub(crate) fn state_or_plan_from(
     notes: &mut Vec<Note>,
 ) -> Result<StateOrPlan, Error> {
     if !matches!(field.value(), Value::Text(_)) {
-        notes.extend(parsed_note(field.value(), NoteCode::PartialView));
-        let parts: &[&str] = match half {
-            Some(Half::Current) => &["topics", "current", "plan"],
-            _ => &["proposed", "plan", "topics"],
-        };
-        let field = part_of_answer(field, "an assignment", parts)?.unwrap_or(*field);
-        let is_plan = match field.value() {
-            Value::Map(_) => field.open_object("an assignment")?.get("partitions")?.is_some(),
-            _ => false,
-        };
-        return if is_plan {
-            plan_from(&field, notes).map(StateOrPlan::Plan)
-        } else {
-            state_from(&field, notes).map(StateOrPlan::State)
-        };
+        return state_or_plan_from_objects(field, half, notes);
     }
     if let Some(state) = of_snapshot(field, |snapshot| snapshot.topics(notes))? {
         if state.topics.is_empty() && has_all_topics(field)? == Some(false) {
@@ -198,6 +198,28 @@ pub(crate) fn state_or_plan_from(
     match content.take_topics() {
         Some(state) => Ok(StateOrPlan::State(state)),
         None => content.plan(&field.path(), None).map(|plan| StateOrPlan::Plan(plan.into_owned())),
+    }
+}
+
+fn state_or_plan_from_objects(
+    field: &Field<'_>,
+    half: Option<Half>,
+    notes: &mut Vec<Note>,
+) -> Result<StateOrPlan, Error> {
+    notes.extend(parsed_note(field.value(), NoteCode::PartialView));
+    let parts: &[&str] = match half {
+        Some(Half::Current) => &["topics", "current", "plan"],
+        _ => &["proposed", "plan", "topics"],
+    };
+    let field = part_of_answer(field, "an assignment", parts)?.unwrap_or(*field);
+    let is_plan = match field.value() {
+        Value::Map(_) => field.open_object("an assignment")?.get("partitions")?.is_some(),
+        _ => false,
+    };
+    if is_plan {
+        plan_from(&field, notes).map(StateOrPlan::Plan)
+    } else {
+        state_from(&field, notes).map(StateOrPlan::State)
     }
 }
 

@@ -1,0 +1,25 @@
+//! `placeFlat`, which returns replicas as typed arrays.
+
+use js_sys::{Array, Int32Array};
+use podstripe::{api, value::Value};
+use wasm_bindgen::prelude::*;
+
+use crate::{read, thrown, to_js};
+
+/// Places topics. Returns the head, then each topic's replicas and specs, which are `undefined` if the topic failed.
+///
+/// # Errors
+/// Throws the core's error.
+#[wasm_bindgen(js_name = placeFlat)]
+pub fn place_flat(arguments: String, texts: Vec<String>) -> Result<Array, JsValue> {
+    let values = read(arguments, texts).map_err(thrown)?;
+    let answer = api::place_flat(values.first().unwrap_or(&Value::Null)).map_err(thrown)?;
+    let parts = Array::of(&[to_js(&answer)?]);
+    for topic in answer.into_topics() {
+        // Topics that failed have no lists.
+        let place = u32::try_from(topic.place).unwrap_or(u32::MAX).saturating_mul(2);
+        parts.set(place.saturating_add(1), Int32Array::from(topic.replicas.as_slice()).into());
+        parts.set(place.saturating_add(2), Int32Array::from(topic.specs.as_slice()).into());
+    }
+    Ok(parts)
+}

@@ -1,0 +1,38 @@
+// The module of `podstripe/blast-radius` against the recorded results and errors of `blastRadius`.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { test } from "node:test";
+
+import { cases } from "./contract/cases.mjs";
+import { data, packageFile } from "./data.mjs";
+
+const api = await import(packageFile("podstripe/blast-radius/index.js"));
+await api.init(readFileSync(packageFile("podstripe/blast-radius/podstripe_blast_radius_bg.wasm")));
+
+const OMITTED = ["logDirs", "groups", "voters"];
+const isSupported = (request) =>
+  typeof request.current !== "string" &&
+  typeof request.brokers !== "string" &&
+  !OMITTED.some((name) => name in request);
+
+const { answers, table } = data("wasm");
+const recorded = answers.filter((row) => row.call === "blastRadius" && isSupported(row.arguments[0]));
+assert.ok(recorded.length > 0);
+for (const [name, check] of Object.entries(cases(api, { answers: recorded }))) test(name, check);
+
+test("bad input gets the errors of the full module", () => {
+  const rows = table.filter((row) => row.call === "blastRadius" && isSupported(row.request));
+  assert.ok(rows.length > 0);
+  for (const { request, code, message } of rows) {
+    // The message for an unknown field lists the accepted ones.
+    const expected = message.replaceAll(new RegExp(`, (${OMITTED.join("|")})(?=,)`, "g"), "");
+    assert.throws(() => api.blastRadius(request), { code, message: expected });
+  }
+});
+
+test("text and the omitted fields are rejected by name", () => {
+  const [request] = recorded[0].arguments;
+  for (const field of ["current", "brokers", ...OMITTED]) {
+    assert.throws(() => api.blastRadius({ ...request, [field]: "text" }), { code: "INVALID_REQUEST", field });
+  }
+});
