@@ -2,11 +2,13 @@
 import { LitElement, css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { BlastRadius, BlastRadiusRequest, Broker, Document, Exemptions } from "podstripe";
+import { LoadError, defaultEngine } from "./engine.js";
 import { EMPTY, columnsOfRows, type Grid } from "./grid.js";
 import { inRows } from "./in-rows.js";
+import { contentsOf, type Input } from "./input.js";
 import "./matrix.js";
 import { reachOf } from "./reach.js";
-import { assignmentOf, rowsOf, type Assignment } from "./rows.js";
+import { rowsOf, type Assignment } from "./rows.js";
 import { ofPod, withoutBroken } from "./sentence.js";
 
 export type { Assignment };
@@ -30,20 +32,34 @@ export interface Looked {
   partition: number;
 }
 
-let loaded: Promise<Engine> | undefined;
-/** Podstripe itself, when it is first needed. */
-const load = (): Promise<Engine> =>
-  (loaded ??= import("podstripe").then(async (podstripe) => {
-    await podstripe.init();
-    return podstripe;
-  }));
+export interface PodstripePlacementEventMap extends HTMLElementEventMap {
+  broken: CustomEvent<Broken>;
+  looked: CustomEvent<Looked>;
+}
+
+export interface PodstripePlacement {
+  addEventListener<Name extends keyof PodstripePlacementEventMap>(
+    type: Name,
+    listener: (this: PodstripePlacement, event: PodstripePlacementEventMap[Name]) => unknown,
+    options?: boolean | AddEventListenerOptions,
+  ): void;
+  addEventListener(...listener: Parameters<EventTarget["addEventListener"]>): void;
+  removeEventListener<Name extends keyof PodstripePlacementEventMap>(
+    type: Name,
+    listener: (this: PodstripePlacement, event: PodstripePlacementEventMap[Name]) => unknown,
+    options?: boolean | EventListenerOptions,
+  ): void;
+  removeEventListener(...listener: Parameters<EventTarget["removeEventListener"]>): void;
+}
+
+const BLANK: Shown = { topic: "", sentence: "", grid: EMPTY };
 
 @customElement("podstripe-placement")
 export class PodstripePlacement extends LitElement {
-  /** Those that the assignment names, if none are given. */
+  /** Defaults to the brokers in the assignment. */
   @property({ type: Array }) brokers: readonly Broker[] = [];
-  /** Topics as they stand, a plan, a placement, or any text that podstripe reads. */
-  @property() assignment: Assignment | string | undefined;
+  /** The current topics, a plan, a placement, a snapshot, or any text that podstripe reads. */
+  @property() assignment: Input | string | null | undefined;
   /** The topic that is drawn: the first one, if none is named. The sentence is about all of them. */
   @property() topic = "";
   /** The pod that the sentence is about. */
@@ -57,8 +73,8 @@ export class PodstripePlacement extends LitElement {
   @property({ type: Array }) broken: readonly number[] = [];
   @property({ attribute: false }) engine: Engine | undefined;
 
-  @state() private shown: Shown = { topic: "", sentence: "", grid: EMPTY };
-  @state() private fault = "";
+  @state() private shown = BLANK;
+  @state() private fault: Error | undefined;
 
   static override styles = css`
     :host {
@@ -89,10 +105,11 @@ export class PodstripePlacement extends LitElement {
     const { sentence, grid } = this.shown;
     return html`
       ${
-        this.fault === ""
+        this.fault === undefined
           ? html`<p part="sentence" role="status">${sentence}</p>`
-          : html`<p part="sentence" class="fault" role="alert">${this.fault}</p>`
+          : html`<p part="sentence" class="fault" role="alert">${this.fault.message}</p>`
       }
+      ${this.fault instanceof LoadError ? html`<button part="retry" @click=${this.ask}>Retry</button>` : nothing}
       ${
         grid === EMPTY
           ? nothing
@@ -102,6 +119,12 @@ export class PodstripePlacement extends LitElement {
   }
 
   protected override willUpdate(changed: PropertyValues): void {
+    // Removing an attribute sets its property to null, and frameworks unset a property with null or undefined.
+    this.brokers ??= [];
+    this.topic ??= "";
+    this.pod ??= "";
+    this.interval ??= 0;
+    this.broken ??= [];
     if (ASKED.some((name) => changed.has(name))) void this.ask();
   }
 
@@ -112,19 +135,22 @@ export class PodstripePlacement extends LitElement {
     const own = (this.asked += 1);
     try {
       const shown = await this.answer();
-      if (own === this.asked) [this.shown, this.fault] = [shown, ""];
+      if (own === this.asked) [this.shown, this.fault] = [shown, undefined];
     } catch (fault) {
-      if (own === this.asked) this.fault = fault instanceof Error ? fault.message : String(fault);
+      if (own === this.asked)
+        [this.shown, this.fault] = [BLANK, fault instanceof Error ? fault : new Error(String(fault))];
     }
   }
 
   private async answer(): Promise<Shown> {
-    const { brokers, assignment, pod, interval, exempt, minIsr, broken } = this;
-    if (assignment === undefined || assignment === "") return { topic: "", sentence: "", grid: EMPTY };
-    const { parse, blastRadius } = this.engine ?? (await load());
-    const current = typeof assignment === "string" ? assignmentOf(await parse(assignment)) : assignment;
+    const { assignment, pod, interval, exempt, minIsr, broken } = this;
+    if (assignment === undefined || assignment === null || assignment === "") return BLANK;
+    const engine = this.engine ?? defaultEngine;
+    const contents = contentsOf(typeof assignment === "string" ? await engine.parse(assignment) : assignment);
+    const { current } = contents;
     if (!current) throw new Error("The input contains no partitions.");
-    const answer = await blastRadius({
+    const brokers = this.brokers.length > 0 ? this.brokers : contents.brokers;
+    const answer = await engine.blastRadius({
       brokers: brokers.length > 0 ? brokers : null,
       current,
       brokerIds: broken.length > 0 ? broken : null,
@@ -135,6 +161,8 @@ export class PodstripePlacement extends LitElement {
     });
     const reach = reachOf(answer);
     const hosted = reach.pods.find(({ name }) => name === pod)?.hosted;
+    // A rule may name an unknown pod, but a selection may not: the error lists the pods and suggests the nearest.
+    if (pod !== "" && !hosted) await engine.blastRadius({ brokers, current, pod });
     const sentence = reach.broken ? withoutBroken(broken, reach.broken) : hosted ? ofPod(pod, hosted) : "";
     const topics = rowsOf(current);
     const topic = this.topic === "" ? ([...topics.keys()][0] ?? "") : this.topic;

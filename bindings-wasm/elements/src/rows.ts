@@ -36,5 +36,5 @@ function placedRows(topic: Placed): PartitionState[] {
 }
 
 /** What a text shows: topics, or a plan. */
-export const assignmentOf = ({ topics, proposed, plan, current }: Document): Assignment | undefined =>
+export const assignmentOf = ({ topics, proposed, plan, current }: Partial<Document>): Assignment | undefined =>
   topics && topics.length > 0 ? topics : (proposed ?? plan ?? current);

@@ -1,27 +1,19 @@
-// The examples of podstripe-elements' README, in plain HTML, React and Vue: built by Vite, looked at and pressed in Chromium.
+// podstripe-elements, built by Vite and run in Chromium: its README's examples, its inputs and its downloads.
 import assert from "node:assert/strict";
-import { rmSync } from "node:fs";
-import { mkdir, mkdtemp, readFile, writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { after, test } from "node:test";
-import { fileURLToPath } from "node:url";
+import { gzipSync } from "node:zlib";
 
 import vue from "@vitejs/plugin-vue";
 import { build, preview } from "vite";
 
-import { run, tarball, tool } from "./setup.mjs";
+import { run, tarball, tool, unpacked } from "./setup.mjs";
 
 const { chromium } = createRequire(new URL("../../../tools/npm/", import.meta.url))("playwright-core");
 
-// Here, so that Lit, React and Vue are found in this folder's node_modules: there is nothing to fetch.
-const root = await mkdtemp(fileURLToPath(new URL("elements-", import.meta.url)));
-process.on("exit", () => rmSync(root, { recursive: true, force: true }));
-for (const name of ["podstripe", "podstripe-elements"]) {
-  const folder = join(root, "node_modules", name);
-  await mkdir(folder, { recursive: true });
-  await run("tar", ["-xzf", tarball(name), "-C", folder, "--strip-components=1"]);
-}
+const root = await unpacked("podstripe", "podstripe-elements");
 
 const readme = await readFile(join(root, "node_modules/podstripe-elements/README.md"), "utf8");
 const example = (language) => readme.match(new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, "s"))[1];
@@ -35,11 +27,12 @@ const topics = [{ name: "orders", partitions: [
 const mounted = (code) => `<div id="app"></div><script type="module">${code}</script>`;
 const files = {
   "plain.html": example("html"),
-  "Placement.jsx": example("jsx"),
+  "empty.html": `<podstripe-placement></podstripe-placement><script type="module">import "podstripe-elements";</script>`,
+  "Placement.tsx": example("tsx"),
   "react.html": mounted(`
     import { createElement } from "react";
     import { createRoot } from "react-dom/client";
-    import { Placement } from "./Placement.jsx";
+    import { Placement } from "./Placement.tsx";
     ${state}
     createRoot(document.getElementById("app")).render(createElement(Placement, { brokers, topics }));`),
   "Placement.vue": example("vue"),
@@ -80,7 +73,7 @@ test("publint and attw", async () => {
   await run(process.execPath, [attw, archive, "--profile", "node16", "--ignore-rules", "cjs-resolves-to-esm"]);
 });
 
-for (const name of pages) {
+for (const name of pages.filter((name) => name !== "empty.html")) {
   test(name, async () => {
     const page = await browser.newPage();
     const complaints = [];
@@ -99,3 +92,167 @@ for (const name of pages) {
     await page.close();
   });
 }
+
+const podstripe = createRequire(join(root, "index.js"))("podstripe");
+const brokers = [1, 2, 3, 4, 5, 6].map((id) => ({ id, rack: null, pod: id <= 3 ? "stable" : "canary" }));
+const partitions = [
+  { partition: 0, replicas: [1, 2, 3], leader: 1, isr: [1, 2, 3] },
+  { partition: 1, replicas: [4, 5, 6], leader: 4, isr: [4, 5, 6] },
+];
+const assignment = [{ name: "orders", partitions }];
+const snapshot = podstripe.snapshot({ brokers, topics: assignment });
+const OBJECTS = { brokers, assignment, pod: "canary" };
+const SUMMARY = "A bad build on pod canary affects 1 of 2 partitions (50%). 1 is unaffected.";
+
+/** Opens a page with an empty element. `prepare` runs before the page loads. */
+async function open(context, prepare = () => {}) {
+  const page = await browser.newPage();
+  page.setDefaultTimeout(20_000);
+  const [paths, errors] = [[], []];
+  page.on("request", (request) => paths.push(new URL(request.url()).pathname));
+  page.on("pageerror", (error) => errors.push(error.message));
+  context.after(async () => {
+    await page.close();
+    assert.deepEqual(errors, []);
+  });
+  await prepare(page);
+  await page.goto(`http://127.0.0.1:${server.httpServer.address().port}/empty.html`);
+  const element = page.locator("podstripe-placement");
+  const diagram = page.locator("podstripe-matrix");
+  return {
+    page,
+    element,
+    diagram,
+    paths,
+    modules: () => paths.flatMap((path) => /(\w+)_bg-.*\.wasm$/.exec(path)?.[1] ?? []),
+    set: (properties) => element.evaluate((own, given) => void Object.assign(own, given), properties),
+    async shows(summary) {
+      await element.getByText(summary, { exact: true }).waitFor();
+      await diagram.waitFor();
+    },
+    async fails(message) {
+      await page.getByRole("alert").getByText(message).waitFor();
+      assert.equal(await diagram.count(), 0);
+    },
+  };
+}
+
+test("objects need at most 160 KB gzipped, and only text loads the full module", async (context) => {
+  const { set, shows, modules, paths } = await open(context);
+  await set(OBJECTS);
+  await shows(SUMMARY);
+  assert.deepEqual(modules(), ["podstripe_blast_radius"]);
+  const files = await Promise.all(paths.map((path) => readFile(join(root, "dist", path))));
+  const kilobytes = files.reduce((sum, file) => sum + gzipSync(file, { level: 9 }).length, 0) / 1024;
+  context.diagnostic(`${kilobytes.toFixed(1)} KB gzipped`);
+  assert.ok(kilobytes <= 160, `${kilobytes} KB`);
+
+  await set({ assignment: "Topic: orders\tPartition: 0\tLeader: 4\tReplicas: 4,5,6\tIsr: 4,5,6" });
+  await shows("A bad build on pod canary affects 1 of 1 partitions (100%).");
+  assert.deepEqual(modules(), ["podstripe_blast_radius", "podstripe"]);
+});
+
+test("a custom engine replaces both modules", async (context) => {
+  const { page, element, set, shows, modules } = await open(context);
+  await page.exposeFunction("call", (name, argument) => podstripe[name](argument));
+  await element.evaluate((own) => {
+    own.engine = { parse: (text) => call("parse", text), blastRadius: (request) => call("blastRadius", request) };
+  });
+  await set({ assignment: snapshot, pod: "canary" });
+  await shows(SUMMARY);
+  assert.deepEqual(modules(), []);
+});
+
+for (const [how, given, module, retry] of [
+  ["a change", assignment, "podstripe_blast_radius", ({ set }) => set({ interval: 2 })],
+  ["the button", snapshot, "podstripe", ({ page }) => page.getByRole("button", { name: "Retry" }).click()],
+]) {
+  test(`${how} retries a failed download`, async (context) => {
+    const { page, set, shows, fails, modules } = await open(context, (page) =>
+      page.route("**/*.wasm", (route) => route.abort(), { times: 1 }),
+    );
+    await set({ ...OBJECTS, assignment: given });
+    await fails("Could not load");
+    await retry({ page, set });
+    await shows(SUMMARY);
+    assert.deepEqual(modules(), [module, module]);
+    assert.equal(await page.getByRole("button", { name: "Retry" }).count(), 0);
+  });
+}
+
+test("an error replaces the diagram until the input is corrected", async (context) => {
+  const { set, shows, fails } = await open(context);
+  const mistyped = 'no broker declares pod "canry"; there are canary, stable; did you mean "canary"?';
+  for (const [wrong, message] of [
+    [{ pod: "canry" }, mistyped],
+    [{ pod: "canry", broken: [1] }, mistyped],
+    [{ topic: "order" }, "no topic named order"],
+    [{ broken: [7] }, "broker 7 is not registered"],
+    [{ brokers: snapshot }, "brokers: expected"],
+    [{ assignment: {} }, "no partitions"],
+  ]) {
+    await set({ ...OBJECTS, topic: "", broken: [] });
+    await shows(SUMMARY);
+    await set(wrong);
+    await fails(message);
+  }
+});
+
+test("null and undefined restore each property's default", async (context) => {
+  const { page, element, diagram, set, shows, fails } = await open(context);
+  const valid = { ...OBJECTS, assignment: JSON.parse(snapshot) };
+  const wrong = { brokers: [{ id: -1 }], topic: "x", interval: -1, exempt: 5, minIsr: -1, broken: [7], engine: {} };
+  for (const unset of [null, undefined]) {
+    await set(valid);
+    for (const [name, value] of Object.entries(wrong)) {
+      await set({ [name]: value });
+      await fails(/./);
+      await set({ [name]: unset });
+      await shows(SUMMARY);
+    }
+    await set({ pod: unset });
+    await element.getByText(SUMMARY).waitFor({ state: "detached" });
+    await diagram.waitFor();
+    await set({ assignment: unset });
+    await diagram.waitFor({ state: "detached" });
+    assert.equal(await page.getByRole("alert").count(), 0);
+  }
+  await set(valid);
+  await element.evaluate((own) => own.setAttribute("topic", "x"));
+  await fails("no topic named x");
+  await element.evaluate((own) => own.removeAttribute("topic"));
+  await shows(SUMMARY);
+});
+
+test("brokers default to those of the assignment, with their pods", async (context) => {
+  const { page, diagram, set, shows } = await open(context);
+  const topics = [{ name: "orders", partitions: 2, replicationFactor: 3 }];
+  const placed = podstripe.place({ brokers, topics, canary: { pod: "canary", interval: 2 }, seed: 1 });
+  for (const given of [placed, JSON.parse(snapshot), podstripe.parse(snapshot), snapshot]) {
+    await set({ assignment: null });
+    await diagram.waitFor({ state: "detached" });
+    await set({ assignment: given, pod: "canary" });
+    await shows(SUMMARY);
+    await page.getByRole("button", { name: "broker 5, pod canary" }).waitFor();
+  }
+  await set({ brokers: brokers.map((broker) => ({ ...broker, pod: "canary" })) });
+  await shows("A bad build on pod canary affects 2 of 2 partitions (100%).");
+});
+
+test("only prefixed tags are registered", async (context) => {
+  const { page, set, shows } = await open(context, (page) =>
+    page.addInitScript(() => {
+      const define = customElements.define.bind(customElements);
+      window.tags = [];
+      customElements.define = (tag, ...rest) => {
+        window.tags.push(tag);
+        define(tag, ...rest);
+      };
+    }),
+  );
+  await set(OBJECTS);
+  await shows(SUMMARY);
+  const tags = await page.evaluate("window.tags");
+  assert.ok(tags.includes("podstripe-placement"));
+  assert.deepEqual(tags.filter(isCustomElement), tags);
+});

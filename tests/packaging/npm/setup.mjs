@@ -70,6 +70,18 @@ export async function framework(name, ...names) {
   return folder;
 }
 
+/** A folder with these packages but not their dependencies: Lit, React and Vue resolve to the pinned ones. */
+export async function unpacked(...names) {
+  await mkdir(join(here, "installed"), { recursive: true });
+  const root = await temporary(join(here, "installed"));
+  for (const name of names) {
+    const folder = join(root, "node_modules", name);
+    await mkdir(folder, { recursive: true });
+    await run("tar", ["-xzf", tarball(name), "-C", folder, "--strip-components=1"]);
+  }
+  return root;
+}
+
 /** What Node places there: the text that all others are held to. */
 export const placedByNode = (folder) => run(process.execPath, ["-e", PLACE], folder);
 const PLACE = `Promise.all([import("podstripe"), import("./example.mjs")]).then(([{ placeJson }, { request }]) =>

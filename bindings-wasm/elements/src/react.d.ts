@@ -1,0 +1,21 @@
+// The types of `podstripe-elements/react`: the package, plus the element's JSX props for React 19.
+import type { DetailedHTMLProps, HTMLAttributes } from "react";
+import type { PodstripePlacement, PodstripePlacementEventMap } from "./index.js";
+
+export * from "./index.js";
+
+type Property = "assignment" | "brokers" | "topic" | "pod" | "interval" | "exempt" | "minIsr" | "broken" | "engine";
+
+export type PodstripePlacementProps = DetailedHTMLProps<HTMLAttributes<PodstripePlacement>, PodstripePlacement> & {
+  [Name in Property]?: PodstripePlacement[Name] | null | undefined;
+} & {
+  [Name in "broken" | "looked" as `on${Name}`]?: ((event: PodstripePlacementEventMap[Name]) => void) | undefined;
+};
+
+declare module "react" {
+  namespace JSX {
+    interface IntrinsicElements {
+      "podstripe-placement": PodstripePlacementProps;
+    }
+  }
+}
