@@ -34,9 +34,11 @@ export function wordsAt(
       ? `Broker ${wordOf(line)} has no replica of this partition.`
       : `It has no replica in this band (${nameOf(line)}).`;
   const pod = pods[column];
+  const misplaced = sheet.violations?.get(partition ?? -1);
   return [
     `Partition ${partition} is${typeof pod === "string" ? ` a canary, confined to pod ${pod}, and` : ""} assigned to ${own.join(", ")}.`,
     ...(conditions ? sentencesOf(conditions, column) : []),
+    ...(misplaced ? [`It violates the rule on ${counted(misplaced.length, "broker")}: ${misplaced.join(", ")}.`] : []),
     ...(here.length > 0 ? here.map(roleOf) : [none]),
     ...(shade ? [sharedBy(sheet, isHere, column, shade)] : []),
   ].join(" ");

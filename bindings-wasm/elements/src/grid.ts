@@ -19,6 +19,8 @@ export interface Grid extends Columns {
   broken: readonly number[];
   /** Column by column; undefined until podstripe has answered for these replicas and these broken brokers. */
   conditions: TopicConditions | undefined;
+  /** The brokers whose replicas violate the rule, by partition id. */
+  violations?: ReadonlyMap<number, readonly number[]>;
 }
 
 export const EMPTY: Grid = {

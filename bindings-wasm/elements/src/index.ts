@@ -9,7 +9,7 @@ import { contentsOf, type Input } from "./input.js";
 import "./matrix.js";
 import { reachOf } from "./reach.js";
 import { rowsOf, type Assignment } from "./rows.js";
-import { ofPod, withoutBroken } from "./sentence.js";
+import { ofPod, outagesOf, withoutBroken } from "./sentence.js";
 
 export type { Assignment };
 
@@ -163,7 +163,12 @@ export class PodstripePlacement extends LitElement {
     const hosted = reach.pods.find(({ name }) => name === pod)?.hosted;
     // A rule may name an unknown pod, but a selection may not: the error lists the pods and suggests the nearest.
     if (pod !== "" && !hosted) await engine.blastRadius({ brokers, current, pod });
-    const sentence = reach.broken ? withoutBroken(broken, reach.broken) : hosted ? ofPod(pod, hosted) : "";
+    const outages = outagesOf(answer.partitions);
+    const sentence = reach.broken
+      ? withoutBroken(broken, reach.broken, outages)
+      : hosted
+        ? ofPod(pod, hosted, outages)
+        : "";
     const topics = rowsOf(current);
     const topic = this.topic === "" ? ([...topics.keys()][0] ?? "") : this.topic;
     const [rows, conditions] = [topics.get(topic), answer.partitions.find((own) => own.topic === topic)];

@@ -29,6 +29,8 @@ export const SIGNS = {
   number: sign("2", "replicas in a band", "--ink"),
   canary: sign("▼", "canary partition", "--accent"),
   tint: sign("█", "canary partitions", "--tint"),
+  violation: sign("□", "violates the rule", "--broken"),
+  violationBar: sign("▁", "violates the rule", "--broken"),
   brokenLine: sign("━", "failed broker", "--broken"),
   brokenSome: sign("╍", "band with failed brokers", "--broken"),
   fencedLine: sign("╱╱", "fenced broker", "--faint"),

@@ -52,6 +52,19 @@ export class Matrix extends LitElement {
     podstripe-map {
       grid-column: 2;
     }
+    .axis {
+      color: var(--faint);
+      font-size: 0.75rem;
+      font-weight: 600;
+      line-height: 1.2;
+    }
+    /* Sits directly above the names, beside the partition numbers. */
+    .axis.rows {
+      grid-column: 1;
+      padding-inline: 0.5em;
+      text-align: end;
+      translate: 0 ${HEAD - 2}px;
+    }
     .canvas {
       position: relative;
       overflow: hidden;
@@ -89,7 +102,7 @@ export class Matrix extends LitElement {
       display: grid;
       align-content: safe end;
       overflow: auto;
-      height: 4.35em;
+      height: 2.9em;
       margin-bottom: 0.3rem;
       font-size: 0.9rem;
       line-height: 1.45;
@@ -99,7 +112,7 @@ export class Matrix extends LitElement {
     }
     @media (max-width: 44rem) {
       output {
-        height: 5.8em;
+        height: 4.35em;
       }
     }
   `;
@@ -124,6 +137,8 @@ export class Matrix extends LitElement {
               ></podstripe-map>`
             : nothing
         }
+        <span class="axis rows">${this.open.length === 0 ? "Broker" : ""}</span>
+        <span class="axis">Partition</span>
         <podstripe-names
           .lines=${sheet.lines}
           .high=${sheet.high}

@@ -8,6 +8,7 @@ import { SIGNS, type Drawn } from "./legend.js";
 import { nameOf, type Line } from "./lines.js";
 import { paintMarks } from "./mark-painter.js";
 import { paintReplicas } from "./replica-painter.js";
+import { paintViolations } from "./violation-painter.js";
 
 /** Gives the signs that it drew. */
 export function paint(
@@ -25,6 +26,7 @@ export function paint(
     paintReplicas(context, sheet, window, column, colours, drawn);
     paintBands(context, sheet, window, column, colours, drawn);
   }
+  paintViolations(context, sheet, window, column, colours, drawn);
   paintAxis(context, sheet, window, column, colours);
   paintMarks(context, sheet, window, column, colours, drawn);
   const dead = new Set(broken);

@@ -1,21 +1,43 @@
 // What brokers can hurt, in a sentence.
-import type { Share } from "podstripe";
+import type { Share, TopicConditions } from "podstripe";
 import type { Reach } from "./reach.js";
 import { count } from "./words.js";
 
-/** What a pod can hurt. */
-export function ofPod(pod: string, { part, whole, percent }: Share): string {
-  const rest = whole - part;
-  if (part === 0) {
-    return `The canary tests nothing: none of ${count(whole)} partitions has a replica in pod ${pod}.`;
-  }
-  return (
-    `A bad build on pod ${pod} affects ${count(part)} of ${count(whole)} partitions ` +
-    `(${percent}%).${rest === 0 ? "" : ` ${count(rest)} ${rest === 1 ? "is" : "are"} unaffected.`}`
-  );
+/** The partitions that are already unavailable. `underMinIsr` excludes the offline ones. */
+export interface Outages {
+  offline: number;
+  underMinIsr: number;
 }
 
-export function withoutBroken(broken: readonly number[], radius: NonNullable<Reach["broken"]>): string {
+export function outagesOf(topics: readonly TopicConditions[]): Outages {
+  const outages = { offline: 0, underMinIsr: 0 };
+  for (const { now } of topics) {
+    for (const health of now) if (health === "offline" || health === "underMinIsr") outages[health] += 1;
+  }
+  return outages;
+}
+
+/** Describes what a bad build on a pod affects. During an outage, no partition is called unaffected. */
+export function ofPod(pod: string, { part, whole, percent }: Share, outages?: Outages): string {
+  const { offline = 0, underMinIsr = 0 } = outages ?? {};
+  const already = [
+    offline > 0 && `${count(offline)} offline`,
+    underMinIsr > 0 && `${count(underMinIsr)} under min ISR`,
+  ];
+  const down = offline + underMinIsr > 0 ? ` Already ${already.filter(Boolean).join(" and ")}.` : "";
+  if (part === 0) {
+    return `The canary tests nothing: none of ${count(whole)} partitions has a replica in pod ${pod}.${down}`;
+  }
+  const rest = whole - part;
+  const unaffected = rest === 0 ? "" : ` ${count(rest)} ${rest === 1 ? "is" : "are"} unaffected.`;
+  return `A bad build on pod ${pod} affects ${count(part)} of ${count(whole)} partitions (${percent}%).${down || unaffected}`;
+}
+
+export function withoutBroken(
+  broken: readonly number[],
+  radius: NonNullable<Reach["broken"]>,
+  outages?: Outages,
+): string {
   const { hosted, belowMinIsr, alreadyBelowMinIsr } = radius;
   const parts = [
     [radius.offline.part, "offline"],
@@ -26,7 +48,8 @@ export function withoutBroken(broken: readonly number[], radius: NonNullable<Rea
   ] as const;
   const said = parts.filter(([number]) => number > 0).map(([number, what]) => `${count(number)} ${what}`);
   const what = said.length > 0 ? said.join(", ") : "none affected";
-  return `With ${brokersOf(broken)} down, out of ${count(radius.partitions)} partitions: ${what}.`;
+  const offline = outages?.offline ? ` Already ${count(outages.offline)} offline.` : "";
+  return `With ${brokersOf(broken)} down, out of ${count(radius.partitions)} partitions: ${what}.${offline}`;
 }
 
 const brokersOf = (ids: readonly number[]): string =>

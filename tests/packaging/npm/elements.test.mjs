@@ -137,6 +137,13 @@ async function open(context, prepare = () => {}) {
   };
 }
 
+test("partitions that are already offline are not called unaffected", async (context) => {
+  const { set, shows } = await open(context);
+  const offline = { ...partitions[0], leader: null, isr: [] };
+  await set({ ...OBJECTS, assignment: [{ name: "orders", partitions: [offline, partitions[1]] }] });
+  await shows("A bad build on pod canary affects 1 of 2 partitions (50%). Already 1 offline.");
+});
+
 test("objects need at most 160 KB gzipped, and only text loads the full module", async (context) => {
   const { set, shows, modules, paths } = await open(context);
   await set(OBJECTS);
