@@ -24,7 +24,7 @@ function offline() {
   };
 }
 
-/** What the page fetches at once when it starts is fetched while its script still is. */
+/** Preloads the module and the worker that draw the first answer. */
 function early() {
   return {
     name: "early",
@@ -33,7 +33,7 @@ function early() {
       order: "post",
       handler: (_html, { bundle }) =>
         Object.keys(bundle ?? {})
-          .filter((name) => name.endsWith(".wasm") || /worker-.*\.js$/.test(name))
+          .filter((name) => /podstripe_place.*\.wasm$|placer-.*\.js$/.test(name))
           .map((name) => ({
             tag: "link",
             attrs: { rel: "preload", as: "fetch", crossorigin: "anonymous", href: `./${name}` },
@@ -56,6 +56,5 @@ export default defineConfig({
     // Browsers that know light-dark(): what is compiled of it for others does not follow the scheme of paper.
     cssTarget: ["chrome123", "firefox120", "safari17.5"],
     modulePreload: { polyfill: false },
-    chunkSizeWarningLimit: 700,
   },
 });

@@ -30,6 +30,7 @@ for (const [brokers, partitions, wait] of [
   test(`from a keystroke to the drawn frame: ${what}`, async (context) => {
     const { page, close } = await site.page(hundred(partitions, brokers));
     await page.waitForTimeout(3000);
+    await page.getByText("Advanced").click();
     await page.getByRole("textbox", { name: "Seed" }).fill("4");
     await page.waitForTimeout(1500);
     const events = await traced(page, async () => {

@@ -14,7 +14,7 @@ let pastes = 0;
 const PART = 2 << 20;
 
 /** A text as the state holds it. Frames come between the parts of a long one. */
-export async function textOfWords(words: string): Promise<Text> {
+export async function textOfWords(words: string, name?: string): Promise<Text> {
   if (words.length <= MOST_SHORT) return words;
   const parts: Blob[] = [];
   for (let from = 0, end = 0; from < words.length; from = end) {
@@ -25,7 +25,7 @@ export async function textOfWords(words: string): Promise<Text> {
     await new Promise((resume) => setTimeout(resume));
   }
   pastes += 1;
-  return new File(parts, `pasted text ${pastes}`);
+  return new File(parts, name ?? `pasted text ${pastes}`);
 }
 
 /** A file as the state holds it, or why it is too large. */
@@ -33,7 +33,17 @@ export async function textOfFile(file: File): Promise<Text> {
   if (file.size > MOST_BYTES) {
     throw new Error(`${file.name} is ${count(file.size)} bytes; the limit is ${count(MOST_BYTES)}`);
   }
-  return file.size <= MOST_SHORT ? file.text() : file;
+  return file.size <= MOST_SHORT ? wordsOfFile(file) : file;
+}
+
+/** Unlike `Blob.text`, this follows a byte order mark, so it reads the UTF-16 that PowerShell writes. */
+export function wordsOfFile(file: Blob): Promise<string> {
+  return new Promise((resolve, reject) => {
+    const reader = new FileReader();
+    reader.addEventListener("load", () => resolve(reader.result as string));
+    reader.addEventListener("error", () => reject(reader.error));
+    reader.readAsText(file);
+  });
 }
 
 /** From now on texts are given to `arrived`, and what is wrong with a file to `refused`. */

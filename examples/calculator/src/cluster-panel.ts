@@ -1,7 +1,6 @@
 // The brokers: made of a few numbers, or one by one in a table.
 import { LitElement, css, html, nothing } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import "@awesome.me/webawesome/dist/components/button/button.js";
 import type { Broker } from "podstripe";
 import { clusterOf, podsOf, shapeOf, withPods, type Pods } from "./cluster.js";
 import { change, numberField, put, selectField, textOf } from "./fields.js";
@@ -140,7 +139,7 @@ export class ClusterPanel extends LitElement {
       </div>
       ${this.brokers.length > MOST_ROWS ? html`<p class="faint">Only the first ${MOST_ROWS} brokers are shown.</p>` : nothing}
       <p class="row">
-        <wa-button size="s" appearance="outlined" @click=${this.add}>Add a broker</wa-button>
+        <button class="button" @click=${this.add}>Add a broker</button>
       </p>`;
   }
 

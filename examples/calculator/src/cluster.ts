@@ -1,5 +1,6 @@
 // Clusters made of a few numbers.
 import type { Broker } from "podstripe";
+import type { Cluster } from "./state.js";
 
 export interface Shape {
   /** 0: brokers have no racks. */
@@ -74,3 +75,7 @@ const rackName = (at: number): string =>
   at < LETTERS.length
     ? LETTERS.charAt(at)
     : `${rackName(Math.floor(at / LETTERS.length) - 1)}${LETTERS.charAt(at % LETTERS.length)}`;
+
+/** Returns the pasted brokers with the pods that the user selected, if any. */
+export const brokersOf = (brokers: Broker[], { canary, pod }: Pick<Cluster, "canary" | "pod">): Broker[] =>
+  canary ? inPods(brokers, canary, pod) : brokers;

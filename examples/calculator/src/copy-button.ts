@@ -1,27 +1,38 @@
 // A button that copies a text, which may be made only when it is pressed.
 import { LitElement, css, html } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import "@awesome.me/webawesome/dist/components/button/button.js";
+import { buttons } from "./styles.js";
 import { count } from "./words.js";
 
 @customElement("copy-button")
 export class CopyButton extends LitElement {
   @property() words = "Copy";
   @property({ attribute: false }) text: () => string | Promise<string> = () => "";
+  @property({ type: Boolean }) disabled = false;
+  @property({ type: Boolean }) primary = false;
   @property({ state: true }) private said = "";
 
-  static override styles = css`
-    :host {
-      display: inline-flex;
-      flex-wrap: wrap;
-      gap: 0.2rem 0.6rem;
-      align-items: center;
-      font-size: 0.85rem;
-    }
-  `;
+  static override styles = [
+    buttons,
+    css`
+      :host {
+        display: inline-flex;
+        flex-wrap: wrap;
+        gap: 0.2rem 0.6rem;
+        align-items: center;
+        font-size: 0.85rem;
+      }
+    `,
+  ];
 
   override render() {
-    return html`<wa-button size="s" appearance="outlined" @click=${() => void this.copy()}>${this.words}</wa-button>
+    return html`<button
+        class="button ${this.primary ? "primary" : ""}"
+        ?disabled=${this.disabled}
+        @click=${() => void this.copy()}
+      >
+        ${this.words}
+      </button>
       <span role="status">${this.said}</span>`;
   }
 

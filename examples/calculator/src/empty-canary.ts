@@ -1,11 +1,11 @@
 // A canary that no partition is kept in tests nothing, and nobody should have to find that out by a deployment.
 import { html, nothing } from "lit";
+import type { Canary } from "podstripe";
 import type { Isolated } from "./isolated.js";
-import type { Subject } from "./subject.js";
 import { count, counted } from "./words.js";
 
 /** `more`: what else that means. */
-export const emptyCanary = ({ part, whole }: Isolated, { pod, interval }: Subject["canary"], more = "") =>
+export const emptyCanary = ({ part, whole }: Isolated, { pod, interval = 0 }: Canary, more = "") =>
   part > 0
     ? nothing
     : html`<p class="warned" role="note">

@@ -1,32 +1,36 @@
 // The file that the page writes to keep a state, and reads again.
-import { textOfWords } from "./arrivals.js";
-import { checked, message, type State, type Text } from "./state.js";
+import { textOfWords, wordsOfFile } from "./arrivals.js";
+import { VERSION } from "./link.js";
+import { checked, message, visible, type State, type Text } from "./state.js";
 
 const MADE_BY = "podstripe calculator";
 
-/** With all texts, however long. */
+/** Returns the visible mode, with its input of any length. */
 export async function exported(state: State): Promise<string> {
   const { cluster } = state;
-  const texts = await Promise.all(cluster.texts.map(wordsOf));
-  return JSON.stringify({ madeBy: MADE_BY, ...state, cluster: { ...cluster, texts } }, null, 2);
+  const texts = state.mode === "cluster" ? await Promise.all(cluster.texts.map(wordsOf)) : [];
+  const shown = visible({ ...state, cluster: { ...cluster, texts } });
+  return JSON.stringify({ madeBy: MADE_BY, version: VERSION, ...shown }, null, 2);
 }
 
 /** The state that a text holds, if it was exported here; throws if it is damaged. */
-export async function stateIn(text: Text): Promise<State | undefined> {
+export async function stateIn(text: Text, base: State): Promise<State | undefined> {
   // A long text of a tool is not read for that.
-  const start = typeof text === "string" ? text : await text.slice(0, START).text();
+  const start = typeof text === "string" ? text : await wordsOfFile(text.slice(0, START));
   if (!/^\s*\{\s*"(madeBy|brokers)":/.test(start)) return undefined;
   const words = await wordsOf(text);
   const isNamed = start.includes(`"${MADE_BY}"`);
   if (!isNamed && !VERSION_BEFORE.every((name) => words.includes(name))) return undefined;
   try {
-    const state = checked(JSON.parse(words));
+    const value = JSON.parse(words) as { version?: number };
+    if ((value.version ?? VERSION) > VERSION) throw new Error("it was made by a newer version of the calculator");
+    const state = checked(value, base);
     const texts = await Promise.all(
       state.cluster.texts.map((own) => (typeof own === "string" ? textOfWords(own) : own)),
     );
     return { ...state, cluster: { ...state.cluster, texts } };
   } catch (fault) {
-    throw new Error(`This calculator export is corrupt: ${message(fault)}. Nothing was changed.`);
+    throw new Error(`Cannot read this calculator export: ${message(fault)}. Nothing was changed.`);
   }
 }
 
@@ -35,11 +39,11 @@ const START = 200;
 /** What files have that did not name themselves yet. */
 const VERSION_BEFORE = ['"pinned"', '"interval"', '"spread"'];
 
-const wordsOf = (text: Text): string | Promise<string> => (typeof text === "string" ? text : text.text());
+const wordsOf = (text: Text): string | Promise<string> => (typeof text === "string" ? text : wordsOfFile(text));
 
 /** The state of a file that is to be one that was exported here; throws with what else it is. */
-export async function imported(name: string, text: Text): Promise<State> {
-  const state = await stateIn(text);
+export async function imported(name: string, text: Text, base: State): Promise<State> {
+  const state = await stateIn(text, base);
   if (state) return state;
   const words = await wordsOf(text);
   const kind = jsonOf(words) ?? (words.trim() === "" ? "empty" : "not valid JSON");

@@ -1,12 +1,15 @@
 // What a card says besides the sentence.
+import type { Broker } from "podstripe";
 import type { Card } from "./card.js";
 import type { Judged } from "./state.js";
-import type { Subject } from "./subject.js";
 import { count, counted } from "./words.js";
 
 interface Shown {
-  subject: Pick<Subject, "name" | "brokers">;
+  name: string;
+  brokers: readonly Broker[];
   judged: Judged;
+  /** The min ISR that applies, in words. */
+  minIsr: string;
   /** The topic that is drawn. */
   topic: string;
   partitions: number;
@@ -15,9 +18,17 @@ interface Shown {
   plan?: string | undefined;
 }
 
-export function cardOf({ subject, judged, topic, partitions, sentence, plan }: Shown): Omit<Card, "link"> {
-  const { name, brokers } = subject;
-  const { broken, interval, minIsr, pod } = judged;
+export function cardOf({
+  name,
+  brokers,
+  judged,
+  minIsr,
+  topic,
+  partitions,
+  sentence,
+  plan,
+}: Shown): Omit<Card, "link"> {
+  const { broken, interval, pod } = judged;
   const racks = new Set(brokers.map(({ rack }) => rack ?? "")).size;
   const rule =
     interval > 0 ? `1 in ${count(interval)} partitions must be confined to pod ${pod}` : "no canary partitions";

@@ -1,7 +1,7 @@
 // Form fields, as all panels use them, and how panels say what was changed.
 import { html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
-import "@awesome.me/webawesome/dist/components/slider/slider.js";
+import { ref } from "lit/directives/ref.js";
 import "./number-field.js";
 import type { Cluster, Setting, State } from "./state.js";
 
@@ -40,15 +40,15 @@ export const sliderField = (
   const at = numbers.findIndex((number) => number >= value);
   return html`<div class="slid">
     ${numberField(label, value, changed, { min: numbers[0] ?? 0, ...options })}
-    <wa-slider
-      label="${label}, slider"
-      size="s"
+    <input
+      type="range"
+      aria-label="${label}, slider"
+      aria-valuetext=${value}
       min="0"
       max=${numbers.length - 1}
-      .value=${at < 0 ? numbers.length - 1 : at}
-      .valueFormatter=${(at: number) => String(numbers[at])}
+      .value=${live(String(at < 0 ? numbers.length - 1 : at))}
       @input=${(event: Event) => changed(numbers[Number(textOf(event))] ?? value)}
-    ></wa-slider>
+    />
   </div>`;
 };
 
@@ -81,6 +81,36 @@ export const selectField = (
     </select>
   </div>`;
 };
+
+/** A number that may be left empty, which is reported as 0. `empty` says what that means. */
+export const optionalField = (label: string, value: number, empty: string, changed: (value: number) => void) =>
+  html`<div class="field">
+    <label for=${idOf(label)}>${label}</label>
+    <input
+      id=${idOf(label)}
+      type="number"
+      min="0"
+      step="any"
+      placeholder=${empty}
+      ${ref((input) => showNumber(input as HTMLInputElement | undefined, value))}
+      @input=${(event: Event) => changed(Number(textOf(event)))}
+    />
+  </div>`;
+
+/** Leaves the text alone if it already means this number, such as "0." while the user types "0.5". */
+function showNumber(input: HTMLInputElement | undefined, value: number): void {
+  if (input && Number(input.value) !== value) input.value = value ? String(value) : "";
+}
+
+export const checkbox = (label: string, isChecked: boolean, changed: (isChecked: boolean) => void) =>
+  html`<label class="check">
+    <input
+      type="checkbox"
+      .checked=${live(isChecked)}
+      @change=${({ target }: Event) => changed((target as HTMLInputElement).checked)}
+    />
+    ${label}
+  </label>`;
 
 const idOf = (label: string): string => label.toLowerCase().replaceAll(/\W+/g, "-");
 

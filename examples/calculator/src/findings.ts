@@ -2,7 +2,7 @@
 import { html, nothing } from "lit";
 import type { Cause, Finding } from "podstripe";
 import type { Checked } from "./checked.js";
-import { count, counted } from "./words.js";
+import { count } from "./words.js";
 
 /** Causes with their findings, then findings that have no cause. */
 export const list = ({ findings, causes }: Checked) => {
@@ -14,34 +14,31 @@ export const list = ({ findings, causes }: Checked) => {
         findings.filter((finding) => finding.cause === cause.code),
       ),
     )}
-    ${items(others)}
+    ${others.map((finding) => item(finding))}
   </ul>`;
 };
 
 function causeItem({ severity, message, advice, findings }: Cause, own: readonly Finding[]) {
   const all = Object.values(findings).reduce((sum, number) => sum + number, 0);
-  // One finding that says the same again helps nobody.
-  const isMore = own.length > 1 || own.some((finding) => finding.message !== message);
-  return html`<li class=${severity}>
-    <span><b>${severity}</b>: ${message}</span
-    >${advice ? html`<div class="faint">Suggested fix: ${advice}.</div>` : nothing}
-    ${
-      isMore
-        ? html`<details>
-            <summary>${counted(all, "finding")}</summary>
-            <ul class="scroll" tabindex="0" aria-label="Findings with this cause">
-              ${items(own)}
-            </ul>
-            ${all > own.length ? html`<p class="faint">... and ${count(all - own.length)} more.</p>` : nothing}
-          </details>`
-        : nothing
-    }
-  </li>`;
+  const addsDetail = own.length > 1 || own.some((finding) => finding.message !== message);
+  const details = html`<ul class="scroll" tabindex="0" aria-label="Findings with this cause">
+      ${own.map((finding) => html`<li>${finding.message}</li>`)}
+    </ul>
+    ${all > own.length ? html`<p class="faint">... and ${count(all - own.length)} more.</p>` : nothing}`;
+  return item({ severity, message }, [
+    advice ? html`<p>Suggested fix: ${advice}.</p>` : nothing,
+    addsDetail ? details : nothing,
+  ]);
 }
 
-/** Findings as the items of a list, the first word in the colour of their severity. */
-const items = (findings: readonly Finding[]) =>
-  findings.map(({ severity, message }) => html`<li class=${severity}><b>${severity}</b>: ${message}</li>`);
+/** One line, which expands to the whole message and its details. */
+const item = ({ severity, message }: Pick<Finding, "severity" | "message">, details: unknown = nothing) =>
+  html`<li class=${severity}>
+    <details>
+      <summary><b>${severity}</b>: ${message}</summary>
+      ${details}
+    </details>
+  </li>`;
 
 /** Without it, "nothing found" would say more than is known. */
 export const gaps = ({ notChecked }: Pick<Checked, "notChecked">) =>

@@ -45,6 +45,9 @@ export class FirstSteps extends LitElement {
         outline: 2px solid var(--accent);
         outline-offset: 1px;
       }
+      a {
+        color: var(--accent);
+      }
       p {
         max-width: 46rem;
         min-height: 2.9em;

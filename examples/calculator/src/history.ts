@@ -1,7 +1,8 @@
 // Undo and redo. They are the browser's Back and Forward: each change that has settled is an entry of its history.
 import { LitElement, css, html, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { FIRST, fragmentOf, stateOf, type State } from "./state.js";
+import { restored, stored, type Stored } from "./session.js";
+import { FIRST, fragmentOf, message, stateOf, type State } from "./state.js";
 
 /** Milliseconds without a change after which it has settled. */
 const QUIET = 250;
@@ -12,6 +13,12 @@ const SAME = 1500;
 export interface Returned {
   state: State;
   fault?: string;
+}
+
+/** What an entry of the browser's history holds besides its link. */
+interface Entry {
+  at: number;
+  state?: Stored;
 }
 
 @customElement("undo-buttons")
@@ -64,7 +71,9 @@ export class UndoButtons extends LitElement {
   override connectedCallback(): void {
     super.connectedCallback();
     this.entries.set(this.at, this.asked);
-    history.replaceState({ at: this.at }, "");
+    // After a reload, the entry has the mode and the input that its link omits.
+    if ((history.state as Entry | null)?.state) void this.open(history.state as Entry);
+    else history.replaceState({ at: this.at }, "");
     addEventListener("popstate", this.returned);
     addEventListener("keydown", this.pressed);
   }
@@ -93,8 +102,11 @@ export class UndoButtons extends LitElement {
     this.by = by;
     this.entries.set(this.at, asked);
     for (const at of this.entries.keys()) if (at > this.last) this.entries.delete(at);
-    if (isOne) history.replaceState({ at: this.at }, "", fragmentOf(asked));
-    else history.pushState({ at: this.at }, "", fragmentOf(asked));
+    const failed = (detail: string) =>
+      this.dispatchEvent(new CustomEvent("refused", { detail, bubbles: true, composed: true }));
+    const entry: Entry = { at: this.at, state: stored(asked, failed) };
+    if (isOne) history.replaceState(entry, "", fragmentOf(asked));
+    else history.pushState(entry, "", fragmentOf(asked));
   }
 
   private go(steps: number): void {
@@ -114,10 +126,26 @@ export class UndoButtons extends LitElement {
     } else this.at = at;
     this.last = Math.max(this.last, this.at);
     const kept = this.entries.get(this.at);
-    const opened = kept ? { state: kept } : stateOf(location.hash);
+    if (kept) this.show({ state: kept });
+    else void this.open(event.state as Entry | null);
+  };
+
+  /** Shows the state that an entry stores, or else that of its link. */
+  private async open(entry: Entry | null): Promise<void> {
+    const { at } = this;
+    let opened: Returned = stateOf(location.hash, this.asked);
+    try {
+      if (entry?.state) opened = { state: await restored(entry.state) };
+    } catch (fault) {
+      opened.fault = message(fault);
+    }
+    if (at === this.at) this.show(opened);
+  }
+
+  private show(opened: Returned): void {
     this.entries.set(this.at, opened.state);
     this.dispatchEvent(new CustomEvent<Returned>("returned", { detail: opened }));
-  };
+  }
 
   /** Fields have an undo of their own. */
   private readonly pressed = (event: KeyboardEvent): void => {

@@ -1,158 +1,90 @@
-// What is known of a cluster from all texts that were pasted, and what is missing.
-//
-// A later text wins over an earlier one. What no text says stays unknown.
-import { convert, parse } from "podstripe";
-import type { Broker, Document, PartitionState, Plan, TopicState } from "podstripe";
-import { inPods } from "./cluster.js";
-import type { Cluster, Text } from "./state.js";
-import { planned } from "./planned.js";
-import { keyOfAll, readings, wordsOf, type Fault } from "./texts.js";
+// The pasted inputs, merged by podstripe. Runs in a worker.
+import { merge } from "podstripe";
+import type { Broker, ErrorDetails, Merged, MergedInput, Plan, Snapshot, TopicState } from "podstripe";
+import type { Text } from "./state.js";
 import { counted } from "./words.js";
-import type { Step } from "./worker.js";
 
-/** A text, as the page lists it. */
+export interface Fault extends Pick<ErrorDetails, "code" | "message" | "line" | "column"> {
+  /** The part of the faulty line around the column, and the column's place in it. */
+  excerpt?: { words: string; caret: number };
+}
+
+/** One input, as the page lists it. */
 export interface Entry {
-  /** What it was taken for: "the output of kafka-topics --describe, 12 topics, 480 partitions". */
+  /** For example, "the output of kafka-topics --describe, 12 topics, 480 partitions". */
   what: string;
   notes: string[];
   fault?: Fault;
 }
 
-export interface Inventory {
+export interface Inventory extends Omit<Merged, "snapshot" | "plan" | "inputs"> {
   entries: Entry[];
   brokers: Broker[];
-  /** Whether a text lists the brokers; if none does, they are those that topics name. */
-  isListed: boolean;
-  /** Brokers that topics name though a text lists the brokers without them. */
-  unlisted: number[];
-  topics: { name: string; partitions: number }[];
+  topics: string[];
   partitions: number;
-  /** How many partitions the pasted plan has. */
+  /** The number of partitions in the pasted plan. */
   planned: number;
   hasSizes: boolean;
 }
 
-/** The same with all that workers need of it. */
-export interface Known {
-  inventory: Inventory;
+/** A snapshot as text, which podstripe reads, and its topics, which the page draws. */
+export interface Topics {
+  text: string;
   topics: TopicState[];
-  plan: Plan | undefined;
-  /** What kafka-log-dirs printed; empty where nothing did. */
-  sizes: string;
 }
 
-/** The name of a topic of which a text shows the replicas alone. */
-const UNNAMED = "unnamed";
+export interface Known extends Topics {
+  inventory: Inventory;
+  plan: Plan | null;
+  kafkaVersion: string | null;
+}
 
-export const inventory = (cluster: Cluster, step: (step: Step) => void): Inventory => known(cluster, step).inventory;
+export const inventory = (texts: readonly Text[]): Inventory => known(texts).inventory;
 
 let last: { key: string; known: Known } | undefined;
 
-export function known(cluster: Cluster, step: (step: Step) => void = () => {}): Known {
-  const { texts, canary, pod } = cluster;
-  const key = JSON.stringify([keyOfAll(texts), canary, pod]);
-  if (last?.key !== key) last = { key, known: merged(cluster, step) };
+export function known(texts: readonly Text[]): Known {
+  // Each message carries a new File object, so files are identified by name, size and date.
+  const key = JSON.stringify(
+    texts.map((text) => (typeof text === "string" ? text : [text.name, text.size, text.lastModified])),
+  );
+  if (last?.key !== key) last = { key, known: merged(texts) };
   return last.known;
 }
 
-function merged({ texts, canary, pod }: Cluster, step: (step: Step) => void): Known {
-  const of = texts.length;
-  const read = readings(texts, (at) => step({ done: at, of, words: `input ${at + 1} of ${of}` }));
-  const brokers = new Map<number, Broker>();
-  const pods = new Map<number, string>();
-  const topics = new Map<string, TopicState>();
-  let plan: Plan | undefined;
-  let sizes: Text = "";
-  const entries = read.map((reading, at): Entry => {
-    if ("fault" in reading) return { what: "", notes: [], fault: reading.fault };
-    const { document } = reading;
-    for (const broker of document.brokers ?? document.brokerList?.map((id) => ({ id })) ?? []) {
-      brokers.set(broker.id, { ...brokers.get(broker.id), ...said(broker) });
-    }
-    for (const { brokerSetId, brokerIds } of document.brokerSets ?? []) {
-      for (const id of brokerIds) pods.set(id, brokerSetId);
-    }
-    for (const topic of document.topics ?? []) topics.set(topic.name, joined(topics.get(topic.name), topic));
-    // What --generate prints shows replicas as they are, too: better than nothing.
-    const before = document.proposed && document.current ? planned([], document.current) : [];
-    for (const topic of before) if (!topics.has(topic.name)) topics.set(topic.name, topic);
-    const own = planOf(document, () => wordsOf(texts[at] ?? ""), [...topics.keys()]);
-    plan = own ?? plan;
-    if (document.logDirs) sizes = texts[at] ?? "";
-    return {
-      what: [document.what, ...counts(document, own)].join(", "),
-      notes: document.notes.map(({ message }) => message),
-    };
-  });
-  const named = namedIn([...topics.values()], plan);
-  const isListed = brokers.size > 0;
-  const unlisted = isListed ? named.filter((id) => !brokers.has(id)) : [];
-  for (const id of isListed ? pods.keys() : [...named, ...pods.keys()]) if (!brokers.has(id)) brokers.set(id, { id });
-  for (const [id, pod] of pods) brokers.set(id, { ...brokers.get(id), id, pod });
-  const all = [...brokers.values()].sort((left, right) => left.id - right.id);
-  const list = [...topics.values()];
+function merged(texts: readonly Text[]): Known {
+  const inputs = texts.map((text) => (typeof text === "string" ? text : new FileReaderSync().readAsText(text)));
+  const { snapshot: text, plan, inputs: read, ...facts } = merge({ inputs });
+  const { brokers = [], topics = [], logDirs, kafkaVersion = null } = JSON.parse(text) as Snapshot;
   return {
-    inventory: {
-      entries,
-      brokers: canary ? inPods(all, canary, pod) : all,
-      isListed,
-      unlisted,
-      topics: list.map(({ name, partitions }) => ({ name, partitions: partitions.length })),
-      partitions: list.reduce((sum, { partitions }) => sum + partitions.length, 0),
-      planned: plan?.partitions.length ?? 0,
-      hasSizes: sizes !== "",
-    },
-    topics: list,
+    text,
+    topics,
     plan,
-    sizes: wordsOf(sizes),
+    kafkaVersion,
+    inventory: {
+      ...facts,
+      entries: read.map((input, at) => entryOf(input, inputs[at] ?? "")),
+      brokers,
+      topics: topics.map(({ name }) => name),
+      partitions: topics.reduce((sum, { partitions }) => sum + partitions.length, 0),
+      planned: plan?.partitions.length ?? 0,
+      hasSizes: logDirs !== undefined,
+    },
   };
 }
 
-/** What a text says of a broker: where it has nothing to say, an earlier one may. */
-const said = (broker: Broker): Broker =>
-  Object.fromEntries(
-    Object.entries(broker).filter(([name, value]) => name !== "pod" || value !== null),
-  ) as unknown as Broker;
-
-/** A listing of some partitions leaves the others as they were known. */
-function joined(before: TopicState | undefined, topic: TopicState): TopicState {
-  if (!before || !topic.partial) return topic;
-  const rows = new Map<number, PartitionState>(
-    [...before.partitions, ...topic.partitions].map((row) => [row.partition, row]),
-  );
-  return { ...before, partitions: [...rows.values()].sort((left, right) => left.partition - right.partition) };
+function entryOf({ what, brokers, topics, partitions, sizes, notes, error }: MergedInput, text: string): Entry {
+  if (error) return { what: "", notes: [], fault: faultOf(error, text) };
+  const counts = Object.entries({ broker: brokers, topic: topics, partition: partitions, replica: sizes });
+  return {
+    what: [what, ...counts.flatMap(([noun, number]) => (number === null ? [] : counted(number, noun)))].join(", "),
+    notes: notes.map(({ message }) => message),
+  };
 }
 
-/** The plan that a text holds. */
-function planOf(
-  { proposed, plan, current, replicas, proposals }: Document,
-  words: () => string,
-  topics: readonly string[],
-): Plan | undefined {
-  if (proposals) return parse(convert(words(), "reassignment")).plan;
-  const topic = topics.length === 1 ? (topics[0] ?? UNNAMED) : UNNAMED;
-  const rows = replicas?.map((replicas, partition) => ({ topic, partition, replicas }));
-  return proposed ?? plan ?? current ?? (rows && { version: 1, partitions: rows });
-}
-
-/** "12 topics", "480 partitions", ... */
-function counts(document: Document, plan: Plan | undefined): string[] {
-  const { brokers, brokerList, topics, topicsToMove, logDirs, brokerSets } = document;
-  const some = (value: number | undefined, one: string, more?: string): string[] =>
-    value === undefined ? [] : [counted(value, one, more)];
-  const partitions = topics?.reduce((sum, topic) => sum + topic.partitions.length, 0);
-  return [
-    ...some(brokers?.length ?? brokerList?.length, "broker"),
-    ...some(brokerSets?.length, "broker set"),
-    ...some(topics?.length ?? topicsToMove?.length, "topic"),
-    ...some(partitions ?? plan?.partitions.length, "partition"),
-    ...some(logDirs?.sizes.length, "replica"),
-  ];
-}
-
-function namedIn(topics: readonly TopicState[], plan: Plan | undefined): number[] {
-  const ids = new Set<number>();
-  for (const { partitions } of topics) for (const { replicas } of partitions) for (const id of replicas) ids.add(id);
-  for (const { replicas } of plan?.partitions ?? []) for (const id of replicas) ids.add(id);
-  return [...ids].sort((left, right) => left - right);
+function faultOf({ code, message, line, column = 1 }: ErrorDetails, text: string): Fault {
+  const own = line === undefined ? undefined : text.split("\n", line)[line - 1];
+  if (own === undefined) return { code, message };
+  const start = Math.max(0, column - 40);
+  return { code, message, line, column, excerpt: { words: own.slice(start, start + 100), caret: column - 1 - start } };
 }

@@ -7,8 +7,12 @@ import { pack, unpack, type Json } from "./packed.js";
 
 export type Fields = { [name: string]: Json };
 
-/** The second form of links. The first was JSON, which begins with a brace. */
-const PREFIX = "#2.";
+/**
+ * The version of links and exports. Version 1 was JSON, which begins with a brace. Version 3 is encoded like version 2,
+ * and adds exempt topics, which an older page would ignore.
+ */
+export const VERSION = 3;
+const PREFIX = `#${VERSION}.`;
 
 /** What links often hold, so that they need not, the likeliest last. With another text old links do not open. */
 const WORDS = strToU8(
@@ -44,7 +48,9 @@ export function linkOf(state: object): string {
 
 /** The fields that a link has, in either form; throws where it is damaged. */
 export function fieldsOf(fragment: string): Fields {
-  const value = fragment.startsWith(PREFIX) ? unpack(JSON.parse(textOf(fragment))) : JSON.parse(decoded(fragment));
+  const version = Number(/^#(\d+)\./.exec(fragment)?.[1] ?? 1);
+  if (version > VERSION) throw new Error("it was made by a newer version of the calculator");
+  const value = version > 1 ? unpack(JSON.parse(textOf(fragment))) : JSON.parse(decoded(fragment));
   if (typeof value !== "object" || value === null || Array.isArray(value)) {
     throw new Error("it contains no calculator state");
   }
@@ -56,7 +62,10 @@ function textOf(fragment: string): string {
   let bytes: Uint8Array;
   let text: Uint8Array;
   try {
-    const base64 = fragment.slice(PREFIX.length).replaceAll("-", "+").replaceAll("_", "/");
+    const base64 = fragment
+      .slice(fragment.indexOf(".") + 1)
+      .replaceAll("-", "+")
+      .replaceAll("_", "/");
     bytes = strToU8(atob(base64), true);
     // With a buffer of its own it writes no further than that.
     if (bytes.length <= SUM) throw damaged;

@@ -13,14 +13,23 @@ export function markdownOf({ title, sentence, facts, link }: Card, painted: Matr
     `### ${escaped(title)}`,
     `**${escaped(sentence)}**`,
     list.join("\n"),
-    ...(picture ? [`\`\`\`text\n${picture}\n\`\`\``] : []),
+    ...(picture ? [fenced(picture)] : []),
     `[Open in the calculator](${link})`,
   ];
   return `${parts.join("\n\n")}\n`;
 }
 
 /** Names of topics and pods are text, whatever signs they have. */
-const escaped = (text: string): string => text.replace(/[\\`*_[\]<>#|~&]/g, "\\$&");
+const escaped = (text: string): string => oneLine(text).replace(/[\\`*_[\]<>#|~&]/g, "\\$&");
+
+const oneLine = (text: string): string => text.replace(/[\p{Cc}\p{Zl}\p{Zp}]/gu, " ");
+
+/** Returns a code block whose fence is longer than any run of backticks inside it. */
+function fenced(text: string): string {
+  const longest = (text.match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length), 2);
+  const fence = "`".repeat(longest + 1);
+  return `${fence}text\n${text}\n${fence}`;
+}
 
 /** Partitions and brokers for which there is room. */
 const [MOST_COLUMNS, MOST_ROWS] = [40, 40];
@@ -40,7 +49,7 @@ function drawn([sheet, { from, shown }]: Matrix["painted"]): string | undefined 
     return SIGNS[name].glyph;
   };
   const columns = Array.from({ length: Math.min(shown, partitions.length - from) }, (_, at) => from + at);
-  const names = lines.map(shortName);
+  const names = lines.map((line) => oneLine(shortName(line)));
   const wide = Math.max(...names.map(({ length }) => length));
   const row = (name: string, cells: readonly string[]) => `${name.padStart(wide)}  ${cells.join("")}`.trimEnd();
   const numbers = columns

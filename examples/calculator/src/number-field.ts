@@ -1,7 +1,7 @@
 // A field for a whole number, with its label, and what is wrong with it.
 import { LitElement, html, type PropertyValues } from "lit";
-import { customElement, property, query, state } from "lit/decorators.js";
-import "@awesome.me/webawesome/dist/components/number-input/number-input.js";
+import { customElement, property, state } from "lit/decorators.js";
+import { field } from "./styles.js";
 
 /** Says "typed" with each number, "set" once it is committed, and "emptied" with whether it is, so that nobody takes the old for new. */
 @customElement("number-field")
@@ -13,33 +13,34 @@ export class NumberField extends LitElement {
   /** What podstripe says of the number. */
   @property() fault = "";
   @state() private isEmpty = false;
-  @query("wa-number-input") private readonly field!: HTMLElementTagNameMap["wa-number-input"];
+
+  static override styles = field;
 
   override render() {
-    return html`<wa-number-input
-      label=${this.label}
-      hint=${this.isEmpty ? "Enter a number." : this.fault}
-      .value=${this.isEmpty ? "" : String(this.value ?? "")}
-      min=${this.min}
-      step="1"
-      size="s"
-      @input=${this.typed}
-      @change=${() => this.isEmpty || this.value === null || this.tell("set", this.value)}
-    ></wa-number-input>`;
+    const hint = this.isEmpty ? "Enter a number." : this.fault;
+    return html`<div class="field">
+      <label for="number">${this.label}</label>
+      <input
+        id="number"
+        type="number"
+        .value=${this.isEmpty ? "" : String(this.value ?? "")}
+        min=${this.min}
+        step="1"
+        aria-invalid=${hint !== ""}
+        aria-describedby="hint"
+        @input=${this.typed}
+        @change=${() => this.isEmpty || this.value === null || this.tell("set", this.value)}
+      />
+      <span id="hint" class="fault" ?hidden=${hint === "" || !this.isEmpty}>${hint}</span>
+    </div>`;
   }
 
   protected override willUpdate(changed: PropertyValues): void {
     if (changed.has("value") && changed.get("value") !== undefined) this.empty(false);
   }
 
-  /** The component has no way to say that its input is invalid to who cannot see it. */
-  protected override async updated(): Promise<void> {
-    await this.field.updateComplete;
-    this.field.input.ariaInvalid = String(this.isEmpty || this.fault !== "");
-  }
-
-  private typed(): void {
-    const text = this.field.value ?? "";
+  private typed({ target }: Event): void {
+    const text = (target as HTMLInputElement).value;
     this.empty(text === "");
     if (text === "") return;
     this.value = Number(text);

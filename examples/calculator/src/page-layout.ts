@@ -1,21 +1,15 @@
-// The answer above all, the page's three columns, and what they become on a smaller window.
+// The styles of the page around the two modes.
 import { css } from "lit";
-import { field } from "./styles.js";
+import { designLayout } from "./design/layout.js";
+import { clusterLayout } from "./my-cluster/layout.js";
+import { panel } from "./styles.js";
 
-export const layout = css`
-  ${field}
-  header {
+const frame = css`
+  nav {
     display: flex;
-    flex-wrap: wrap;
-    gap: 0.4rem 1.5rem;
+    gap: 0.4rem 1rem;
     align-items: center;
-    padding: 0.8rem 1.5rem 0;
-  }
-  h1 {
-    margin: 0;
-    font-size: 0.9rem;
-    font-weight: 600;
-    color: var(--faint);
+    padding: 0.5rem var(--gutter) 0;
   }
   .modes {
     display: flex;
@@ -24,37 +18,32 @@ export const layout = css`
     overflow: hidden;
   }
   .modes button {
-    padding: 0.25rem 0.9rem;
+    padding: 0.25rem 0.8rem;
     border: 0;
     background: none;
     color: inherit;
     font: inherit;
     font-size: 0.9rem;
     cursor: pointer;
+    outline-offset: -2px;
   }
   .modes button[aria-current] {
     background: var(--tint);
     font-weight: 600;
   }
-  .modes button:focus-visible {
-    outline: 2px solid var(--accent);
-    outline-offset: -2px;
-  }
-  /* It stays in sight while controls are changed further down. */
   .answer {
     position: sticky;
     top: 0;
     z-index: 2;
-    padding: 0.6rem 1.5rem 0.5rem;
+    padding: 0.5rem var(--gutter);
     border-bottom: 1px solid var(--line);
     background: var(--paper);
   }
-  .answer p {
-    margin: 0 0 0.4rem;
-  }
   .answer .sentence {
     min-height: 1.3em;
-    font-size: 1.25rem;
+    margin: 0 0 0.3rem;
+    font-size: 1.35rem;
+    font-weight: 600;
     line-height: 1.3;
     text-wrap: pretty;
     overflow-wrap: anywhere;
@@ -62,167 +51,100 @@ export const layout = css`
   .sentence span {
     display: inline-block;
   }
-  /* As high as the example's picture, which then moves nothing. */
-  .coming {
-    height: 19.5rem;
+  .about {
+    min-height: 1.4rem;
+    gap: 0 1rem;
   }
-  /* It hangs below the answer: what comes and goes moves nothing. */
+  .name {
+    color: var(--faint);
+    font-size: 0.85rem;
+    overflow-wrap: anywhere;
+  }
+  .reach,
+  progress {
+    flex: 1;
+    min-width: 4rem;
+  }
+  .reach {
+    height: 0.5rem;
+    border-radius: 0.25rem;
+    background: var(--line);
+    overflow: hidden;
+  }
+  .reach.unknown {
+    visibility: hidden;
+  }
+  .reach i {
+    display: block;
+    height: 100%;
+    background: var(--broken);
+  }
+  /* Hangs below the answer, so that it moves nothing when it appears. */
   .waiting {
     position: absolute;
-    top: 100%;
-    left: 0;
-    right: 0;
+    inset: 100% 0 auto;
     background: var(--paper);
   }
   .waiting .row {
-    padding: 0.4rem 1.5rem;
+    padding: 0.4rem var(--gutter);
     border-bottom: 1px solid var(--line);
   }
-  .name {
-    font-size: 0.85rem;
-    color: var(--faint);
-    overflow-wrap: anywhere;
+  section {
+    min-width: 0;
   }
-  .columns {
+  .card {
+    padding: 0.8rem 1rem;
+    border: 1px solid var(--line);
+    border-radius: 8px;
+  }
+  .knobs {
     display: grid;
-    gap: 1rem 2rem;
-    padding: 1rem 1.5rem;
-    grid-template:
-      "asked picture answers" auto
-      "asked more answers" 1fr / 17rem minmax(0, 1fr) 20rem;
+    gap: 0 1.5rem;
+    grid-template-columns: 1fr 1fr;
+    align-items: start;
   }
-  .asked {
-    grid-area: asked;
+  /* As high as the example's diagram. */
+  .coming {
+    height: 18.2rem;
   }
-  .picture {
-    grid-area: picture;
-  }
-  .more {
-    grid-area: more;
-  }
-  .answers {
-    grid-area: answers;
-  }
-  @media (max-width: 75rem) {
-    .columns {
-      grid-template:
-        "asked picture" auto
-        "asked more" 1fr
-        "answers answers" auto / 17rem minmax(0, 1fr);
-    }
+  .old {
+    opacity: 0.4;
   }
   @media (max-width: 44rem) {
-    header {
-      padding: 0.6rem 0.8rem 0;
-    }
-    .answer {
-      padding: 0.5rem 0.8rem 0.4rem;
-    }
     .answer .sentence {
       min-height: 3.9em;
-      font-size: 1.05rem;
+      font-size: 1rem;
     }
-    .columns {
-      grid-template: "picture" "asked" "more" "answers" / minmax(0, 1fr);
-      padding: 0.8rem;
+    .card {
+      padding: 0.4rem 0.6rem 0.6rem;
     }
-    .bare {
-      grid-template: "asked" "picture" "answers" / minmax(0, 1fr);
+    .knobs {
+      column-gap: 0.8rem;
+    }
+    .coming {
+      height: 19.5rem;
     }
   }
-  /* On paper the card has the answer, its picture and the link; tables follow. */
+  /* The card has the answer, the diagram and the link. The tables follow it. */
   @media print {
-    header,
+    nav,
     .answer,
-    .asked,
-    .picture,
-    .more {
-      display: none;
+    .design > :not(.answers),
+    .sequence > :not(share-panel, .halves),
+    .halves > :not(.answers),
+    .use {
+      display: none !important;
     }
-    main {
-      display: block;
-      padding: 0;
-    }
+    .design,
+    .sequence,
     .answers {
-      display: flex;
+      display: flex !important;
       flex-direction: column;
     }
     share-panel {
       order: -1;
     }
   }
-  section {
-    min-width: 0;
-  }
-  section > * + * {
-    margin-top: 1.4rem;
-  }
-  broker-load,
-  pasted-report,
-  plan-panel,
-  rollout-panel,
-  placement-charts {
-    margin-top: 1.6rem;
-  }
-  .fault {
-    color: var(--broken);
-  }
-  .pinned {
-    margin-bottom: 1.2rem;
-    color: var(--faint);
-  }
-  .pinned p {
-    margin: 0 0 0.5rem;
-  }
-  .row {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.2rem 1rem;
-    align-items: center;
-    margin: 0 0 0.3rem;
-  }
-  .reach,
-  wa-progress-bar {
-    flex: 1;
-    min-width: 8rem;
-    --track-height: 0.5rem;
-  }
-  .reach {
-    --indicator-color: var(--broken);
-  }
-  .old {
-    opacity: 0.4;
-  }
-  .ways {
-    max-width: 46rem;
-  }
-  .ways dt {
-    margin-top: 0.8rem;
-    font-size: 0.9rem;
-  }
-  .ways dd {
-    margin: 0.2rem 0;
-    padding: 0.4rem 0.6rem;
-    border-left: 3px solid var(--line);
-    overflow-wrap: anywhere;
-    font-size: 0.85rem;
-  }
-  button.plain {
-    padding: 0;
-    border: 0;
-    background: none;
-    color: var(--accent);
-    font: inherit;
-    font-size: 0.85rem;
-    text-decoration: underline dotted;
-    cursor: pointer;
-  }
-  button.plain:focus-visible {
-    outline: 2px solid var(--accent);
-  }
-  .choice {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.2rem 1rem;
-  }
 `;
+
+export const layout = [panel, frame, designLayout, clusterLayout];

@@ -2,11 +2,10 @@
 import { LitElement, css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
-import "@awesome.me/webawesome/dist/components/button/button.js";
 import { textOfFile, textOfWords } from "./arrivals.js";
 import { put, textOf } from "./fields.js";
 import type { Entry } from "./inventory.js";
-import { message, type Text } from "./state.js";
+import { EMPTY, message, type Text } from "./state.js";
 import { panel } from "./styles.js";
 import { count } from "./words.js";
 
@@ -38,6 +37,7 @@ export class PasteField extends LitElement {
       }
       li {
         margin-bottom: 0.5rem;
+        font-size: 0.9rem;
         padding-left: 0.6rem;
         border-left: 3px solid var(--line);
       }
@@ -59,7 +59,7 @@ export class PasteField extends LitElement {
         <label for="texts">Paste the output of Kafka's tools</label>
         <textarea
           id="texts"
-          rows="3"
+          rows="4"
           spellcheck="false"
           aria-describedby="kinds"
           .value=${live(this.draft)}
@@ -73,7 +73,7 @@ export class PasteField extends LitElement {
         this.draft.trim() === ""
           ? nothing
           : html`<p class="row">
-              <wa-button size="s" appearance="outlined" @click=${this.add}>Add input</wa-button>
+              <button class="button" @click=${this.add}>Add input</button>
             </p>`
       }
       <div class="field">
@@ -90,7 +90,7 @@ export class PasteField extends LitElement {
               </ol>
             </div>`
       }
-      ${this.texts.length > 1 ? html`<button class="plain" @click=${() => put(this, { texts: [] })}>Remove all</button>` : nothing}
+      ${this.texts.length > 0 ? html`<button class="plain" @click=${() => put(this, EMPTY)}>Remove all</button>` : nothing}
     `;
   }
 

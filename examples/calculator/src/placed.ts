@@ -5,5 +5,5 @@ import type { Setting } from "./state.js";
 
 export type Placed = Omit<FlatPlacement, "topics"> & { topics: [FlatTopic] };
 
-/** A topic that fails is thrown. */
+/** Throws if the topic cannot be placed. */
 export const placed = (setting: Setting): Placed => placeFlat(requestOf(setting)) as Placed;

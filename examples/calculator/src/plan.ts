@@ -1,108 +1,126 @@
-// The plan with the fewest moves that brings a subject under its rule: what it changes, what it costs, and the way back.
-import { batches, diff, impact } from "podstripe";
-import type { Impact, PartitionChange, Plan } from "podstripe";
+// The plan with the fewest moves for the pasted cluster, with its costs and files. Runs in a worker.
+import { batches, diff, impact, savePlan } from "podstripe";
+import type { BrokerDisk, DiffSummary, Impact, PartitionChange, Plan } from "podstripe";
 import { pick, type Checked } from "./checked.js";
-import { fewestMoves, type Fewest } from "./fewest-moves.js";
-import { known } from "./inventory.js";
 import { isolatedOf, type Isolated } from "./isolated.js";
-import type { Cluster, PlanOptions } from "./state.js";
-import { pasted, type Subject } from "./subject.js";
-import type { Step } from "./worker.js";
+import { applyCommand, archiveOf } from "./my-cluster/archive.js";
+import type { Cluster } from "./state.js";
+import { current, fewestMoves, type Subject } from "./subject.js";
+import type { Step } from "./workers/serve.js";
 
-export interface Planned extends Pick<Fewest, "findings" | "remaining"> {
-  subject: Pick<Subject, "name" | "canary">;
+export interface Planned {
+  canary: Subject["request"]["canary"];
   isolated: Isolated;
-  /** Without it nothing has to move, or nothing can: the findings say which. */
-  moves: Moves | undefined;
+  checked: Checked;
+  /** The number of partitions left for another plan. */
+  remaining: number;
+  disks: BrokerDisk[];
+  /** Absent if nothing has to move or nothing can. The findings say which. */
+  moves?: Moves;
 }
 
-export interface Moves extends Pick<Fewest, "summary" | "withoutRacks"> {
+export interface Moves {
+  summary: DiffSummary;
+  /** Whether racks were ignored, because none is known. */
+  withoutRacks: boolean;
   topics: TopicChanges[];
   costs: Costs;
-  batches: Batch[];
-  /** For kafka-reassign-partitions. */
+  batches: number;
+  /** The output of `podstripe isolate --reassignment-json` and `--rollback-json`. */
   plan: Blob;
   rollback: Blob;
+  archive: Blob;
+  command: string;
 }
 
 export interface TopicChanges {
   name: string;
   partitions: number;
-  /** The first of them. */
+  /** The first changes. */
   changes: PartitionChange[];
 }
 
 export type Costs = Pick<Impact, "moves" | "leaders" | "time" | "exposure" | "groups" | "unfinished"> & {
   checked: Checked;
-  /** Decimal text; null where sizes are not known. */
+  /** Decimal text, or null if sizes are unknown. */
   bytes: string | null;
+  /** Bytes per second, as podstripe accepted it. */
+  throttle: bigint | null;
   unknownSizes: number;
   strays: number;
   violations: { before: number; after: number } | null;
 };
 
-export interface Batch {
-  partitions: number;
-  replicas: number;
-  bytes: string | null;
-  seconds: string | null;
-  plan: Blob;
-  rollback: Blob;
-}
-
-/** Changes of a topic that are listed one by one. */
+/** The number of changes that are listed per topic. */
 const MOST_CHANGES = 50;
 
-const STEPS = ["finding the fewest moves", "estimating the cost", "splitting the plan into batches"] as const;
+const STEPS = ["finding the fewest moves", "estimating the cost", "writing the files"] as const;
 
-/** Undefined where no topics were pasted. */
-export function mended(cluster: Cluster, step: (step: Step) => void): Planned | undefined {
-  return known(cluster).topics.length === 0
-    ? undefined
-    : planOf(pasted({ ...cluster, as: "current" }), cluster.plan, step);
-}
-
-export function planOf(subject: Subject, options: PlanOptions, step: (step: Step) => void): Planned {
+export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
   const begin = (done: number): void => step({ done, of: STEPS.length, words: STEPS[done] ?? "" });
-  const { name, brokers, topics: current, canary, minIsr: minInsyncReplicas, sizes } = subject;
+  const subject = current(cluster);
   begin(0);
-  const { plan, rollback, findings, remaining, summary, withoutRacks } = fewestMoves(subject, options);
-  const answer = { subject: { name, canary }, findings, remaining, isolated: isolatedOf(subject) };
-  if (plan.partitions.length === 0) return { ...answer, moves: undefined };
-  const request = {
-    ...{ brokers, current, canary, plan, minInsyncReplicas },
-    logDirs: sizes === "" ? null : sizes,
-    throttle: options.throttle === "" ? null : options.throttle,
+  const fewest = fewestMoves(cluster);
+  const answer = {
+    canary: subject.request.canary,
+    isolated: isolatedOf(subject.request),
+    checked: pick(fewest ?? { findings: [], notChecked: [] }),
+    remaining: fewest?.remaining ?? 0,
+    disks: fewest?.disks ?? [],
   };
+  if (!fewest?.plan.partitions.length) return answer;
+  const { plan, rollback, summary } = fewest;
+  const { throttle, perBroker } = cluster.plan;
   begin(1);
-  // For each topic a group that reads it alone: who reads several is bumped for each.
-  const groups = current.map(({ name }) => ({ id: name, type: "consumer" as const, topics: [name] }));
-  const costs = costsOf({ ...request, groups });
+  const costs = costsOf(subject, plan, throttle);
   begin(2);
-  const { perBroker } = options;
+  const request = { ...subject.request, ...subject.planning, plan, throttle: costs.throttle };
   const parts = perBroker === 0 ? [] : batches({ ...request, maxMovesPerBroker: perBroker }).batches;
+  const limits = { throttle: costs.throttle, perBroker };
+  const saved = savePlan({ plan, current: subject.request.current });
   return {
     ...answer,
     moves: {
-      ...{ summary, withoutRacks, costs, topics: changesOf(rollback, plan) },
-      batches: parts.map(({ plan, rollback, replicasAdded: replicas, bytes, seconds }) => ({
-        ...{ partitions: plan.partitions.length, replicas, bytes, seconds },
-        ...{ plan: fileOf(plan), rollback: fileOf(rollback) },
-      })),
-      plan: fileOf(plan),
-      rollback: fileOf(rollback),
+      summary,
+      costs,
+      withoutRacks: !subject.planning.rackAware,
+      batches: parts.length,
+      topics: changesOf(rollback, plan),
+      command: applyCommand(limits),
+      plan: new Blob([fileOf(plan)]),
+      rollback: new Blob([fileOf(rollback)]),
+      archive: archiveOf(
+        { plan: `${saved}\n`, rollback: fileOf(rollback) },
+        parts.map((part) => ({ plan: fileOf(part.plan), rollback: fileOf(part.rollback) })),
+        limits,
+      ),
     },
   };
 }
 
-/** As it is saved. A file is handed to the page without a copy, however long it is. */
-const fileOf = (plan: Plan): Blob => new Blob([JSON.stringify(plan), "\n"], { type: "application/json" });
+/** Returns a plan as `podstripe isolate` prints it. */
+const fileOf = (plan: Plan): string => `${JSON.stringify(plan)}\n`;
 
-function costsOf(request: Parameters<typeof impact>[0]): Costs {
-  const { moves, leaders, time, exposure, groups, unfinished, bytes, straysLeft, canary, ...found } = impact(request);
+/** `throttle` is unchecked text. It becomes a number only after podstripe has accepted it. */
+export function costsOf({ request, planning, topics }: Subject, plan: Plan, throttle = ""): Costs {
+  const { moves, leaders, time, exposure, groups, unfinished, bytes, straysLeft, canary, ...found } = impact({
+    ...request,
+    ...planning,
+    plan,
+    throttle: throttle === "" ? null : throttle,
+    // One group per topic counts the topics whose consumers get an epoch bump.
+    groups: topics.map(({ name }) => ({ id: name, type: "consumer" as const, topics: [name] })),
+  });
   return {
-    ...{ moves: { ...moves, detail: [] }, leaders, time, exposure, groups, unfinished, checked: pick(found) },
+    moves: { ...moves, detail: [] },
+    leaders,
+    time,
+    exposure,
+    groups,
+    unfinished,
+    checked: pick(found),
     bytes: bytes.fullLocal,
+    throttle: throttle === "" ? null : BigInt(throttle),
     unknownSizes: bytes.unknown.length,
     strays: straysLeft.length,
     violations: canary && { before: violations(canary.before), after: violations(canary.after) },
@@ -112,7 +130,7 @@ function costsOf(request: Parameters<typeof impact>[0]): Costs {
 const violations = ({ canaryOutside, ordinaryInside }: NonNullable<Impact["canary"]>["before"]): number =>
   canaryOutside.length + ordinaryInside.length;
 
-/** By topic, with the reasons of the first changes of each. */
+/** Groups the changes by topic, with the reasons for the first ones. */
 function changesOf(before: Plan, after: Plan): TopicChanges[] {
   const topics = new Map<string, TopicChanges>();
   const isListed = after.partitions.map(({ topic }) => {

@@ -1,47 +1,47 @@
-// A plan for pasted topics: what it changes, what that costs, and the way back.
-import { PlacementError, diff, generate, impact, rollback, toReassignmentJson } from "podstripe";
-import type { Diff, Impact, Plan, TopicState } from "podstripe";
+// Other plans for the pasted topics: the pasted one, and a new assignment. Runs in a worker.
+import { PlacementError, diff, generate, rollback, toReassignmentJson, validate } from "podstripe";
+import type { Diff, Plan } from "podstripe";
 import { isolatedOf, type Isolated } from "./isolated.js";
+import { costsOf, type Costs } from "./plan.js";
 import { message, type Cluster } from "./state.js";
-import { pasted, type Subject } from "./subject.js";
+import { current, type Subject } from "./subject.js";
 
 export interface Proposal {
   name: string;
-  /** Why there is none. */
+  /** The reason why there is no plan. */
   fault?: string;
   summary?: Diff["summary"];
   changes?: Diff["partitions"];
-  cost?: Pick<Impact, "leaders" | "exposure" | "groups"> & {
-    /** Decimal text; null where sizes are not known. */
-    bytes: string | null;
-    unknownBytes: number;
-  };
-  canary?: Subject["canary"];
+  costs?: Costs;
+  canary?: Subject["request"]["canary"];
   isolated?: Isolated;
-  /** Why what it costs is not known. */
+  /** The reason why the cost is unknown. */
   costFault?: string;
-  plan?: string;
-  rollback?: string;
+  /** Absent if validation found an error. */
+  files?: { plan: string; rollback: string };
 }
 
-/** Changes that are listed one by one. */
+/** The number of changes that are listed. */
 const MOST_CHANGES = 200;
-/** The same plan each time that somebody asks. */
+/** A fixed seed gives the same plan every time. */
 const SEED = 42;
 
-/** What kafka-reassign-partitions --generate proposes, with pods and canary partitions. */
+/** Returns what kafka-reassign-partitions --generate proposes, with pods and canary partitions. */
 export function anew(cluster: Cluster): Proposal {
-  const subject = pasted({ ...cluster, as: "current" });
-  const { brokers, canary, topics } = subject;
+  const subject = current(cluster);
+  const { brokers, canary, current: topics } = subject.request;
   return proposed("New assignment", () => {
-    const { proposed, current } = generate({ brokers, canary, current: topics, seed: SEED });
-    return weighed(subject, proposed, current);
+    const generated = generate({ brokers, canary, current: topics, seed: SEED });
+    return weighed(subject, generated.proposed, generated.current);
   });
 }
 
-/** A plan that somebody else made. */
 export const planned = (subject: Subject, plan: Plan): Proposal =>
-  proposed("The pasted plan", () => weighed(subject, plan, rollback({ current: subject.topics, plan }).plan));
+  proposed("The pasted plan", () => {
+    const { files, ...rest } = weighed(subject, plan, rollback({ current: subject.request.current, plan }).plan);
+    const isValid = validate({ ...subject.request, plan }).findings.every(({ severity }) => severity !== "error");
+    return isValid ? { files, ...rest } : rest;
+  });
 
 function proposed(name: string, make: () => Omit<Proposal, "name">): Proposal {
   try {
@@ -59,38 +59,21 @@ function reasonOf(fault: unknown): string {
 }
 
 function weighed(subject: Subject, plan: Plan, back: Plan): Omit<Proposal, "name"> {
-  const { summary, partitions } = diff(subject.topics, applied(subject.topics, plan));
+  const { summary, partitions } = diff(back, plan);
   return {
-    ...{ summary, changes: partitions.slice(0, MOST_CHANGES) },
-    ...{ canary: subject.canary, isolated: isolatedOf(subject) },
+    summary,
+    changes: partitions.slice(0, MOST_CHANGES),
+    canary: subject.request.canary,
+    isolated: isolatedOf(subject.request),
     ...costOf(subject, plan),
-    plan: toReassignmentJson(plan),
-    rollback: toReassignmentJson(back),
+    files: { plan: `${toReassignmentJson(plan)}\n`, rollback: `${toReassignmentJson(back)}\n` },
   };
 }
 
-function costOf({ brokers, canary, topics, sizes, minIsr }: Subject, plan: Plan): Pick<Proposal, "cost" | "costFault"> {
+function costOf(subject: Subject, plan: Plan): Pick<Proposal, "costs" | "costFault"> {
   try {
-    const { leaders, bytes, exposure, groups } = impact({
-      ...{ brokers, canary, current: topics, plan },
-      minInsyncReplicas: minIsr,
-      logDirs: sizes === "" ? null : sizes,
-      // For each topic a group that reads it alone: who reads several is bumped for each.
-      groups: topics.map((topic) => ({ id: topic.name, type: "consumer" as const, topics: [topic.name] })),
-    });
-    return { cost: { leaders, exposure, groups, bytes: bytes.fullLocal, unknownBytes: bytes.unknown.length } };
+    return { costs: costsOf(subject, plan) };
   } catch (fault) {
     return { costFault: message(fault) };
   }
-}
-
-const keyOf = ({ topic, partition }: { topic: string; partition: number }): string => `${topic}-${partition}`;
-
-/** All partitions, those of the plan as it has them. */
-function applied(topics: readonly TopicState[], plan: Plan): Plan {
-  const before = topics.flatMap(({ name, partitions }) =>
-    partitions.map(({ partition, replicas }) => ({ topic: name, partition, replicas })),
-  );
-  const rows = new Map([...before, ...plan.partitions].map((row) => [keyOf(row), row]));
-  return { version: 1, partitions: [...rows.values()] };
 }

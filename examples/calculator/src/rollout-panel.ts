@@ -1,11 +1,9 @@
 // A deployment step by step: who restarts, what that can reach, and how far a bad build would have come. It can be played.
 import { LitElement, css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import "@awesome.me/webawesome/dist/components/button/button.js";
 import { emptyCanary } from "./empty-canary.js";
-import { put } from "./fields.js";
+import { optionalField, put } from "./fields.js";
 import { gaps } from "./findings.js";
-import { optionalField } from "./optional-field.js";
 import type { RolledOut, RolloutStep } from "./rollout.js";
 import { panel } from "./styles.js";
 import { count, counted } from "./words.js";
@@ -20,8 +18,6 @@ const still = matchMedia("(prefers-reduced-motion: reduce)");
 /** Says "order" with how many brokers may be down together, once somebody wants it. */
 @customElement("rollout-panel")
 export class RolloutPanel extends LitElement {
-  /** What it is about, as long as nothing else says so. */
-  @property() name = "";
   /** The most brokers that may be down together; 0: no limit. */
   @property({ type: Number }) atOnce = 0;
   @property({ attribute: false }) rolledOut: RolledOut | undefined;
@@ -36,7 +32,7 @@ export class RolloutPanel extends LitElement {
       .row {
         margin: 0.6rem 0;
       }
-      wa-number-input {
+      .field {
         max-width: 14rem;
       }
       th button.plain {
@@ -133,15 +129,13 @@ export class RolloutPanel extends LitElement {
   override render() {
     const { rolledOut, fault } = this;
     return html`
-      <h2>Rollout: ${rolledOut?.subject.name ?? this.name}</h2>
+      <h2>Rollout of a new build</h2>
       ${fault === "" ? nothing : html`<p class="fault" role="alert">Cannot plan the rollout: ${fault}</p>`}
       ${
         rolledOut
           ? this.timeline(rolledOut)
           : html`<p>Shows the order in which to deploy a new build, and the blast radius at each step.</p>
-              <wa-button size="s" appearance="outlined" @click=${() => this.order(this.atOnce)}
-                >Show the steps</wa-button
-              >`
+              <button class="button" @click=${() => this.order(this.atOnce)}>Show the steps</button>`
       }
     `;
   }
@@ -150,7 +144,7 @@ export class RolloutPanel extends LitElement {
     this.dispatchEvent(new CustomEvent("order", { detail: atOnce }));
   }
 
-  private timeline({ steps, waiting, findings, down, notChecked, isolated, subject: { canary } }: RolledOut) {
+  private timeline({ steps, waiting, findings, down, notChecked, isolated, canary }: RolledOut) {
     const heldBack = waiting.filter((broker) => broker.count > 0);
     const brokers = steps.reduce((sum, step) => sum + step.brokers.length, 0);
     return html`
@@ -171,7 +165,7 @@ export class RolloutPanel extends LitElement {
     const { at, timer } = this;
     const step = steps[at];
     const button = (words: string, isOff: boolean, pressed: () => void) =>
-      html`<wa-button size="s" appearance="outlined" ?disabled=${isOff} @click=${pressed}>${words}</wa-button>`;
+      html`<button class="button" ?disabled=${isOff} @click=${pressed}>${words}</button>`;
     return html`
       <div class="row" role="group" aria-label="Rollout playback">
         ${button("Back", at < 0, () => this.show(at - 1))}

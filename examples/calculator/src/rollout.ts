@@ -1,12 +1,15 @@
 // The order in which a new build comes to a subject's brokers, and what each step can reach.
 import { blastRadius, rollout } from "podstripe";
-import type { Radius, Rollout } from "podstripe";
+import type { Canary, Radius, Rollout } from "podstripe";
 import { isolatedOf, type Isolated } from "./isolated.js";
-import { subjectOf, type Asked, type Subject } from "./subject.js";
-import type { Step } from "./worker.js";
+import { placed } from "./placed.js";
+import { ruleOf } from "./request.js";
+import type { Cluster, Setting } from "./state.js";
+import { viewed } from "./subject.js";
+import type { Step } from "./workers/serve.js";
 
 export interface RolledOut extends Omit<Rollout, "steps" | "notes"> {
-  subject: Pick<Subject, "name" | "canary">;
+  canary: Canary;
   isolated: Isolated;
   steps: RolloutStep[];
 }
@@ -20,13 +23,15 @@ export type RolloutStep = Rollout["steps"][number] & {
   soFar: Reach;
 };
 
-/** `atOnce`: how many brokers may be down together; 0: as many as the topics allow. */
-export const rolledOut = ({ state, atOnce }: { state: Asked; atOnce: number }, step: (step: Step) => void): RolledOut =>
-  rolloutOf(subjectOf(state), atOnce, step);
-
-export function rolloutOf(subject: Subject, atOnce: number, step: (step: Step) => void): RolledOut {
-  const { name, brokers, topics: current, canary, minIsr: minInsyncReplicas } = subject;
-  const shared = { brokers, current, canary, minInsyncReplicas };
+/** `atOnce` is the number of brokers that may be down together, or 0 for as many as the topics allow. */
+export function rolledOut(
+  { of, atOnce }: { of: Setting | Cluster; atOnce: number },
+  step: (step: Step) => void,
+): RolledOut {
+  const shared =
+    "texts" in of
+      ? viewed(of).request
+      : { brokers: of.brokers, current: placed(of), ...ruleOf(of), minInsyncReplicas: of.minIsr };
   const { notes: _notes, ...order } = rollout({ ...shared, atOnce: atOnce === 0 ? null : atOnce });
   const reachOf = (brokerIds: number[]): Reach => {
     const { radius } = blastRadius({ ...shared, brokerIds, whatIf: { intervals: [], podSizes: [] } });
@@ -40,5 +45,5 @@ export function rolloutOf(subject: Subject, atOnce: number, step: (step: Step) =
     renewed.push(...own.brokers);
     return { ...own, meanwhile: reachOf(own.brokers), soFar: reachOf(renewed) };
   });
-  return { ...order, steps, subject: { name, canary }, isolated: isolatedOf(subject) };
+  return { ...order, steps, canary: shared.canary, isolated: isolatedOf(shared) };
 }

@@ -1,6 +1,6 @@
 // The one sentence that answers.
 import type { Share } from "podstripe";
-import { ofPod, withoutBroken } from "../../../bindings-wasm/elements/src/sentence.js";
+import { ofPod, withoutBroken, type Outages } from "../../../bindings-wasm/elements/src/sentence.js";
 import type { Placed } from "./placed.js";
 import type { Reach } from "./reached.js";
 import type { Judged } from "./state.js";
@@ -11,6 +11,7 @@ export interface Known {
   /** What the placer says of it, where it was placed. */
   placed?: Placed | undefined;
   reached?: (Reach & { setting: Judged }) | undefined;
+  outages?: Outages;
 }
 
 /** How much the sentence speaks of. */
@@ -22,10 +23,10 @@ export function share({ setting, placed, reached }: Known): Share | undefined {
 
 /** Undefined as long as it is not known. */
 export function sentence(known: Known): string | undefined {
-  const { setting, reached } = known;
+  const { setting, reached, outages } = known;
   if (setting.broken.length > 0) {
     const radius = reached?.setting.broken === setting.broken ? reached.broken : undefined;
-    return radius ? withoutBroken(setting.broken, radius) : undefined;
+    return radius ? withoutBroken(setting.broken, radius, outages) : undefined;
   }
   const reach = share(known);
   if (!reach) {
@@ -34,5 +35,5 @@ export function sentence(known: Known): string | undefined {
       `No broker is in pod ${setting.pod}. Select the canary brokers to see which partitions a bad build affects.`
     );
   }
-  return ofPod(setting.pod, reach);
+  return ofPod(setting.pod, reach, outages);
 }

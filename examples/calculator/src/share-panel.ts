@@ -1,21 +1,21 @@
 // To keep it and to pass it on: a link, the answer on one card, a file, paper.
 import { LitElement, css, html, nothing } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
-import "@awesome.me/webawesome/dist/components/button/button.js";
-import { Context } from "svgcanvas";
 import { textOfFile } from "./arrivals.js";
 import { paintCard, type Card } from "./card.js";
 import { markdownOf } from "./markdown.js";
 import "./copy-button.js";
 import { exported, imported } from "./exported.js";
-import { change } from "./fields.js";
+import { change, checkbox } from "./fields.js";
 import type { Matrix } from "../../../bindings-wasm/elements/src/matrix.js";
 import { save } from "./saved.js";
-import { FIRST, fragmentOf, isLinked, message, type State } from "./state.js";
+import { FIRST, fitsLink, fragmentOf, message, type Cluster, type State } from "./state.js";
 import { panel } from "./styles.js";
 
 /** Pixels of a picture for each of the page. */
 const SHARP = 2;
+
+const page = (): string => location.href.replace(/#.*/, "");
 
 @customElement("share-panel")
 export class SharePanel extends LitElement {
@@ -24,6 +24,9 @@ export class SharePanel extends LitElement {
   @property({ attribute: false }) card: Omit<Card, "link"> | undefined;
   /** The picture that it shows. */
   @property({ attribute: false }) matrix: (() => Matrix | null) | undefined;
+  /** Returns the cluster with redacted input. */
+  @property({ attribute: false }) redact: ((cluster: Cluster) => Promise<Cluster>) | undefined;
+  @state() private isRedacted = false;
   @state() private said = "";
   @query("input") private readonly file!: HTMLInputElement;
   @query(".paper") private readonly paper!: HTMLAnchorElement;
@@ -50,22 +53,62 @@ export class SharePanel extends LitElement {
 
   override render() {
     const button = (words: string, clicked: () => void, isThere = true) =>
-      html`<wa-button size="s" appearance="outlined" ?disabled=${!isThere} @click=${clicked}>${words}</wa-button>`;
+      html`<button class="button" ?disabled=${!isThere} @click=${clicked}>${words}</button>`;
     const hasCard = this.card !== undefined;
+    const { mode, cluster } = this.asked;
     return html`
-      <h2>Share and export</h2>
+      <h2>Share</h2>
+      ${mode === "cluster" && cluster.texts.length > 0 ? this.disclosure : nothing}
       <div class="row">
         <copy-button words="Copy link" .text=${this.link}></copy-button>
-        <copy-button words="Copy card as Markdown" .text=${this.markdown}></copy-button>
-        ${button("Save card as SVG", this.svg, hasCard)} ${button("Save card as PNG", this.png, hasCard)}
-        ${button("Export", async () => save("podstripe.json", await exported(this.asked)))}
-        ${button("Import", () => this.file.click())}
+        ${button("Save to file", () => void this.export())} ${button("Open file", () => this.file.click())}
+        ${
+          this.matrix
+            ? html`<copy-button
+                  words="Copy card as Markdown"
+                  ?disabled=${!hasCard}
+                  .text=${this.markdown}
+                ></copy-button>
+                ${button("Save card as SVG", this.svg, hasCard)} ${button("Save card as PNG", this.png, hasCard)}`
+            : nothing
+        }
       </div>
-      <input type="file" accept=".json,application/json" hidden aria-label="File to import" @change=${this.read} />
-      ${isLinked(this.asked) ? nothing : html`<p class="faint">The input is too long for a link. Use Export to include it.</p>`}
+      <input type="file" accept=".json,application/json" hidden aria-label="File to open" @change=${this.read} />
       <p role="status">${this.said}</p>
       <a class="paper" href="./"></a>
     `;
+  }
+
+  /** Says what of a real cluster would be shared. */
+  private get disclosure() {
+    const carriers = fitsLink(this.asked.cluster.texts)
+      ? "The link, the saved file and this page's address contain"
+      : "The input is too long for a link. The saved file contains";
+    return html`<p class="warned" role="note">
+        ${
+          this.isRedacted
+            ? "The link and the saved file keep only broker ids, racks, pods, assignments, sizes and the configs that reports use. Cards and this page's address still show real names."
+            : `${carriers} your real cluster as you loaded it, including host names, topic names and configs.`
+        }
+      </p>
+      ${checkbox("Redact hosts, names and configs", this.isRedacted, (isRedacted) => (this.isRedacted = isRedacted))}`;
+  }
+
+  private get redacts(): boolean {
+    return this.isRedacted && this.asked.mode === "cluster" && this.asked.cluster.texts.length > 0;
+  }
+
+  private async shared(): Promise<State> {
+    const { asked } = this;
+    return this.redacts && this.redact ? { ...asked, cluster: await this.redact(asked.cluster) } : asked;
+  }
+
+  private async export(): Promise<void> {
+    try {
+      save("podstripe.json", await exported(await this.shared()));
+    } catch (fault) {
+      this.said = message(fault);
+    }
   }
 
   override connectedCallback(): void {
@@ -78,17 +121,28 @@ export class SharePanel extends LitElement {
     removeEventListener("beforeprint", this.print);
   }
 
-  /** The address of this page with all of the state. */
-  private readonly link = (): string => location.href.replace(/#.*/, "") + fragmentOf(this.asked);
+  private readonly link = async (): Promise<string> => {
+    const state = await this.shared();
+    if (state.mode === "cluster" && !fitsLink(state.cluster.texts)) {
+      throw new Error("the input is too long for a link; save it to a file instead");
+    }
+    return page() + fragmentOf(state);
+  };
+
+  /** A card is painted at once, so its link omits the cluster instead of redacting it. */
+  private get cardLink(): string {
+    return page() + (this.redacts ? "" : fragmentOf(this.asked));
+  }
 
   private get whole(): Card {
     if (!this.card) throw new Error("there is no result yet");
-    return { ...this.card, link: this.link() };
+    return { ...this.card, link: this.cardLink };
   }
 
   private readonly markdown = (): string => markdownOf(this.whole, this.matrix?.()?.painted);
 
-  private readonly svg = (): void => {
+  private readonly svg = async (): Promise<void> => {
+    const { Context } = await import("svgcanvas");
     const matrix = this.matrix?.();
     if (!matrix || !this.card) return;
     const context = paintCard(this.whole, matrix, (width, height) => {
@@ -120,7 +174,7 @@ export class SharePanel extends LitElement {
     style.colorScheme = "light";
     this.paper.replaceChildren(this.canvas() ?? "");
     // In a PDF a link to the page itself leads nowhere: with a question mark it is another page.
-    this.paper.href = this.link().replace("#", "?#");
+    this.paper.href = this.cardLink.replace("#", "?#");
     style.colorScheme = "";
   };
 
@@ -128,7 +182,7 @@ export class SharePanel extends LitElement {
     const file = this.file.files?.[0];
     if (!file) return;
     try {
-      change(this, await imported(file.name, await textOfFile(file)));
+      change(this, await imported(file.name, await textOfFile(file), this.asked));
       this.said = "";
     } catch (fault) {
       this.said = message(fault);

@@ -1,46 +1,53 @@
-// The pasted cluster as it stands, or as its plan leaves it: what brokers can hurt, and the topic that is drawn.
-import { blastRadius, type BlastRadius, type Radius } from "podstripe";
-import { countOf } from "../../../bindings-wasm/elements/src/condition.js";
-import { columnsOfRows, type Columns } from "../../../bindings-wasm/elements/src/grid.js";
-import type { Reach } from "./reached.js";
+// The blast radius of the pasted cluster, and the diagram of one topic. Runs in a worker.
+import { blastRadius, type Broker, type TopicConditions } from "podstripe";
+import { columnsOfRows, type Columns, type Grid } from "../../../bindings-wasm/elements/src/grid.js";
+import { reachOf, type Reach } from "../../../bindings-wasm/elements/src/reach.js";
+import { outagesOf, type Outages } from "../../../bindings-wasm/elements/src/sentence.js";
+import { topicRows, violationsOf } from "./judged.js";
 import type { Cluster } from "./state.js";
-import { pasted, type Subject } from "./subject.js";
+import { viewed } from "./subject.js";
 
 export interface Stands {
-  /** The subject's name, its brokers, rule and size. */
-  subject: Omit<Subject, "topics" | "sizes"> & { topics: number; partitions: number };
-  reach: Reach & Pick<BlastRadius, "podless">;
-  drawn: { topic: string; columns: Columns; conditions: BlastRadius["partitions"][number] } | undefined;
+  name: string;
+  reach: Reach;
+  outages: Outages;
 }
 
-export function stands(cluster: Cluster): Stands | undefined {
-  const { topics, sizes: _sizes, ...subject } = pasted(cluster);
-  if (topics.length === 0) return undefined;
-  const { brokers, canary, minIsr } = subject;
-  const set = cluster.broken.length > 0 ? cluster.broken : null;
-  const whatIf = { intervals: [], podSizes: [] };
-  const request = { brokers, canary, brokerIds: set, minInsyncReplicas: minIsr, whatIf };
-  // The conditions of each partition are wanted where brokers are broken, as the sentence counts them, and to draw.
-  const all = blastRadius({ ...request, current: topics, listPartitions: set !== null });
-  const some = topics.filter(({ partitions }) => partitions.length > 0);
-  // Kafka's own topics are not what somebody looks for first.
-  const topic =
-    topics.find(({ name }) => name === cluster.topic) ?? some.find(({ name }) => !name.startsWith("__")) ?? some[0];
-  const conditions = topic && blastRadius({ ...request, current: [topic], listPartitions: true }).partitions[0];
-  const broken: Reach["broken"] = all.radius && withGoing(all.radius, all.partitions);
+const radiusOptions = ({ broken }: Cluster) => ({
+  brokerIds: broken.length > 0 ? broken : null,
+  whatIf: { intervals: [], podSizes: [] },
+  listPartitions: true,
+});
+
+/** Returns null if the input has no topics. */
+export function stands(cluster: Cluster): Stands | null {
+  const { name, topics, request } = viewed(cluster);
+  if (topics.length === 0) return null;
+  const radius = blastRadius({ ...request, ...radiusOptions(cluster) });
+  return { name, reach: reachOf(radius), outages: outagesOf(radius.partitions) };
+}
+
+export interface Drawn extends Pick<Grid, "violations"> {
+  topic: string;
+  brokers: Broker[];
+  columns: Columns;
+  conditions: TopicConditions;
+}
+
+/** Returns the selected topic, or else the worst one that has partitions. */
+export function drawn(cluster: Cluster): Drawn | null {
+  const subject = viewed(cluster);
+  const named = (name: string | undefined) => subject.topics.find((topic) => topic.name === name);
+  const topic = named(cluster.topic) ?? named(topicRows(subject).find(({ partitions }) => partitions > 0)?.name);
+  if (!topic) return null;
+  const [conditions] = blastRadius({ ...subject.request, current: [topic], ...radiusOptions(cluster) }).partitions;
+  if (!conditions) return null;
+  const findings = violationsOf(subject).filter((finding) => finding.topic === topic.name);
   return {
-    subject: {
-      ...subject,
-      topics: topics.length,
-      partitions: topics.reduce((sum, { partitions }) => sum + partitions.length, 0),
-    },
-    reach: { pods: all.pods, racks: all.racks, podless: all.podless, broken },
-    drawn: topic &&
-      conditions && { topic: topic.name, columns: columnsOfRows(topic.partitions, conditions), conditions },
+    topic: topic.name,
+    brokers: subject.request.brokers,
+    conditions,
+    columns: columnsOfRows(topic.partitions, conditions),
+    violations: new Map(findings.map(({ partition = -1, brokers = [] }) => [partition, brokers])),
   };
 }
-
-const withGoing = (radius: Radius, partitions: BlastRadius["partitions"]) => ({
-  ...radius,
-  goesUnderMinIsr: countOf("goesUnderMinIsr", partitions),
-});

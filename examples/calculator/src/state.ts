@@ -30,12 +30,17 @@ export interface Cluster extends Judged {
   texts: Text[];
   /** The brokers in the canary pod; null: as the texts say. */
   canary: number[] | null;
-  /** The topic that is drawn; "": the first. */
+  /** The topic that is drawn; "": the worst. */
   topic: string;
   /** Whether it is drawn as it stands, as the pasted plan leaves it, or while or after the one with the fewest moves runs. */
   as: "current" | "planned" | "running" | "isolated";
   plan: PlanOptions;
+  exempt: { topics: string[]; prefixes: string[]; internal: boolean };
+  step: (typeof STEPS)[number];
 }
+
+export const STEPS = ["load", "pod", "review", "export"] as const;
+const VIEWS: readonly Cluster["as"][] = ["current", "planned", "running", "isolated"];
 
 /** What is asked of the plan with the fewest moves. */
 export interface PlanOptions {
@@ -73,44 +78,47 @@ export const EXAMPLE: Setting = {
 /** Nothing was pasted yet. */
 export const EMPTY: Cluster = {
   ...{ ...RULE, texts: [], canary: null, topic: "", as: "current" },
-  plan: { throttle: "", perBroker: 0, partial: false, internalTopics: false },
+  plan: { throttle: "", perBroker: 5, partial: false, internalTopics: false },
+  exempt: { topics: [], prefixes: [], internal: false },
+  step: "load",
 };
+
+/** The values of the fields that older links and exports omit. */
+const OMITTED: Cluster = { ...EMPTY, plan: { ...EMPTY.plan, perBroker: 0 }, step: "review" };
 
 export const FIRST: State = { mode: "design", design: EXAMPLE, cluster: EMPTY, pinned: null };
 
 /** Characters of pasted text that a link still carries. */
 const MOST_LINKED = 20_000;
 
-/** The state of a link's fragment: the example where it says nothing, and a sentence where it cannot be read. */
-export function stateOf(fragment: string): { state: State; fault?: string } {
-  if (fragment.length < 2) return { state: FIRST };
+/** Reads a link's fragment. A mode that the link does not carry is taken from `base`. */
+export function stateOf(fragment: string, base = FIRST): { state: State; fault?: string } {
+  const example = { ...FIRST, cluster: base.cluster };
+  if (fragment.length < 2) return { state: example };
   try {
-    return { state: checked(fieldsOf(fragment)) };
+    return { state: checked(fieldsOf(fragment), base) };
   } catch (fault) {
-    return { state: FIRST, fault: `Cannot read this link: ${message(fault)}. Showing the example instead.` };
+    return { state: example, fault: `Cannot read this link: ${message(fault)}. Showing the example instead.` };
   }
 }
 
-/** The state without what is too long for an address. */
-export function linked(state: State): State {
-  const texts = state.cluster.texts.filter((text) => typeof text === "string");
-  const isShort = texts.reduce((sum, text) => sum + text.length, 0) <= MOST_LINKED;
-  return { ...state, cluster: { ...state.cluster, texts: isShort ? texts : [] } };
-}
+/** Returns whether pasted input is short enough for a link. */
+export const fitsLink = (texts: readonly Text[]): boolean =>
+  texts.reduce((sum, text) => sum + (typeof text === "string" ? text.length : Infinity), 0) <= MOST_LINKED;
 
-/** Whether a link brings back all of it. */
-export const isLinked = (state: State): boolean => linked(state).cluster.texts.length === state.cluster.texts.length;
+/** Returns the part of the state that is on screen. Links and exports carry nothing else. */
+export const visible = ({ mode, design, pinned, cluster }: State): Partial<State> =>
+  mode === "design" ? { mode, design, pinned } : { mode, cluster };
 
-/** The fragment of a link. */
+/** Returns the fragment of a link. Of input that is too long, it omits the names too. */
 export function fragmentOf(state: State): string {
-  const { cluster, ...others } = linked(state);
-  const { plan, ...rest } = cluster;
-  // Few ask anything of a plan, and all want short links.
-  return linkOf({ ...others, cluster: isSame(plan, EMPTY.plan) ? rest : cluster });
+  const { cluster } = state;
+  const short = fitsLink(cluster.texts) ? cluster : { ...cluster, texts: [], topic: "", exempt: EMPTY.exempt };
+  return linkOf(visible({ ...state, cluster: short }));
 }
 
-/** A state from elsewhere, with the kinds of values that it must have; what they mean is for podstripe to judge. */
-export function checked(value: unknown): State {
+/** Checks the types of a state from a link or a file. podstripe checks the values. */
+export function checked(value: unknown, base = FIRST): State {
   const given = objectOf(value, "the state");
   const names = Object.keys(given);
   if (!names.some((name) => name in FIRST || name in EXAMPLE)) {
@@ -121,7 +129,8 @@ export function checked(value: unknown): State {
   if (!("mode" in given)) return ofVersionBefore(given);
   const { mode, pinned } = given;
   if (mode !== "design" && mode !== "cluster") throw new Error(`invalid value for mode: ${JSON.stringify(mode)}`);
-  const cluster = clusterOf(given["cluster"] ?? {});
+  const cluster = mode === "cluster" || "cluster" in given ? clusterOf(given["cluster"] ?? {}) : base.cluster;
+  if (mode === "cluster" && !("design" in given)) return { ...base, mode, cluster };
   return { mode, design: settingOf(given["design"] ?? {}), cluster, pinned: pinned ? settingOf(pinned) : null };
 }
 
@@ -140,7 +149,7 @@ function ofVersionBefore(given: Record<string, unknown>): State {
   return {
     mode: texts.length > 0 ? "cluster" : "design",
     design,
-    cluster: { ...EMPTY, texts: textsOf(texts), ...(texts.length > 0 ? { pod, interval, minIsr, broken } : {}) },
+    cluster: texts.length > 0 ? { ...OMITTED, texts: textsOf(texts), pod, interval, minIsr, broken } : EMPTY,
     pinned: pinned ? settingOf(pinned) : null,
   };
 }
@@ -156,8 +165,15 @@ function clusterOf(value: unknown): Cluster {
   if (canary !== undefined && canary !== null && !Array.isArray(canary)) {
     throw new Error(`invalid value for canary: ${JSON.stringify(canary)}`);
   }
-  const cluster = likeOf(given, EMPTY);
-  return { ...cluster, canary: canary ?? null, texts: textsOf(cluster.texts), plan: likeOf(cluster.plan, EMPTY.plan) };
+  const cluster = likeOf(given, OMITTED);
+  if (!STEPS.includes(cluster.step)) throw new Error(`invalid value for step: ${JSON.stringify(cluster.step)}`);
+  if (!VIEWS.includes(cluster.as)) throw new Error(`invalid value for as: ${JSON.stringify(cluster.as)}`);
+  const { topics, prefixes, internal } = likeOf(cluster.exempt, EMPTY.exempt);
+  return {
+    ...cluster,
+    ...{ canary: canary ?? null, texts: textsOf(cluster.texts), plan: likeOf(cluster.plan, OMITTED.plan) },
+    exempt: { topics: textsOf(topics), prefixes: textsOf(prefixes), internal },
+  };
 }
 
 function textsOf(texts: readonly unknown[]): string[] {

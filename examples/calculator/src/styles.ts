@@ -22,7 +22,46 @@ export const field = css`
     color: inherit;
     font: inherit;
   }
+  .field [aria-invalid="true"] {
+    border-color: var(--broken);
+  }
+  .field .fault {
+    color: var(--broken);
+  }
   .field :focus-visible {
+    outline: 2px solid var(--accent);
+    outline-offset: 1px;
+  }
+`;
+
+export const buttons = css`
+  .button {
+    min-height: 2rem;
+    padding: 0.25rem 0.8rem;
+    border: 1px solid var(--line);
+    border-radius: 6px;
+    background: var(--paper);
+    color: inherit;
+    font: inherit;
+    font-size: 0.875rem;
+    cursor: pointer;
+  }
+  .button:hover:enabled {
+    border-color: var(--accent);
+  }
+  .button.primary {
+    padding: 0.45rem 1.1rem;
+    border-color: var(--accent);
+    background: var(--accent);
+    color: var(--paper);
+    font-size: 0.95rem;
+    font-weight: 600;
+  }
+  button:disabled {
+    opacity: 0.5;
+    cursor: default;
+  }
+  :focus-visible {
     outline: 2px solid var(--accent);
     outline-offset: 1px;
   }
@@ -34,9 +73,13 @@ export const panel = css`
   }
   h2 {
     margin: 1.4rem 0 0.5rem;
-    font-size: 0.95rem;
+    font-size: 1.05rem;
     font-weight: 600;
-    color: var(--faint);
+    overflow-wrap: anywhere;
+  }
+  h3 {
+    margin: 0 0 0.4rem;
+    font-size: 0.95rem;
   }
   h2:first-of-type {
     margin-top: 0;
@@ -47,10 +90,43 @@ export const panel = css`
   }
   .fields {
     display: grid;
-    gap: 0.6rem;
-    grid-template-columns: minmax(0, 1fr);
+    gap: 0 1rem;
+    grid-template-columns: repeat(auto-fit, minmax(min(13rem, 100%), 1fr));
+    align-items: end;
+  }
+  .check {
+    display: block;
+    margin: 0.5rem 0;
+    font-size: 0.9rem;
+  }
+  .scroll {
+    max-height: 22rem;
+    overflow: auto;
+  }
+  .lead {
+    font-size: 1.05rem;
+  }
+  .facts {
+    margin: 0;
+    font-size: 0.9rem;
+  }
+  .facts > div {
+    display: grid;
+    grid-template-columns: 5rem minmax(0, 1fr);
+    padding: 0.15rem 0;
+  }
+  .facts dd {
+    margin: 0;
+  }
+  .changes td {
+    text-align: start;
+  }
+  .facts dt,
+  del {
+    color: var(--faint);
   }
   ${field}
+  ${buttons}
   .fault {
     color: var(--broken);
   }
@@ -99,7 +175,6 @@ export const panel = css`
   }
   .slid {
     display: grid;
-    gap: 0.2rem;
     grid-template-columns: minmax(0, 1fr);
   }
   .error b {
@@ -125,17 +200,28 @@ export const panel = css`
   summary {
     cursor: pointer;
   }
-  wa-slider {
-    margin-inline: 0.4rem;
+  .findings {
+    padding: 0;
+    list-style: none;
   }
-  /* Above it stands the same label already; who cannot see still hears it. */
-  wa-slider::part(label) {
-    position: absolute;
+  .findings > li {
+    margin: 0;
+  }
+  .findings details {
+    margin: 0;
+    padding: 0.25rem 0;
+    border-width: 0 0 1px;
+    border-radius: 0;
+    font-size: inherit;
+  }
+  .findings details:not([open]) > summary {
     overflow: hidden;
-    width: 1px;
-    height: 1px;
-    clip-path: inset(50%);
+    text-overflow: ellipsis;
     white-space: nowrap;
+  }
+  input[type="range"] {
+    width: 100%;
+    margin: 0;
   }
   button.plain {
     padding: 0;
@@ -152,8 +238,5 @@ export const panel = css`
       color: inherit;
       text-decoration: none;
     }
-  }
-  button.plain:focus-visible {
-    outline: 2px solid var(--accent);
   }
 `;

@@ -1,68 +1,70 @@
-// What the page is about: a cluster and a topic that are made up, or the cluster that was pasted.
-//
-// The sentence, the picture, the charts, preflight, the plan, the roll-out and what is copied are all about this one.
-import type { Broker, TopicState } from "podstripe";
-import { known } from "./inventory.js";
-import { fewestMoves } from "./fewest-moves.js";
-import { placed } from "./placed.js";
-import { planned } from "./planned.js";
-import { running } from "./running.js";
-import type { Cluster, Setting, State } from "./state.js";
+// The pasted cluster in the selected view, as requests for podstripe. Runs in a worker.
+import { isolate, snapshot } from "podstripe";
+import type { Broker, Canary, Plan, Reassigned, Snapshot } from "podstripe";
+import { memo } from "../../../bindings-wasm/elements/src/memo.js";
+import { brokersOf } from "./cluster.js";
+import { known, type Known, type Topics } from "./inventory.js";
+import type { Cluster } from "./state.js";
 import { counted } from "./words.js";
 
-export interface Subject {
-  /** Names it wherever something of it is shown: "orders (made up)", "6 brokers, 2 topics (pasted)". */
+export interface Subject extends Pick<Topics, "topics"> {
+  /** For example, "6 brokers, 2 topics (pasted)". */
   name: string;
-  brokers: Broker[];
-  /** As they stand, or as the placer places them. */
-  topics: TopicState[];
-  /** What kafka-log-dirs printed; empty where that is not known. */
-  sizes: string;
-  canary: { pod: string; interval: number };
-  minIsr: number;
+  /** The fields that every report takes. */
+  request: { brokers: Broker[]; current: string; canary: Canary & { pod: string }; minInsyncReplicas: number };
+  /** The further fields that calls about plans take. */
+  planning: { logDirs: string | null; kafkaVersion: string | null; rackAware: boolean };
 }
 
-/** What a question about the subject carries: the state without what is put aside. */
-export type Asked = Pick<State, "mode" | "design" | "cluster">;
-
-/** The subject of a state. The same one is not made twice in a row. */
-export function subjectOf({ mode, design, cluster }: Asked): Subject {
-  return mode === "design" ? madeUp(design) : pasted(cluster);
+/** Returns the cluster as it is now. The result is the same object as long as the inputs are the same. */
+export function current({ texts, canary, pod, interval, exempt, minIsr }: Cluster): Subject {
+  return subjectOf(known(texts), JSON.stringify({ canary, pod, interval, exempt, minIsr }));
 }
 
-let last: { key: string; subject: Subject } | undefined;
-
-function madeUp(setting: Setting): Subject {
-  const key = JSON.stringify({ ...setting, broken: [] });
-  if (last?.key === key) return last.subject;
-  const { replicas, replicationFactor: factor } = placed(setting).topics[0];
-  const partitions = Array.from({ length: replicas.length / factor }, (_, partition) => ({
-    partition,
-    replicas: [...replicas.subarray(partition * factor, (partition + 1) * factor)],
-  }));
-  const { topic, brokers, pod, interval, minIsr } = setting;
-  const topics = [{ name: topic, partitions }];
-  const subject = { name: `${topic} (simulated)`, brokers, topics, sizes: "", canary: { pod, interval }, minIsr };
-  last = { key, subject };
-  return subject;
-}
-
-/** A plan without topics to hold it against is shown as it would leave them. */
-export function pasted(cluster: Cluster): Subject {
-  const { pod, interval, minIsr, as } = cluster;
-  const { inventory, topics, plan, sizes } = known(cluster);
-  const isPlanned = plan !== undefined && (as === "planned" || topics.length === 0);
-  const shown = isPlanned ? planned(topics, plan) : topics;
-  const what = `${counted(inventory.brokers.length, "broker")}, ${counted(shown.length, "topic")}`;
-  const subject = {
-    name: `${what} (pasted${isPlanned ? ", as planned" : ""})`,
-    ...{ brokers: inventory.brokers, topics: shown, sizes },
-    canary: { pod, interval },
-    minIsr,
+const subjectOf = memo(({ text, topics, inventory, kafkaVersion }: Known, rule: string): Subject => {
+  const { canary, pod, interval, exempt, minIsr } = JSON.parse(rule) as Cluster;
+  const brokers = brokersOf(inventory.brokers, { canary, pod });
+  return {
+    name: nameOf(brokers, topics, "pasted"),
+    topics,
+    request: { brokers, current: text, canary: { pod, interval, exempt }, minInsyncReplicas: minIsr },
+    planning: {
+      logDirs: inventory.hasSizes ? text : null,
+      kafkaVersion,
+      // With no rack known at all, this is the command's --disable-rack-aware. Partly known racks are an error.
+      rackAware: brokers.some(({ rack }) => rack !== undefined),
+    },
   };
-  if (isPlanned || (as !== "running" && as !== "isolated")) return subject;
-  const fewest = fewestMoves(subject, cluster.plan).plan;
-  return as === "running"
-    ? { ...subject, name: `${what} (pasted, while the plan runs)`, topics: running(topics, fewest) }
-    : { ...subject, name: `${what} (pasted, after the plan)`, topics: planned(topics, fewest) };
+});
+
+const nameOf = (brokers: readonly unknown[], topics: readonly unknown[], view: string): string =>
+  `${counted(brokers.length, "broker")}, ${counted(topics.length, "topic")} (${view})`;
+
+/** Returns the plan with the fewest moves, or undefined if there is no rule to apply. */
+export const fewestMoves = (cluster: Cluster): Reassigned | undefined =>
+  cluster.interval === 0 ? undefined : isolated(current(cluster), cluster.plan.partial, cluster.plan.internalTopics);
+
+const isolated = memo(({ request, planning }: Subject, partial: boolean, internalTopics: boolean) =>
+  isolate({ ...request, ...planning, partial, internalTopics, requireRacks: true }),
+);
+
+/** Returns the cluster in the selected view. A plan that was pasted without topics is shown as it leaves them. */
+export function viewed(cluster: Cluster): Subject {
+  const subject = current(cluster);
+  const { plan } = known(cluster.texts);
+  if (plan && (cluster.as === "planned" || subject.topics.length === 0)) {
+    return projected(subject, plan, "afterPlan", "pasted, as planned");
+  }
+  const moves = cluster.as === "running" || cluster.as === "isolated" ? fewestMoves(cluster)?.plan : undefined;
+  if (!moves?.partitions.length) return subject;
+  return cluster.as === "running"
+    ? projected(subject, moves, "duringPlan", "pasted, while the plan runs")
+    : projected(subject, moves, "afterPlan", "pasted, after the plan");
 }
+
+const projected = memo((subject: Subject, plan: Plan, phase: "duringPlan" | "afterPlan", view: string): Subject => {
+  const { request } = subject;
+  const text = snapshot({ snapshot: request.current, [phase]: plan });
+  const { topics = [] } = JSON.parse(text) as Snapshot;
+  return { ...subject, name: nameOf(request.brokers, topics, view), topics, request: { ...request, current: text } };
+});

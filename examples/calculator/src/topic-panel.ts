@@ -1,8 +1,7 @@
-// The topic that is made up, and how Kafka places it.
-import { LitElement, css, html } from "lit";
+// The simulated topic.
+import { LitElement, html } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import "@awesome.me/webawesome/dist/components/button/button.js";
-import { put, selectField, sliderField, textField } from "./fields.js";
+import { put, sliderField, textField } from "./fields.js";
 import type { Wrong } from "./labels.js";
 import { EXAMPLE, type Setting } from "./state.js";
 import { panel } from "./styles.js";
@@ -18,25 +17,10 @@ export class TopicPanel extends LitElement {
   @property({ attribute: false }) setting: Setting = EXAMPLE;
   @property({ attribute: false }) wrong: Wrong | undefined;
 
-  static override styles = [
-    panel,
-    css`
-      .seed {
-        align-items: end;
-        flex-wrap: nowrap;
-      }
-      .seed > :first-child {
-        flex: 1;
-        min-width: 0;
-      }
-      details {
-        display: grid;
-      }
-    `,
-  ];
+  static override styles = panel;
 
   override render() {
-    const { topic, partitions, replicationFactor, spread, seed } = this.setting;
+    const { topic, partitions, replicationFactor } = this.setting;
     const faultOf = (label: string) => ({ fault: this.wrong?.label === label ? this.wrong.message : undefined });
     return html`
       <h2>Topic</h2>
@@ -50,23 +34,7 @@ export class TopicPanel extends LitElement {
           (replicationFactor) => put(this, { replicationFactor }),
           faultOf("Replication factor"),
         )}
-        <div class="row seed">
-          ${textField("Seed", seed, (seed) => put(this, { seed }), faultOf("Seed"))}
-          <wa-button size="s" appearance="outlined" @click=${() => put(this, { seed: drawn() })}>New seed</wa-button>
-        </div>
-        ${selectField(
-          "Spread",
-          spread,
-          [
-            ["controller", "like Kafka's controller"],
-            ["grouped", "grouped by pod"],
-          ],
-          (spread) => put(this, { spread: spread as Setting["spread"] }),
-        )}
       </div>
     `;
   }
 }
-
-/** A seed of Java's, as the bindings draw one. */
-const drawn = (): string => String(crypto.getRandomValues(new BigInt64Array(1))[0] ?? 0n);

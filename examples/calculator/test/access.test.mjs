@@ -14,6 +14,12 @@ after(() => site?.close());
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
+const texts = ["describe-brokers-down.txt", "list-endpoints-fenced.txt", "log-dirs.txt"].map((name) =>
+  data(`kafka-4.4/${name}`),
+);
+const at = (step, more) => ({ mode: "cluster", cluster: { texts, canary: [0, 1, 2], interval: 3, step, ...more } });
+const healthy = { texts: [data("kafka-4.4/snapshot.json")] };
+
 for (const { name, state, scheme = "light", width = 1400, open = [] } of [
   { name: "light" },
   { name: "dark", scheme: "dark" },
@@ -23,6 +29,17 @@ for (const { name, state, scheme = "light", width = 1400, open = [] } of [
   { name: "a pasted text that is wrong", state: { text: '{\n"version":' } },
   { name: "a hundred brokers", state: hundred(10_000) },
   { name: "the builders", open: ["Generate brokers", "Choose the canary pod", "Edit brokers"] },
+  { name: "the advanced settings", open: ["Advanced", "Show the steps"] },
+  { name: "no input yet", state: { mode: "cluster" } },
+  ...["load", "pod", "review", "export"].flatMap((step) => [
+    { name: `${step}, during an outage`, state: at(step), scheme: "dark" },
+    { name: `${step}, on a small phone`, state: at(step, healthy), width: 320 },
+  ]),
+  {
+    name: "a review with everything open",
+    state: at("review", healthy),
+    open: ["Changes by topic", "Generate a new assignment", "Show the steps"],
+  },
 ]) {
   test(`axe finds nothing: ${name}`, async () => {
     const options = { bypassCSP: true, colorScheme: scheme, viewport: { width, height: 900 } };
@@ -33,6 +50,7 @@ for (const { name, state, scheme = "light", width = 1400, open = [] } of [
     const { violations } = await page.evaluate(() => globalThis.axe.run());
     const said = violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(" ")).join("; ")}`);
     assert.deepEqual(said, []);
+    assert.ok((await page.evaluate(() => document.documentElement.scrollWidth)) <= width);
     await close();
   });
 }

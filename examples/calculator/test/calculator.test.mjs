@@ -1,7 +1,7 @@
 // What the page says and hands over, and that it asks nobody for anything.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { Site, data, drop, hundred, inRepository, paste, pressed, printed, racked, says } from "./page.mjs";
+import { Site, data, drop, hundred, inRepository, paste, pressed, printed, racked, says, step } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -85,6 +85,7 @@ test("three steps explain what pods are for, and presets are clusters to start f
 
 test("a share gives the interval, and a canary that tests nothing is said to", async () => {
   const { page, close } = await site.page({ partitions: 60 });
+  await page.getByText("Advanced").click();
   await page.getByRole("combobox", { name: "Target exposure" }).selectOption("at most 5% of each topic");
   await says(page, "affects 3 of 60 partitions (5%)");
   await page.getByText("A topic with fewer than 20 partitions has none.").waitFor();
@@ -95,16 +96,16 @@ test("a share gives the interval, and a canary that tests nothing is said to", a
 
 test("steppers step, and an emptied field says so", async () => {
   const { page, faults, close } = await site.page();
-  const field = page.locator('number-field[label="Partitions"]');
-  await field.locator(".stepper-increment").click();
-  await says(page, "of 21 partitions");
-  await field.locator(".stepper-decrement").click();
-  await says(page, "of 20 partitions");
   const input = page.getByRole("spinbutton", { name: "Partitions" });
+  await input.press("ArrowUp");
+  await says(page, "of 21 partitions");
+  await input.press("ArrowDown");
+  await says(page, "of 20 partitions");
   await input.fill("");
   await page.getByRole("alert").getByText("Partitions: enter a number.").waitFor();
   assert.equal(await input.getAttribute("aria-invalid"), "true");
   await page.locator("podstripe-matrix.old").waitFor();
+  assert.ok(await page.getByRole("button", { name: "Copy assignment" }).isDisabled());
   await input.fill("24");
   await says(page, "of 24 partitions");
   assert.equal(await input.getAttribute("aria-invalid"), "false");
@@ -141,9 +142,9 @@ test("what is copied is what the command prints for the same seed", async () => 
   const command = `place --brokers ${inRepository("examples/data/kip-1095/brokers.json")} --topic orders --partitions 20
     --replication-factor 3 --canary-name canary --canary-interval 10 --seed 42`;
   const copied = async (id) => {
-    return pressed(page, page.locator(`answers-panel copy-button#${id}`));
+    return pressed(page, page.locator(`copy-button#${id}`));
   };
-  assert.equal(await copied("plan"), printed(...command.split(/\s+/), "--reassignment-json"));
+  assert.equal(await copied("plan"), `${printed(...command.split(/\s+/), "--reassignment-json")}\n`);
   assert.equal(await copied("create"), printed(...command.split(/\s+/), "--replica-assignment"));
   await close();
 });
@@ -156,9 +157,9 @@ test("without HTTPS it copies too", async () => {
     return { clipboard };
   });
   assert.equal(clipboard, undefined);
-  await page.locator("answers-panel copy-button#create").getByRole("button").click();
-  await page.locator("answers-panel copy-button#create", { hasText: "copied" }).waitFor();
-  await page.locator("paste-field textarea").focus();
+  await page.locator("copy-button#create").getByRole("button").click();
+  await page.locator("copy-button#create", { hasText: "copied" }).waitFor();
+  await page.locator("podstripe-matrix canvas").focus();
   await page.keyboard.press("Control+v");
   await page.locator("paste-field b", { hasText: "--replica-assignment" }).waitFor();
   const taken = await page.locator("placement-calculator").evaluate(({ asked }) => asked.cluster.texts[0]);
@@ -171,8 +172,10 @@ test("what cannot be placed is said in podstripe's words, and the last picture s
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("7");
   await says(page, "The target replication factor of 7 cannot be reached");
   await page.locator("podstripe-matrix.old").waitFor();
+  assert.ok(await page.getByRole("button", { name: "Copy plan" }).isDisabled());
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("3");
   await says(page, "2 of 20 partitions");
+  await page.getByText("Advanced").click();
   await page.getByRole("textbox", { name: "Seed" }).fill("12x");
   await says(page, 'Seed: expected a 64-bit integer, got "12x"');
   await close();
@@ -243,6 +246,7 @@ test("the address holds the state", async () => {
   await page.locator(".pinned", { hasText: /\w/ }).waitFor();
   assert.deepEqual(await shown(), design);
   await paste(page, data("kafka-4.4/describe.txt"));
+  await step(page, "Canary pod");
   await page.getByRole("button", { name: "broker 4 in the canary pod" }).click();
   await says(page, "A bad build on pod canary affects");
   await settled(page);
@@ -250,7 +254,7 @@ test("the address holds the state", async () => {
   await page.reload();
   await settled(page);
   await says(page, "A bad build on pod canary affects");
-  await page.locator("paste-field b").waitFor();
+  await page.getByText("In pod canary: broker 4").waitFor();
   assert.deepEqual(await shown(), cluster);
   await page.getByRole("button", { name: "Design a cluster" }).click();
   await says(page, "With brokers 4, 5 down, out of 24 partitions");
@@ -263,9 +267,12 @@ test("once it is loaded nothing is asked of anybody", async () => {
   const asked = [];
   page.on("request", (request) => /^(data|blob):/.test(request.url()) || asked.push(request.url()));
   await paste(page, data("kafka-4.4/kcat.txt"));
+  await step(page, "Canary pod");
   await page.getByRole("button", { name: "broker 4 in the canary pod" }).click();
+  await step(page, "Review");
+  await step(page, "Export");
   await page.getByRole("button", { name: "Design a cluster" }).click();
-  await page.getByRole("button", { name: "New seed" }).click();
+  await page.getByRole("spinbutton", { name: "Partitions" }).fill("30");
   await page.getByRole("button", { name: "Copy link" }).click();
   await page.locator("podstripe-matrix canvas").hover();
   await settled(page);
@@ -282,6 +289,10 @@ test("once it was loaded it works without a network", async () => {
   await says(page, "2 of 20 partitions");
   await page.getByRole("spinbutton", { name: "Partitions" }).fill("30");
   await says(page, "3 of 30 partitions");
+  await page.getByText("Advanced").click();
+  await page.locator("placement-charts svg").first().waitFor();
+  await paste(page, data("kafka-4.4/describe.txt"));
+  await says(page, "No broker is in pod canary");
   await close();
 });
 
@@ -290,6 +301,7 @@ test("it works under any path", async () => {
   try {
     const { page, faults } = await elsewhere.page();
     await says(page, "2 of 20 partitions");
+    await page.getByText("Advanced").click();
     await page.locator("placement-charts svg").first().waitFor();
     assert.deepEqual(faults, []);
   } finally {

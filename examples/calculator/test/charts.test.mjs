@@ -26,6 +26,7 @@ async function press(page, id, marks, at) {
 
 test("a broker, an interval and a pod size are chosen in the charts", async () => {
   const { page, faults, close } = await site.page({ brokers: racked, partitions: 60 });
+  await page.getByText("Advanced").click();
   await chart(page, "sizes").waitFor();
   // Brokers 4, 5, 6, 1, 2, 3; the pale bars come first.
   await press(page, "load", "rect", 4);
@@ -56,6 +57,7 @@ for (const { name, state, width } of [
 ]) {
   test(`no chart is cut off: ${name}`, async () => {
     const { page, close } = await site.page(state, { viewport: { width, height: 900 } });
+    await page.getByText("Advanced").click();
     await chart(page, "skew").waitFor();
     await settled(page);
     const cut = await page.locator("placement-charts").evaluate((charts) => {

@@ -11,18 +11,21 @@ before(async () => {
 after(() => site?.close());
 
 const plan = JSON.stringify({ version: 1, partitions: [{ topic: "orders", partition: 1, replicas: [2, 0, 1] }] });
-const MODES = {
-  design: { mode: "design", design: { brokers: racked } },
-  cluster: {
-    mode: "cluster",
-    cluster: {
-      texts: ["list-endpoints.txt", "describe.txt"].map((name) => data(`kafka-4.4/${name}`)).concat(plan),
-      canary: [3, 4, 5],
-    },
-  },
+const cluster = {
+  texts: ["list-endpoints.txt", "describe.txt"].map((name) => data(`kafka-4.4/${name}`)).concat(plan),
+  canary: [3, 4, 5],
 };
+/** Each view, with the least number of controls that it has. */
+const VIEWS = [
+  ["design", { mode: "design", design: { brokers: racked } }, 40],
+  ...Object.entries({ load: 10, pod: 20, review: 30, export: 10 }).map(([step, least]) => [
+    step,
+    { mode: "cluster", cluster: { ...cluster, step } },
+    least,
+  ]),
+];
 
-for (const [mode, state] of Object.entries(MODES)) {
+for (const [mode, state, least] of VIEWS) {
   for (const [width, height] of [
     [1440, 900],
     [1024, 768],
@@ -40,7 +43,7 @@ for (const [mode, state] of Object.entries(MODES)) {
       context.diagnostic(`${names.length} controls`);
       assert.deepEqual(idle, [], "controls without effect");
       assert.deepEqual(faults, []);
-      assert.ok(names.length > 40, names.join("\n"));
+      assert.ok(names.length > least, names.join("\n"));
       const wide = await page.evaluate(() => document.documentElement.scrollWidth);
       assert.ok(wide <= width, `${wide} pixels wide`);
       await close();
@@ -105,11 +108,12 @@ function prepare() {
   const kindOf = (element) => {
     const { localName, type } = element;
     if (element.disabled || element.ariaCurrent || element.checkVisibility() === false) return undefined;
-    if (localName === "input") return type === "number" ? type : type === "file" ? "press" : "text";
+    if (localName === "input")
+      return { number: "number", file: "press", checkbox: "press", range: "keys" }[type] ?? "text";
     if (localName === "textarea") return "text";
     if (localName === "select") return "select";
     if (["button", "a"].includes(localName)) return "press";
-    return element.role === "slider" || localName === "canvas" ? "keys" : undefined;
+    return localName === "canvas" ? "keys" : undefined;
   };
   const label = (element) => {
     const host = element.getRootNode().host;
@@ -137,6 +141,7 @@ function prepare() {
   };
   globalThis.reset = () => {
     calculator.dispatchEvent(new CustomEvent("state", { detail: structuredClone(start) }));
+    for (const element of all(document)) if (element.localName === "topic-table") element.search = "";
     open();
   };
   // What a field holds is no effect of it: the state and the words of the page are.
@@ -146,6 +151,7 @@ function prepare() {
       .filter(({ localName }) => !["style", "option", "script"].includes(localName))
       .flatMap((element) => [
         element.ariaPressed,
+        element.ariaSort,
         ...[...element.childNodes].filter(({ nodeType }) => nodeType === Node.TEXT_NODE).map(({ data }) => data.trim()),
       ])
       .join(" ");

@@ -1,7 +1,7 @@
 // Thirty megabytes are pasted into the field, and dropped: the page goes on meanwhile.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { Site, says } from "./page.mjs";
+import { Site, says, step } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -15,19 +15,20 @@ const PARTITIONS = 313_000;
 
 for (const way of ["pasted", "dropped"]) {
   test(`thirty megabytes, ${way}`, async (context) => {
-    const { page, faults, close } = await site.page();
+    const { page, faults, close } = await site.page({ mode: "cluster" });
     await settled(page);
     const size = await page.evaluate(arrive, { way, partitions: PARTITIONS });
     assert.ok(size > 30e6, `${size} characters`);
     await says(page, "No broker is in pod canary");
     const { frames, shown } = await page.evaluate(() => globalThis.seen);
+    assert.equal(await page.locator("paste-field textarea").inputValue(), "");
+    await step(page, "Canary pod");
     await page.getByRole("button", { name: "broker 7 in the canary pod" }).click();
     await says(page, "A bad build on pod canary affects 18,780 of 313,000 partitions (6%).");
     const longest = Math.max(...(await page.evaluate(() => globalThis.seen.frames)));
     context.diagnostic(
       `shown after ${(shown / 1000).toFixed(1)} s, the longest frame until then ${Math.max(...frames).toFixed(0)} ms, in all ${longest.toFixed(0)} ms`,
     );
-    assert.equal(await page.locator("paste-field textarea").inputValue(), "");
     assert.deepEqual(faults, []);
     await close();
   });
@@ -50,8 +51,8 @@ async function arrive({ way, partitions }) {
     const now = performance.now();
     globalThis.seen.frames.push(now - last);
     last = now;
-    const { stands } = document.querySelector("placement-calculator");
-    if (stands && globalThis.seen.shown === 0) globalThis.seen.shown = now - start;
+    const { name } = document.querySelector("placement-calculator").mode.headline;
+    if (name && globalThis.seen.shown === 0) globalThis.seen.shown = now - start;
     requestAnimationFrame(frame);
   };
   requestAnimationFrame(frame);

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { preview, runnerImport } from "vite";
-import { trackTimers } from "./settled.mjs";
+import { settled, trackTimers } from "./settled.mjs";
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 const { chromium } = createRequire(here("../../../tools/npm/package.json"))("playwright-core");
@@ -76,6 +76,7 @@ export class Site {
     const fragment = typeof state === "string" ? state : state ? fragmentOf(state) : "";
     await page.goto(this.address + fragment);
     await page.locator(".sentence", { hasText: /\w/ }).waitFor();
+    await settled(page);
     return { page, faults, close: () => context.close() };
   }
 }
@@ -93,14 +94,29 @@ export async function pressed(page, copy) {
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
-/** Pastes a text, as somebody does who presses the keys in the field for texts. */
+/** Pastes a text outside any field. */
 export const paste = (page, text) =>
-  page.locator("paste-field textarea").evaluate((field, text) => {
+  page.evaluate((text) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData("text", text);
-    const init = { clipboardData, bubbles: true, composed: true, cancelable: true };
-    field.dispatchEvent(new ClipboardEvent("paste", init));
+    document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
   }, text);
+
+export const button = (page, name) => page.getByRole("button", { name, exact: true });
+
+/** Opens a step of My cluster mode, and waits for its results. */
+export async function step(page, name) {
+  await page.getByRole("list", { name: "Steps" }).getByRole("button", { name }).click();
+  await settled(page);
+}
+
+/** Presses a button, and returns the bytes of the file that it saves. */
+export async function saved(page, name) {
+  const [download] = await Promise.all([page.waitForEvent("download"), button(page, name).click()]);
+  return readFileSync(await download.path());
+}
+
+export const copied = (page, words) => pressed(page, page.locator(`copy-button[words="${words}"]`));
 
 /** Drops files anywhere on the page. */
 export async function drop(page, files) {

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { Site, data, drop, fragmentOf, inRepository, paste, pressed, printed, says } from "./page.mjs";
+import { Site, data, drop, fragmentOf, inRepository, paste, pressed, says, step } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -37,17 +37,20 @@ test("every describe and plan of the cases, and every output kept of Kafka's too
 
 /** All that the page says of a text alone, of whose brokers 4, 5 and 6 are canary. */
 async function shown(page, text) {
-  const state = { mode: "cluster", cluster: { texts: [text], canary: [4, 5, 6] } };
+  const state = { mode: "cluster", cluster: { texts: [text], canary: [4, 5, 6], step: "load" } };
   await page.evaluate((fragment) => (location.hash = fragment), fragmentOf(state));
   const entry = page.locator("paste-field li");
-  await page.waitForFunction((text) => {
-    const { asked, inventory, engine } = document.querySelector("placement-calculator");
-    return asked.cluster.texts[0] === text && inventory?.texts === asked.cluster.texts && engine.pending.size === 0;
-  }, text);
+  await page.waitForFunction(
+    (text) => document.querySelector("placement-calculator").asked.cluster.texts[0] === text,
+    text,
+  );
+  await settled(page);
   if ((await entry.locator(".fault").count()) > 0) return { fault: await entry.locator(".fault").innerText() };
   const said = { what: await entry.locator("b").innerText(), notes: await entry.locator(".faint").allTextContents() };
-  const report = page.locator("pasted-report");
-  if ((await report.locator(".checked").count()) === 0) return said;
+  if (await page.getByRole("button", { name: "3. Review" }).isDisabled()) return said;
+  await step(page, "Review");
+  const report = page.locator(".report");
+  said.topic = await page.locator(".picture h2").innerText();
   said.sentence = await page.locator(".sentence").innerText();
   said.columns = await page.locator("podstripe-matrix").evaluate(({ grid }) => {
     const { partitions, ids, factor, pods, conditions } = grid;
@@ -61,7 +64,7 @@ async function shown(page, text) {
   said.checked = await report.locator(".checked").evaluateAll((all) =>
     all.map((checked) => ({
       head: checked.querySelector("p").textContent.trim().replace(/\s+/g, " "),
-      causes: [...checked.querySelectorAll(".findings > li > span")].map((cause) => cause.textContent.trim()),
+      causes: [...checked.querySelectorAll(".findings summary")].map((cause) => cause.textContent.trim()),
     })),
   );
   const anew = report.getByRole("button", { name: "Generate a new assignment" });
@@ -75,16 +78,12 @@ async function shown(page, text) {
 async function carded(page, card) {
   await card.getByRole("heading", { name: "New assignment" }).waitFor();
   if ((await card.locator("p.fault").count()) > 0) return { fault: await card.locator("p.fault").innerText() };
-  const [plan, rollback] = [
-    await pressed(page, card.locator("copy-button").first()),
-    await pressed(page, card.locator("copy-button").last()),
-  ];
+  const fact = async (name) =>
+    (await card.locator(`dt:text-is("${name}") + dd`).allInnerTexts())[0]?.match(/^[\d →]+/)[0].trim();
   return {
-    exposure: (await card.locator(".exposure").allInnerTexts())[0] ?? null,
-    numbers: await card
-      .locator("dd")
-      .evaluateAll((all) => all.map((dd) => dd.textContent.trim() || dd.querySelector("wa-format-bytes").value + "")),
-    ...{ plan, rollback },
+    exposure: (await fact("exposure")) ?? null,
+    plan: await pressed(page, card.locator("copy-button").first()),
+    rollback: await pressed(page, card.locator("copy-button").last()),
   };
 }
 
@@ -106,8 +105,7 @@ test("what the cases ask for is said", async () => {
   })) {
     const { input } = JSON.parse(readFileSync(inRepository(`tests/cases/${name}.json`), "utf8"));
     const text = Object.entries(input).find(([key]) => /text|json/.test(key))[1];
-    const said =
-      JSON.stringify(await shown(page, text)) + (await page.locator("pasted-report .checked").allTextContents());
+    const said = JSON.stringify(await shown(page, text)) + (await page.locator(".report .checked").allTextContents());
     for (const word of words) assert.ok(said.includes(word), `${name}: no ${word} in ${said}`);
   }
   await close();
@@ -139,10 +137,11 @@ test("the first paste is judged by its own brokers alone, and each text adds wha
   const { page, faults, close } = await site.page();
   await paste(page, data("kafka-4.4/describe.txt"));
   await says(page, "No broker is in pod canary");
-  const known = page.locator("inventory-panel li");
+  const known = page.locator(".summary li");
   await known.filter({ hasText: "6 brokers, inferred from replica lists" }).waitFor();
   await known.filter({ hasText: "Racks are unknown for all brokers" }).waitFor();
   assert.ok(!/no such broker|broker [1-6] is not registered/.test(await page.locator("main").innerText()));
+  await step(page, "Canary pod");
   await page.getByRole("button", { name: "broker 3 in the canary pod" }).click();
   await says(page, "A bad build on pod canary affects 6 of 10 partitions (60%).");
   await drop(page, {
@@ -152,6 +151,7 @@ test("the first paste is judged by its own brokers alone, and each text adds wha
   await known.filter({ hasText: "3 racks" }).waitFor();
   await known.filter({ hasText: "Replica sizes are known" }).waitFor();
   assert.equal(await page.locator("paste-field li").count(), 3);
+  await step(page, "Canary pod");
   await page.getByRole("button", { name: "rack a in the canary pod" }).click();
   await page.getByText(/^In pod canary: brokers [\d, ]+$/).waitFor();
   const ids = page.getByLabel("Or enter broker ids");
@@ -160,37 +160,20 @@ test("the first paste is judged by its own brokers alone, and each text adds wha
   await page.getByText("In pod canary: brokers 0, 2, 3").waitFor();
   await ids.fill("x");
   await ids.press("Enter");
-  await page.getByRole("alert").getByText('"x" is not a list of broker ids').waitFor();
+  await page.getByRole("alert").getByText('"x" is not a broker id or a range').waitFor();
+  await step(page, "Load");
   await page.getByRole("button", { name: "Remove input 2" }).click();
   await known.filter({ hasText: "inferred from replica lists" }).waitFor();
   await page.getByRole("button", { name: "Remove all" }).click();
-  await says(page, "Paste the output of Kafka's tools to see");
+  await says(page, "Load a cluster to see");
   assert.deepEqual(faults, []);
-  await close();
-});
-
-test("what is handed over is the pasted topic, not the example's of the same name", async () => {
-  const { page, close } = await site.page();
-  await paste(page, data("kafka-4.4/describe.txt"));
-  await page.getByRole("combobox", { name: "Topic" }).selectOption("orders");
-  const { topics } = JSON.parse(printed("show", "--json", inRepository("examples/data/kafka-4.4/describe.txt")));
-  const { partitions } = topics.find(({ name }) => name === "orders");
-  await page.getByRole("heading", { name: "Export orders" }).waitFor();
-  const copied = JSON.parse(await pressed(page, page.locator("answers-panel copy-button#plan")));
-  assert.deepEqual(
-    copied.partitions.map(({ replicas }) => replicas),
-    partitions.map(({ replicas }) => replicas),
-  );
-  for (const words of ["(simulated)", "20 partitions"]) {
-    assert.equal(await page.getByText(words).count(), 0, `${words} is of the example`);
-  }
   await close();
 });
 
 test("a snapshot is a cluster at once", async () => {
   const { page, close } = await site.page();
   await drop(page, { "cluster.json": data("kafka-4.4/snapshot.json") });
-  const known = page.locator("inventory-panel li");
+  const known = page.locator(".summary li");
   for (const words of ["6 brokers", "3 racks", "3 topics", "Replica sizes are known"]) {
     await known.filter({ hasText: words }).first().waitFor();
   }
@@ -199,43 +182,48 @@ test("a snapshot is a cluster at once", async () => {
 
 test("sizes make bytes of what a plan copies", async () => {
   const { page, close } = await site.page();
-  await paste(page, data("kafka-4.4/describe.txt"));
-  await page.getByRole("button", { name: "Generate a new assignment" }).click();
-  const card = page.locator("proposal-card");
-  await card.getByText("needs kafka-log-dirs").waitFor();
-  await paste(page, data("kafka-4.4/log-dirs.txt"));
-  await page.getByRole("button", { name: "Generate a new assignment" }).click();
-  await card.locator("dd wa-format-bytes").first().waitFor();
-  await page.getByRole("button", { name: "Remove input 2" }).click();
-  await page.getByRole("button", { name: "Generate a new assignment" }).click();
-  await card.getByText("needs kafka-log-dirs").waitFor();
+  for (const [name, words] of [
+    ["describe.txt", /sizes unknown/],
+    ["log-dirs.txt", /partitions, [\d.]+ [kM]B/],
+  ]) {
+    await paste(page, data(`kafka-4.4/${name}`));
+    await settled(page);
+    await step(page, "Review");
+    await page.getByRole("button", { name: "Generate a new assignment" }).click();
+    await page.locator("proposal-card").getByText(words).waitFor();
+  }
   await close();
 });
 
 test("a plan that is pasted after the topics is held against them, and drawn as it leaves them", async () => {
   const { page, close } = await site.page();
-  await paste(page, data("kafka-4.4/describe.txt"));
-  await page.locator("pasted-report").waitFor();
-  const partitions = [{ topic: "orders", partition: 1, replicas: [2, 0, 1] }];
-  await paste(page, JSON.stringify({ version: 1, partitions }));
+  const planOf = (replicas) =>
+    JSON.stringify({ version: 1, partitions: [{ topic: "orders", partition: 1, replicas }] });
+  await drop(page, { topics: data("kafka-4.4/describe.txt"), brokers: "0,1,2,3,4,5", plan: planOf([2, 0, 1]) });
+  await step(page, "Canary pod");
+  await page.getByRole("button", { name: "broker 5 in the canary pod" }).click();
+  await step(page, "Review");
   const card = page.locator("proposal-card");
-  await card.getByRole("heading", { name: "The pasted plan" }).waitFor();
-  await card.locator("dd", { hasText: "1 of 10" }).first().waitFor();
+  await card.getByText("1 partition changes: 1 new replica.").waitFor();
   const back = JSON.parse(await pressed(page, card.locator("copy-button").last()));
   assert.deepEqual(
     back.partitions.map(({ topic, partition, replicas }) => [topic, partition, replicas]),
     [["orders", 1, [2, 3, 1]]],
   );
-  await page.getByRole("combobox", { name: "Topic" }).selectOption("orders");
+  await page.locator("topic-table").getByRole("button", { name: "orders" }).click();
   await page.getByRole("combobox", { name: "View" }).selectOption("after the pasted plan");
-  await page.getByText("6 brokers, 2 topics (pasted, as planned)").first().waitFor();
-  const drawn = () => page.locator("podstripe-matrix").evaluate(({ grid }) => [...grid.ids.subarray(3, 6)]);
+  const drawn = async () => {
+    await page.getByText("6 brokers, 2 topics (pasted, as planned)").waitFor();
+    await settled(page);
+    return page.locator("podstripe-matrix").evaluate(({ grid }) => [...grid.ids.subarray(3, 6)]);
+  };
   assert.deepEqual(await drawn(), [2, 0, 1]);
-  await settled(page);
   await page.reload();
-  await settled(page);
-  await page.getByText("6 brokers, 2 topics (pasted, as planned)").first().waitFor();
   assert.deepEqual(await drawn(), [2, 0, 1]);
+  await paste(page, planOf([2, 0, 99]));
+  await settled(page);
+  await step(page, "Review");
+  await card.getByText("The plan has errors, so it cannot be copied.").waitFor();
   await close();
 });
 
@@ -247,6 +235,7 @@ test("sets of brokers become pods", async () => {
   const brokerSets = Object.entries(sets).map(([brokerSetId, brokerIds]) => ({ brokerSetId, brokerIds }));
   await paste(page, JSON.stringify({ brokerSets }));
   await says(page, "affects 9 of 10");
+  await step(page, "Review");
   await page.getByRole("button", { name: "broker 4, pod canary" }).waitFor();
   await close();
 });
@@ -261,27 +250,27 @@ test("a text is pasted beside all fields", async () => {
   await close();
 });
 
-test("thousands of topics and findings are a field and a few causes", async () => {
+test("thousands of topics and findings are a table and a few causes", async () => {
   const { page, close } = await site.page();
   const rows = Array.from({ length: 12_000 }, (_, at) => {
     const ids = [0, 1, 2].map((next) => (at + next) % 6).join();
     return `\tTopic: topic-${Math.floor(at / 10)}\tPartition: ${at % 10}\tLeader: ${at % 6}\tReplicas: ${ids}\tIsr: ${ids}`;
   });
   await drop(page, { "describe.txt": rows.join("\n") });
+  await step(page, "Canary pod");
   await page.getByRole("button", { name: "broker 3 in the canary pod" }).click();
-  const topics = page.locator("pasted-report .checked").last();
+  await step(page, "Review");
+  const topics = page.locator(".report .checked").last();
   await topics.getByText(/[\d,]{5,} findings\./).waitFor();
   assert.ok((await topics.locator(".findings > li").count()) < 10);
   await topics.locator("summary").first().click();
   await topics.getByText(/\.\.\. and [\d,]+ more/).waitFor();
-  const topic = page.getByRole("combobox", { name: "Topic (1,200 available)" });
-  await topic.fill("topic-117");
-  assert.equal(await page.locator("topic-choice option").count(), 11);
-  await topic.press("Enter");
-  await page.getByRole("heading", { name: "Export topic-117 as shown" }).waitFor();
-  await topic.fill("nope");
-  await topic.press("Enter");
-  await page.getByRole("alert").getByText('No topic is named "nope".').waitFor();
+  const table = page.locator("topic-table");
+  await table.getByText("500 of 1,200 topics.").waitFor();
+  await table.getByLabel("Search topics").fill("topic-117");
+  assert.equal(await table.locator("tbody tr").count(), 11);
+  await table.getByRole("button", { name: "topic-1179" }).click();
+  await page.getByRole("heading", { name: "topic-1179" }).waitFor();
   await close();
 });
 

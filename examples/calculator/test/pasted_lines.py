@@ -29,7 +29,7 @@ def lines_of(text: str) -> dict[str, Any]:
     }
     topics: list[Any] = list(document.topics or [])
     if document.proposed and document.current:
-        topics = topics_of(document.current)
+        topics = list(podstripe.parse(podstripe.convert(text, "state", half="current")).topics or [])
     if not topics and plan is None:
         return said
     brokers = brokers_of(document, topics, plan)
@@ -44,7 +44,7 @@ def lines_of(text: str) -> dict[str, Any]:
         said["checked"].append(
             found("The topics", podstripe.audit(brokers, topics, min_insync_replicas=MIN_ISR, **RULE))
         )
-        said["anew"] = proposal(brokers, topics, text if document.log_dirs else None)
+        said["anew"] = proposal(brokers, topics)
     return said
 
 
@@ -62,13 +62,21 @@ def brokers_of(document: Any, topics: Any, plan: Any) -> list[Any]:
 
 
 def drawn(brokers: Any, topics: Any) -> dict[str, Any]:
-    """The sentence, and the columns of the picture: the first topic that has partitions."""
-    radius = podstripe.blast_radius(topics, brokers=brokers, min_insync_replicas=MIN_ISR, **RULE)
-    some = [topic for topic in topics if partitions_of(topic)]
-    topic = next((topic for topic in some if not value(topic, "name").startswith("__")), some[0] if some else None)
-    said: dict[str, Any] = {"sentence": sentence(radius)}
-    if topic is None:
-        return said
+    """Returns the sentence, and the name and columns of the worst topic."""
+    radius = podstripe.blast_radius(topics, brokers=brokers, min_insync_replicas=MIN_ISR, list_partitions=True, **RULE)
+    findings = podstripe.audit(brokers, topics, min_insync_replicas=MIN_ISR, **RULE).findings
+    misplaced = [one.topic for one in findings if one.code in ("CANARY_OUTSIDE_POD", "ORDINARY_INSIDE_POD")]
+    worst = min(
+        radius.partitions,
+        key=lambda one: (
+            -one.now.count("offline"),
+            -one.now.count("underMinIsr"),
+            -misplaced.count(one.topic),
+            one.topic,
+        ),
+    )
+    topic = next(topic for topic in topics if value(topic, "name") == worst.topic)
+    said: dict[str, Any] = {"sentence": sentence(radius), "topic": worst.topic}
     rows = sorted(partitions_of(topic), key=lambda row: value(row, "partition"))
     own = podstripe.blast_radius([topic], brokers=brokers, min_insync_replicas=MIN_ISR, list_partitions=True, **RULE)
     said["columns"] = [
@@ -83,10 +91,14 @@ def sentence(radius: Any) -> str:
     hosted = next((pod.hosted for pod in radius.pods if pod.name == "canary"), None)
     if hosted is None:
         return "No broker is in pod canary. Select the canary brokers to see which partitions a bad build affects."
+    now = [health for topic in radius.partitions for health in topic.now]
+    outages = {"offline": now.count("offline"), "under min ISR": now.count("underMinIsr")}
+    already = " and ".join(f"{number} {what}" for what, number in outages.items() if number)
+    down = f" Already {already}." if already else ""
     if hosted.part == 0:
-        return f"The canary tests nothing: none of {hosted.whole:,} partitions has a replica in pod canary."
+        return f"The canary tests nothing: none of {hosted.whole:,} partitions has a replica in pod canary.{down}"
     rest = hosted.whole - hosted.part
-    others = f" {rest:,} {'is' if rest == 1 else 'are'} unaffected." if rest else ""
+    others = down or (f" {rest:,} {'is' if rest == 1 else 'are'} unaffected." if rest else "")
     return (
         f"A bad build on pod canary affects {hosted.part:,} of {hosted.whole:,} partitions ({hosted.percent}%).{others}"
     )
@@ -102,46 +114,18 @@ def found(what: str, answer: Any) -> dict[str, Any]:
     }
 
 
-def proposal(brokers: Any, topics: Any, log_dirs: str | None) -> dict[str, Any]:
-    """What `generate` proposes, or why it proposes nothing. A text may show sizes beside the topics."""
+def proposal(brokers: Any, topics: Any) -> dict[str, Any]:
+    """Returns what `generate` proposes, or why it proposes nothing."""
     try:
         made = podstripe.generate(brokers, topics, seed=SEED, **RULE)
     except podstripe.PlacementError as error:
         return {"fault": f"No plan: {str(error).split('; choose one with')[0]}"}
-    summary = podstripe.diff(topics, made.proposed).summary
-    costs = podstripe.impact(
-        brokers,
-        topics,
-        made.proposed,
-        log_dirs=log_dirs,
-        min_insync_replicas=MIN_ISR,
-        groups=[{"id": value(topic, "name"), "type": "consumer", "topics": [value(topic, "name")]} for topic in topics],
-        **RULE,
-    )
-    exposure = costs.exposure
-    bumped = sum(group.on_start or group.on_finish for group in costs.groups)
+    exposure = podstripe.impact(brokers, topics, made.proposed, min_insync_replicas=MIN_ISR, **RULE).exposure
     return {
-        "exposure": exposed(exposure.before, exposure.after) if exposure else None,
-        "numbers": [
-            f"{summary.partitions_with_data_move} of {sum(len(partitions_of(topic)) for topic in topics)}",
-            str(summary.replicas_added),
-            str(summary.preferred_leader_changes),
-            str(costs.leaders.forced_changes),
-            "needs kafka-log-dirs" if costs.bytes.full_local is None else str(costs.bytes.full_local),
-            f"{bumped} of {len(costs.groups)}",
-        ],
-        "plan": podstripe.convert(json.dumps({"version": 1, "partitions": rows_of(made.proposed)}), "reassignment"),
-        "rollback": podstripe.convert(json.dumps({"version": 1, "partitions": rows_of(made.current)}), "reassignment"),
+        "exposure": f"{exposure.before.any_replica} → {exposure.after.any_replica}" if exposure else None,
+        "plan": made.to_reassignment_json() + "\n",
+        "rollback": podstripe.convert(made.current.to_json(), "reassignment") + "\n",
     }
-
-
-def exposed(before: Any, after: Any) -> str:
-    """What a plan changes about the reach of the canary pod."""
-    said = (
-        f"A bad build on the canary pod affects {before.any_replica} of {before.partitions} partitions now, "
-        f"and {after.any_replica} after this plan."
-    )
-    return said if after.any_replica else f"{said} The canary would then test nothing."
 
 
 def value(of: Any, name: str) -> Any:
@@ -194,7 +178,7 @@ def counts(document: Any, plan: Any) -> list[str]:
     if brokers is not None:
         said.append(counted(len(brokers), "broker", "brokers"))
     if document.broker_sets is not None:
-        said.append(counted(len(document.broker_sets), "broker set", "broker sets"))
+        said.append(counted(sum(len(one.broker_ids) for one in document.broker_sets), "broker", "brokers"))
     topics = document.topics_to_move if document.topics is None else document.topics
     if topics is not None:
         said.append(counted(len(topics), "topic", "topics"))

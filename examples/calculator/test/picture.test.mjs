@@ -60,7 +60,7 @@ test("pasted topics have the leader and the ISR of the text", async () => {
     ["3", "3,1,2,4", "3,1,2", "\tAdding Replicas: 4\tRemoving Replicas: 2"],
   ]);
   const { page, close } = await site.page({ brokers: racked, text });
-  await page.locator(".choice select").waitFor();
+  await page.locator("podstripe-matrix").waitFor();
   // Rows are brokers 4, 5, 6, 1, 2, 3.
   const leaders = [];
   for (const column of [0, 1, 2, 3]) {
@@ -79,13 +79,14 @@ test("pasted topics have the leader and the ISR of the text", async () => {
     [3, 0, "It is offline. Broker 1 is a follower, the preferred leader, not in the ISR."],
     [4, 1, "It is not under-replicated. Broker 2 is the leader, in the ISR."],
     [5, 2, "It is under min ISR. Broker 3 is a follower, not in the ISR."],
-    [0, 3, "Broker 4 is a follower, not in the ISR, being added."],
+    [0, 3, "It violates the rule on 1 broker: 4. Broker 4 is a follower, not in the ISR, being added."],
     [4, 3, "Broker 2 is a follower, in the ISR, being removed."],
   ]) {
     assert.ok((await cellOf(page, row, column)).words.endsWith(words), words);
   }
   assert.deepEqual(await legendOf(page), [
-    ...["leader", "follower", "not in the ISR", "being added", "being removed", "offline", "under min ISR"],
+    ...["leader", "follower", "not in the ISR", "being added", "being removed", "violates the rule"],
+    ...["offline", "under min ISR"],
   ]);
   assert.deepEqual(await signsOf(page), { offline: 1, underMinIsr: 1, losesLeader: 0 });
   await close();
@@ -94,7 +95,7 @@ test("pasted topics have the leader and the ISR of the text", async () => {
 test("a partial listing has a column for each partition that it lists", async () => {
   const brokers = racked.map((broker) => ({ ...broker, id: broker.id - 1 }));
   const { page, close } = await site.page({ brokers, text: data("kafka-4.4/describe-under-min-isr.txt") });
-  await page.getByRole("combobox", { name: "Topic" }).selectOption("orders");
+  await page.locator("topic-table").getByRole("button", { name: "orders" }).click();
   await page.waitForFunction(() => {
     const matrix = document.querySelector("placement-calculator").shadowRoot.querySelector("podstripe-matrix");
     return matrix.grid.partitions.includes(4);
@@ -107,14 +108,11 @@ test("a partial listing has a column for each partition that it lists", async ()
 test("nothing is said of an ISR that is not known", async () => {
   const partitions = [{ topic: "orders", partition: 0, replicas: [2, 1, 3] }];
   const { page, close } = await site.page({ brokers: racked, text: JSON.stringify({ version: 1, partitions }) });
-  await page.locator(".choice select").waitFor();
+  await page.locator("podstripe-matrix").waitFor();
   const { words, isLeader } = await cellOf(page, 4, 0);
   assert.ok(isLeader);
   assert.equal(words, "Partition 0 is assigned to 2, 1, 3. Broker 2 is the preferred leader.");
-  await page
-    .locator("pasted-report")
-    .getByText("Not checked: what the plan changes, and whether it can finish")
-    .waitFor();
+  await page.locator(".report").getByText("Not checked: what the plan changes, and whether it can finish").waitFor();
   await close();
 });
 
@@ -135,7 +133,7 @@ test("as many marks as podstripe counts", async () => {
       assert.ok(losesLeader <= (radius?.led.part ?? 0));
     };
     const pasted = await site.page({ brokers, broken, text });
-    await pasted.page.locator(".choice select").waitFor();
+    await pasted.page.locator("podstripe-matrix").waitFor();
     await count(pasted.page, parse(text, {}).topics);
     await pasted.close();
     const made = await site.page({ brokers, broken });
@@ -163,6 +161,7 @@ test("marks are never those of another placement", async () => {
     };
     look();
   });
+  await page.getByText("Advanced").click();
   const seed = page.getByRole("textbox", { name: "Seed" });
   for (let value = 0; value < 10; value += 1) {
     await seed.fill(String(value));

@@ -24,7 +24,7 @@ export const settled = (page) =>
     (idle) => {
       const engine = document.querySelector("placement-calculator")?.engine;
       const isBusy = !engine || engine.pending.size > 0 || globalThis.pendingTimers.size > 0;
-      idle.frames = isBusy || !customElements.get("placement-charts") ? 0 : idle.frames + 1;
+      idle.frames = isBusy ? 0 : idle.frames + 1;
       return idle.frames >= 3;
     },
     { frames: 0 },

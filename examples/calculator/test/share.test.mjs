@@ -122,7 +122,7 @@ test("what is dragged or typed is one step", async () => {
 test("an export is taken where it is imported, dropped or pasted", async () => {
   const { page, close } = await site.page({ partitions: 24, interval: 6, broken: [1] });
   const sentence = await page.locator(".sentence").innerText();
-  const text = readFileSync(await saved(page, "Export"), "utf8");
+  const text = readFileSync(await saved(page, "Save to file"), "utf8");
   await close();
   const { design, pinned } = JSON.parse(text);
   const older = JSON.stringify(
@@ -160,7 +160,8 @@ test("another file is not imported, and said to be another one", async () => {
     ],
     [file("empty.json", ""), "empty.json is empty"],
     [file("topics.json", "Topic: orders"), "topics.json is not valid JSON"],
-    [file("cut.json", '{"madeBy": "podstripe calculator", "brokers": ['), "This calculator export is corrupt"],
+    [file("cut.json", '{"madeBy": "podstripe calculator", "brokers": ['), "Cannot read this calculator export"],
+    [file("new.json", '{"madeBy": "podstripe calculator", "version": 4, "mode": "design"}'), "a newer version"],
   ]) {
     await page.locator("share-panel input[type=file]").setInputFiles(given);
     await page.locator("share-panel").getByRole("status").getByText(words).waitFor();
@@ -217,7 +218,7 @@ test("the card as SVG, PNG and Markdown", async () => {
       "pod canary, rack ",
       "1 in 10 partitions must be confined",
       "canary partition",
-      "#2.",
+      "#3.",
     ]) {
       assert.ok(written.includes(words), `${words}: ${written}`);
     }
@@ -226,7 +227,7 @@ test("the card as SVG, PNG and Markdown", async () => {
     assert.equal(png.readUInt32BE(16), 1920);
     const markdown = await pressed(page, page.locator("copy-button[words='Copy card as Markdown']"));
     assert.ok(markdown.includes(`**${sentence}**`), markdown);
-    assert.match(markdown, /\n\[Open in the calculator\]\(http:[^)\s]+#2\.[\w-]+\)\n$/);
+    assert.match(markdown, /\n\[Open in the calculator\]\(http:[^)\s]+#3\.[\w-]+\)\n$/);
     // Few partitions are drawn in characters: a row for each broker, and what the signs mean.
     assert.equal(/\npod canary, rack a, 4  ━+[●○]/.test(markdown), state.broken !== undefined, markdown);
     assert.equal(markdown.includes("✕ goes offline"), state.broken !== undefined);
@@ -243,13 +244,13 @@ test("on paper there are the answer, the tables and the link, and no control", a
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
   const card = page.locator("share-panel .paper");
-  assert.match(await card.getAttribute("href"), /#2\./);
+  assert.match(await card.getAttribute("href"), /#3\./);
   const corner = await card
     .locator("canvas")
     .evaluate((canvas) => [...canvas.getContext("2d").getImageData(1, 1, 1, 1).data]);
   assert.ok(corner[0] > 240, `paper is light: ${corner}`);
   await page.getByRole("table").first().waitFor();
-  for (const control of await page.locator("wa-button, input, textarea, wa-slider, summary").all()) {
+  for (const control of await page.locator(".button, input, textarea, summary").all()) {
     assert.ok(!(await control.isVisible()), await control.innerText());
   }
   await close();
@@ -264,7 +265,7 @@ test("no two buttons have the same name", async () => {
     await button(page, "Save card as PNG").and(page.locator(":enabled")).waitFor();
     await settled(page);
     const names = await page
-      .locator("wa-button, button:not([part])")
+      .locator("button")
       .evaluateAll((all) => all.map((own) => own.getAttribute("aria-label") ?? own.innerText.trim()));
     assert.ok(names.length > 8, names.join());
     assert.deepEqual([...new Set(names)], names);

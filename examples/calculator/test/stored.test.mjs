@@ -1,8 +1,9 @@
-// Links that 900cf7f made open with the same content.
+// Stored links and exports open with the same content.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { Site, inRepository, pressed } from "./page.mjs";
+import { runnerImport } from "vite";
+import { Site, drop, inRepository, pressed } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -21,7 +22,7 @@ const REWORDED = [
   [/ a second$/, " per second"],
   [/^those of (.+) are bumped/, "epoch bump for consumers of $1"],
   [/^the canary pod has a replica of (\d+) (of .+) → (\d+)$/, "$1 → $3 $2 with a replica in the canary pod"],
-  ["partitions that break it", "partitions in violation"],
+  [/^partitions that break it: (.+)/, "$1 partitions in violation"],
 ];
 const reworded = (text) => text && REWORDED.reduce((result, [old, now]) => result.replace(old, now), text);
 
@@ -32,19 +33,42 @@ for (const { name, fragment, sentence, subject, plan, pinned, costs, podTable, a
     const texts = async (locator) => (await locator.allInnerTexts()).map(words);
     assert.deepEqual(await texts(page.locator(".sentence")), [reworded(sentence)]);
     for (const text of [subject, plan, reworded(pinned)].filter(Boolean)) await page.getByText(text).first().waitFor();
-    // Sizes are rendered in shadow roots, which only the accessibility tree includes.
     if (costs) {
-      const lines = (await page.locator("plan-panel dl").first().ariaSnapshot()).split("\n");
-      assert.deepEqual(
-        lines.map((line) => line.replaceAll(/^- \w+: |"/g, "")),
-        costs.map(reworded),
-      );
+      const facts = await texts(page.locator(".plan .facts > div"));
+      for (let at = 0; at < costs.length; at += 2) {
+        assert.ok(facts.includes(`${costs[at]} ${reworded(costs[at + 1])}`), `${costs[at + 1]}: ${facts.join("; ")}`);
+      }
     }
     if (podTable) {
       assert.deepEqual(await texts(page.locator("answers-panel table").first().locator("tr")), podTable.map(words));
     }
-    if (assignment) assert.equal(await pressed(page, page.locator("answers-panel copy-button#create")), assignment);
+    if (assignment) assert.equal(await pressed(page, page.locator("copy-button#create")), assignment);
     assert.deepEqual(faults, []);
     await close();
   });
 }
+
+const stateOf = (page) => page.locator("placement-calculator").evaluate(({ asked }) => asked);
+
+test("a stored link and export of version 3 open whole", async () => {
+  const { fragment, exported } = JSON.parse(readFileSync(inRepository("tests/compat/calculator-3.json"), "utf8"));
+  const [linked, dropped] = [await site.page(fragment), await site.page()];
+  await drop(dropped.page, { "podstripe.json": JSON.stringify(exported) });
+  for (const { page, close } of [linked, dropped]) {
+    await page.getByText("--throttle 50000000 --max-moves-per-broker 2").waitFor();
+    assert.deepEqual((await stateOf(page)).cluster, exported.cluster);
+    await close();
+  }
+});
+
+test("an export of 900cf7f, which has both modes, opens with the same inputs", async () => {
+  const { fieldsOf } = (await runnerImport(inRepository("examples/calculator/src/link.ts"))).module;
+  const stored = fieldsOf(links[0].fragment);
+  const { page, close } = await site.page();
+  await drop(page, { "podstripe.json": JSON.stringify({ madeBy: "podstripe calculator", ...stored }, null, 2) });
+  await page.getByText(links[0].subject).waitFor();
+  const { cluster, ...others } = await stateOf(page);
+  const { exempt: _exempt, step: _step, ...inputs } = cluster;
+  assert.deepEqual({ ...others, cluster: inputs }, stored);
+  await close();
+});

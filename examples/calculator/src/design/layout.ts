@@ -1,0 +1,67 @@
+// The layout of design mode. The rule and the diagram come first at every width.
+import { css, type CSSResult } from "lit";
+
+export const designLayout: CSSResult = css`
+  .design {
+    display: grid;
+    gap: 1.2rem 1.8rem;
+    padding: 1rem var(--gutter);
+    grid-template:
+      "setup stage answers" auto
+      "setup more answers" 1fr / 15rem minmax(0, 1fr) 19rem;
+  }
+  .stage {
+    grid-area: stage;
+  }
+  .setup {
+    grid-area: setup;
+  }
+  .more {
+    grid-area: more;
+  }
+  .design .answers {
+    grid-area: answers;
+  }
+  .design > :not(.stage) > * + * {
+    margin-top: 1.3rem;
+  }
+  .stage .knobs {
+    margin: -0.4rem 0 0.2rem;
+    font-weight: 600;
+  }
+  .use p {
+    margin-bottom: 0.7rem;
+  }
+  .pinned {
+    margin: 0.8rem 0;
+    color: var(--faint);
+  }
+  .advanced > summary {
+    font-weight: 600;
+  }
+  .seed {
+    flex-wrap: nowrap;
+    align-items: end;
+  }
+  .seed .button {
+    margin-bottom: 0.5rem;
+    white-space: nowrap;
+  }
+  placement-charts {
+    margin-top: 1rem;
+  }
+  @media (max-width: 72rem) {
+    .design {
+      grid-template:
+        "setup stage" auto
+        "setup more" auto
+        "setup answers" 1fr / 15rem minmax(0, 1fr);
+    }
+  }
+  @media (max-width: 44rem) {
+    .design {
+      padding-top: 0.6rem;
+      grid-template: "stage" "setup" "answers" "more" / minmax(0, 1fr);
+    }
+  }
+`;

@@ -1,0 +1,53 @@
+// What the page and its two modes need from each other.
+import { html, type TemplateResult } from "lit";
+import type { Share } from "podstripe";
+import type { Matrix } from "../../../bindings-wasm/elements/src/matrix.js";
+import type { Engine, Kind } from "./engine.js";
+import type { Cluster, Setting, State, Text } from "./state.js";
+import type { Step } from "./workers/serve.js";
+
+export interface Host {
+  readonly asked: State;
+  readonly engine: Engine;
+  /** Whether a number field is empty. */
+  readonly isIncomplete: boolean;
+  readonly matrix: () => Matrix | null;
+  /** Replaces parts of the state, optionally with an error to show. */
+  become(part: Partial<State>, fault?: string): void;
+  /** Replaces parts of the visible mode's state. */
+  change(part: Partial<Setting> & Partial<Cluster>): void;
+  take(texts: readonly Text[]): Promise<void>;
+  requestUpdate(): void;
+}
+
+export interface Headline {
+  /** Empty until there is something to say. */
+  text: string;
+  isFault?: boolean;
+  share?: Share;
+  name?: string;
+  action?: unknown;
+}
+
+export interface Mode {
+  readonly headline: Headline;
+  readonly queries: readonly { kind: Kind; label: string; progress: Step | undefined }[];
+  /** Asks the workers whatever the state has changed. Called before each render. */
+  ask(): void;
+  render(): TemplateResult;
+}
+
+/** The bar keeps its place while the share is unknown. */
+export function reachBar(share: Share | undefined): TemplateResult {
+  if (!share) return html`<div class="reach unknown"></div>`;
+  const { part, whole } = share;
+  return html`<div class="reach" role="img" aria-label="${part} of ${whole} partitions affected">
+    <i style="width: ${(100 * part) / Math.max(1, whole)}%"></i>
+  </div>`;
+}
+
+/** Returns the values of an object's fields, except the named ones. Queries use them as their inputs. */
+export const inputsOf = <T extends object>(state: T, ...except: (keyof T)[]): unknown[] =>
+  Object.keys(state)
+    .sort()
+    .flatMap((name) => (except.includes(name as keyof T) ? [] : [state[name as keyof T]]));

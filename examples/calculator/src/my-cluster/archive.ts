@@ -1,0 +1,65 @@
+// The exported zip file and its commands. Commands contain only fixed text and numbers.
+import { strToU8, zipSync } from "fflate";
+
+export interface Files {
+  plan: string;
+  rollback: string;
+}
+
+export interface Limits {
+  /** Bytes per second. */
+  throttle: bigint | null;
+  /** 0 means no batches. */
+  perBroker: number;
+}
+
+const SERVER = "--bootstrap-server HOST:9092";
+
+const throttleOf = ({ throttle }: Limits): string => (throttle === null ? "" : ` --throttle ${throttle}`);
+
+export const applyCommand = (limits: Limits): string =>
+  `podstripe apply plan.json ${SERVER}${throttleOf(limits)}` +
+  (limits.perBroker === 0 ? "" : ` --max-moves-per-broker ${limits.perBroker}`);
+
+export function archiveOf(whole: Files, batches: readonly Files[], limits: Limits): Blob {
+  const digits = Math.max(3, String(batches.length).length);
+  const nameOf = (at: number): string => `batches/batch-${String(at + 1).padStart(digits, "0")}`;
+  const files = [
+    ["README.txt", instructions(batches.length > 0 ? `${nameOf(0)}.json` : "plan.json", limits)],
+    ["plan.json", whole.plan],
+    ["rollback.json", whole.rollback],
+    ...batches.flatMap(({ plan, rollback }, at) => [
+      [`${nameOf(at)}.json`, plan],
+      [`${nameOf(at)}-rollback.json`, rollback],
+    ]),
+  ];
+  const entries = Object.fromEntries(files.map(([name = "", text = ""]) => [name, strToU8(text)]));
+  return new Blob([zipSync(entries, { level: 1 }) as Uint8Array<ArrayBuffer>], { type: "application/zip" });
+}
+
+function instructions(first: string, limits: Limits): string {
+  const tool = (action: string, file: string): string =>
+    `  kafka-reassign-partitions.sh ${SERVER} ${action} --reassignment-json-file ${file}`;
+  const execute = `--execute${throttleOf(limits)}`;
+  return `Replace HOST:9092 with a broker's address.
+
+Apply the plan with podstripe. It checks that the cluster has not changed, asks before it starts, and paces the moves:
+
+  ${applyCommand(limits)}
+
+To undo it, cancel the run if it is unfinished, then apply the rollback that the run wrote:
+
+  podstripe apply plan.json ${SERVER} --cancel
+  podstripe apply plan.rollback.json ${SERVER}${throttleOf(limits)}
+
+Or use Kafka's tool. Run any batches in order, each after --verify reports that the previous one is complete:
+
+${tool(execute, first)}
+${tool("--verify", first)}
+
+To undo it with Kafka's tool, cancel the file that is running, then execute rollback.json or a batch's own rollback:
+
+${tool("--cancel", first)}
+${tool(execute, "rollback.json")}
+`;
+}

@@ -1,0 +1,161 @@
+// My cluster mode: four steps from pasted input to an exported plan.
+import { html, nothing, type TemplateResult } from "lit";
+import { textOfWords } from "../arrivals.js";
+import { refusal } from "../exported.js";
+import type { Headline, Host, Mode } from "../mode.js";
+import { sentence, share, type Known } from "../sentence.js";
+import "../share-panel.js";
+import { EMPTY, STEPS, message, type Cluster, type State, type Text } from "../state.js";
+import { counted } from "../words.js";
+import { exportStep } from "./export-step.js";
+import { loadStep } from "./load-step.js";
+import { podStep } from "./pod-step.js";
+import { Queries } from "./queries.js";
+import { ReviewStep } from "./review-step.js";
+
+const SAMPLE = "sample cluster";
+const NAMES = { load: "Load", pod: "Canary pod", review: "Review", export: "Export" };
+const NEXT = { load: "choose the canary pod", pod: "review", review: "export the plan" };
+
+export class ClusterMode implements Mode {
+  private readonly asks: Queries;
+  private readonly review: ReviewStep;
+  /** The texts that were added last, and the state before them. */
+  private arrived: { texts: readonly Text[]; before: State } | undefined;
+  /** The last sentence, which stays until there is a new one. */
+  private said = "";
+
+  constructor(private readonly host: Host) {
+    this.asks = new Queries(host);
+    this.review = new ReviewStep(host, this.asks);
+  }
+
+  get queries(): Mode["queries"] {
+    return this.asks.all;
+  }
+
+  private get cluster(): Cluster {
+    return this.host.asked.cluster;
+  }
+
+  /** Adds inputs. They replace the sample, which must never mix with a real cluster. */
+  add(texts: readonly Text[]): void {
+    const hasSample = this.cluster.texts.some((text) => typeof text !== "string" && text.name === SAMPLE);
+    const cluster = hasSample ? EMPTY : this.cluster;
+    this.arrived = { texts, before: this.host.asked };
+    const fresh = cluster.texts.length === 0 ? { broken: [], canary: null, topic: "" } : {};
+    this.host.become({
+      mode: "cluster",
+      cluster: { ...cluster, ...fresh, texts: [...cluster.texts, ...texts], step: "load" },
+    });
+  }
+
+  ask(): void {
+    this.asks.ask(this.cluster);
+    const [arrived, inventory] = [this.arrived, this.asks.inventory.current];
+    if (!arrived || !inventory) return;
+    this.arrived = undefined;
+    // JSON of an unknown kind is not kept as an input.
+    const added = inventory.entries.slice(-arrived.texts.length);
+    const isUnknown = added.every(({ fault }) => fault?.code === "UNEXPECTED_FORMAT");
+    const refused = isUnknown ? arrived.texts.map(refusal).find(Boolean) : undefined;
+    if (refused) queueMicrotask(() => this.host.become(arrived.before, refused));
+  }
+
+  get headline(): Headline {
+    const { inventory, stands, hasPartitions } = this.asks;
+    const fault = inventory.fault ?? stands.fault;
+    if (fault) return { text: fault.message, isFault: true };
+    if (this.cluster.texts.length === 0)
+      return { text: "Load a cluster to see which partitions a deployment can affect." };
+    if (!inventory.current) return { text: "Parsing the input." };
+    const { entries, brokers } = inventory.current;
+    if (entries.every((entry) => entry.fault)) return { text: "None of the input could be parsed." };
+    if (!hasPartitions) {
+      const what =
+        brokers.length === 0 ? "No brokers or topics yet" : `${counted(brokers.length, "broker")}, but no topics yet`;
+      return { text: `${what}. Paste the output of kafka-topics --describe.` };
+    }
+    if (!stands.result?.answer) return { text: "Computing the blast radius." };
+    const { question: setting, answer } = stands.result;
+    const known: Known = { setting, reached: { ...answer.reach, setting }, outages: answer.outages };
+    this.said = sentence(known) ?? this.said;
+    return { text: this.said, share: share(known), name: answer.name };
+  }
+
+  render(): TemplateResult {
+    const { host, asks, cluster } = this;
+    const step = asks.hasPartitions ? cluster.step : "load";
+    const go = (step: Cluster["step"]): void => {
+      host.change({ step });
+      scrollTo({ top: 0 });
+    };
+    const next = STEPS[STEPS.indexOf(step) + 1];
+    return html`<div class="sequence">
+      <div class="row steps">
+        <ol aria-label="Steps">
+          ${STEPS.map(
+            (own, at) =>
+              html`<li>
+                <button
+                  aria-current=${own === step ? "step" : nothing}
+                  ?disabled=${own !== "load" && !asks.hasPartitions}
+                  @click=${() => go(own)}
+                >
+                  ${at + 1}. ${NAMES[own]}
+                </button>
+              </li>`,
+          )}
+        </ol>
+        ${
+          step !== "export" && next && asks.hasPartitions
+            ? html`<button class="button primary" @click=${() => go(next)}>Next: ${NEXT[step]}</button>`
+            : nothing
+        }
+      </div>
+      ${step === "load" ? nothing : this.warnings} ${this.step(step)}
+      <share-panel
+        .asked=${host.asked}
+        .card=${step === "review" ? this.review.card(this.said) : undefined}
+        .matrix=${step === "review" ? host.matrix : undefined}
+        .redact=${this.redact}
+      ></share-panel>
+    </div>`;
+  }
+
+  private readonly redact = (cluster: Cluster): Promise<Cluster> => this.asks.redacted.fetch(cluster);
+
+  private step(step: Cluster["step"]): unknown {
+    const { host, asks, cluster } = this;
+    const inventory = asks.inventory.answer;
+    if (step === "load" || !inventory) return loadStep(cluster, asks.inventory, () => void this.loadSample());
+    if (step === "pod") return podStep(host, inventory, asks.stands.fault);
+    return step === "review" ? this.review.render(inventory) : exportStep(host, asks.mended, inventory);
+  }
+
+  private async loadSample(): Promise<void> {
+    try {
+      const text = await this.asks.sample.fetch({ brokers: 18, topics: 24 });
+      await this.host.take([await textOfWords(text, SAMPLE)]);
+    } catch (fault) {
+      this.host.become({}, message(fault));
+    }
+  }
+
+  /** Problems with the input, which stay visible in the later steps. */
+  private get warnings(): unknown {
+    const { entries = [], notes = [], brokers = [], topics = [] } = this.asks.inventory.answer ?? {};
+    const { canary, exempt } = this.cluster;
+    const rejected = entries.filter(({ fault }) => fault).length;
+    const known = new Set(brokers.map(({ id }) => id));
+    const unknownBrokers = canary?.filter((id) => !known.has(id)) ?? [];
+    const unknownTopics = exempt.topics.filter((name) => !topics.includes(name));
+    return [
+      rejected > 0 &&
+        `${counted(rejected, "input")} could not be parsed and ${rejected === 1 ? "is" : "are"} ignored. See step 1.`,
+      ...notes.map((note) => `Conflict: ${note.message}.`),
+      unknownBrokers.length > 0 && `Selected for the canary pod, but not in the cluster: ${unknownBrokers.join(", ")}.`,
+      unknownTopics.length > 0 && `Exempt, but not in the cluster: ${unknownTopics.join(", ")}.`,
+    ].map((words) => (words ? html`<p class="warned" role="note">${words}</p>` : nothing));
+  }
+}

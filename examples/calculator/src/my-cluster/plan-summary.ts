@@ -1,0 +1,67 @@
+// The plan with the fewest moves: its findings, and its benefit beside its cost.
+import { html, nothing, type TemplateResult } from "lit";
+import { emptyCanary } from "../empty-canary.js";
+import { checkbox } from "../fields.js";
+import { gaps, list } from "../findings.js";
+import type { Host } from "../mode.js";
+import { benefitsList, changesOf, changesTable, costsList } from "../plan-costs.js";
+import type { Moves, TopicChanges } from "../plan.js";
+import { counted } from "../words.js";
+import type { Query } from "../workers/query.js";
+
+/** The number of topics whose changes are listed. */
+const MOST_TOPICS = 100;
+
+export function planSummary(host: Host, { answer, fault }: Query<"mended">): TemplateResult {
+  const { plan } = host.asked.cluster;
+  const findings = fault ? [] : (answer?.checked.findings ?? []);
+  const has = (code: string): boolean => findings.some((finding) => finding.code === code);
+  const option = (name: "partial" | "internalTopics", code: string, label: string): unknown =>
+    plan[name] || has(code)
+      ? checkbox(label, plan[name], (isChecked) => host.change({ plan: { ...plan, [name]: isChecked } }))
+      : nothing;
+  const options = [
+    option("partial", "PLAN_WITHHELD", "Plan only for partitions that can satisfy the rule"),
+    option("internalTopics", "INTERNAL_TOPICS", "Include Kafka's internal topics"),
+  ];
+  if (fault)
+    return html`<p class="fault" role="alert">No plan: ${fault.message}</p>
+      ${options}`;
+  if (!answer) return html`<p>Planning.</p>`;
+  const { canary, checked, isolated, moves, remaining } = answer;
+  const none =
+    findings.length === 0 ? "No moves are needed: every partition satisfies the rule." : "No plan was generated.";
+  return html`
+    ${has("RULE_IGNORED") ? nothing : emptyCanary(isolated, canary, moves && "The plan below only empties the pod.")}
+    <p class="lead">
+      ${moves ? changesOf(moves.summary) : canary.interval === 0 ? "There is no rule to apply." : none}
+    </p>
+    ${findings.length > 0 ? list(checked) : nothing} ${options}
+    ${remaining > 0 ? html`<p class="warned">${counted(remaining, "partition")} left for another plan.</p>` : nothing}
+    ${moves ? tradeoff(moves) : nothing}
+  `;
+}
+
+const tradeoff = ({ costs, withoutRacks }: Moves): TemplateResult => html`
+  ${withoutRacks ? html`<p class="warned">Broker racks are unknown, so replicas of a partition may end up in the same rack.</p>` : nothing}
+  <div class="halves tradeoff">
+    <div class="card benefit">
+      <h3>Benefit</h3>
+      ${benefitsList(costs)}
+    </div>
+    <div class="card cost">
+      <h3>Cost</h3>
+      ${costsList(costs)}
+    </div>
+  </div>
+  ${costs.checked.found > 0 ? list(costs.checked) : nothing} ${gaps(costs.checked)}
+`;
+
+export const topicChanges = (topics: readonly TopicChanges[]): TemplateResult =>
+  html`<details>
+    <summary>Changes by topic</summary>
+    <div class="scroll" tabindex="0" role="region" aria-label="Changes by topic">
+      ${changesTable(topics.slice(0, MOST_TOPICS).flatMap(({ changes }) => changes.slice(0, 1000 / topics.length + 5)))}
+    </div>
+    <p class="faint">The first changes of each topic are listed. The exported plan has all of them.</p>
+  </details>`;

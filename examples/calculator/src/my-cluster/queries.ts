@@ -1,0 +1,83 @@
+// The questions of My cluster mode. Each step asks only for what it shows.
+import { inputsOf, type Host, type Mode } from "../mode.js";
+import { RolloutView } from "../rollout-view.js";
+import type { Cluster } from "../state.js";
+import { Query } from "../workers/query.js";
+
+export class Queries {
+  readonly sample: Query<"sample">;
+  readonly inventory: Query<"inventory">;
+  readonly stands: Query<"stands">;
+  readonly drawn: Query<"drawn">;
+  readonly judged: Query<"judged">;
+  readonly mended: Query<"mended">;
+  readonly anew: Query<"anew">;
+  readonly redacted: Query<"redacted">;
+  readonly rollout: RolloutView;
+  /** The inputs for which the user asked for a new assignment. */
+  private anewFor: unknown[] | undefined;
+
+  constructor(private readonly host: Host) {
+    const { engine } = host;
+    this.sample = new Query(engine, "sample", "Generating the sample");
+    this.inventory = new Query(engine, "inventory", "Parsing the input");
+    this.stands = new Query(engine, "stands", "Computing the blast radius");
+    this.drawn = new Query(engine, "drawn", "Drawing the topic");
+    this.judged = new Query(engine, "judged", "Checking the cluster");
+    this.mended = new Query(engine, "mended", "Planning");
+    this.anew = new Query(engine, "anew", "Generating a new assignment");
+    this.redacted = new Query(engine, "redacted", "Redacting");
+    this.rollout = new RolloutView(host, "rolledOut");
+  }
+
+  get all(): Mode["queries"] {
+    return [this.sample, this.inventory, this.redacted, ...this.derived];
+  }
+
+  private get derived() {
+    return [this.stands, this.drawn, this.judged, this.mended, this.anew, this.rollout.query];
+  }
+
+  /** Whether the input describes partitions. Until then, only the first step is available. */
+  get hasPartitions(): boolean {
+    const { topics = [], planned = 0 } = this.inventory.answer ?? {};
+    return topics.length > 0 || planned > 0;
+  }
+
+  ask(cluster: Cluster): void {
+    const { texts, step, as, plan } = cluster;
+    if (texts.length === 0) this.inventory.clear();
+    else this.inventory.ask(texts, [texts]);
+    const inventory = this.inventory.current;
+    if (!inventory || !this.hasPartitions) {
+      for (const query of this.derived) query.clear();
+      return;
+    }
+    const rule = ruleInputs(cluster);
+    const view = [
+      ...rule,
+      as,
+      ...(as === "running" || as === "isolated" ? [plan.partial, plan.internalTopics] : [0, 0]),
+    ];
+    this.stands.ask(cluster, [...view, cluster.broken]);
+    if (this.anewFor?.some((input, at) => input !== rule[at])) {
+      this.anewFor = undefined;
+      this.anew.clear();
+    }
+    if (step === "review") {
+      this.drawn.ask(cluster, [...view, cluster.broken, cluster.topic]);
+      this.judged.ask(cluster, view);
+      this.rollout.ask(cluster, view);
+    }
+    if ((step === "review" || step === "export") && inventory.topics.length > 0)
+      this.mended.ask(cluster, [...rule, plan]);
+  }
+
+  generate(): void {
+    const { cluster } = this.host.asked;
+    this.anewFor = ruleInputs(cluster);
+    this.anew.ask(cluster, this.anewFor);
+  }
+}
+
+const ruleInputs = (cluster: Cluster): unknown[] => inputsOf(cluster, "broken", "topic", "as", "plan", "step");

@@ -1,0 +1,185 @@
+// Step 3: current outages, the topics, the plan's benefit and cost, and the findings.
+import { html, nothing, type TemplateResult } from "lit";
+import type { Grid } from "../../../../bindings-wasm/elements/src/grid.js";
+import { inRows } from "../../../../bindings-wasm/elements/src/in-rows.js";
+import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
+import "../answers-panel.js";
+import type { Card } from "../card.js";
+import type { Checked } from "../checked.js";
+import { cardOf } from "../facts.js";
+import { selectField } from "../fields.js";
+import { gaps, list } from "../findings.js";
+import type { Inventory } from "../inventory.js";
+import type { Health, Judgment } from "../judged.js";
+import type { Host } from "../mode.js";
+import { changesOf } from "../plan-costs.js";
+import "../proposal-card.js";
+import type { Drawn } from "../stands.js";
+import type { Cluster } from "../state.js";
+import { count, counted } from "../words.js";
+import { diskUse } from "./disk-use.js";
+import { planSummary, topicChanges } from "./plan-summary.js";
+import type { Queries } from "./queries.js";
+import "./topic-table.js";
+
+export class ReviewStep {
+  constructor(
+    private readonly host: Host,
+    private readonly asks: Queries,
+  ) {}
+
+  render(inventory: Inventory): TemplateResult {
+    const { host, asks } = this;
+    const { cluster } = host.asked;
+    const { judged, drawn, mended, stands } = asks;
+    const judgment = judged.fault ? undefined : judged.answer;
+    const planned = mended.fault ? undefined : mended.answer;
+    const faded = (query: { isStale: boolean }): string => (query.isStale ? "old" : "");
+    return html`
+      ${judged.fault ? html`<p class="fault" role="alert">${judged.fault.message}</p>` : nothing}
+      ${judgment?.health ? outages(judgment.health, inventory) : nothing}
+      <div class="browse">
+        <section aria-label="Topics" class=${faded(judged)}>
+          <topic-table
+            .rows=${judgment?.rows}
+            .changes=${planned?.moves?.topics}
+            .selected=${drawn.answer?.topic}
+            @selected=${({ detail }: CustomEvent<string>) => this.open(detail)}
+          ></topic-table>
+        </section>
+        <section class="card picture" aria-label="Diagram">${this.diagram(inventory)}</section>
+      </div>
+      ${
+        inventory.topics.length > 0
+          ? html`<section class="plan ${planned && !mended.current ? "pending" : ""}" aria-labelledby="plan">
+              <h2 id="plan">Plan with the fewest moves</h2>
+              ${planSummary(host, mended)} ${planned?.moves ? topicChanges(planned.moves.topics) : nothing}
+            </section>`
+          : nothing
+      }
+      ${planned ? diskUse(planned, drawn.answer?.brokers ?? [], cluster.pod) : nothing}
+      ${judgment ? this.findings(judgment) : nothing}
+      <div class="halves">
+        <section class="answers" aria-label="Blast radius">
+          <answers-panel .reach=${stands.fault ? undefined : stands.answer?.reach}></answers-panel>
+        </section>
+        <section aria-label="Rollout">${asks.rollout.render(cluster.broken)}</section>
+      </div>
+    `;
+  }
+
+  private open(topic: string): void {
+    this.host.change({ topic });
+    this.host.matrix()?.parentElement?.scrollIntoView({ block: "nearest" });
+  }
+
+  private readonly grid = memo(({ brokers, columns, conditions, violations }: Drawn, broken: Grid["broken"]): Grid => ({
+    ...columns,
+    rows: inRows(brokers, columns.ids),
+    broken,
+    conditions,
+    violations,
+  }));
+
+  private diagram({ topics, planned }: Inventory): unknown {
+    const { result, isStale } = this.asks.drawn;
+    const { as } = this.host.asked.cluster;
+    const hasMoves = this.asks.mended.answer?.moves !== undefined || as === "running" || as === "isolated";
+    const views = Object.entries({
+      current: "current assignment",
+      ...(hasMoves && { running: "planned moves", isolated: "after the plan" }),
+      ...(planned > 0 && topics.length > 0 && { planned: "after the pasted plan" }),
+    });
+    const choose = (view: string): void => this.host.change({ as: view as Cluster["as"] });
+    return html`<div class="row title">
+        <h2>${result?.answer?.topic ?? "Diagram"}</h2>
+        ${views.length > 1 ? selectField("View", as, views, choose) : nothing}
+      </div>
+      ${
+        result?.answer
+          ? html`<podstripe-matrix
+              class=${isStale ? "old" : ""}
+              .grid=${this.grid(result.answer, result.question.broken)}
+            ></podstripe-matrix>`
+          : html`<div class="coming"></div>`
+      }`;
+  }
+
+  private findings({ topics, plan, cost, preflight }: Judgment): TemplateResult {
+    const { anew, judged } = this.asks;
+    const proposal = anew.fault ? { name: "New assignment", fault: anew.fault.message } : anew.current;
+    const generate = html`<p>
+      <button class="button" @click=${() => this.asks.generate()}>Generate a new assignment</button>
+      like <code>podstripe generate --seed 42</code>, which places every replica anew
+    </p>`;
+    return html`<section class="report" aria-labelledby="findings">
+      <h2 id="findings">Findings</h2>
+      <div class="halves">
+        ${plan ? checked("The pasted plan", plan) : nothing}
+        ${cost ? html`<proposal-card .proposal=${cost} ?disabled=${!judged.current}></proposal-card>` : nothing}
+        ${topics ? checked("The topics", topics) : nothing}
+        <div class="preflight">
+          <p>
+            New topics and deployments: ${preflight.found === 0 ? "no findings" : counted(preflight.found, "finding")}.
+          </p>
+          ${list(preflight)} ${gaps(preflight)}
+        </div>
+        ${proposal ? html`<proposal-card .proposal=${proposal}></proposal-card>` : topics ? generate : nothing}
+      </div>
+    </section>`;
+  }
+
+  /** Returns undefined unless every result on screen is current. */
+  card(sentence: string): Omit<Card, "link"> | undefined {
+    const { inventory, stands, drawn, mended } = this.asks;
+    const { cluster } = this.host.asked;
+    if (!inventory.current || !stands.current || !drawn.current) return undefined;
+    const { minInsyncReplicas, topicsWithoutMinIsr } = inventory.current;
+    const assumed = topicsWithoutMinIsr > 0 || minInsyncReplicas.length === 0 ? [`${cluster.minIsr} (assumed)`] : [];
+    const summary = cluster.as === "running" || cluster.as === "isolated" ? mended.current?.moves?.summary : undefined;
+    const { topic, brokers, columns } = drawn.current;
+    return cardOf({
+      name: stands.current.name,
+      brokers,
+      judged: cluster,
+      topic,
+      sentence,
+      partitions: columns.partitions.length,
+      minIsr: [...minInsyncReplicas, ...assumed].join(" or "),
+      plan: summary && changesOf(summary),
+    });
+  }
+}
+
+const checked = (what: string, result: Checked): TemplateResult =>
+  html`<div class="checked">
+    <p>
+      ${what}, checked against the brokers and the rule:
+      ${result.found === 0 ? "no findings" : counted(result.found, "finding")}.
+    </p>
+    ${list(result)} ${gaps(result)}
+  </div>`;
+
+function outages(health: Health, { brokers, unlistedBrokers }: Inventory): TemplateResult {
+  const down = [...brokers.filter(({ fenced }) => fenced).map(({ id }) => id), ...unlistedBrokers];
+  const counts = Object.entries({
+    offline: health.offline,
+    "under min ISR": health.underMinIsr,
+    "under-replicated": health.underReplicated,
+    "being reassigned": health.moving,
+  });
+  const found = counts.filter(([, number]) => number > 0).map(([what, number]) => `${count(number)} ${what}`);
+  const isWell = found.length + down.length + health.unknown === 0;
+  return html`<section
+    class="outages ${isWell ? "well" : found.length + down.length > 0 ? "down" : ""}"
+    aria-labelledby="outages"
+  >
+    <h2 id="outages">Current outages</h2>
+    <p>
+      ${isWell ? `None. All ${count(health.partitions)} partitions are in sync.` : nothing}
+      ${found.length > 0 ? `Of ${counted(health.partitions, "partition")}: ${found.join(", ")}.` : nothing}
+      ${down.length > 0 ? `Brokers that are fenced or not listed: ${down.join(", ")}.` : nothing}
+      ${health.unknown > 0 ? `The input does not show the health of ${counted(health.unknown, "partition")}.` : nothing}
+    </p>
+  </section>`;
+}

@@ -1,0 +1,16 @@
+// The worker that draws the first answer. It needs only the small module of `podstripe/place`.
+import { PlacementError, init, place, placeFlat, toReassignmentJson, toReplicaAssignment } from "podstripe/place";
+import type { Placed } from "../placed.js";
+import { requestOf } from "../request.js";
+import type { Setting } from "../state.js";
+import { serve } from "./serve.js";
+
+const ANSWERS = {
+  placed: (setting: Setting): Placed => placeFlat(requestOf(setting)) as Placed,
+  assignment: (setting: Setting): string => toReplicaAssignment(place(requestOf(setting)), setting.topic),
+  designPlan: (setting: Setting): string => `${toReassignmentJson(place(requestOf(setting)))}\n`,
+};
+
+export type PlacerAnswers = typeof ANSWERS;
+
+serve({ init, PlacementError }, ANSWERS);

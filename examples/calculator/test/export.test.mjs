@@ -1,0 +1,209 @@
+// Every plan that the page hands over equals the command's, byte for byte.
+import assert from "node:assert/strict";
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { strFromU8, unzipSync } from "fflate";
+import { runnerImport } from "vite";
+import { Site, button, copied, data, drop, inRepository, saved, says, step } from "./page.mjs";
+import { settled } from "./settled.mjs";
+
+let site, folder;
+before(async () => {
+  site = await Site.open();
+  folder = mkdtempSync(join(tmpdir(), "podstripe-"));
+});
+after(async () => {
+  await site?.close();
+  rmSync(folder, { recursive: true });
+});
+
+const source = async (name) => (await runnerImport(inRepository(`examples/calculator/src/${name}.ts`))).module;
+const { sample } = await source("my-cluster/sample");
+
+/** Returns what the command prints. Exit code 1 means findings. */
+function command(...options) {
+  const run = spawnSync(inRepository(".venv/bin/podstripe"), options.map(String), {
+    encoding: "utf8",
+    maxBuffer: 1 << 28,
+  });
+  assert.ok(run.status === 0 || run.status === 1, run.stderr);
+  return run.stdout;
+}
+
+function written(name, text) {
+  writeFileSync(join(folder, name), text);
+  return join(folder, name);
+}
+
+const withoutMinIsr = (options) => options.toSpliced(options.indexOf("--min-insync-replicas"), 2);
+
+const kafka = (name) => data(`kafka-4.4/${name}`);
+const six = { canary: [3, 4, 5], interval: 3 };
+const withBrokers = (name) => ({ brokers: kafka("list-endpoints.txt"), current: kafka(name) });
+
+/** `files` are the command's options, and the page's inputs. */
+const SAMPLES = {
+  healthy: { ...six, files: withBrokers("describe.txt") },
+  "with sizes": { ...six, files: { ...withBrokers("describe.txt"), "log-dirs": kafka("log-dirs.txt") } },
+  reassigning: { ...six, files: withBrokers("describe-reassigning.txt") },
+  "brokers down": { ...six, files: withBrokers("describe-brokers-down.txt"), plan: { partial: true } },
+  "a partial listing": { ...six, files: withBrokers("describe-under-min-isr.txt"), plan: { partial: true } },
+  "an empty canary": { ...six, interval: 30, files: withBrokers("describe.txt") },
+  "no racks": {
+    ...six,
+    files: { brokers: kafka("kcat.txt"), current: kafka("kcat.txt") },
+    more: ["--disable-rack-aware"],
+  },
+  "internal topics": { ...six, files: { snapshot: kafka("snapshot.json") }, plan: { internalTopics: true } },
+  "an exempt topic": {
+    ...six,
+    files: withBrokers("describe.txt"),
+    exempt: "orders",
+    more: ["--exempt-topic", "orders"],
+  },
+  "an exempt prefix": { ...six, files: withBrokers("describe.txt"), exempt: "pay*", more: ["--exempt-prefix", "pay"] },
+  "the page's sample": { interval: 10, files: { snapshot: sample({ brokers: 18, topics: 24 }) }, isSample: true },
+  "60 brokers and 400 topics": { interval: 10, files: { snapshot: sample({ brokers: 60, topics: 400 }) } },
+};
+
+/** Loads a sample as a user would. Returns the page, and the command's options for the same cluster. */
+async function opened({ files, canary, interval, plan = {}, exempt, more = [], isSample }) {
+  const cluster = { interval, plan: { throttle: "1000000", perBroker: 2, ...plan } };
+  const own = await site.page({ mode: "cluster", cluster });
+  const { page } = own;
+  await (isSample ? button(page, "Try a sample cluster").click() : drop(page, files));
+  await step(page, "Canary pod");
+  for (const [label, text] of [
+    ["Or enter broker ids", canary?.join()],
+    ["Topic names, or prefixes", exempt],
+  ]) {
+    if (text) await page.getByLabel(label).fill(text);
+    if (text) await page.getByLabel(label).press("Enter");
+  }
+  const options = Object.entries(files).flatMap(([name, text]) => [`--${name}`, written(name, text)]);
+  if (canary) options.push("--pods", inRepository("examples/data/plan-costs/pods.json"));
+  options.push("--canary-name", "canary", "--canary-interval", interval, "--min-insync-replicas", 2, ...more);
+  const planning = [...(plan.partial ? ["--partial"] : []), ...(plan.internalTopics ? ["--internal-topics"] : [])];
+  return { ...own, options, planning };
+}
+
+for (const [name, given] of Object.entries(SAMPLES)) {
+  test(`W1: the plan is the command's in every view: ${name}`, async () => {
+    const { page, faults, close, options, planning } = await opened(given);
+    const isolate = (...more) => command("isolate", ...options, ...planning, ...more);
+    const plan = isolate("--reassignment-json", "--save", join(folder, "plan.json"));
+    await step(page, "Review");
+    if (!/"replicas"/.test(plan)) {
+      await step(page, "Export");
+      await page.getByText("No plan was generated.").waitFor();
+      assert.equal(await page.getByRole("button", { name: /Download|Copy plan/ }).count(), 0);
+      return close();
+    }
+    for (const view of ["planned moves", "after the plan", "current assignment"]) {
+      await step(page, "Review");
+      await page.getByRole("combobox", { name: "View" }).selectOption(view);
+      await step(page, "Export");
+      assert.equal(await copied(page, "Copy plan"), plan, view);
+    }
+    const rollback = isolate("--rollback-json");
+    assert.equal(await copied(page, "Copy rollback"), rollback);
+
+    const { "README.txt": readme, ...zipped } = unzipSync(await saved(page, "Download podstripe-plan.zip"));
+    const expected = { "plan.json": readFileSync(join(folder, "plan.json"), "utf8"), "rollback.json": rollback };
+    const limit = ["--max-moves-per-broker", 2];
+    const cluster = withoutMinIsr(options).filter((option) => option !== "--disable-rack-aware");
+    const { batches } = JSON.parse(command("batches", join(folder, "plan.json"), ...cluster, ...limit, "--json"));
+    batches.forEach((batch, at) => {
+      const file = `batches/batch-${String(at + 1).padStart(3, "0")}`;
+      expected[`${file}.json`] = `${JSON.stringify(batch.plan)}\n`;
+      expected[`${file}-rollback.json`] = `${JSON.stringify(batch.rollback)}\n`;
+    });
+    const texts = Object.entries(zipped).map(([file, bytes]) => [file, strFromU8(bytes)]);
+    assert.deepEqual(Object.fromEntries(texts), expected);
+    // W6: more than 100 batches are all saved.
+    if (name.startsWith("60")) assert.ok(batches.length > 100, `${batches.length} batches`);
+
+    const apply = await copied(page, "Copy command");
+    assert.equal(apply, `podstripe apply plan.json --bootstrap-server HOST:9092 --throttle 1000000 ${limit.join(" ")}`);
+    assert.ok(strFromU8(readme).includes(apply));
+    assert.deepEqual(faults, []);
+    await close();
+  });
+}
+
+test("the exported commands use options that podstripe apply has", async () => {
+  const { archiveOf } = await source("my-cluster/archive");
+  const zip = await archiveOf({ plan: "", rollback: "" }, [], { throttle: 1n, perBroker: 1 }).bytes();
+  const commands = strFromU8(unzipSync(zip)["README.txt"]).match(/podstripe apply .*/g);
+  const help = command("apply", "--help");
+  for (const option of commands.join(" ").match(/--[\w-]+/g)) assert.ok(help.includes(`  ${option} `), option);
+});
+
+test("the costs, a new assignment and the rollout are the command's", async () => {
+  const { page, close, options } = await opened(SAMPLES["with sizes"]);
+  await step(page, "Review");
+  const plan = written("costed.json", command("isolate", ...options, "--reassignment-json"));
+  const { exposure, time, leaders } = JSON.parse(command("impact", plan, ...options, "--throttle", 1e6, "--json"));
+  const change = (name) => `${exposure.before[name]} → ${exposure.after[name]}`;
+  await page
+    .locator(".benefit")
+    .getByText(`${change("anyReplica")} of 10 partitions`)
+    .waitFor();
+  // W5: the partitions that go offline with the pod are shown as a cost.
+  assert.equal(change("allReplicas"), "1 → 3");
+  await page
+    .locator(".cost")
+    .getByText(`${change("allReplicas")} partitions go offline`)
+    .waitFor();
+  await page.locator(".cost").getByText(`at least ${time.seconds} s at 1 MB per second`).waitFor();
+  await page.locator(".cost").getByText(`${leaders.forcedChanges} must move`).waitFor();
+  await page.locator(".disks li", { hasText: "broker 0" }).getByText("939 kB → 1.25 MB").waitFor();
+
+  await button(page, "Generate a new assignment").click();
+  const rule = withoutMinIsr(options);
+  assert.equal(await copied(page, "Copy this plan"), command("generate", ...rule, "--seed", 42, "--reassignment-json"));
+
+  await button(page, "Show the steps").click();
+  await settled(page);
+  const cluster = options.toSpliced(options.indexOf("--log-dirs"), 2);
+  const { steps } = JSON.parse(command("rollout", ...cluster, "--json"));
+  const shown = await page.locator("rollout-panel").evaluate(({ rolledOut }) => rolledOut.steps);
+  assert.deepEqual(
+    shown.map(({ meanwhile: _meanwhile, soFar: _soFar, ...own }) => own),
+    steps,
+  );
+  for (const [reach, ids] of [
+    [shown[3].meanwhile, steps[3].brokers],
+    [shown[3].soFar, steps.slice(0, 4).flatMap(({ brokers }) => brokers)],
+  ]) {
+    const { radius } = JSON.parse(command("blast-radius", ...cluster, "--broker-list", ids.join(), "--json"));
+    assert.deepEqual(reach, { hosted: radius.hosted, belowMinIsr: radius.belowMinIsr, offline: radius.offline });
+  }
+  await close();
+});
+
+test("a cluster that satisfies the rule has nothing to export", async () => {
+  const first = await opened(SAMPLES.healthy);
+  const plan = written("done.json", command("isolate", ...first.options, "--reassignment-json"));
+  await first.close();
+  const current = command("convert", plan, "--to", "state");
+  const { page, close } = await opened({ ...six, files: { brokers: kafka("list-endpoints.txt"), current } });
+  await step(page, "Export");
+  await page.getByText("No moves are needed: every partition satisfies the rule.").waitFor();
+  await says(page, "affects 3 of 9 partitions");
+  assert.equal(await page.getByRole("button", { name: /Download|Copy plan/ }).count(), 0);
+  await close();
+});
+
+test("minimum times are worded as the command words them", async () => {
+  const seconds = [0, 59, 60, 61, 3599, 3600, 3660, 86_399, 86_400, 90_000, 1_000_000];
+  const script =
+    "import sys; from podstripe.cli.reports.impact import timed; print(*[timed(int(s)) for s in sys.argv[1:]], sep='\\n')";
+  const expected = execFileSync(inRepository(".venv/bin/python"), ["-c", script, ...seconds.map(String)], {
+    encoding: "utf8",
+  });
+  assert.deepEqual(seconds.map((await source("words")).timed), expected.trim().split("\n"));
+});
