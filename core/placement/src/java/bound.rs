@@ -8,17 +8,16 @@
 //! Java takes 31 random bits `u`. If the bound `d` is a power of two, `2^k`, the answer is the top `k` of them. Otherwise
 //! it is `u mod d`, unless `u` lies in the last, incomplete block of `d` numbers below `2^31`: then it draws again.
 //!
-//! The quotient is a product with the reciprocal, rounded up. With `l = ceil(log2 d)` and
-//! `m = floor(2^(31+l) / d) + 1`, `m d` passes `2^(31+l)` by some `e` from 1 to `d`, hence
+//! The remainder comes from the fractional part of `u / d`. With `m = floor(2^64 / d) + 1`, the low 64 bits of `u m` are
+//! that fraction in fixed point, too large by at most `u / 2^64 < 2^-33`. Rounding up to 32 bits adds at most `2^-32`, so
 //!
 //! ```text
-//! u m / 2^(31+l)  =  u/d + (u/d) e / 2^(31+l)          and  u e < 2^31 2^l,  so the error is below 1/d
+//! fraction * d  =  u mod d + e          with  0 < e < 1.5 d / 2^32 < 1
 //! ```
 //!
-//! which is too little to reach the next integer: the quotient is exact for every `u` below `2^31`. As `d` is above
-//! `2^(l-1)`, `m` fits 32 bits, and the product 63. The other case becomes the same arithmetic with other numbers, so
-//! that nothing branches: the top bits are a quotient by `2^(31-k)`, and what is subtracted is that quotient times -1
-//! from nothing.
+//! and the integer part is exact for all `u` and `d` below `2^31`. For a power of two, `m = 2^33` makes the fraction
+//! `u / 2^31`, and the same arithmetic yields the top bits. Neither case needs a branch or a 128-bit product, which
+//! WebAssembly lacks.
 
 /// A positive bound for random numbers, with precomputed constants.
 ///
@@ -32,12 +31,8 @@
 pub struct Bound {
     /// The highest `u` that is not rejected.
     last: u32,
-    multiplier: u32,
-    shift: u32,
-    /// What the quotient is multiplied with before it is subtracted.
-    factor: u32,
-    /// From what it is subtracted: all bits of `u`, or none.
-    mask: u32,
+    value: u32,
+    multiplier: u64,
 }
 
 impl Bound {
@@ -45,17 +40,17 @@ impl Bound {
     #[must_use]
     pub const fn new(bound: i32) -> Self {
         if bound <= 0 {
-            return Self { last: u32::MAX, multiplier: 0, shift: 0, factor: 0, mask: 0 };
+            return Self { last: u32::MAX, value: 0, multiplier: 0 };
         }
         let bound = bound.cast_unsigned();
-        if bound.is_power_of_two() {
-            let shift = 31 - bound.trailing_zeros();
-            return Self { last: u32::MAX, multiplier: 1, shift, factor: u32::MAX, mask: 0 };
-        }
-        let shift = 31 + u32::BITS - bound.leading_zeros();
-        #[expect(clippy::cast_possible_truncation, reason = "it fits 32 bits, as the module says")]
-        let multiplier = ((1_u64 << shift) / bound as u64 + 1) as u32;
-        Self { last: (1 << 31) / bound * bound - 1, multiplier, shift, factor: bound, mask: u32::MAX }
+        let multiplier = if bound.is_power_of_two() { 1 << 33 } else { u64::MAX / bound as u64 + 1 };
+        Self { last: (1 << 31) / bound * bound - 1, value: bound, multiplier }
+    }
+
+    /// Returns the bound, or 0 if it is not positive.
+    #[inline]
+    pub(crate) const fn get(&self) -> u32 {
+        self.value
     }
 
     /// Whether Java would answer with these 31 bits, and not draw again.
@@ -67,9 +62,8 @@ impl Bound {
     /// What bits give that are accepted.
     #[inline]
     pub(crate) const fn reduce(&self, bits: u32) -> u32 {
-        #[expect(clippy::cast_possible_truncation, reason = "below the bound, or a quotient of 31 bits")]
-        let quotient = ((bits as u64 * self.multiplier as u64) >> self.shift) as u32;
-        (bits & self.mask).wrapping_sub(quotient.wrapping_mul(self.factor))
+        let fraction = ((bits as u64).wrapping_mul(self.multiplier) >> 32) + 1;
+        ((fraction * self.value as u64) >> 32) as u32
     }
 }
 

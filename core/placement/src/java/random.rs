@@ -56,6 +56,15 @@ impl Bound {
     /// Draws 31 bits that Java would not reject.
     #[inline]
     pub(crate) fn bits<R: RandomBits + ?Sized>(&self, random: &mut R) -> u32 {
+        let bits = random.next(31).cast_unsigned();
+        if self.accepts(bits) { bits } else { self.redraw(random) }
+    }
+
+    /// Draws again after a rejection. The first draw is outside this loop, because the Go host checks for cancellation
+    /// at the head of every loop, which costs far more than a draw.
+    #[cold]
+    #[inline]
+    fn redraw<R: RandomBits + ?Sized>(&self, random: &mut R) -> u32 {
         loop {
             let bits = random.next(31).cast_unsigned();
             if self.accepts(bits) {
@@ -76,29 +85,38 @@ impl<R: RandomBits + ?Sized> RandomBits for &mut R {
 /// The state is 48 bits wide, so seeds that are equal modulo 2^48 give the same stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct JavaRandom {
-    /// The low 48 bits are Java's. Those above are left as they come: they never reach an answer.
-    state: u64,
+    /// The states of the next two draws. Each advances by two steps at a time, so consecutive draws do not wait for each
+    /// other's multiplication. Java's 48 bits are the high ones, so that neither a step nor a result needs a mask.
+    states: (u64, u64),
 }
 
 impl JavaRandom {
     const MULTIPLIER: u64 = 0x5_DEEC_E66D;
-    const INCREMENT: u64 = 0xB;
-    const MASK: u64 = (1 << 48) - 1;
+    const INCREMENT: u64 = 0xB << 16;
 
     /// Creates a generator equivalent to `new Random(seed)`.
     #[must_use]
     pub const fn new(seed: i64) -> Self {
-        Self { state: (seed.cast_unsigned() ^ Self::MULTIPLIER) & Self::MASK }
+        let first = Self::step((seed.cast_unsigned() ^ Self::MULTIPLIER) << 16);
+        Self { states: (first, Self::step(first)) }
+    }
+
+    #[inline]
+    const fn step(state: u64) -> u64 {
+        state.wrapping_mul(Self::MULTIPLIER).wrapping_add(Self::INCREMENT)
     }
 }
 
 impl RandomBits for JavaRandom {
     #[inline]
     fn next(&mut self, bits: u32) -> i32 {
-        self.state = self.state.wrapping_mul(Self::MULTIPLIER).wrapping_add(Self::INCREMENT);
+        let (state, following) = self.states;
+        let (multiplier, increment) =
+            const { (Self::MULTIPLIER.wrapping_pow(2), Self::step(Self::INCREMENT)) };
+        self.states = (following, state.wrapping_mul(multiplier).wrapping_add(increment));
         // The top `bits` of 48, which are at most 32.
         #[expect(clippy::cast_possible_truncation, reason = "Java's narrowing cast to int")]
-        let bits = ((self.state & Self::MASK) >> (48 - bits)) as u32;
+        let bits = (state >> (64 - bits)) as u32;
         bits.cast_signed()
     }
 }

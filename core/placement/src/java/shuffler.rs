@@ -27,14 +27,16 @@ impl Shuffler {
         while self.bounds.len() + 1 < items.len() {
             self.bounds.push(Bound::new(i32::try_from(self.bounds.len() + 2).unwrap_or(i32::MAX)));
         }
+        let Some(bounds) = self.bounds.get(..items.len().saturating_sub(1)) else { return };
         let mut rest = items;
-        while let Some(bound) = rest.len().checked_sub(2).and_then(|at| self.bounds.get(at)) {
+        for bound in bounds.iter().rev() {
             let other = random.next_below(bound) as usize;
-            let Some((last, before)) = rest.split_last_mut() else { break };
-            // The place of the last itself is one behind the others: then nothing is swapped.
-            if let Some(other) = before.get_mut(other) {
-                core::mem::swap(last, other);
+            // Never true, but it spares `swap` its own checks.
+            if other >= rest.len() {
+                return;
             }
+            rest.swap(other, rest.len() - 1);
+            let Some((_, before)) = rest.split_last_mut() else { return };
             rest = before;
         }
     }

@@ -161,6 +161,11 @@ impl<'r> Eligibility<'r> {
             topic.specs.push(PlacementSpec { start: range.start, count, set: 0 });
             return Ok(topic);
         }
+        if let ([rule], [set @ (1..)]) = (rules, self.set_of_rule.as_slice())
+            && let Some(interval @ 2..) = rule.matcher.every()
+        {
+            return Ok(TopicSpecs::alternating(range, interval, *set));
+        }
         let mut at = range.start;
         matching_runs(rules, &range, |matched, rule| {
             topic.add(at..matched.start, 0);

@@ -14,8 +14,9 @@
 use alloc::{borrow::Cow, vec::Vec};
 
 use super::{
-    Assignment, Eligibility, IsolationRules, KafkaPlacer, PlacementSpec, PlacerError, ReplicaPlacer, Spread,
-    TopicSpecs,
+    Assignment, Eligibility, IsolationRules, KafkaBrokers, KafkaPlacer, PlacementSpec, PlacerError,
+    ReplicaPlacer, Spread, TopicSpecs,
+    lanes::Lanes,
     spread::{groups, scatter},
 };
 use crate::{
@@ -160,6 +161,67 @@ impl PodPlacer<'_, KafkaPlacer> {
         replication_factor: i16,
         random: &mut JavaRandom,
     ) -> Result<Assignment, Error> {
-        self.place(topic, replication_factor, random)
+        let Some(mut sets) = self.lanes_for(topic, replication_factor) else {
+            return self.place(topic, replication_factor, random);
+        };
+        let partitions = topic.partitions();
+        let mut out = Assignment::zeroed(topic.start, partitions, replication_factor);
+        let replicas = out.replication_factor();
+        out.flat_rows_mut(topic.start, partitions)
+            .and_then(|rows| Lanes::place_specs(&mut sets, &topic.specs, replicas, rows, random))
+            .ok_or(Error::Internal("a spec without a set of brokers"))?;
+        Ok(out)
+    }
+
+    /// Returns the lanes of every set, if all have them and the topic has enough specs to gain from placing them in one
+    /// loop. Choosing the path for each spec takes as long as placing a few partitions.
+    fn lanes_for(&mut self, topic: &TopicSpecs, replication_factor: i16) -> Option<Vec<&mut Lanes>> {
+        if self.traced || self.spread != Spread::Controller || topic.specs.len() <= self.prepared.len() {
+            return None;
+        }
+        let mut sets = Vec::with_capacity(self.prepared.len());
+        for brokers in &mut self.prepared {
+            let KafkaBrokers::Striped(racks) = brokers else { return None };
+            sets.push(racks.lanes_for(replication_factor)?);
+        }
+        Some(sets)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{
+        cluster::{Broker, BrokerOrder, Cluster},
+        placement::CanarySpec,
+    };
+    use alloc::format;
+
+    /// Tracing takes the general path, one spec at a time. The intervals give runs below, at and above a shuffle.
+    #[test]
+    fn one_loop_over_the_lanes_equals_the_general_path() {
+        for racks in [3, 4, 7] {
+            let pod = |id| if id < 2 * racks + 1 { "canary" } else { "stable" };
+            let brokers =
+                (0..40).map(|id| Broker::new(id).with_rack(format!("r{}", id % racks)).with_pod(pod(id)));
+            let view = Cluster::new(brokers.collect()).unwrap().as_controller(BrokerOrder::Controller, true);
+            for (interval, replicas) in (2..80).flat_map(|interval| (1..=3).map(move |n| (interval, n))) {
+                let rule = CanarySpec { pod: "canary".into(), interval }.rule();
+                let rules = IsolationRules::new(rule.into_iter().collect()).unwrap();
+                let mut placer = PodPlacer::new(KafkaPlacer::default(), &view, &rules);
+                let topic = placer.eligibility().specs(5..400).unwrap();
+                let mut place = |traced| {
+                    placer.trace(traced);
+                    assert_eq!(placer.lanes_for(&topic, replicas).is_none(), traced);
+                    let mut random = JavaRandom::new(interval.into());
+                    (placer.place_seeded(&topic, replicas, &mut random).unwrap().into_flat(), random)
+                };
+                assert_eq!(
+                    place(false),
+                    place(true),
+                    "{racks} racks, interval {interval}, {replicas} replicas"
+                );
+            }
+        }
     }
 }

@@ -1,6 +1,6 @@
 //! What a replica placer is called for, and all such calls of a topic.
 
-use alloc::vec::Vec;
+use alloc::{vec, vec::Vec};
 use core::ops::Range;
 
 /// Consecutive partitions over one set of brokers: one call of the replica placer (Kafka's `PlacementSpec`).
@@ -43,6 +43,30 @@ pub struct TopicSpecs {
 }
 
 impl TopicSpecs {
+    /// Returns the specs under a single rule that sends every `interval`th partition to `set`. The interval is at least
+    /// 2 and the set is not the first, so no specs join.
+    pub(super) fn alternating(partitions: Range<u32>, interval: u32, set: usize) -> Self {
+        let Range { start, end } = partitions;
+        let end = end.max(start);
+        let groups = start / interval..end / interval;
+        let mut specs = Vec::with_capacity(2 * groups.len() + 1);
+        let confined = vec![groups.end - groups.start];
+        let rest = start.max(groups.end * interval);
+        specs.extend(groups.flat_map(|group| {
+            let (first, matched) = (start.max(group * interval), group * interval + (interval - 1));
+            [
+                PlacementSpec { start: first, count: matched - first, set: 0 },
+                PlacementSpec { start: matched, count: 1, set },
+            ]
+        }));
+        if specs.first().is_some_and(|spec| spec.count == 0) {
+            specs.remove(0);
+        }
+        let mut topic = Self { start, specs, confined };
+        topic.add(rest..end, 0);
+        topic
+    }
+
     /// Adds partitions at the end. They join the last spec if they have its set.
     pub(super) fn add(&mut self, partitions: Range<u32>, set: usize) {
         let count = partitions.end.saturating_sub(partitions.start);
@@ -57,5 +81,33 @@ impl TopicSpecs {
     #[must_use]
     pub fn partitions(&self) -> u32 {
         self.specs.iter().map(|spec| spec.count).sum()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn alternating_specs_equal_those_built_partition_by_partition() {
+        for base in [0, u32::MAX - 30] {
+            for interval in [2, 3, 10, u32::MAX] {
+                for (start, end) in
+                    (0..=30).flat_map(|start| (0..=30).map(move |end| (base + start, base + end)))
+                {
+                    let mut expected = TopicSpecs { start, specs: Vec::new(), confined: vec![0] };
+                    for partition in start..end {
+                        let matches = partition % interval == interval - 1;
+                        expected.add(partition..partition + 1, if matches { 4 } else { 0 });
+                        expected.confined[0] += u32::from(matches);
+                    }
+                    assert_eq!(
+                        TopicSpecs::alternating(start..end, interval, 4),
+                        expected,
+                        "{start}..{end}, {interval}"
+                    );
+                }
+            }
+        }
     }
 }

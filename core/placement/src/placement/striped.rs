@@ -27,7 +27,7 @@
 //! The racks draw from the random stream in the order in which a Java `HashMap` iterates over their names, first for
 //! their starts and then in each shuffle. [`crate::java::iteration_order`] is that order.
 
-use super::{Assignment, PlacementSpec, PlacerError, ReplicaPlacer, rack_list::RackList};
+use super::{Assignment, PlacementSpec, PlacerError, ReplicaPlacer, lanes::Lanes, rack_list::RackList};
 use crate::{cluster::BrokerSet, java::RandomBits};
 
 /// Kafka's `StripedReplicaPlacer`. It keeps no state between calls.
@@ -70,9 +70,9 @@ impl ReplicaPlacer for StripedPlacer {
             && out.reasons().is_none()
         {
             let rows = out.flat_rows_mut(spec.start, spec.count).ok_or(PlacerError::Bug)?;
-            let (replicas, partitions) =
-                (usize::from(replication_factor.unsigned_abs()), spec.count as usize);
-            return lanes.place(replicas, partitions, rows, random).ok_or(PlacerError::Bug);
+            let (specs, replicas) =
+                ([PlacementSpec { set: 0, ..*spec }], replication_factor.unsigned_abs().into());
+            return Lanes::place_specs(&mut [lanes], &specs, replicas, rows, random).ok_or(PlacerError::Bug);
         }
         // The draws come before the checks: a call that fails has moved the stream on.
         let first_rack = brokers.restart(random);
@@ -111,9 +111,9 @@ mod tests {
         for count in COUNTS {
             let (mut fast, mut slow) =
                 (Assignment::zeroed(0, count, replicas), Assignment::zeroed(0, count, replicas));
-            let lanes = list.lanes_for(replicas).expect("the shape of the fast path");
-            let rows = fast.flat_rows_mut(0, count).unwrap();
-            lanes.place(usize::try_from(replicas).unwrap(), count as usize, rows, &mut random).unwrap();
+            assert!(list.lanes_for(replicas).is_some(), "the shape of the fast path");
+            let spec = PlacementSpec { start: 0, count, set: 0 };
+            StripedPlacer.place(&mut list, &spec, replicas, &mut random, &mut fast).unwrap();
 
             let (list, random) = (&mut general.0, &mut general.1);
             let first_rack = list.restart(random);
