@@ -59,7 +59,7 @@ impl FlatPlacement {
         topics
             .filter_map(|(place, topic)| {
                 let placed = topic.outcome.ok()?;
-                let specs = placed.specs.iter().flat_map(row).collect();
+                let specs = placed.specs.iter().map(row).collect::<Vec<_>>().into_flattened();
                 Some(FlatTopic { place, replicas: placed.assignment.into_flat(), specs })
             })
             .collect()

@@ -19,7 +19,8 @@ use crate::{
     java::{JavaRandom, RandomBits},
     limits::MAX_STEPS,
     placement::{
-        Assignment, ClassicPlacer, IsolationRules, KafkaPlacer, PodPlacer, StripedPlacer, TopicSpecs,
+        Assignment, ClassicPlacer, IsolationRules, KafkaPlacer, PlacementSpec, PodPlacer, StripedPlacer,
+        TopicSpecs,
     },
     spelling::Name,
     state::ids_where,
@@ -187,7 +188,9 @@ pub(crate) fn plans(request: &PlaceRequest, placer: &PodPlacer<'_, KafkaPlacer>)
                 .map_err(|error| Error::from(error).with_field("rules"))
         })
         .collect();
-    check_steps("topics", steps(request, placer, &plans), "a larger interval")?;
+    if rough_steps(request, placer, &plans) > MAX_STEPS {
+        check_steps("topics", steps(request, placer, &plans), "a larger interval")?;
+    }
     Ok(plans)
 }
 
@@ -311,6 +314,28 @@ pub(crate) fn steps(
     for (topic, plan) in request.topics.iter().zip(plans) {
         if let Ok(plan) = plan {
             all = all.saturating_add(placer.steps(&plan.specs, topic.replication_factor));
+        }
+    }
+    all
+}
+
+/// Returns an upper bound on [`steps`] without visiting each spec.
+///
+/// A spec costs the draws of an empty one, plus at most its share of one spec with all of the topic's partitions.
+fn rough_steps(request: &PlaceRequest, placer: &PodPlacer<'_, KafkaPlacer>, plans: &Plans) -> u64 {
+    let sets = placer.eligibility().sets().len();
+    let mut all = 0_u64;
+    for (topic, plan) in request.topics.iter().zip(plans) {
+        let Ok(TopicSpecs { start, specs, .. }) = plan else { continue };
+        let steps = |specs: &[PlacementSpec]| placer.steps(specs, topic.replication_factor);
+        let Some(last) = specs.last().filter(|_| specs.len() > 2 * sets) else {
+            all = all.saturating_add(steps(specs));
+            continue;
+        };
+        for set in 0..sets {
+            let of = |count| steps(&[PlacementSpec { start: *start, count, set }]);
+            let draws = of(0).saturating_mul(specs.len() as u64);
+            all = all.saturating_add(draws).saturating_add(of(last.end() - start));
         }
     }
     all
