@@ -12,14 +12,24 @@ import (
 //
 // On failure, it returns an [*Error] or the context's error.
 func (engine *Engine) Call(ctx context.Context, answer any, name string, arguments ...any) error {
-	request, err := json.Marshal(append([]any{name}, arguments...))
-	if err != nil {
-		return fmt.Errorf("podstripe: %w", err)
-	}
-	text, err := engine.answer(ctx, request)
+	text, err := engine.send(ctx, "call", append([]any{name}, arguments...))
 	if err != nil {
 		return err
 	}
+	return decode(text, answer)
+}
+
+// send passes values to an export of the module as a JSON array, and returns the response.
+func (engine *Engine) send(ctx context.Context, export string, values []any) ([]byte, error) {
+	request, err := json.Marshal(values)
+	if err != nil {
+		return nil, fmt.Errorf("podstripe: %w", err)
+	}
+	return engine.answer(ctx, export, request)
+}
+
+// decode reads a JSON response into answer, or returns its [*Error].
+func decode(text []byte, answer any) error {
 	// An object of one field, written without spaces: what is in it need not be looked for.
 	text = bytes.TrimSuffix(text, []byte("}"))
 	if text, ok := bytes.CutPrefix(text, []byte(`{"answer":`)); ok {

@@ -91,7 +91,7 @@ func (engine *Engine) Close(ctx context.Context) error {
 }
 
 // answer has a request answered by an instance that nobody else uses. One that stopped in the middle of a call is not used again.
-func (engine *Engine) answer(ctx context.Context, request []byte) ([]byte, error) {
+func (engine *Engine) answer(ctx context.Context, export string, request []byte) ([]byte, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
@@ -104,7 +104,7 @@ func (engine *Engine) answer(ctx context.Context, request []byte) ([]byte, error
 	if err != nil {
 		return nil, stopped(err)
 	}
-	answer, err := ask(ctx, instance, request)
+	answer, err := ask(ctx, instance, export, request)
 	// The runtime closes an instance whose context ends, even if its answer is there.
 	if ended := ctx.Err(); ended != nil {
 		return nil, errors.Join(ended, instance.Close(ctx))
@@ -138,7 +138,7 @@ func (engine *Engine) put(ctx context.Context, instance api.Module) error {
 }
 
 // ask hands a request over, and copies the answer.
-func ask(ctx context.Context, instance api.Module, request []byte) ([]byte, error) {
+func ask(ctx context.Context, instance api.Module, export string, request []byte) ([]byte, error) {
 	call := func(name string, arguments ...uint64) (uint64, error) {
 		results, err := instance.ExportedFunction(name).Call(ctx, arguments...)
 		if err != nil || len(results) == 0 {
@@ -154,7 +154,7 @@ func ask(ctx context.Context, instance api.Module, request []byte) ([]byte, erro
 	if allocated == 0 || !instance.Memory().Write(uint32(allocated), request) {
 		return nil, fmt.Errorf("no memory for a request of %d bytes", length)
 	}
-	answered, err := call("call", allocated, length, rand.Uint64())
+	answered, err := call(export, allocated, length, rand.Uint64())
 	if err != nil {
 		return nil, err
 	}

@@ -159,12 +159,3 @@ func TestASeedIsDrawnAndReported(t *testing.T) {
 		t.Errorf("twice the seed %s", first.Seed)
 	}
 }
-
-func BenchmarkPlaceAMillionPartitions(b *testing.B) {
-	engine, request := ready(b), large()
-	for b.Loop() {
-		if _, err := engine.Place(b.Context(), request); err != nil {
-			b.Fatal(err)
-		}
-	}
-}

@@ -103,7 +103,8 @@ func TestRequestsHaveTheFieldsOfTheCore(t *testing.T) {
 			name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
 			own = append(own, name)
 		}
-		call := strings.ToLower(method.Name[:1]) + method.Name[1:]
+		// PlaceFlat takes the request of Place.
+		call := strings.ToLower(method.Name[:1]) + strings.TrimSuffix(method.Name[1:], "Flat")
 		// An error names them all.
 		err := ready(t).Call(t.Context(), new(any), call, map[string]bool{"?": true})
 		_, known, _ := strings.Cut(fmt.Sprint(err), "unknown field; ")

@@ -20,6 +20,8 @@ function typeOf({ kind, of, name, isOptional }) {
       return `[]${typeOf(of)}`;
     case "map":
       return `map[string]${typeOf(of)}`;
+    case "flat":
+      return "[]int32";
     case "any":
       return "any";
     case "rack":

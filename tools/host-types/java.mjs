@@ -14,6 +14,7 @@ const SCALARS = {
   boolean: "boolean",
   any: "Object",
   key: "Object",
+  flat: "int[]",
   rack: "Rack",
   leader: "Leader",
 };
@@ -155,6 +156,8 @@ function ask({ name, of }) {
 for (const { request } of calls) ask({ name: request });
 // The host makes this one itself, where the engine stops.
 ask({ name: "ErrorDetails" });
+// The host adds the arrays to this one.
+asked.add("FlatPlacementTopic");
 
 const folder = join(process.argv[2], "podstripe");
 mkdirSync(folder, { recursive: true });

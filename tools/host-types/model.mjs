@@ -7,6 +7,7 @@
 //   { kind: "rack" }                                           a name, none, or not known, which are three things
 //   { kind: "leader" }                                         a broker's id, none, or not shown, in the same way
 //   { kind: "key" }                                            a record's key: text, bytes, or none
+//   { kind: "flat" }                                           an array of 32-bit integers
 //   { kind: "words", name }                                    a text that is one of a few
 // and what a list holds may be `isOptional`, as a field may: absent or null. Only one that `mayBeAbsent` may be left out.
 //
@@ -23,17 +24,25 @@ const RELEASED = JSON.parse(readFileSync(join(import.meta.dirname, "released.jso
 const { SyntaxKind } = ts;
 const LISTS = new Set(["Int32Array", "Uint32Array", "Iterable"]);
 const MAPS = new Set(["Record", "ReadonlyMap", "Map"]);
-// What only JavaScript has, and the calls that take several arguments, which each host writes by hand.
+// What only JavaScript has, and the calls with several arguments or a binary result, which each host writes by hand.
 const OF_JAVASCRIPT = new Set([
-  ...["init", "initSync", "engine", "placeJson", "placeFlat"],
+  ...["init", "initSync", "engine", "placeJson"],
   ...["partitioner", "createPartitioner", "canaryPartitioner"],
 ]);
-const BY_HAND = new Set(["readBrokers", "readMetadata", "toReassignmentJson", "toReplicaAssignment", "toClientCall"]);
+const BY_HAND = new Set([
+  ...["placeFlat", "readBrokers", "readMetadata"],
+  ...["toReassignmentJson", "toReplicaAssignment", "toClientCall"],
+]);
 /** What only clients of JavaScript give: other languages have the other members of its unions. */
 const OF_CLIENTS = new Set(["DescribedCluster"]);
 const TRANSPARENT = new Set(["Readonly", "Partial"]);
-/** The fields of which null and absence say different things. */
-const OF_THREE_STATES = { "Broker.rack": "rack", "PartitionState.leader": "leader" };
+/** The fields that have a kind of their own. */
+const SPECIAL_KINDS = {
+  "Broker.rack": "rack",
+  "PartitionState.leader": "leader",
+  "FlatPlacementTopic.replicas": "flat",
+  "FlatPlacementTopic.specs": "flat",
+};
 
 const isEmpty = (node) =>
   node.kind === SyntaxKind.UndefinedKeyword ||
@@ -80,7 +89,7 @@ export function read() {
       entry.count += 1;
       entry.mayBeAbsent ||= (symbol.flags & ts.SymbolFlags.Optional) !== 0;
       entry.isOptional ||= entry.mayBeAbsent || mayBeNull(written);
-      const kind = OF_THREE_STATES[`${name}.${symbol.name}`];
+      const kind = SPECIAL_KINDS[`${name}.${symbol.name}`];
       entry.type ??= kind === undefined ? map(written, [name, symbol.name]) : { kind };
       entry.doc ||= docOf(symbol) || docOfType(written);
       seen.set(symbol.name, entry);

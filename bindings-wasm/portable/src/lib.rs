@@ -7,6 +7,7 @@
 //! back and hands out the answer's, which [`free`] takes back.
 
 mod allocator;
+mod flat;
 
 use podstripe::{
     Error,
@@ -43,14 +44,33 @@ pub unsafe extern "C" fn free(address: *mut u8, length: usize) {
 #[unsafe(no_mangle)]
 pub unsafe extern "C" fn call(address: *mut u8, length: usize, random: u64) -> u64 {
     // SAFETY: as the caller's.
-    let answer = answer(unsafe { taken(address, length) }, random);
-    let length = answer.len() as u64;
-    (lent(answer.into_bytes()) as u64) << 32 | length
+    let request = unsafe { taken(address, length) };
+    returned(response(reply(request, random)).into_bytes())
 }
 
-/// The answer to a request, or its error, as the one field of an object.
-fn answer(request: Vec<u8>, random: u64) -> String {
-    let (field, json) = match reply(request, random) {
+/// Like [`call`] for a place request, but returns each topic's replicas and specs as 32-bit integers after the JSON.
+///
+/// # Safety
+/// As [`free`].
+#[unsafe(no_mangle)]
+pub unsafe extern "C" fn place_flat(address: *mut u8, length: usize, random: u64) -> u64 {
+    // SAFETY: as the caller's.
+    let request = unsafe { taken(address, length) };
+    let placed = read(request).and_then(|mut arguments| {
+        if let Some(Value::Map(fields)) = arguments.first_mut() {
+            add_seed(fields, random);
+        }
+        api::place_flat(arguments.first().unwrap_or(&Value::Null))
+    });
+    returned(match placed {
+        Ok(placed) => flat::encode(&response(Ok(placed.to_json())), &placed.into_topics()),
+        Err(error) => flat::encode(&response(Err(error)), &[]),
+    })
+}
+
+/// Returns a result or an error as the one field of a JSON object.
+fn response(reply: Result<String, Error>) -> String {
+    let (field, json) = match reply {
         Ok(json) => ("answer", json),
         Err(error) => ("error", error.to_json()),
     };
@@ -90,6 +110,12 @@ fn add_seed(fields: &mut Vec<(String, Value)>, random: u64) {
         let seed = i64::try_from(random >> 16).unwrap_or_default();
         fields.push(("seed".into(), Value::Int(seed)));
     }
+}
+
+/// Hands a response to the host. Returns its address in the upper 32 bits and its length in the lower.
+fn returned(response: Vec<u8>) -> u64 {
+    let length = response.len() as u64;
+    (lent(response) as u64) << 32 | length
 }
 
 /// Hands memory to the host.

@@ -5,6 +5,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
+import run.endive.runtime.ByteArrayMemory;
 import run.endive.runtime.Instance;
 import run.endive.runtime.Memory;
 import run.endive.runtime.WasmInterruptedException;
@@ -22,19 +23,20 @@ final class Instances {
   private final Supplier<Instance> made;
 
   Instances() {
-    this(() -> Instance.builder(Core.load()).withMachineFactory(Core::create).build());
+    // The default memory is a ByteBuffer, whose accesses are slower.
+    this(() -> Instance.builder(Core.load()).withMachineFactory(Core::create).withMemoryFactory(ByteArrayMemory::new).build());
   }
 
   Instances(Supplier<Instance> made) {
     this.made = made;
   }
 
-  /** The answer to a request. An instance that stopped in the middle of a call is not used again. */
-  byte[] answer(byte[] request) {
+  /** Returns an export's response to a request. An instance that stopped in the middle of a call is not used again. */
+  byte[] answer(String export, byte[] request) {
     Instance kept = idle.poll();
     try {
       Instance instance = kept == null ? made.get() : kept;
-      byte[] answer = answer(instance, request);
+      byte[] answer = answer(instance, export, request);
       if (instance.memory().pages() <= KEPT_PAGES) {
         idle.offer(instance);
       }
@@ -46,14 +48,14 @@ final class Instances {
     }
   }
 
-  private static byte[] answer(Instance instance, byte[] request) {
+  private static byte[] answer(Instance instance, String export, byte[] request) {
     long allocated = instance.export("allocate").apply(request.length)[0];
     if (allocated == 0) {
       throw new OutOfMemoryError("no memory for a request of " + request.length + " bytes");
     }
     instance.memory().write((int) allocated, request);
     long random = ThreadLocalRandom.current().nextLong();
-    long answered = instance.export("call").apply(allocated, request.length, random)[0];
+    long answered = instance.export(export).apply(allocated, request.length, random)[0];
     int address = (int) (answered >>> 32);
     int length = (int) answered;
     byte[] answer = instance.memory().readBytes(address, length);

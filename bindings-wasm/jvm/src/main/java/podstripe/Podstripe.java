@@ -50,7 +50,11 @@ public final class Podstripe implements Calls {
     List<Object> request = new ArrayList<>();
     request.add(name);
     Collections.addAll(request, arguments);
-    byte[] text = instances.answer(written(request));
+    return checked(instances.answer("call", written(request)));
+  }
+
+  /** Returns a JSON response, or throws its error. */
+  private static byte[] checked(byte[] text) {
     if (text[2] == 'a') {
       return text;
     }
@@ -72,6 +76,18 @@ public final class Podstripe implements Calls {
     } catch (JsonProcessingException cause) {
       throw new IllegalArgumentException(cause);
     }
+  }
+
+  /**
+   * Like {@link #place}, but returns each topic's replicas and specs as one array each, and omits the load. It is much
+   * faster for large topics. The request's {@code current} is not supported.
+   */
+  public FlatPlacement placeFlat(PlaceRequest request) {
+    Sections sections = new Sections(instances.answer("place_flat", written(new Object[] {request})));
+    FlatPlacement placed = read(FlatPlacement.class, checked(sections.nextBytes()), HEAD);
+    placed.topics().replaceAll(
+        topic -> topic.error() == null ? topic.withReplicas(sections.nextInts()).withSpecs(sections.nextInts()) : topic);
+    return placed;
   }
 
   /**

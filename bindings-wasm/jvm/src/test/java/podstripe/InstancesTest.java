@@ -40,11 +40,11 @@ class InstancesTest {
     String numbers = "[\"copyTime\",{\"moves\":[" + "1,".repeat(500_000) + "1]}]";
     byte[] large = numbers.getBytes(StandardCharsets.UTF_8);
 
-    byte[] answer = instances.answer(small);
-    PodstripeException stopped = assertThrows(PodstripeException.class, () -> instances.answer(large));
+    byte[] answer = instances.answer("call", small);
+    PodstripeException stopped = assertThrows(PodstripeException.class, () -> instances.answer("call", large));
     assertEquals(ErrorCode.INTERNAL_ERROR, stopped.code());
     assertNotNull(stopped.getCause());
-    assertEquals(new String(answer, StandardCharsets.UTF_8), new String(instances.answer(small), StandardCharsets.UTF_8));
+    assertEquals(new String(answer, StandardCharsets.UTF_8), new String(instances.answer("call", small), StandardCharsets.UTF_8));
   }
 
   @Test
