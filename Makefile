@@ -218,16 +218,18 @@ test-wheels: wheels
 	$(BIN)/pytest -q tests/packaging/test_wheels.py
 
 # Benchmarks, on release builds, and other tools.
-.PHONY: moves bench bench-cli bench-fleet bench-hosts bench-calculator wasm-size lighthouse calculator-pictures fuzz
+.PHONY: moves bench bench-placement bench-cli bench-fleet bench-calculator wasm-size lighthouse calculator-pictures fuzz
 
-bench: $(VENV)/test.group python-release js-release
+bench: bench-placement
 	cargo bench -p podstripe
-	node tests/js/bench.mjs wasm $(NPM_RELEASE)/podstripe/node.js > target/bench-engines.jsonl
-	node tests/js/bench.mjs wasm-place $(NPM_RELEASE)/podstripe/place/node.js >> target/bench-engines.jsonl
-	node tests/js/bench.mjs node $(NPM_RELEASE)/podstripe-node/index.js >> target/bench-engines.jsonl
-	$(WITH_RELEASE) $(BIN)/python tests/bench/flat.py >> target/bench-engines.jsonl
-	tests/conformance/kafka/run bench > target/bench-jvm.txt
-	$(BIN)/python tests/bench/report.py target/criterion target/bench-jvm.txt target/bench-engines.jsonl
+	$(BIN)/python tests/bench/report.py target/criterion
+
+ROUNDS ?= 11
+bench-placement: $(VENV)/test.group python-release js-release go jvm
+	cargo bench -q -p podstripe --bench placement --no-run
+	tools/go -C bindings-wasm/go build -o "$(CURDIR)/target/bench-go" ../../tests/bench/engines/place.go
+	tests/conformance/kafka/run classpath >/dev/null
+	$(WITH_RELEASE) $(BIN)/python tests/bench/placement.py $(ROUNDS)
 
 moves: $(VENV)/integration.group python python-release
 	$(WITH_RELEASE) $(BIN)/python examples/python/moves_table.py docs/moves.md
@@ -240,10 +242,6 @@ bench-cli: python python-release
 CLUSTERS ?= 500
 bench-fleet: $(VENV)/integration.group python python-release
 	$(WITH_RELEASE) $(BIN)/python tests/bench/fleet.py target/fleet $(CLUSTERS)
-
-bench-hosts: go jvm
-	tools/go -C bindings-wasm/go test -run '^$$' -bench . -benchtime 20x .
-	java -cp 'target/jvm/*' tests/bench/Place.java
 
 bench-calculator: calculator-built
 	@tools/need chromium

@@ -1,96 +1,79 @@
 package podstripe.oracle;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import org.apache.kafka.metadata.placement.PartitionAssignment;
 import org.apache.kafka.metadata.placement.PlacementSpec;
 import org.apache.kafka.metadata.placement.RackListLoop;
 import org.apache.kafka.metadata.placement.StripedReplicaPlacer;
 
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
-import java.util.function.LongUnaryOperator;
+import java.util.function.LongSupplier;
+import java.util.zip.CRC32;
 
-/** Times Kafka's own placer on this machine, for a comparison in one sitting. Lines of key=value on standard output. */
+/** The worker of tests/bench/placement.py for Kafka's own placer, which has no pods and ignores the canary rule. */
 public final class Bench {
-    private static final int BROKERS = 1_000;
-    private static final int PARTITIONS = 1_000_000;
-    private static final short REPLICATION_FACTOR = 3;
-    private static final int WARM_UPS = 4;
-    private static final int RUNS = 7;
+    private static final ThreadMXBean CLOCK = ManagementFactory.getThreadMXBean();
 
-    /** Read by nobody: written so that no run is optimised away. */
+    /** Written so that no run is optimised away. */
     static volatile long sink;
 
     private Bench() {
     }
 
-    public static void main(String[] args) {
-        Runtime machine = Runtime.getRuntime();
-        String collector = collector();
-        System.out.printf(Locale.ROOT, "jvm info java=%s gc=%s heap_mb=%d cpus=%d brokers=%d partitions=%d rf=%d warmups=%d runs=%d%n",
-            Runtime.version(), collector, machine.maxMemory() >> 20, machine.availableProcessors(), BROKERS, PARTITIONS,
-            REPLICATION_FACTOR, WARM_UPS, RUNS);
-        for (int racks : new int[] {3, 10}) {
-            Cluster cluster = cluster(racks);
-            measure("racklist", racks, collector, seed -> RackListLoop.place(
-                RackListLoop.prepare(new Random(seed), cluster.usableBrokers()), PARTITIONS, REPLICATION_FACTOR));
-            measure("place", racks, collector, seed -> place(cluster, seed).size());
-            System.out.printf(Locale.ROOT, "jvm digest racks=%d seed=1 gc=%s digest=%d%n", racks, collector, digest(place(cluster, 1)));
+    public static void main(String[] args) throws IOException {
+        BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            String[] parts = line.split(" ", 2);
+            System.out.println(answer(parts[0], Json.parse(parts[1])));
         }
     }
 
-    private static void measure(String what, int racks, String collector, LongUnaryOperator run) {
-        for (int i = 0; i < WARM_UPS; i++) {
-            sink = run.applyAsLong(i);
-        }
-        double[] perReplica = new double[RUNS];
-        for (int i = 0; i < RUNS; i++) {
-            // What earlier runs left behind is not this run's cost.
-            System.gc();
-            long start = System.nanoTime();
-            sink = run.applyAsLong(i);
-            perReplica[i] = (System.nanoTime() - start) / ((double) PARTITIONS * REPLICATION_FACTOR);
-        }
-        Arrays.sort(perReplica);
-        System.out.printf(Locale.ROOT, "jvm %s racks=%d ns_per_replica=%.1f gc=%s min=%.1f max=%.1f%n",
-            what, racks, perReplica[RUNS / 2], collector, perReplica[0], perReplica[RUNS - 1]);
-    }
-
-    private static List<PartitionAssignment> place(Cluster cluster, long seed) {
-        return new StripedReplicaPlacer(new Random(seed))
-            .place(new PlacementSpec(0, PARTITIONS, REPLICATION_FACTOR), cluster)
-            .assignments();
-    }
-
-    private static Cluster cluster(int racks) {
+    private static double answer(String mode, JsonNode request) {
         List<Broker> brokers = new ArrayList<>();
-        for (int id = 0; id < BROKERS; id++) {
-            brokers.add(new Broker(id, Optional.of("rack-" + id % racks), false));
+        for (JsonNode broker : request.required("brokers")) {
+            brokers.add(new Broker(Json.integer(broker, "id"), Optional.of(broker.required("rack").asText()), false));
         }
-        return new Cluster(brokers);
+        Cluster cluster = new Cluster(brokers);
+        JsonNode topic = request.required("topics").required(0);
+        int partitions = Json.integer(topic, "partitions");
+        short factor = (short) Json.integer(topic, "replicationFactor");
+        PlacementSpec spec = new PlacementSpec(0, partitions, factor);
+        Random random = new Random(Json.integer(request, "seed"));
+        StripedReplicaPlacer placer = new StripedReplicaPlacer(random);
+        return switch (mode) {
+            case "crc" -> crc(placer.place(spec, cluster).assignments());
+            case "racklist" -> millis(() -> RackListLoop.place(RackListLoop.prepare(random, cluster.usableBrokers()), partitions, factor));
+            default -> millis(() -> placer.place(spec, cluster).assignments().size());
+        };
     }
 
-    /** Lets another engine show that it did the same work: h = 31 h + id over all replicas, 64 bits, wrapping. */
-    private static long digest(List<PartitionAssignment> partitions) {
-        long digest = 0;
+    private static double millis(LongSupplier run) {
+        // The garbage of earlier runs is not this run's cost.
+        System.gc();
+        long start = CLOCK.getCurrentThreadCpuTime();
+        sink = run.getAsLong();
+        return (CLOCK.getCurrentThreadCpuTime() - start) / 1e6;
+    }
+
+    private static long crc(List<PartitionAssignment> partitions) {
+        CRC32 sum = new CRC32();
+        ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN);
         for (PartitionAssignment partition : partitions) {
             for (int id : partition.replicas()) {
-                digest = 31 * digest + id;
+                sum.update(bytes.putInt(0, id).array());
             }
         }
-        return digest;
-    }
-
-    private static String collector() {
-        String name = ManagementFactory.getGarbageCollectorMXBeans().get(0).getName();
-        return switch (name) {
-            case "Copy" -> "Serial";
-            case "PS MarkSweep", "PS Scavenge" -> "Parallel";
-            default -> name.split(" ")[0];
-        };
+        return sum.getValue();
     }
 }
