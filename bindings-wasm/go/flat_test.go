@@ -50,11 +50,20 @@ func placeBothWays(t *testing.T, name string, request PlaceRequest) (*FlatPlacem
 func TestPlaceFlatEqualsPlaceOnTheTable(t *testing.T) {
 	compared := 0
 	for _, row := range rows(t) {
-		var request PlaceRequest
+		// The table writes seeds as text.
+		var request struct {
+			PlaceRequest
+			Seed json.Number `json:"seed"`
+		}
 		if row.Call != "place" || json.Unmarshal(row.Arguments[0], &request) != nil || request.Current != nil {
 			continue
 		}
-		placeBothWays(t, row.Name, request)
+		seed, err := request.Seed.Int64()
+		if err != nil {
+			t.Fatalf("%s: %v", row.Name, err)
+		}
+		request.PlaceRequest.Seed = &seed
+		placeBothWays(t, row.Name, request.PlaceRequest)
 		compared++
 	}
 	if compared < 3 {
