@@ -105,7 +105,7 @@ const frame = css`
   }
   /* As high as the example's diagram. */
   .coming {
-    height: 18.2rem;
+    height: 17.6rem;
   }
   .old {
     opacity: 0.4;

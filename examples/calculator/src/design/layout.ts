@@ -29,6 +29,16 @@ export const designLayout: CSSResult = css`
     margin: -0.4rem 0 0.2rem;
     font-weight: 600;
   }
+  /* These parts arrive after the first paint. Their room is reserved, so that nothing below them moves. */
+  .stage podstripe-matrix {
+    min-height: 17.6rem;
+  }
+  .design answers-panel {
+    min-height: 6.7rem;
+  }
+  .design .preflight {
+    min-height: 11rem;
+  }
   .use p {
     margin-bottom: 0.7rem;
   }

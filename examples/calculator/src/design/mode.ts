@@ -174,7 +174,7 @@ export class DesignMode implements Mode {
 
   private get preflight(): unknown {
     const checked = this.placed.fault || this.reached.fault ? undefined : this.reached.answer?.preflight;
-    if (!checked) return nothing;
+    if (!checked) return html`<div class="preflight"></div>`;
     return html`<div class="preflight">
       <h2>Preflight checks</h2>
       ${checked.found === 0 ? html`<p>No warnings.</p>` : list(checked)} ${gaps(checked)}
