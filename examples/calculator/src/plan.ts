@@ -98,8 +98,8 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
   };
 }
 
-/** Returns a plan as `podstripe isolate` prints it. */
-const fileOf = (plan: Plan): string => `${JSON.stringify(plan)}\n`;
+/** Returns a plan as `podstripe isolate` and `podstripe rollback` print it. */
+export const fileOf = (plan: Plan): string => `${JSON.stringify(plan)}\n`;
 
 /** `throttle` is unchecked text. It becomes a number only after podstripe has accepted it. */
 export function costsOf({ request, planning, topics }: Subject, plan: Plan, throttle = ""): Costs {

@@ -2,7 +2,7 @@
 import { PlacementError, diff, generate, rollback, toReassignmentJson, validate } from "podstripe";
 import type { Diff, Plan } from "podstripe";
 import { isolatedOf, type Isolated } from "./isolated.js";
-import { costsOf, type Costs } from "./plan.js";
+import { costsOf, fileOf, type Costs } from "./plan.js";
 import { message, type Cluster } from "./state.js";
 import { current, type Subject } from "./subject.js";
 
@@ -32,16 +32,21 @@ export function anew(cluster: Cluster): Proposal {
   const { brokers, canary, current: topics } = subject.request;
   return proposed("New assignment", () => {
     const generated = generate({ brokers, canary, current: topics, seed: SEED });
-    return weighed(subject, generated.proposed, generated.current);
+    const files = { plan: withLogDirs(generated.proposed), rollback: withLogDirs(generated.current) };
+    return { ...weighed(subject, generated.proposed, generated.current), files };
   });
 }
 
 export const planned = (subject: Subject, plan: Plan): Proposal =>
   proposed("The pasted plan", () => {
-    const { files, ...rest } = weighed(subject, plan, rollback({ current: subject.request.current, plan }).plan);
+    const back = rollback({ current: subject.request.current, plan }).plan;
     const isValid = validate({ ...subject.request, plan }).findings.every(({ severity }) => severity !== "error");
-    return isValid ? { files, ...rest } : rest;
+    const files = { plan: withLogDirs(plan), rollback: fileOf(back) };
+    return { ...weighed(subject, plan, back), files: isValid ? files : undefined };
   });
+
+/** Returns a plan as `podstripe generate` and `podstripe convert` print it. */
+const withLogDirs = (plan: Plan): string => `${toReassignmentJson(plan)}\n`;
 
 function proposed(name: string, make: () => Omit<Proposal, "name">): Proposal {
   try {
@@ -66,7 +71,6 @@ function weighed(subject: Subject, plan: Plan, back: Plan): Omit<Proposal, "name
     canary: subject.request.canary,
     isolated: isolatedOf(subject.request),
     ...costOf(subject, plan),
-    files: { plan: `${toReassignmentJson(plan)}\n`, rollback: `${toReassignmentJson(back)}\n` },
   };
 }
 

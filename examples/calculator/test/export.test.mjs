@@ -185,6 +185,21 @@ test("the costs, a new assignment and the rollout are the command's", async () =
   await close();
 });
 
+test("a pasted plan and its rollback are copied as the command prints them", async () => {
+  const { page, close } = await opened(SAMPLES.healthy);
+  const plan = JSON.stringify({ version: 1, partitions: [{ topic: "orders", partition: 1, replicas: [2, 0, 1] }] });
+  await drop(page, { plan });
+  await page.getByText("A plan for 1 partition").waitFor();
+  await step(page, "Review");
+  const file = written("pasted.json", plan);
+  assert.equal(await copied(page, "Copy this plan"), command("convert", file, "--to", "reassignment"));
+  assert.equal(
+    await copied(page, "Copy its rollback"),
+    command("rollback", file, "--current", join(folder, "current")),
+  );
+  await close();
+});
+
 test("a cluster that satisfies the rule has nothing to export", async () => {
   const first = await opened(SAMPLES.healthy);
   const plan = written("done.json", command("isolate", ...first.options, "--reassignment-json"));
