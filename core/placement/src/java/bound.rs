@@ -55,13 +55,13 @@ impl Bound {
 
     /// Whether Java would answer with these 31 bits, and not draw again.
     #[inline]
-    pub(crate) const fn accepts(&self, bits: u32) -> bool {
+    pub(super) const fn accepts(&self, bits: u32) -> bool {
         bits <= self.last
     }
 
     /// What bits give that are accepted.
     #[inline]
-    pub(crate) const fn reduce(&self, bits: u32) -> u32 {
+    pub(super) const fn reduce(&self, bits: u32) -> u32 {
         let fraction = ((bits as u64).wrapping_mul(self.multiplier) >> 32) + 1;
         ((fraction * self.value as u64) >> 32) as u32
     }

@@ -48,18 +48,12 @@ pub trait RandomBits {
     /// Like [`next_int`](Self::next_int), but uses a precomputed bound to avoid a division.
     #[inline]
     fn next_below(&mut self, bound: &Bound) -> u32 {
-        bound.reduce(bound.bits(self))
+        let bits = self.next(31).cast_unsigned();
+        bound.reduce(if bound.accepts(bits) { bits } else { bound.redraw(self) })
     }
 }
 
 impl Bound {
-    /// Draws 31 bits that Java would not reject.
-    #[inline]
-    pub(crate) fn bits<R: RandomBits + ?Sized>(&self, random: &mut R) -> u32 {
-        let bits = random.next(31).cast_unsigned();
-        if self.accepts(bits) { bits } else { self.redraw(random) }
-    }
-
     /// Draws again after a rejection. The first draw is outside this loop, because the Go host checks for cancellation
     /// at the head of every loop, which costs far more than a draw.
     #[cold]

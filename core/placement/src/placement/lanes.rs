@@ -176,17 +176,16 @@ impl Lanes {
         }
     }
 
-    /// Places a single partition. Every rack draws, but only those of the partition reduce their bits to a position.
+    /// Places a single partition, which needs no queue. Every rack draws a position, even if it gets no replica.
     #[inline]
     fn place_one<R: RandomBits + ?Sized>(&mut self, row: &mut [BrokerId], random: &mut R) -> Option<()> {
         let drawn = self.queue.get_mut(..self.by_draw.len())?;
-        for (bits, lane) in drawn.iter_mut().zip(&self.by_draw) {
-            *bits = lane.length.bits(random);
+        for (position, lane) in drawn.iter_mut().zip(&self.by_draw) {
+            *position = lane.start + random.next_below(&lane.length);
         }
         let first = random.next_below(&self.racks) as usize;
         for (place, draw) in row.iter_mut().zip(self.draw_of_rack.get(first..)?) {
-            let (lane, bits) = (self.by_draw.get(*draw as usize)?, drawn.get(*draw as usize)?);
-            *place = *self.ids.get((lane.start + lane.length.reduce(*bits)) as usize)?;
+            *place = *self.ids.get(*drawn.get(*draw as usize)? as usize)?;
         }
         Some(())
     }

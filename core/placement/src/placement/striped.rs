@@ -94,7 +94,7 @@ mod tests {
     use super::*;
     use crate::{
         cluster::{Broker, BrokerOrder, Cluster},
-        java::JavaRandom,
+        java::{Bound, JavaRandom},
     };
     use alloc::{format, vec::Vec};
 
@@ -102,12 +102,25 @@ mod tests {
     /// short ones come after long ones, whose shuffles they must not see.
     const COUNTS: [u32; 12] = [1, 9, 1, 2, 0, 3, 100, 1, 9, 4, 60, 5];
 
+    /// A source that overrides `next_below`, which a placer must not bypass.
+    struct BoundedOnly(JavaRandom);
+
+    impl RandomBits for BoundedOnly {
+        fn next(&mut self, _: u32) -> i32 {
+            panic!("the placer bypassed `next_below`")
+        }
+
+        fn next_below(&mut self, bound: &Bound) -> u32 {
+            self.0.next_below(bound)
+        }
+    }
+
     /// Both ways through the same clusters, from the smallest that the fast path takes to some with many shuffles.
     fn agree(brokers: &[Broker], replicas: i16, seed: i64) {
         let view = Cluster::new(brokers.to_vec()).unwrap().as_controller(BrokerOrder::Controller, true);
         let mut list = StripedPlacer.prepare(&view.select(|_| true));
         let mut general = (list.clone(), JavaRandom::new(seed));
-        let mut random = JavaRandom::new(seed);
+        let mut random = BoundedOnly(JavaRandom::new(seed));
         for count in COUNTS {
             let (mut fast, mut slow) =
                 (Assignment::zeroed(0, count, replicas), Assignment::zeroed(0, count, replicas));
@@ -125,7 +138,7 @@ mod tests {
                 brokers.len()
             );
         }
-        assert_eq!(random, general.1, "both have drawn the same");
+        assert_eq!(random.0, general.1, "both have drawn the same");
     }
 
     #[test]
