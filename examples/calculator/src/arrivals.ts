@@ -1,6 +1,6 @@
 // Texts that arrive anywhere on the page: files that are dropped, a paste beside all fields.
 import { message, type Text } from "./state.js";
-import { count } from "./words.js";
+import { count } from "./controls/words.js";
 
 /** Bytes of a file that podstripe reads at most; a larger one is not even read. */
 const MOST_BYTES = 256 << 20;

@@ -6,13 +6,13 @@ import type { Matrix } from "../../../bindings-wasm/elements/src/matrix.js";
 import { listen } from "./arrivals.js";
 import { DesignMode } from "./design/mode.js";
 import { Engine } from "./engine.js";
-import { stateIn } from "./exported.js";
-import "./history.js";
-import type { Returned } from "./history.js";
+import { stateIn } from "./sharing/exported.js";
+import "./sharing/history.js";
+import type { Returned } from "./sharing/history.js";
 import { reachBar, type Host, type Mode } from "./mode.js";
 import { ClusterMode } from "./my-cluster/mode.js";
 import { layout } from "./page-layout.js";
-import { deleteExpired } from "./session.js";
+import { deleteExpired } from "./sharing/session.js";
 import { message, stateOf, type Cluster, type Setting, type State, type Text } from "./state.js";
 
 @customElement("placement-calculator")

@@ -2,7 +2,7 @@
 import { css } from "lit";
 import { designLayout } from "./design/layout.js";
 import { clusterLayout } from "./my-cluster/layout.js";
-import { panel } from "./styles.js";
+import { panel } from "./controls/styles.js";
 
 const frame = css`
   nav {

@@ -1,6 +1,6 @@
 // What the page shows is made of this alone: it is what a link carries, and what export writes.
 import type { Broker } from "podstripe";
-import { fieldsOf, linkOf } from "./link.js";
+import { fieldsOf, linkOf } from "./sharing/link.js";
 
 /** The rule, and the brokers that are taken for dead: each mode has its own. */
 export interface Judged {

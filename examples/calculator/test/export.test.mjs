@@ -220,5 +220,5 @@ test("minimum times are worded as the command words them", async () => {
   const expected = execFileSync(inRepository(".venv/bin/python"), ["-c", script, ...seconds.map(String)], {
     encoding: "utf8",
   });
-  assert.deepEqual(seconds.map((await source("words")).timed), expected.trim().split("\n"));
+  assert.deepEqual(seconds.map((await source("controls/words")).timed), expected.trim().split("\n"));
 });

@@ -6,8 +6,8 @@ import { deflateSync } from "fflate";
 import { runnerImport } from "vite";
 
 const source = (name) => new URL(`../src/${name}`, import.meta.url).pathname;
-const { linkOf, fieldsOf } = (await runnerImport(source("link.ts"))).module;
-const { pack, unpack } = (await runnerImport(source("packed.ts"))).module;
+const { linkOf, fieldsOf } = (await runnerImport(source("sharing/link.ts"))).module;
+const { pack, unpack } = (await runnerImport(source("sharing/packed.ts"))).module;
 
 const state = {
   mode: "design",

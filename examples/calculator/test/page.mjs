@@ -21,7 +21,7 @@ export const data = (name) => readFileSync(here(`../../data/${name}`), "utf8");
 
 export const fragmentOf = (state) => `#${encodeURIComponent(JSON.stringify(state))}`;
 
-const { fieldsOf } = (await runnerImport(here("../src/link.ts"))).module;
+const { fieldsOf } = (await runnerImport(here("../src/sharing/link.ts"))).module;
 
 /** Waits until the address holds such a state. */
 export async function linked(page, isSuch) {

@@ -11,7 +11,7 @@ before(async () => {
 });
 after(() => site?.close());
 
-const { fieldsOf } = (await runnerImport(inRepository("examples/calculator/src/link.ts"))).module;
+const { fieldsOf } = (await runnerImport(inRepository("examples/calculator/src/sharing/link.ts"))).module;
 const texts = ["describe.txt", "list-endpoints.txt", "kcat.txt"].map((name) => data(`kafka-4.4/${name}`));
 const cluster = { texts, canary: [3, 4, 5], interval: 3, topic: "pay-ments.v1" };
 const SECRETS = ["kafka.example", "pay-ments", "retention.ms", "bxjS5OIkQJOH8Q7vbGtqxg"];

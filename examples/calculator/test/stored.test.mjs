@@ -62,7 +62,7 @@ test("a stored link and export of version 3 open whole", async () => {
 });
 
 test("an export of 900cf7f, which has both modes, opens with the same inputs", async () => {
-  const { fieldsOf } = (await runnerImport(inRepository("examples/calculator/src/link.ts"))).module;
+  const { fieldsOf } = (await runnerImport(inRepository("examples/calculator/src/sharing/link.ts"))).module;
   const stored = fieldsOf(links[0].fragment);
   const { page, close } = await site.page();
   await drop(page, { "podstripe.json": JSON.stringify({ madeBy: "podstripe calculator", ...stored }, null, 2) });

@@ -1,10 +1,10 @@
 // Design mode's fields beside the diagram and under "Advanced".
 import { html, type TemplateResult } from "lit";
 import { inPods } from "../cluster.js";
-import { selectField, sliderField, textField } from "../fields.js";
-import type { Wrong } from "../labels.js";
-import { membersOf } from "../pod-size.js";
-import { exposureField, intervalField, minIsrField, podField } from "../rule-fields.js";
+import { selectField, sliderField, textField } from "../controls/fields.js";
+import type { Wrong } from "../controls/labels.js";
+import { membersOf } from "./pod-size.js";
+import { exposureField, intervalField, minIsrField, podField } from "../controls/rule-fields.js";
 import type { Setting } from "../state.js";
 
 type Change = (part: Partial<Setting>) => void;

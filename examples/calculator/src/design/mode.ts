@@ -3,19 +3,19 @@ import { html, nothing, type TemplateResult } from "lit";
 import { columnsOfPlaced, type Columns, type Grid } from "../../../../bindings-wasm/elements/src/grid.js";
 import { inRows } from "../../../../bindings-wasm/elements/src/in-rows.js";
 import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
-import "../answers-panel.js";
-import "../cluster-panel.js";
-import "../copy-button.js";
-import { cardOf } from "../facts.js";
-import { gaps, list } from "../findings.js";
-import "../first-steps.js";
+import "../controls/answers-panel.js";
+import "./cluster-panel.js";
+import "../controls/copy-button.js";
+import { cardOf } from "../sharing/facts.js";
+import { gaps, list } from "../controls/findings.js";
+import "./first-steps.js";
 import { inputsOf, reachBar, type Headline, type Host, type Mode } from "../mode.js";
-import { RolloutView } from "../rollout-view.js";
-import { definitions, intervalInWords } from "../rule-fields.js";
-import { sentence, share, type Known } from "../sentence.js";
-import "../share-panel.js";
+import { RolloutView } from "../controls/rollout-view.js";
+import { definitions, intervalInWords } from "../controls/rule-fields.js";
+import { sentence, share, type Known } from "../controls/sentence.js";
+import "../sharing/share-panel.js";
 import type { Setting } from "../state.js";
-import "../topic-panel.js";
+import "./topic-panel.js";
 import { Query } from "../workers/query.js";
 import { advancedFields, canaryFields } from "./fields.js";
 
@@ -122,7 +122,7 @@ export class DesignMode implements Mode {
 
   private readonly toggled = ({ target }: Event): void => {
     this.isAdvanced = (target as HTMLDetailsElement).open;
-    if (this.isAdvanced) void import("../charts.js");
+    if (this.isAdvanced) void import("../charts/charts.js");
     this.host.requestUpdate();
   };
 

@@ -1,8 +1,8 @@
 // Disk use per broker before and after the plan.
 import { html, nothing, type TemplateResult } from "lit";
 import type { Broker, BrokerDisk } from "podstripe";
-import { sizeOf } from "../plan-costs.js";
-import type { Planned } from "../plan.js";
+import { sizeOf } from "./plan-costs.js";
+import type { Planned } from "../analysis/plan.js";
 
 export function diskUse({ disks, moves }: Planned, brokers: readonly Broker[], pod: string): unknown {
   if (!moves) return nothing;

@@ -1,12 +1,12 @@
 // Step 4: the zip file and the command. Everything here comes from the current, validated plan.
 import { html, nothing, type TemplateResult } from "lit";
-import "../copy-button.js";
-import { optionalField } from "../fields.js";
-import type { Inventory } from "../inventory.js";
+import "../controls/copy-button.js";
+import { optionalField } from "../controls/fields.js";
+import type { Inventory } from "../analysis/inventory.js";
 import type { Host } from "../mode.js";
-import { save } from "../saved.js";
+import { save } from "../sharing/saved.js";
 import type { PlanOptions } from "../state.js";
-import { counted } from "../words.js";
+import { counted } from "../controls/words.js";
 import type { Query } from "../workers/query.js";
 import { planSummary } from "./plan-summary.js";
 

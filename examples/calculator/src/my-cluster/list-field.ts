@@ -1,9 +1,9 @@
 // A text field for a list. Rejected text stays in the field, with the reason.
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { textOf } from "../fields.js";
+import { textOf } from "../controls/fields.js";
 import { message } from "../state.js";
-import { field } from "../styles.js";
+import { field } from "../controls/styles.js";
 
 @customElement("list-field")
 export class ListField extends LitElement {

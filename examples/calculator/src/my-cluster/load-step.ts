@@ -1,9 +1,9 @@
 // Step 1: the inputs, what they describe, and what is missing.
 import { html, nothing, type TemplateResult } from "lit";
-import type { Inventory } from "../inventory.js";
-import "../paste-field.js";
+import type { Inventory } from "../analysis/inventory.js";
+import "./paste-field.js";
 import type { Cluster } from "../state.js";
-import { count, counted } from "../words.js";
+import { count, counted } from "../controls/words.js";
 import type { Query } from "../workers/query.js";
 
 const SERVER = "--bootstrap-server HOST:9092";

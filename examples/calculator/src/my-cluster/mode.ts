@@ -1,12 +1,12 @@
 // My cluster mode: four steps from pasted input to an exported plan.
 import { html, nothing, type TemplateResult } from "lit";
 import { textOfWords } from "../arrivals.js";
-import { refusal } from "../exported.js";
+import { refusal } from "../sharing/exported.js";
 import type { Headline, Host, Mode } from "../mode.js";
-import { sentence, share, type Known } from "../sentence.js";
-import "../share-panel.js";
+import { sentence, share, type Known } from "../controls/sentence.js";
+import "../sharing/share-panel.js";
 import { EMPTY, STEPS, message, type Cluster, type State, type Text } from "../state.js";
-import { counted } from "../words.js";
+import { counted } from "../controls/words.js";
 import { exportStep } from "./export-step.js";
 import { loadStep } from "./load-step.js";
 import { podStep } from "./pod-step.js";

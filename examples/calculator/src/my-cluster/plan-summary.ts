@@ -1,12 +1,12 @@
 // The plan with the fewest moves: its findings, and its benefit beside its cost.
 import { html, nothing, type TemplateResult } from "lit";
-import { emptyCanary } from "../empty-canary.js";
-import { checkbox } from "../fields.js";
-import { gaps, list } from "../findings.js";
+import { emptyCanary } from "../controls/empty-canary.js";
+import { checkbox } from "../controls/fields.js";
+import { gaps, list } from "../controls/findings.js";
 import type { Host } from "../mode.js";
-import { benefitsList, changesOf, changesTable, costsList } from "../plan-costs.js";
-import type { Moves, TopicChanges } from "../plan.js";
-import { counted } from "../words.js";
+import { benefitsList, changesOf, changesTable, costsList } from "./plan-costs.js";
+import type { Moves, TopicChanges } from "../analysis/plan.js";
+import { counted } from "../controls/words.js";
 import type { Query } from "../workers/query.js";
 
 /** The number of topics whose changes are listed. */

@@ -2,13 +2,20 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Broker } from "podstripe";
 import { brokersOf } from "../cluster.js";
-import { checkbox } from "../fields.js";
-import type { Inventory } from "../inventory.js";
-import type { Wrong } from "../labels.js";
+import { checkbox } from "../controls/fields.js";
+import type { Inventory } from "../analysis/inventory.js";
+import type { Wrong } from "../controls/labels.js";
 import type { Host } from "../mode.js";
-import { definitions, exposureField, intervalField, intervalInWords, minIsrField, podField } from "../rule-fields.js";
+import {
+  definitions,
+  exposureField,
+  intervalField,
+  intervalInWords,
+  minIsrField,
+  podField,
+} from "../controls/rule-fields.js";
 import type { Cluster } from "../state.js";
-import { counted } from "../words.js";
+import { counted } from "../controls/words.js";
 import "./list-field.js";
 
 /** The number of brokers up to which each has a button. */

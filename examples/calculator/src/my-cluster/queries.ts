@@ -1,6 +1,6 @@
 // The questions of My cluster mode. Each step asks only for what it shows.
 import { inputsOf, type Host, type Mode } from "../mode.js";
-import { RolloutView } from "../rollout-view.js";
+import { RolloutView } from "../controls/rollout-view.js";
 import type { Cluster } from "../state.js";
 import { Query } from "../workers/query.js";
 

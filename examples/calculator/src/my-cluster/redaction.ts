@@ -1,6 +1,6 @@
 // The pasted cluster without hosts, configs or names, for sharing. Runs in a worker.
 import { snapshot, type Snapshot } from "podstripe";
-import { known } from "../inventory.js";
+import { known } from "../analysis/inventory.js";
 import type { Cluster } from "../state.js";
 
 /** Returns the cluster with one redacted snapshot as its input. A pasted plan is left out. */

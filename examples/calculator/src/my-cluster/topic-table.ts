@@ -1,10 +1,10 @@
 // The sortable, searchable table of topics. Dispatches "selected" with the name of a topic.
 import { LitElement, css, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { textField } from "../fields.js";
-import type { TopicChanges } from "../plan.js";
-import { panel } from "../styles.js";
-import { count, counted } from "../words.js";
+import { textField } from "../controls/fields.js";
+import type { TopicChanges } from "../analysis/plan.js";
+import { panel } from "../controls/styles.js";
+import { count, counted } from "../controls/words.js";
 import { byName, type TopicRow } from "./topic-row.js";
 
 /** `moves` is null while there is no plan. */

@@ -1,16 +1,16 @@
 // The worker for everything that needs the full module.
 import { PlacementError, init } from "podstripe";
-import { inventory } from "../inventory.js";
-import { judged } from "../judged.js";
+import { inventory } from "../analysis/inventory.js";
+import { judged } from "../analysis/judged.js";
 import { redacted } from "../my-cluster/redaction.js";
 import { sample } from "../my-cluster/sample.js";
-import { pinned } from "../pinned.js";
-import { mended } from "../plan.js";
-import { anew } from "../proposal.js";
-import { reached } from "../reached.js";
-import { rolledOut } from "../rollout.js";
-import { drawn, stands } from "../stands.js";
-import { told, why } from "../told.js";
+import { pinned } from "../analysis/pinned.js";
+import { mended } from "../analysis/plan.js";
+import { anew } from "../analysis/proposal.js";
+import { reached } from "../analysis/reached.js";
+import { rolledOut } from "../analysis/rollout.js";
+import { drawn, stands } from "../analysis/stands.js";
+import { told, why } from "../analysis/told.js";
 import { serve } from "./serve.js";
 
 const ANSWERS = {

@@ -1,7 +1,7 @@
 // The worker that draws the first answer. It needs only the small module of `podstripe/place`.
 import { PlacementError, init, place, placeFlat, toReassignmentJson, toReplicaAssignment } from "podstripe/place";
-import type { Placed } from "../placed.js";
-import { requestOf } from "../request.js";
+import type { Placed } from "../analysis/placed.js";
+import { requestOf } from "../analysis/request.js";
 import type { Setting } from "../state.js";
 import { serve } from "./serve.js";
 

@@ -1,7 +1,7 @@
 // The latest result of one kind of question, with the question that produced it.
 import type { ErrorDetails } from "podstripe";
 import type { Answer, Engine, Kind, Listener, Question } from "../engine.js";
-import { worded, type Wrong } from "../labels.js";
+import { worded, type Wrong } from "../controls/labels.js";
 import type { Step } from "./serve.js";
 
 export class Query<K extends Kind> implements Listener<K> {

@@ -1,0 +1,90 @@
+// The pasted inputs, merged by podstripe. Runs in a worker.
+import { merge } from "podstripe";
+import type { Broker, ErrorDetails, Merged, MergedInput, Plan, Snapshot, TopicState } from "podstripe";
+import type { Text } from "../state.js";
+import { counted } from "../controls/words.js";
+
+export interface Fault extends Pick<ErrorDetails, "code" | "message" | "line" | "column"> {
+  /** The part of the faulty line around the column, and the column's place in it. */
+  excerpt?: { words: string; caret: number };
+}
+
+/** One input, as the page lists it. */
+export interface Entry {
+  /** For example, "the output of kafka-topics --describe, 12 topics, 480 partitions". */
+  what: string;
+  notes: string[];
+  fault?: Fault;
+}
+
+export interface Inventory extends Omit<Merged, "snapshot" | "plan" | "inputs"> {
+  entries: Entry[];
+  brokers: Broker[];
+  topics: string[];
+  partitions: number;
+  /** The number of partitions in the pasted plan. */
+  planned: number;
+  hasSizes: boolean;
+}
+
+/** A snapshot as text, which podstripe reads, and its topics, which the page draws. */
+export interface Topics {
+  text: string;
+  topics: TopicState[];
+}
+
+export interface Known extends Topics {
+  inventory: Inventory;
+  plan: Plan | null;
+  kafkaVersion: string | null;
+}
+
+export const inventory = (texts: readonly Text[]): Inventory => known(texts).inventory;
+
+let last: { key: string; known: Known } | undefined;
+
+export function known(texts: readonly Text[]): Known {
+  // Each message carries a new File object, so files are identified by name, size and date.
+  const key = JSON.stringify(
+    texts.map((text) => (typeof text === "string" ? text : [text.name, text.size, text.lastModified])),
+  );
+  if (last?.key !== key) last = { key, known: merged(texts) };
+  return last.known;
+}
+
+function merged(texts: readonly Text[]): Known {
+  const inputs = texts.map((text) => (typeof text === "string" ? text : new FileReaderSync().readAsText(text)));
+  const { snapshot: text, plan, inputs: read, ...facts } = merge({ inputs });
+  const { brokers = [], topics = [], logDirs, kafkaVersion = null } = JSON.parse(text) as Snapshot;
+  return {
+    text,
+    topics,
+    plan,
+    kafkaVersion,
+    inventory: {
+      ...facts,
+      entries: read.map((input, at) => entryOf(input, inputs[at] ?? "")),
+      brokers,
+      topics: topics.map(({ name }) => name),
+      partitions: topics.reduce((sum, { partitions }) => sum + partitions.length, 0),
+      planned: plan?.partitions.length ?? 0,
+      hasSizes: logDirs !== undefined,
+    },
+  };
+}
+
+function entryOf({ what, brokers, topics, partitions, sizes, notes, error }: MergedInput, text: string): Entry {
+  if (error) return { what: "", notes: [], fault: faultOf(error, text) };
+  const counts = Object.entries({ broker: brokers, topic: topics, partition: partitions, replica: sizes });
+  return {
+    what: [what, ...counts.flatMap(([noun, number]) => (number === null ? [] : counted(number, noun)))].join(", "),
+    notes: notes.map(({ message }) => message),
+  };
+}
+
+function faultOf({ code, message, line, column = 1 }: ErrorDetails, text: string): Fault {
+  const own = line === undefined ? undefined : text.split("\n", line)[line - 1];
+  if (own === undefined) return { code, message };
+  const start = Math.max(0, column - 40);
+  return { code, message, line, column, excerpt: { words: own.slice(start, start + 100), caret: column - 1 - start } };
+}

@@ -1,0 +1,84 @@
+// What podstripe finds wrong with the pasted cluster and the pasted plan. Runs in a worker.
+import { audit, blastRadius, preflight, validate, type Audit, type Finding, type PartitionHealth } from "podstripe";
+import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
+import { outagesOf } from "../../../../bindings-wasm/elements/src/sentence.js";
+import { pick, type Checked } from "./checked.js";
+import { known } from "./inventory.js";
+import { worstFirst, type TopicRow } from "../my-cluster/topic-row.js";
+import { planned, type Proposal } from "./proposal.js";
+import type { Cluster } from "../state.js";
+import { current, viewed, type Subject } from "./subject.js";
+
+/** Counts of partitions. Each counts once, in its worst state, as in the headline and the diagram. */
+export interface Health extends Record<PartitionHealth | "unknown", number> {
+  partitions: number;
+  moving: number;
+}
+
+export interface Judgment {
+  /** The health of the cluster as it is now, in any view. Absent if only a plan was pasted. */
+  health?: Health;
+  /** The topics in the selected view, worst first. */
+  rows: TopicRow[];
+  topics?: Checked;
+  /** The pasted plan, checked against the current topics, and its cost. */
+  plan?: Checked;
+  cost?: Proposal;
+  preflight: Checked;
+}
+
+const audited = memo(({ request }: Subject): Audit => audit({ ...request, allowEmpty: true }));
+
+/** Returns one finding for each partition that violates the rule. */
+export const violationsOf = (subject: Subject): Finding[] =>
+  audited(subject).findings.filter(({ code }) => code === "CANARY_OUTSIDE_POD" || code === "ORDINARY_INSIDE_POD");
+
+export const topicRows = memo((subject: Subject): TopicRow[] => {
+  const { request } = subject;
+  const pod = request.brokers.some((broker) => broker.pod === request.canary.pod) ? request.canary.pod : null;
+  const radius = blastRadius({ ...request, pod, whatIf: { intervals: [], podSizes: [] }, listPartitions: true });
+  const exposed = new Map(radius.topics.map(({ topic, hosted }) => [topic, hosted]));
+  const violations = new Map<string | undefined, number>();
+  for (const { topic } of violationsOf(subject)) violations.set(topic, (violations.get(topic) ?? 0) + 1);
+  const rows = radius.partitions.map((conditions): TopicRow => {
+    const { topic: name, partitions, now } = conditions;
+    const { offline, underMinIsr } = outagesOf([conditions]);
+    const isKnown = !now.includes(null);
+    return {
+      name,
+      partitions: partitions.length,
+      violations: violations.get(name) ?? 0,
+      offline: isKnown || offline > 0 ? offline : null,
+      underMinIsr: isKnown || underMinIsr > 0 ? underMinIsr : null,
+      exposed: exposed.get(name) ?? 0,
+    };
+  });
+  return rows.sort(worstFirst);
+});
+
+function healthOf({ request, topics }: Subject): Health {
+  const radius = blastRadius({ ...request, whatIf: { intervals: [], podSizes: [] }, listPartitions: true });
+  const states = radius.partitions.flatMap(({ now }) => now);
+  const moving = topics.flatMap(({ partitions }) => partitions).filter(({ adding, removing }) => adding ?? removing);
+  const counts = { inSync: 0, underReplicated: 0, underMinIsr: 0, offline: 0, unknown: 0 };
+  for (const state of states) counts[state ?? "unknown"] += 1;
+  return { ...counts, partitions: states.length, moving: moving.length };
+}
+
+export function judged(cluster: Cluster): Judgment {
+  const { plan } = known(cluster.texts);
+  const [now, shown] = [current(cluster), viewed(cluster)];
+  const { brokers, canary } = now.request;
+  const hasTopics = now.topics.length > 0;
+  const topics = hasTopics ? shown.request.current : null;
+  const judgment: Judgment = {
+    rows: topicRows(shown),
+    preflight: pick(preflight({ brokers, canary, current: topics, internalTopics: false })),
+  };
+  if (hasTopics) [judgment.topics, judgment.health] = [pick(audited(shown)), healthOf(now)];
+  if (plan) {
+    judgment.plan = pick(validate({ ...now.request, plan, current: hasTopics ? now.request.current : null }));
+    if (hasTopics) judgment.cost = planned(now, plan);
+  }
+  return judgment;
+}

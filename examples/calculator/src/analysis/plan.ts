@@ -1,0 +1,148 @@
+// The plan with the fewest moves for the pasted cluster, with its costs and files. Runs in a worker.
+import { batches, diff, impact, savePlan } from "podstripe";
+import type { BrokerDisk, DiffSummary, Impact, PartitionChange, Plan } from "podstripe";
+import { pick, type Checked } from "./checked.js";
+import { isolatedOf, type Isolated } from "./isolated.js";
+import { applyCommand, archiveOf } from "../my-cluster/archive.js";
+import type { Cluster } from "../state.js";
+import { current, fewestMoves, type Subject } from "./subject.js";
+import type { Step } from "../workers/serve.js";
+
+export interface Planned {
+  canary: Subject["request"]["canary"];
+  isolated: Isolated;
+  checked: Checked;
+  /** The number of partitions left for another plan. */
+  remaining: number;
+  disks: BrokerDisk[];
+  /** Absent if nothing has to move or nothing can. The findings say which. */
+  moves?: Moves;
+}
+
+export interface Moves {
+  summary: DiffSummary;
+  /** Whether racks were ignored, because none is known. */
+  withoutRacks: boolean;
+  topics: TopicChanges[];
+  costs: Costs;
+  batches: number;
+  /** The output of `podstripe isolate --reassignment-json` and `--rollback-json`. */
+  plan: Blob;
+  rollback: Blob;
+  archive: Blob;
+  command: string;
+}
+
+export interface TopicChanges {
+  name: string;
+  partitions: number;
+  /** The first changes. */
+  changes: PartitionChange[];
+}
+
+export type Costs = Pick<Impact, "moves" | "leaders" | "time" | "exposure" | "groups" | "unfinished"> & {
+  checked: Checked;
+  /** Decimal text, or null if sizes are unknown. */
+  bytes: string | null;
+  /** Bytes per second, as podstripe accepted it. */
+  throttle: bigint | null;
+  unknownSizes: number;
+  strays: number;
+  violations: { before: number; after: number } | null;
+};
+
+/** The number of changes that are listed per topic. */
+const MOST_CHANGES = 50;
+
+const STEPS = ["finding the fewest moves", "estimating the cost", "writing the files"] as const;
+
+export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
+  const begin = (done: number): void => step({ done, of: STEPS.length, words: STEPS[done] ?? "" });
+  const subject = current(cluster);
+  begin(0);
+  const fewest = fewestMoves(cluster);
+  const answer = {
+    canary: subject.request.canary,
+    isolated: isolatedOf(subject.request),
+    checked: pick(fewest ?? { findings: [], notChecked: [] }),
+    remaining: fewest?.remaining ?? 0,
+    disks: fewest?.disks ?? [],
+  };
+  if (!fewest?.plan.partitions.length) return answer;
+  const { plan, rollback, summary } = fewest;
+  const { throttle, perBroker } = cluster.plan;
+  begin(1);
+  const costs = costsOf(subject, plan, throttle);
+  begin(2);
+  const request = { ...subject.request, ...subject.planning, plan, throttle: costs.throttle };
+  const parts = perBroker === 0 ? [] : batches({ ...request, maxMovesPerBroker: perBroker }).batches;
+  const limits = { throttle: costs.throttle, perBroker };
+  const saved = savePlan({ plan, current: subject.request.current });
+  return {
+    ...answer,
+    moves: {
+      summary,
+      costs,
+      withoutRacks: !subject.planning.rackAware,
+      batches: parts.length,
+      topics: changesOf(rollback, plan),
+      command: applyCommand(limits),
+      plan: new Blob([fileOf(plan)]),
+      rollback: new Blob([fileOf(rollback)]),
+      archive: archiveOf(
+        { plan: `${saved}\n`, rollback: fileOf(rollback) },
+        parts.map((part) => ({ plan: fileOf(part.plan), rollback: fileOf(part.rollback) })),
+        limits,
+      ),
+    },
+  };
+}
+
+/** Returns a plan as `podstripe isolate` and `podstripe rollback` print it. */
+export const fileOf = (plan: Plan): string => `${JSON.stringify(plan)}\n`;
+
+/** `throttle` is unchecked text. It becomes a number only after podstripe has accepted it. */
+export function costsOf({ request, planning, topics }: Subject, plan: Plan, throttle = ""): Costs {
+  const { moves, leaders, time, exposure, groups, unfinished, bytes, straysLeft, canary, ...found } = impact({
+    ...request,
+    ...planning,
+    plan,
+    throttle: throttle === "" ? null : throttle,
+    // One group per topic counts the topics whose consumers get an epoch bump.
+    groups: topics.map(({ name }) => ({ id: name, type: "consumer" as const, topics: [name] })),
+  });
+  return {
+    moves: { ...moves, detail: [] },
+    leaders,
+    time,
+    exposure,
+    groups,
+    unfinished,
+    checked: pick(found),
+    bytes: bytes.fullLocal,
+    throttle: throttle === "" ? null : BigInt(throttle),
+    unknownSizes: bytes.unknown.length,
+    strays: straysLeft.length,
+    violations: canary && { before: violations(canary.before), after: violations(canary.after) },
+  };
+}
+
+const violations = ({ canaryOutside, ordinaryInside }: NonNullable<Impact["canary"]>["before"]): number =>
+  canaryOutside.length + ordinaryInside.length;
+
+/** Groups the changes by topic, with the reasons for the first ones. */
+function changesOf(before: Plan, after: Plan): TopicChanges[] {
+  const topics = new Map<string, TopicChanges>();
+  const isListed = after.partitions.map(({ topic }) => {
+    const own = topics.get(topic) ?? { name: topic, partitions: 0, changes: [] };
+    topics.set(topic, own);
+    own.partitions += 1;
+    return own.partitions <= MOST_CHANGES;
+  });
+  const first = ({ partitions }: Plan): Plan => ({
+    version: 1,
+    partitions: partitions.filter((_, at) => isListed[at]),
+  });
+  for (const change of diff(first(before), first(after)).partitions) topics.get(change.topic)?.changes.push(change);
+  return [...topics.values()];
+}

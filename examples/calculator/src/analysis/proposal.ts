@@ -1,0 +1,83 @@
+// Other plans for the pasted topics: the pasted one, and a new assignment. Runs in a worker.
+import { PlacementError, diff, generate, rollback, toReassignmentJson, validate } from "podstripe";
+import type { Diff, Plan } from "podstripe";
+import { isolatedOf, type Isolated } from "./isolated.js";
+import { costsOf, fileOf, type Costs } from "./plan.js";
+import { message, type Cluster } from "../state.js";
+import { current, type Subject } from "./subject.js";
+
+export interface Proposal {
+  name: string;
+  /** The reason why there is no plan. */
+  fault?: string;
+  summary?: Diff["summary"];
+  changes?: Diff["partitions"];
+  costs?: Costs;
+  canary?: Subject["request"]["canary"];
+  isolated?: Isolated;
+  /** The reason why the cost is unknown. */
+  costFault?: string;
+  /** Absent if validation found an error. */
+  files?: { plan: string; rollback: string };
+}
+
+/** The number of changes that are listed. */
+const MOST_CHANGES = 200;
+/** A fixed seed gives the same plan every time. */
+const SEED = 42;
+
+/** Returns what kafka-reassign-partitions --generate proposes, with pods and canary partitions. */
+export function anew(cluster: Cluster): Proposal {
+  const subject = current(cluster);
+  const { brokers, canary, current: topics } = subject.request;
+  return proposed("New assignment", () => {
+    const generated = generate({ brokers, canary, current: topics, seed: SEED });
+    const files = { plan: withLogDirs(generated.proposed), rollback: withLogDirs(generated.current) };
+    return { ...weighed(subject, generated.proposed, generated.current), files };
+  });
+}
+
+export const planned = (subject: Subject, plan: Plan): Proposal =>
+  proposed("The pasted plan", () => {
+    const back = rollback({ current: subject.request.current, plan }).plan;
+    const isValid = validate({ ...subject.request, plan }).findings.every(({ severity }) => severity !== "error");
+    const files = { plan: withLogDirs(plan), rollback: fileOf(back) };
+    return { ...weighed(subject, plan, back), files: isValid ? files : undefined };
+  });
+
+/** Returns a plan as `podstripe generate` and `podstripe convert` print it. */
+const withLogDirs = (plan: Plan): string => `${toReassignmentJson(plan)}\n`;
+
+function proposed(name: string, make: () => Omit<Proposal, "name">): Proposal {
+  try {
+    return { name, ...make() };
+  } catch (fault) {
+    return { name, fault: reasonOf(fault) };
+  }
+}
+
+/** For mixed replication factors, the library's message suggests an option that the page does not have. */
+function reasonOf(fault: unknown): string {
+  return fault instanceof PlacementError && fault.code === "INVALID_REPLICATION_FACTOR" && fault.field === "current"
+    ? `topic ${fault.topic}: partitions have different numbers of replicas, ${fault.value}`
+    : message(fault);
+}
+
+function weighed(subject: Subject, plan: Plan, back: Plan): Omit<Proposal, "name"> {
+  const { summary, partitions } = diff(back, plan);
+  return {
+    summary,
+    changes: partitions.slice(0, MOST_CHANGES),
+    canary: subject.request.canary,
+    isolated: isolatedOf(subject.request),
+    ...costOf(subject, plan),
+  };
+}
+
+function costOf(subject: Subject, plan: Plan): Pick<Proposal, "costs" | "costFault"> {
+  try {
+    return { costs: costsOf(subject, plan) };
+  } catch (fault) {
+    return { costFault: message(fault) };
+  }
+}

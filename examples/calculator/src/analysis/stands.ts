@@ -1,0 +1,53 @@
+// The blast radius of the pasted cluster, and the diagram of one topic. Runs in a worker.
+import { blastRadius, type Broker, type TopicConditions } from "podstripe";
+import { columnsOfRows, type Columns, type Grid } from "../../../../bindings-wasm/elements/src/grid.js";
+import { reachOf, type Reach } from "../../../../bindings-wasm/elements/src/reach.js";
+import { outagesOf, type Outages } from "../../../../bindings-wasm/elements/src/sentence.js";
+import { topicRows, violationsOf } from "./judged.js";
+import type { Cluster } from "../state.js";
+import { viewed } from "./subject.js";
+
+export interface Stands {
+  name: string;
+  reach: Reach;
+  outages: Outages;
+}
+
+const radiusOptions = ({ broken }: Cluster) => ({
+  brokerIds: broken.length > 0 ? broken : null,
+  whatIf: { intervals: [], podSizes: [] },
+  listPartitions: true,
+});
+
+/** Returns null if the input has no topics. */
+export function stands(cluster: Cluster): Stands | null {
+  const { name, topics, request } = viewed(cluster);
+  if (topics.length === 0) return null;
+  const radius = blastRadius({ ...request, ...radiusOptions(cluster) });
+  return { name, reach: reachOf(radius), outages: outagesOf(radius.partitions) };
+}
+
+export interface Drawn extends Pick<Grid, "violations"> {
+  topic: string;
+  brokers: Broker[];
+  columns: Columns;
+  conditions: TopicConditions;
+}
+
+/** Returns the selected topic, or else the worst one that has partitions. */
+export function drawn(cluster: Cluster): Drawn | null {
+  const subject = viewed(cluster);
+  const named = (name: string | undefined) => subject.topics.find((topic) => topic.name === name);
+  const topic = named(cluster.topic) ?? named(topicRows(subject).find(({ partitions }) => partitions > 0)?.name);
+  if (!topic) return null;
+  const [conditions] = blastRadius({ ...subject.request, current: [topic], ...radiusOptions(cluster) }).partitions;
+  if (!conditions) return null;
+  const findings = violationsOf(subject).filter((finding) => finding.topic === topic.name);
+  return {
+    topic: topic.name,
+    brokers: subject.request.brokers,
+    conditions,
+    columns: columnsOfRows(topic.partitions, conditions),
+    violations: new Map(findings.map(({ partition = -1, brokers = [] }) => [partition, brokers])),
+  };
+}

@@ -1,0 +1,70 @@
+// The pasted cluster in the selected view, as requests for podstripe. Runs in a worker.
+import { isolate, snapshot } from "podstripe";
+import type { Broker, Canary, Plan, Reassigned, Snapshot } from "podstripe";
+import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
+import { brokersOf } from "../cluster.js";
+import { known, type Known, type Topics } from "./inventory.js";
+import type { Cluster } from "../state.js";
+import { counted } from "../controls/words.js";
+
+export interface Subject extends Pick<Topics, "topics"> {
+  /** For example, "6 brokers, 2 topics (pasted)". */
+  name: string;
+  /** The fields that every report takes. */
+  request: { brokers: Broker[]; current: string; canary: Canary & { pod: string }; minInsyncReplicas: number };
+  /** The further fields that calls about plans take. */
+  planning: { logDirs: string | null; kafkaVersion: string | null; rackAware: boolean };
+}
+
+/** Returns the cluster as it is now. The result is the same object as long as the inputs are the same. */
+export function current({ texts, canary, pod, interval, exempt, minIsr }: Cluster): Subject {
+  return subjectOf(known(texts), JSON.stringify({ canary, pod, interval, exempt, minIsr }));
+}
+
+const subjectOf = memo(({ text, topics, inventory, kafkaVersion }: Known, rule: string): Subject => {
+  const { canary, pod, interval, exempt, minIsr } = JSON.parse(rule) as Cluster;
+  const brokers = brokersOf(inventory.brokers, { canary, pod });
+  return {
+    name: nameOf(brokers, topics, "pasted"),
+    topics,
+    request: { brokers, current: text, canary: { pod, interval, exempt }, minInsyncReplicas: minIsr },
+    planning: {
+      logDirs: inventory.hasSizes ? text : null,
+      kafkaVersion,
+      // With no rack known at all, this is the command's --disable-rack-aware. Partly known racks are an error.
+      rackAware: brokers.some(({ rack }) => rack !== undefined),
+    },
+  };
+});
+
+const nameOf = (brokers: readonly unknown[], topics: readonly unknown[], view: string): string =>
+  `${counted(brokers.length, "broker")}, ${counted(topics.length, "topic")} (${view})`;
+
+/** Returns the plan with the fewest moves, or undefined if there is no rule to apply. */
+export const fewestMoves = (cluster: Cluster): Reassigned | undefined =>
+  cluster.interval === 0 ? undefined : isolated(current(cluster), cluster.plan.partial, cluster.plan.internalTopics);
+
+const isolated = memo(({ request, planning }: Subject, partial: boolean, internalTopics: boolean) =>
+  isolate({ ...request, ...planning, partial, internalTopics, requireRacks: true }),
+);
+
+/** Returns the cluster in the selected view. A plan that was pasted without topics is shown as it leaves them. */
+export function viewed(cluster: Cluster): Subject {
+  const subject = current(cluster);
+  const { plan } = known(cluster.texts);
+  if (plan && (cluster.as === "planned" || subject.topics.length === 0)) {
+    return projected(subject, plan, "afterPlan", "pasted, as planned");
+  }
+  const moves = cluster.as === "running" || cluster.as === "isolated" ? fewestMoves(cluster)?.plan : undefined;
+  if (!moves?.partitions.length) return subject;
+  return cluster.as === "running"
+    ? projected(subject, moves, "duringPlan", "pasted, while the plan runs")
+    : projected(subject, moves, "afterPlan", "pasted, after the plan");
+}
+
+const projected = memo((subject: Subject, plan: Plan, phase: "duringPlan" | "afterPlan", view: string): Subject => {
+  const { request } = subject;
+  const text = snapshot({ snapshot: request.current, [phase]: plan });
+  const { topics = [] } = JSON.parse(text) as Snapshot;
+  return { ...subject, name: nameOf(request.brokers, topics, view), topics, request: { ...request, current: text } };
+});

@@ -1,0 +1,129 @@
+// Form fields, as all panels use them, and how panels say what was changed.
+import { html, nothing } from "lit";
+import { live } from "lit/directives/live.js";
+import { ref } from "lit/directives/ref.js";
+import "./number-field.js";
+import type { Cluster, Setting, State } from "../state.js";
+
+interface Options {
+  min?: number;
+  /** What is wrong with it. */
+  fault?: string | undefined;
+  /** Hears of a number once it is committed, not of each keystroke. */
+  isBuilder?: boolean;
+}
+
+/** A whole number: `changed` hears of each one that is typed; what it may be is for podstripe to judge. */
+export const numberField = (
+  label: string,
+  value: number | null,
+  changed: (value: number) => void,
+  { min = 0, fault = "", isBuilder = false }: Options = {},
+) =>
+  html`<number-field
+    label=${label}
+    .value=${value}
+    min=${min}
+    fault=${fault}
+    @typed=${({ detail }: CustomEvent<number>) => isBuilder || changed(detail)}
+    @set=${({ detail }: CustomEvent<number>) => isBuilder && changed(detail)}
+  ></number-field>`;
+
+/** The same with a slider over the numbers that are wanted most. */
+export const sliderField = (
+  label: string,
+  value: number,
+  numbers: readonly number[],
+  changed: (value: number) => void,
+  options: Options = {},
+) => {
+  const at = numbers.findIndex((number) => number >= value);
+  return html`<div class="slid">
+    ${numberField(label, value, changed, { min: numbers[0] ?? 0, ...options })}
+    <input
+      type="range"
+      aria-label="${label}, slider"
+      aria-valuetext=${value}
+      min="0"
+      max=${numbers.length - 1}
+      .value=${live(String(at < 0 ? numbers.length - 1 : at))}
+      @input=${(event: Event) => changed(numbers[Number(textOf(event))] ?? value)}
+    />
+  </div>`;
+};
+
+/** A line of text. */
+export const textField = (label: string, value: string, changed: (value: string) => void, { fault }: Options = {}) =>
+  html`<div class="field">
+    <label for=${idOf(label)}>${label}</label>
+    <input
+      id=${idOf(label)}
+      .value=${live(value)}
+      aria-invalid=${fault !== undefined}
+      @input=${(event: Event) => changed(textOf(event))}
+    />
+  </div>`;
+
+/** One of some values, each with its words. `others` is said where the value is none of them. */
+export const selectField = (
+  label: string,
+  value: string,
+  options: readonly (readonly [value: string, words: string])[],
+  changed: (value: string) => void,
+  others = "other",
+) => {
+  const isKnown = options.some(([own]) => own === value);
+  return html`<div class="field">
+    <label for=${idOf(label)}>${label}</label>
+    <select id=${idOf(label)} .value=${live(isKnown ? value : "")} @change=${(event: Event) => changed(textOf(event))}>
+      ${isKnown ? nothing : html`<option value="" disabled selected>${others}</option>`}
+      ${options.map(([own, words]) => html`<option value=${own} ?selected=${own === value}>${words}</option>`)}
+    </select>
+  </div>`;
+};
+
+/** A number that may be left empty, which is reported as 0. `empty` says what that means. */
+export const optionalField = (label: string, value: number, empty: string, changed: (value: number) => void) =>
+  html`<div class="field">
+    <label for=${idOf(label)}>${label}</label>
+    <input
+      id=${idOf(label)}
+      type="number"
+      min="0"
+      step="any"
+      placeholder=${empty}
+      ${ref((input) => showNumber(input as HTMLInputElement | undefined, value))}
+      @input=${(event: Event) => changed(Number(textOf(event)))}
+    />
+  </div>`;
+
+/** Leaves the text alone if it already means this number, such as "0." while the user types "0.5". */
+function showNumber(input: HTMLInputElement | undefined, value: number): void {
+  if (input && Number(input.value) !== value) input.value = value ? String(value) : "";
+}
+
+export const checkbox = (label: string, isChecked: boolean, changed: (isChecked: boolean) => void) =>
+  html`<label class="check">
+    <input
+      type="checkbox"
+      .checked=${live(isChecked)}
+      @change=${({ target }: Event) => changed((target as HTMLInputElement).checked)}
+    />
+    ${label}
+  </label>`;
+
+const idOf = (label: string): string => label.toLowerCase().replaceAll(/\W+/g, "-");
+
+/** What stands in the field of an event. */
+export const textOf = ({ target }: Event): string => (target as HTMLInputElement).value;
+
+const tell = (of: HTMLElement, name: string, detail: unknown): boolean =>
+  of.dispatchEvent(new CustomEvent(name, { detail, bubbles: true, composed: true }));
+
+/** A part of the state is to be another one. */
+export const change = (of: HTMLElement, part: Partial<State>): boolean => tell(of, "state", part);
+
+/** The same of the mode that is shown. */
+export const put = (of: HTMLElement, part: Partial<Setting> | Partial<Cluster>): boolean => tell(of, "setting", part);
+
+export { breaks } from "../../../../bindings-wasm/elements/src/breaks.js";

@@ -1,0 +1,102 @@
+// The benefit, the cost and the changes of a plan.
+import { html, nothing } from "lit";
+import type { PartitionChange } from "podstripe";
+import type { Costs, Moves } from "../analysis/plan.js";
+import { count, counted, timed } from "../controls/words.js";
+
+const UNITS = ["B", "kB", "MB", "GB", "TB", "PB", "EB"];
+const rounded = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
+
+/** Formats a decimal number of bytes, such as "2.82 MB". */
+export function sizeOf(bytes: string | bigint): string {
+  const power = Math.floor((String(bytes).length - 1) / 3);
+  return `${rounded.format(Number(bytes) / 1000 ** power)} ${UNITS[power]}`;
+}
+
+/** The plan in a sentence, without counts that are zero. */
+export function changesOf({ partitions, replicasAdded, preferredLeaderChanges }: Moves["summary"]): string {
+  const parts = [
+    replicasAdded > 0 && counted(replicasAdded, "new replica"),
+    preferredLeaderChanges > 0 &&
+      counted(preferredLeaderChanges, "preferred leader changes", "preferred leaders change"),
+  ];
+  return `${counted(partitions, "partition changes", "partitions change")}: ${parts.filter(Boolean).join(", ")}.`;
+}
+
+const fact = (name: string, value: unknown) =>
+  html`<div>
+    <dt>${name}</dt>
+    <dd>${value}</dd>
+  </div>`;
+
+/** Lists the risks that the plan raises, or those that it does not. */
+function risks({ exposure, violations }: Costs, areRaised: boolean) {
+  const rows: [name: string, before: number, after: number, words: string][] = [];
+  if (exposure) {
+    const { before, after } = exposure;
+    const of = `of ${counted(before.partitions, "partition")}`;
+    rows.push(
+      ["exposure", before.anyReplica, after.anyReplica, `${of} with a replica in the canary pod`],
+      ["offline", before.allReplicas, after.allReplicas, "partitions go offline if the canary pod fails"],
+      ["writes", before.belowMinIsr, after.belowMinIsr, "partitions fall below min ISR if the canary pod fails"],
+    );
+  }
+  if (violations) rows.push(["rule", violations.before, violations.after, "partitions in violation"]);
+  return rows
+    .filter(([, before, after]) => after > before === areRaised)
+    .map(([name, before, after, words]) =>
+      fact(name, html`<b class=${areRaised ? "fault" : ""}>${count(before)} → ${count(after)}</b> ${words}`),
+    );
+}
+
+export const benefitsList = (costs: Costs) => html`<dl class="facts">${risks(costs, false)}</dl>`;
+
+export function costsList(costs: Costs) {
+  const { leaders, groups, strays } = costs;
+  const bumped = groups.filter(({ onStart, onFinish }) => onStart || onFinish).length;
+  return html`<dl class="facts">
+    ${risks(costs, true)} ${fact("copied", copied(costs))} ${fact("time", time(costs))}
+    ${fact(
+      "leaders",
+      `${leaders.forcedChanges === 0 ? "none" : count(leaders.forcedChanges)} must move; ` +
+        `${counted(leaders.preferredChanged, "preferred leader differs", "preferred leaders differ")}`,
+    )}
+    ${fact("groups", `epoch bump for consumers of ${count(bumped)} of ${counted(groups.length, "topic")} (KIP-1101)`)}
+    ${strays > 0 ? fact("strays", `${counted(strays, "replica")} left on offline brokers`) : nothing}
+  </dl>`;
+}
+
+export const changesTable = (changes: readonly PartitionChange[]) =>
+  html`<table class="changes">
+    <tbody>
+      ${changes.map(
+        ({ topic, partition, before, after, reason }) =>
+          html`<tr>
+            <th scope="row">${topic}-${partition}</th>
+            <td><del>${before?.join(", ")}</del> → ${after?.join(", ")}</td>
+            <td class="faint">${reason}</td>
+          </tr>`,
+      )}
+    </tbody>
+  </table>`;
+
+function copied({ moves, bytes, unknownSizes }: Costs) {
+  const { replicaAdds, replicaContinues, partitionsWithAdds } = moves;
+  if (replicaAdds + replicaContinues === 0) return "nothing";
+  const parts = [
+    replicaAdds > 0 && `${counted(replicaAdds, "replica")} of ${counted(partitionsWithAdds, "partition")}`,
+    replicaContinues > 0 && `the remainder of ${counted(replicaContinues, "replica")} already being copied`,
+  ].filter(Boolean);
+  if (bytes === null) return `${parts.join("; ")}; sizes unknown: paste the output of kafka-log-dirs`;
+  const unknown = unknownSizes > 0 ? `, excluding ${counted(unknownSizes, "partition")} of unknown size` : "";
+  return `${parts.join("; ")}, ${sizeOf(bytes)}${unknown}`;
+}
+
+function time({ unfinished, moves, time, bytes, throttle }: Costs) {
+  if (unfinished > 0) return `never completes: ${counted(unfinished, "partition")} cannot finish`;
+  if (moves.replicaAdds + moves.replicaContinues === 0) return "none";
+  if (bytes === null) return "unknown without sizes";
+  if (!time || throttle === null) return "unknown without a throttle";
+  if (time.seconds === null) return "never completes: producers write faster than replicas are copied";
+  return `at least ${timed(Number(time.seconds))} at ${sizeOf(throttle)} per second`;
+}

@@ -1,0 +1,67 @@
+// A pasted or generated plan: its changes, benefit and cost, and buttons to copy it.
+import { LitElement, css, html, nothing } from "lit";
+import { customElement, property } from "lit/decorators.js";
+import "../controls/copy-button.js";
+import { emptyCanary } from "../controls/empty-canary.js";
+import { list } from "../controls/findings.js";
+import { benefitsList, changesOf, changesTable, costsList } from "./plan-costs.js";
+import type { Proposal } from "../analysis/proposal.js";
+import { panel } from "../controls/styles.js";
+import { count } from "../controls/words.js";
+
+@customElement("proposal-card")
+export class ProposalCard extends LitElement {
+  @property({ attribute: false }) proposal: Proposal | undefined;
+  /** Whether a newer proposal is pending. */
+  @property({ type: Boolean }) disabled = false;
+
+  static override styles = [
+    panel,
+    css`
+      :host {
+        padding: 0.7rem 0.9rem;
+        border: 1px solid var(--line);
+        border-radius: 8px;
+      }
+    `,
+  ];
+
+  override render() {
+    if (!this.proposal) return nothing;
+    const { name, fault, summary, changes = [], costs, costFault, files, canary, isolated } = this.proposal;
+    if (!summary) {
+      return html`<h3>${name}</h3>
+        <p class="fault">No plan: ${fault}</p>`;
+    }
+    const changed = summary.partitions - summary.unchanged;
+    return html`
+      <h3>${name}</h3>
+      <p class="lead">${changed > 0 ? changesOf({ ...summary, partitions: changed }) : "No partition changes."}</p>
+      ${isolated && canary ? emptyCanary(isolated, canary) : nothing}
+      ${costs ? [benefitsList(costs), costsList(costs), list(costs.checked)] : html`<p class="faint">Cannot estimate the cost: ${costFault}</p>`}
+      ${
+        files
+          ? html`<p class="row">
+              <copy-button words="Copy this plan" ?disabled=${this.disabled} .text=${() => files.plan}></copy-button>
+              <copy-button
+                words="Copy its rollback"
+                ?disabled=${this.disabled}
+                .text=${() => files.rollback}
+              ></copy-button>
+            </p>`
+          : html`<p class="fault">The plan has errors, so it cannot be copied.</p>`
+      }
+      ${
+        changed > 0
+          ? html`<details>
+              <summary>Changes</summary>
+              <div class="scroll" tabindex="0" role="region" aria-label="Changes of: ${name}">
+                ${changesTable(changes)}
+              </div>
+              ${changed > changes.length ? html`<p>... and ${count(changed - changes.length)} more in the full plan.</p>` : nothing}
+            </details>`
+          : nothing
+      }
+    `;
+  }
+}
