@@ -136,7 +136,7 @@ for (const [name, given] of Object.entries(SAMPLES)) {
 
 test("the exported commands use options that podstripe apply has", async () => {
   const { archiveOf } = await source("my-cluster/archive");
-  const zip = await archiveOf({ plan: "", rollback: "" }, [], { throttle: 1n, perBroker: 1 }).bytes();
+  const zip = await archiveOf({ plan: "", rollback: "" }, [], { throttle: 1n, perBroker: 1 }, []).bytes();
   const commands = strFromU8(unzipSync(zip)["README.txt"]).match(/podstripe apply .*/g);
   const help = command("apply", "--help");
   for (const option of commands.join(" ").match(/--[\w-]+/g)) assert.ok(help.includes(`  ${option} `), option);
@@ -197,6 +197,52 @@ test("a pasted plan and its rollback are copied as the command prints them", asy
     await copied(page, "Copy its rollback"),
     command("rollback", file, "--current", join(folder, "current")),
   );
+  await close();
+});
+
+/** Returns the page's sample with disks that are 98% full. */
+function nearlyFull() {
+  const snapshot = JSON.parse(sample({ brokers: 18, topics: 24 }));
+  for (const disk of snapshot.disks) {
+    const used = disk.totalBytes - disk.usableBytes;
+    disk.totalBytes = Math.round(used * 1.02);
+    disk.usableBytes = disk.totalBytes - used;
+  }
+  return { interval: 10, files: { snapshot: JSON.stringify(snapshot) } };
+}
+
+test("a plan that fills disks is exported only after its errors are accepted", async () => {
+  const { page, close, options } = await opened(nearlyFull());
+  const error = "15 brokers would run out of disk space";
+  await step(page, "Review");
+  assert.equal(await page.locator(".plan summary", { hasText: error }).count(), 1);
+  assert.equal(await page.locator(".disks li", { hasText: "full" }).count(), 15);
+
+  await step(page, "Export");
+  await page.locator(".export").getByRole("alert").filter({ hasText: error }).waitFor();
+  const buttons = ["Download podstripe-plan.zip", "Copy plan", "Copy rollback", "Copy command"];
+  for (const name of buttons) assert.ok(await button(page, name).isDisabled(), name);
+  await page.getByLabel("Export it despite the errors").check();
+  assert.equal(await copied(page, "Copy plan"), command("isolate", ...options, "--reassignment-json"));
+  const readme = strFromU8(unzipSync(await saved(page, buttons[0]))["README.txt"]);
+  assert.match(readme, new RegExp(`^This plan has errors.*\n\n# ${error}\n`));
+
+  await page.reload();
+  await settled(page);
+  assert.ok(await button(page, "Copy plan").isDisabled());
+  await close();
+});
+
+test("a pasted or generated plan that fills disks cannot be copied", async () => {
+  const { page, close, options } = await opened(nearlyFull());
+  await drop(page, { plan: command("isolate", ...options, "--reassignment-json") });
+  await page.getByText("A plan for 285 partitions").waitFor();
+  await step(page, "Review");
+  await page.locator(".checked", { hasText: "The pasted plan" }).getByText("would run out of disk space").waitFor();
+  await button(page, "Generate a new assignment").click();
+  await settled(page);
+  assert.equal(await page.getByText("The plan has errors, so it cannot be copied.").count(), 2);
+  assert.equal(await button(page, "Copy this plan").count(), 0);
   await close();
 });
 

@@ -43,6 +43,24 @@ test("W2: a listing of reassignments keeps the other partitions, and the conflic
   await close();
 });
 
+test("a filtered listing is flagged until the full one is added", async () => {
+  const { page, close } = await site.page(clusterOf([kafka("describe-under-min-isr.txt")]));
+  const warning = page.getByRole("note").filter({ hasText: "may omit partitions of 2 topics" });
+  await warning.waitFor();
+  await drop(page, { full: kafka("describe.txt") });
+  await says(page, "of 10 partitions");
+  await step(page, "Review");
+  assert.equal(await warning.count(), 0);
+  await close();
+});
+
+test("a pod of all brokers is not blamed on the interval", async () => {
+  const { page, close } = await site.page(clusterOf(BASE, { canary: [0, 1, 2, 3, 4, 5] }));
+  await page.locator(".plan").getByText("every broker is in an isolated pod").waitFor();
+  assert.equal(await page.getByText("Choose a smaller interval").count(), 0);
+  await close();
+});
+
 test("W2: consistent inputs give the same page and plan in any order", async () => {
   const texts = ["describe.txt", "list-endpoints.txt", "kcat.txt", "log-dirs.txt", "kcat.json"].map(kafka);
   const results = [];

@@ -21,6 +21,8 @@ export interface Inventory extends Omit<Merged, "snapshot" | "plan" | "inputs"> 
   entries: Entry[];
   brokers: Broker[];
   topics: string[];
+  /** The number of topics that only a filtered listing shows. */
+  partialTopics: number;
   partitions: number;
   /** The number of partitions in the pasted plan. */
   planned: number;
@@ -66,6 +68,7 @@ function merged(texts: readonly Text[]): Known {
       entries: read.map((input, at) => entryOf(input, inputs[at] ?? "")),
       brokers,
       topics: topics.map(({ name }) => name),
+      partialTopics: topics.filter(({ partial }) => partial).length,
       partitions: topics.reduce((sum, { partitions }) => sum + partitions.length, 0),
       planned: plan?.partitions.length ?? 0,
       hasSizes: logDirs !== undefined,

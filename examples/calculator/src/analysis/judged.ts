@@ -1,11 +1,11 @@
 // What podstripe finds wrong with the pasted cluster and the pasted plan. Runs in a worker.
-import { audit, blastRadius, preflight, validate, type Audit, type Finding, type PartitionHealth } from "podstripe";
+import { audit, blastRadius, preflight, type Audit, type Finding, type PartitionHealth } from "podstripe";
 import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
 import { outagesOf } from "../../../../bindings-wasm/elements/src/sentence.js";
 import { pick, type Checked } from "./checked.js";
 import { known } from "./inventory.js";
 import { worstFirst, type TopicRow } from "../my-cluster/topic-row.js";
-import { planned, type Proposal } from "./proposal.js";
+import { planned, validated, type Proposal } from "./proposal.js";
 import type { Cluster } from "../state.js";
 import { current, viewed, type Subject } from "./subject.js";
 
@@ -77,7 +77,7 @@ export function judged(cluster: Cluster): Judgment {
   };
   if (hasTopics) [judgment.topics, judgment.health] = [pick(audited(shown)), healthOf(now)];
   if (plan) {
-    judgment.plan = pick(validate({ ...now.request, plan, current: hasTopics ? now.request.current : null }));
+    judgment.plan = pick(validated(now, plan));
     if (hasTopics) judgment.cost = planned(now, plan);
   }
   return judgment;

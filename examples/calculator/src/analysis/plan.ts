@@ -4,6 +4,7 @@ import type { BrokerDisk, DiffSummary, Impact, PartitionChange, Plan } from "pod
 import { pick, type Checked } from "./checked.js";
 import { isolatedOf, type Isolated } from "./isolated.js";
 import { applyCommand, archiveOf } from "../my-cluster/archive.js";
+import { beyond, errorsOf } from "./objections.js";
 import type { Cluster } from "../state.js";
 import { current, fewestMoves, type Subject } from "./subject.js";
 import type { Step } from "../workers/serve.js";
@@ -15,6 +16,8 @@ export interface Planned {
   /** The number of partitions left for another plan. */
   remaining: number;
   disks: BrokerDisk[];
+  /** The brokers whose disks the plan takes over their capacity. */
+  overfull: number[];
   /** Absent if nothing has to move or nothing can. The findings say which. */
   moves?: Moves;
 }
@@ -24,7 +27,10 @@ export interface Moves {
   /** Whether racks were ignored, because none is known. */
   withoutRacks: boolean;
   topics: TopicChanges[];
+  /** Its findings leave out those of the planner. */
   costs: Costs;
+  /** The errors that applying the plan or its batches would cause. */
+  errors: string[];
   batches: number;
   /** The output of `podstripe isolate --reassignment-json` and `--rollback-json`. */
   plan: Blob;
@@ -67,6 +73,7 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
     checked: pick(fewest ?? { findings: [], notChecked: [] }),
     remaining: fewest?.remaining ?? 0,
     disks: fewest?.disks ?? [],
+    overfull: fewest?.findings.flatMap(({ code, brokers = [] }) => (code === "DISK_FULL" ? brokers : [])) ?? [],
   };
   if (!fewest?.plan.partitions.length) return answer;
   const { plan, rollback, summary } = fewest;
@@ -75,14 +82,17 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
   const costs = costsOf(subject, plan, throttle);
   begin(2);
   const request = { ...subject.request, ...subject.planning, plan, throttle: costs.throttle };
-  const parts = perBroker === 0 ? [] : batches({ ...request, maxMovesPerBroker: perBroker }).batches;
+  const batched = perBroker === 0 ? undefined : batches({ ...request, maxMovesPerBroker: perBroker });
+  const parts = batched?.batches ?? [];
+  const errors = errorsOf(costs.checked, ...(batched ? [pick(batched)] : []));
   const limits = { throttle: costs.throttle, perBroker };
   const saved = savePlan({ plan, current: subject.request.current });
   return {
     ...answer,
     moves: {
       summary,
-      costs,
+      costs: { ...costs, checked: beyond(answer.checked, costs.checked) },
+      errors,
       withoutRacks: !subject.planning.rackAware,
       batches: parts.length,
       topics: changesOf(rollback, plan),
@@ -93,6 +103,7 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
         { plan: `${saved}\n`, rollback: fileOf(rollback) },
         parts.map((part) => ({ plan: fileOf(part.plan), rollback: fileOf(part.rollback) })),
         limits,
+        errors,
       ),
     },
   };

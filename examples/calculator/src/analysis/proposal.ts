@@ -1,6 +1,7 @@
 // Other plans for the pasted topics: the pasted one, and a new assignment. Runs in a worker.
 import { PlacementError, diff, generate, rollback, toReassignmentJson, validate } from "podstripe";
-import type { Diff, Plan } from "podstripe";
+import type { Diff, Plan, Validation } from "podstripe";
+import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
 import { isolatedOf, type Isolated } from "./isolated.js";
 import { costsOf, fileOf, type Costs } from "./plan.js";
 import { message, type Cluster } from "../state.js";
@@ -33,17 +34,21 @@ export function anew(cluster: Cluster): Proposal {
   return proposed("New assignment", () => {
     const generated = generate({ brokers, canary, current: topics, seed: SEED });
     const files = { plan: withLogDirs(generated.proposed), rollback: withLogDirs(generated.current) };
-    return { ...weighed(subject, generated.proposed, generated.current), files };
+    return weighed(subject, generated.proposed, generated.current, files);
   });
 }
 
 export const planned = (subject: Subject, plan: Plan): Proposal =>
   proposed("The pasted plan", () => {
     const back = rollback({ current: subject.request.current, plan }).plan;
-    const isValid = validate({ ...subject.request, plan }).findings.every(({ severity }) => severity !== "error");
-    const files = { plan: withLogDirs(plan), rollback: fileOf(back) };
-    return { ...weighed(subject, plan, back), files: isValid ? files : undefined };
+    return weighed(subject, plan, back, { plan: withLogDirs(plan), rollback: fileOf(back) });
   });
+
+/** Checks a plan against everything that is known of the cluster, including its disks and version. */
+export const validated = memo(({ request, planning, topics }: Subject, plan: Plan): Validation => {
+  const { logDirs, kafkaVersion } = planning;
+  return validate({ ...request, plan, kafkaVersion, ...(topics.length > 0 ? { logDirs } : { current: null }) });
+});
 
 /** Returns a plan as `podstripe generate` and `podstripe convert` print it. */
 const withLogDirs = (plan: Plan): string => `${toReassignmentJson(plan)}\n`;
@@ -63,13 +68,14 @@ function reasonOf(fault: unknown): string {
     : message(fault);
 }
 
-function weighed(subject: Subject, plan: Plan, back: Plan): Omit<Proposal, "name"> {
+function weighed(subject: Subject, plan: Plan, back: Plan, files: Proposal["files"]): Omit<Proposal, "name"> {
   const { summary, partitions } = diff(back, plan);
   return {
     summary,
     changes: partitions.slice(0, MOST_CHANGES),
     canary: subject.request.canary,
     isolated: isolatedOf(subject.request),
+    files: validated(subject, plan).counts.error === 0 ? files : undefined,
     ...costOf(subject, plan),
   };
 }

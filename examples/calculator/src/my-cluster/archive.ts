@@ -21,11 +21,12 @@ export const applyCommand = (limits: Limits): string =>
   `podstripe apply plan.json ${SERVER}${throttleOf(limits)}` +
   (limits.perBroker === 0 ? "" : ` --max-moves-per-broker ${limits.perBroker}`);
 
-export function archiveOf(whole: Files, batches: readonly Files[], limits: Limits): Blob {
+/** The README begins with the plan's `errors`, if it has any. */
+export function archiveOf(whole: Files, batches: readonly Files[], limits: Limits, errors: readonly string[]): Blob {
   const digits = Math.max(3, String(batches.length).length);
   const nameOf = (at: number): string => `batches/batch-${String(at + 1).padStart(digits, "0")}`;
   const files = [
-    ["README.txt", instructions(batches.length > 0 ? `${nameOf(0)}.json` : "plan.json", limits)],
+    ["README.txt", warning(errors) + instructions(batches.length > 0 ? `${nameOf(0)}.json` : "plan.json", limits)],
     ["plan.json", whole.plan],
     ["rollback.json", whole.rollback],
     ...batches.flatMap(({ plan, rollback }, at) => [
@@ -35,6 +36,12 @@ export function archiveOf(whole: Files, batches: readonly Files[], limits: Limit
   ];
   const entries = Object.fromEntries(files.map(([name = "", text = ""]) => [name, strToU8(text)]));
   return new Blob([zipSync(entries, { level: 1 }) as Uint8Array<ArrayBuffer>], { type: "application/zip" });
+}
+
+/** Messages can quote the user's names, so each is a comment on a single line. */
+function warning(errors: readonly string[]): string {
+  const lines = errors.map((error) => `# ${error.replaceAll(/[\p{Cc}\s]+/gu, " ")}\n`);
+  return lines.length === 0 ? "" : `This plan has errors. Kafka's tool does not check for them.\n\n${lines.join("")}\n`;
 }
 
 function instructions(first: string, limits: Limits): string {

@@ -1,10 +1,11 @@
 // Disk use per broker before and after the plan.
 import { html, nothing, type TemplateResult } from "lit";
 import type { Broker, BrokerDisk } from "podstripe";
+import { counted } from "../controls/words.js";
 import { sizeOf } from "./plan-costs.js";
 import type { Planned } from "../analysis/plan.js";
 
-export function diskUse({ disks, moves }: Planned, brokers: readonly Broker[], pod: string): unknown {
+export function diskUse({ disks, overfull, moves }: Planned, brokers: readonly Broker[], pod: string): unknown {
   if (!moves) return nothing;
   const canaries = new Set(brokers.filter((broker) => broker.pod === pod).map(({ id }) => id));
   const hasCapacity = disks.every(({ percentBefore }) => percentBefore !== null);
@@ -16,8 +17,12 @@ export function diskUse({ disks, moves }: Planned, brokers: readonly Broker[], p
     const [before = null, after = null] = usesOf(disk);
     const bar = (name: string, use: string | null): TemplateResult =>
       html`<i class=${name} style="width: ${Math.min(100, (100 * Number(use)) / full)}%"></i>`;
-    return html`<li>
-      <span>broker ${disk.broker}${canaries.has(disk.broker) ? html` <b>canary</b>` : nothing}</span>
+    const isOverfull = overfull.includes(disk.broker);
+    return html`<li class=${isOverfull ? "overfull" : ""}>
+      <span>
+        broker ${disk.broker}${canaries.has(disk.broker) ? html` <b>canary</b>` : nothing}
+        ${isOverfull ? html`<b>full</b>` : nothing}
+      </span>
       <span>${words(before)} → ${words(after)}${hasCapacity ? `, peak ${words(disk.percentPeak)}` : ""}</span>
       <div class="bars">${bar("before", before)}${bar("after", after)}</div>
     </li>`;
@@ -30,7 +35,8 @@ export function diskUse({ disks, moves }: Planned, brokers: readonly Broker[], p
       disks.length === 0
         ? html`<p class="faint">Unknown. Add the output of kafka-log-dirs or a snapshot in step 1.</p>`
         : html`<p class="faint">
-              <i class="key before"></i> before <i class="key after"></i> after. Fullest first.
+              <i class="key before"></i> before <i class="key after"></i> after. ${counted(disks.length, "broker")},
+              fullest first.
               ${hasCapacity ? "The peak is the highest possible use while the plan runs." : "Capacity is not known for every broker, so bars are relative to the largest."}
             </p>
             <ul class="scroll" tabindex="0" aria-label="Brokers">

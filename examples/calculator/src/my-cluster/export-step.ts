@@ -1,7 +1,7 @@
 // Step 4: the zip file and the command. Everything here comes from the current, validated plan.
 import { html, nothing, type TemplateResult } from "lit";
 import "../controls/copy-button.js";
-import { optionalField } from "../controls/fields.js";
+import { checkbox, optionalField } from "../controls/fields.js";
 import type { Inventory } from "../analysis/inventory.js";
 import type { Host } from "../mode.js";
 import { save } from "../sharing/saved.js";
@@ -12,13 +12,29 @@ import { planSummary } from "./plan-summary.js";
 
 const MEGABYTE = 1_000_000;
 
-export function exportStep(host: Host, query: Query<"mended">, { topics }: Inventory): TemplateResult {
+/** The errors that the user has accepted. It is not part of the state, so a link or file cannot carry it. */
+export interface Consent {
+  errors?: string;
+}
+
+export function exportStep(
+  host: Host,
+  query: Query<"mended">,
+  { topics }: Inventory,
+  consent: Consent,
+): TemplateResult {
   if (topics.length === 0)
     return html`<p>A plan needs the current topics. Add the output of kafka-topics --describe in step 1.</p>`;
   const { plan } = host.asked.cluster;
   const choose = (part: Partial<PlanOptions>): void => host.change({ plan: { ...plan, ...part } });
   const shown = query.fault ? undefined : query.answer?.moves;
-  const moves = query.current?.moves;
+  const errors = shown?.errors ?? [];
+  const isAccepted = errors.length === 0 || consent.errors === errors.join();
+  const accept = (isChecked: boolean): void => {
+    consent.errors = isChecked ? errors.join() : undefined;
+    host.requestUpdate();
+  };
+  const moves = isAccepted ? query.current?.moves : undefined;
   const copy = (words: string, text: () => string | Promise<string> | undefined): TemplateResult =>
     html`<copy-button words=${words} ?disabled=${!moves} .text=${text}></copy-button>`;
   const throttle = (rate: number): void => choose({ throttle: rate === 0 ? "" : String(Math.round(rate * MEGABYTE)) });
@@ -28,6 +44,14 @@ export function exportStep(host: Host, query: Query<"mended">, { topics }: Inven
         ${optionalField("Throttle (MB/s)", Number(plan.throttle) / MEGABYTE, "none", throttle)}
         ${optionalField("New replicas per broker per batch", plan.perBroker, "no batches", (perBroker) => choose({ perBroker }))}
       </div>
+      ${
+        errors.length > 0
+          ? html`<div class="errors">
+              <p class="fault" role="alert">The plan has errors: ${errors.join("; ")}.</p>
+              ${checkbox("Export it despite the errors", isAccepted, accept)}
+            </div>`
+          : nothing
+      }
       ${
         shown
           ? html`<div class="row">
@@ -51,7 +75,7 @@ export function exportStep(host: Host, query: Query<"mended">, { topics }: Inven
           : nothing
       }
     </section>
-    <section class="plan ${shown && !moves ? "pending" : ""}" aria-labelledby="plan">
+    <section class="plan ${shown && !query.current ? "pending" : ""}" aria-labelledby="plan">
       <h2 id="plan">Plan with the fewest moves</h2>
       ${planSummary(host, query)}
     </section>`;

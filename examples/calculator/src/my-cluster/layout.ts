@@ -173,6 +173,17 @@ export const clusterLayout: CSSResult = css`
   .after {
     background: var(--accent);
   }
+  .disks .overfull b:last-child {
+    color: var(--broken);
+  }
+  .overfull .after {
+    background: var(--broken);
+  }
+  .errors {
+    margin: 0.6rem 0;
+    padding: 0.1rem 0.8rem 0.4rem;
+    border-left: 4px solid var(--broken);
+  }
   @media (max-width: 60rem) {
     .halves,
     .browse {

@@ -7,7 +7,7 @@ import { sentence, share, type Known } from "../controls/sentence.js";
 import "../sharing/share-panel.js";
 import { EMPTY, STEPS, message, type Cluster, type State, type Text } from "../state.js";
 import { counted } from "../controls/words.js";
-import { exportStep } from "./export-step.js";
+import { exportStep, type Consent } from "./export-step.js";
 import { loadStep } from "./load-step.js";
 import { podStep } from "./pod-step.js";
 import { Queries } from "./queries.js";
@@ -24,6 +24,7 @@ export class ClusterMode implements Mode {
   private arrived: { texts: readonly Text[]; before: State } | undefined;
   /** The last sentence, which stays until there is a new one. */
   private said = "";
+  private readonly consent: Consent = {};
 
   constructor(private readonly host: Host) {
     this.asks = new Queries(host);
@@ -130,7 +131,7 @@ export class ClusterMode implements Mode {
     const inventory = asks.inventory.answer;
     if (step === "load" || !inventory) return loadStep(cluster, asks.inventory, () => void this.loadSample());
     if (step === "pod") return podStep(host, inventory, asks.stands.fault);
-    return step === "review" ? this.review.render(inventory) : exportStep(host, asks.mended, inventory);
+    return step === "review" ? this.review.render(inventory) : exportStep(host, asks.mended, inventory, this.consent);
   }
 
   private async loadSample(): Promise<void> {
@@ -144,7 +145,7 @@ export class ClusterMode implements Mode {
 
   /** Problems with the input, which stay visible in the later steps. */
   private get warnings(): unknown {
-    const { entries = [], notes = [], brokers = [], topics = [] } = this.asks.inventory.answer ?? {};
+    const { entries = [], notes = [], brokers = [], topics = [], partialTopics = 0 } = this.asks.inventory.answer ?? {};
     const { canary, exempt } = this.cluster;
     const rejected = entries.filter(({ fault }) => fault).length;
     const known = new Set(brokers.map(({ id }) => id));
@@ -153,6 +154,9 @@ export class ClusterMode implements Mode {
     return [
       rejected > 0 &&
         `${counted(rejected, "input")} could not be parsed and ${rejected === 1 ? "is" : "are"} ignored. See step 1.`,
+      partialTopics > 0 &&
+        `The input may omit partitions of ${counted(partialTopics, "topic")}, and the results cover only those listed. ` +
+          "Add the unfiltered output of kafka-topics --describe in step 1.",
       ...notes.map((note) => `Conflict: ${note.message}.`),
       unknownBrokers.length > 0 && `Selected for the canary pod, but not in the cluster: ${unknownBrokers.join(", ")}.`,
       unknownTopics.length > 0 && `Exempt, but not in the cluster: ${unknownTopics.join(", ")}.`,

@@ -32,7 +32,7 @@ export function planSummary(host: Host, { answer, fault }: Query<"mended">): Tem
   const none =
     findings.length === 0 ? "No moves are needed: every partition satisfies the rule." : "No plan was generated.";
   return html`
-    ${has("RULE_IGNORED") ? nothing : emptyCanary(isolated, canary, moves && "The plan below only empties the pod.")}
+    ${has("RULE_IGNORED") || has("VACUOUS_ISOLATION") ? nothing : emptyCanary(isolated, canary, moves && "The plan below only empties the pod.")}
     <p class="lead">
       ${moves ? changesOf(moves.summary) : canary.interval === 0 ? "There is no rule to apply." : none}
     </p>
@@ -54,7 +54,7 @@ const tradeoff = ({ costs, withoutRacks }: Moves): TemplateResult => html`
       ${costsList(costs)}
     </div>
   </div>
-  ${costs.checked.found > 0 ? list(costs.checked) : nothing} ${gaps(costs.checked)}
+  ${costs.checked.findings.length > 0 ? list(costs.checked) : nothing} ${gaps(costs.checked)}
 `;
 
 export const topicChanges = (topics: readonly TopicChanges[]): TemplateResult =>
