@@ -22,7 +22,7 @@ export const SIGNS = {
   preferredBar: sign("▌", "preferred leader", "--leader"),
   followerBar: sign("▖", "follower", "--follower"),
   notInIsrBar: sign("▂", "not in the ISR", "--warning"),
-  leaderShade: sign("▀", "leaders (darker means more per broker)", "--leader"),
+  leaderShade: sign("▀", "leaders (a stronger colour means more per broker)", "--leader"),
   followerShade: sign("▄", "followers", "--follower"),
   notInIsrShade: sign("▄", "some not in the ISR", "--warning"),
   ledNumber: { ...sign("2", "replicas in a band, including the leader", "--leader"), isFilled: true },

@@ -185,7 +185,7 @@ test("marks are never those of another placement", async () => {
 test("the legend lists what is drawn at this size", async () => {
   const { page, close } = await site.page(hundred(10_000));
   const zoom = "zoom: wheel, pinch, + or -".replace(/^\S+ /, "");
-  const shades = ["leaders (darker means more per broker)", "followers", "canary partitions", zoom];
+  const shades = ["leaders (a stronger colour means more per broker)", "followers", "canary partitions", zoom];
   assert.deepEqual((await legendOf(page)).toSorted(), shades.toSorted());
   const canvas = page.locator("podstripe-matrix canvas");
   for (const key of "+++++++++") await canvas.press(key);

@@ -39,9 +39,16 @@ export class TopicTable extends LitElement {
       }
       thead th {
         position: sticky;
+        z-index: 1;
         top: 0;
         background: var(--paper);
         vertical-align: bottom;
+      }
+      /* On a narrow screen, the names stay visible while the figures scroll. */
+      tbody th {
+        position: sticky;
+        left: 0;
+        background: var(--paper);
       }
       th button.plain {
         min-height: 1.5rem;
@@ -60,7 +67,7 @@ export class TopicTable extends LitElement {
         vertical-align: middle;
         white-space: nowrap;
       }
-      tr[aria-current] {
+      tr[aria-current] > * {
         background: var(--tint);
       }
       .harm {
