@@ -292,6 +292,13 @@ function textsOfCases() {
     texts.push({ name, text: readFileSync(kept + name, "utf8") });
   }
   for (const [name, text] of Object.entries(OTHERS)) texts.push({ name, text });
+  // Topics on both pods, because a new assignment cannot be copied for a cluster without canary brokers.
+  for (const factor of [1, 2, 3]) {
+    for (const length of [6, 10, 25]) {
+      const row = (_, partition) => Array.from({ length: factor }, (_, at) => 1 + ((partition + at) % 6));
+      texts.push(...assigned(`${length} x ${factor}`, { name: "t", replicas: Array.from({ length }, row) }));
+    }
+  }
   return texts.filter(({ text }) => text.trim() !== "");
 }
 

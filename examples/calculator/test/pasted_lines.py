@@ -120,6 +120,9 @@ def proposal(brokers: Any, topics: Any) -> dict[str, Any]:
         made = podstripe.generate(brokers, topics, seed=SEED, **RULE)
     except podstripe.PlacementError as error:
         return {"fault": f"No plan: {str(error).split('; choose one with')[0]}"}
+    validation = podstripe.validate(made.proposed, brokers=brokers, current=topics, min_insync_replicas=MIN_ISR, **RULE)
+    if validation.counts["error"]:
+        return {"fault": "The plan has errors, so it cannot be copied."}
     exposure = podstripe.impact(brokers, topics, made.proposed, min_insync_replicas=MIN_ISR, **RULE).exposure
     return {
         "exposure": f"{exposure.before.any_replica} → {exposure.after.any_replica}" if exposure else None,
