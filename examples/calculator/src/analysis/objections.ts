@@ -2,10 +2,14 @@
 import type { Cause, Finding } from "podstripe";
 import type { Checked } from "./checked.js";
 
+/** Returns whether one of the causes covers the finding. */
+export const isCovered = ({ cause }: Finding, causes: readonly Cause[]): boolean =>
+  causes.some(({ code }) => code === cause);
+
 /** Returns the lines that a list of findings shows: the causes, and the findings that have none. */
 const linesOf = ({ causes, findings }: Checked): (Cause | Finding)[] => [
   ...causes,
-  ...findings.filter(({ cause }) => !causes.some(({ code }) => code === cause)),
+  ...findings.filter((finding) => !isCovered(finding, causes)),
 ];
 
 /** Returns the distinct messages of all errors. */
@@ -17,10 +21,8 @@ export const errorsOf = (...results: readonly Checked[]): string[] => [
 export function beyond(shown: Checked, result: Checked): Checked {
   const messages = new Set(linesOf(shown).map(({ message }) => message));
   const causes = result.causes.filter(({ message }) => !messages.has(message));
-  const findings = result.findings.filter(({ cause, message }) =>
-    result.causes.some(({ code }) => code === cause)
-      ? causes.some(({ code }) => code === cause)
-      : !messages.has(message),
+  const findings = result.findings.filter((finding) =>
+    isCovered(finding, result.causes) ? isCovered(finding, causes) : !messages.has(finding.message),
   );
   return { ...result, causes, findings };
 }

@@ -2,11 +2,12 @@
 import { html, nothing } from "lit";
 import type { Cause, Finding } from "podstripe";
 import type { Checked } from "../analysis/checked.js";
+import { isCovered } from "../analysis/objections.js";
 import { count } from "./words.js";
 
 /** Causes with their findings, then findings that have no cause. */
 export const list = ({ findings, causes }: Checked) => {
-  const others = findings.filter(({ cause }) => !causes.some(({ code }) => code === cause));
+  const others = findings.filter((finding) => !isCovered(finding, causes));
   return html`<ul class="findings">
     ${causes.map((cause) =>
       causeItem(
