@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 import json
 import sys
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from pathlib import Path
 
 import surfaces
@@ -28,6 +28,14 @@ def breaks(released: dict[str, list[str]], current: dict[str, list[str]]) -> Ite
                 yield f"{item}: now {fact}"
 
 
+def is_accepted(line: str, accepted: Collection[str], current: dict[str, list[str]]) -> bool:
+    """Returns whether `accepted.txt` allows a change. An entry for a lost fact counts only while its new form exists."""
+    item, _, change = line.partition(": ")
+    if change.startswith("now "):
+        return line in accepted
+    return any(f"{line}, now `{fact}`" in accepted for fact in current.get(item, ()))
+
+
 def record(release: Path) -> None:
     """Saves the current interfaces, one item per line."""
     release.mkdir(parents=True)
@@ -45,7 +53,7 @@ def check() -> bool:
         current = surfaces.collect(read(Path.cwd()))
         for release in sorted(filter(Path.is_dir, RECORDS.iterdir())):
             released = json.loads((release / f"{read.__name__}.json").read_bytes())
-            found = [line for line in breaks(released, current) if line not in accepted]
+            found = [line for line in breaks(released, current) if not is_accepted(line, accepted, current)]
             print(f"{read.__name__}: {len(released)} items of {release.name}, {len(found)} broken", *found, sep="\n  ")
             is_compatible &= not found
     return is_compatible

@@ -5,7 +5,7 @@ from dataclasses import make_dataclass
 import pytest
 import surfaces
 import typer
-from check import breaks
+from check import breaks, is_accepted
 
 
 def broken(before, after):
@@ -63,3 +63,18 @@ def test_json_fields_and_their_types():
     before = surfaces.json_fields("r", {"rows": [{"size": "1", "note": None}]})
     after = surfaces.json_fields("r", {"rows": [{"size": 1, "added": True}]})
     assert broken(before, after) == ["r.rows[]: lost `note`", "r.rows[]: lost `size: str`"]
+
+
+@pytest.mark.parametrize(
+    ("entry", "current", "expected"),
+    [
+        ("T: lost `a: A`, now `a: A | B`", {"T": ["a: A | B"]}, True),
+        ("T: lost `a: A`, now `a: A | B`", {"T": ["a: B"]}, False),
+        ("T: lost `a: A`, now `a: A | B`", {"T": []}, False),
+        ("T: lost `a: A`", {"T": ["a: A | B"]}, False),
+        ("T: removed", {}, False),
+    ],
+)
+def test_an_accepted_change_cannot_hide_a_removal(entry, current, expected):
+    (line,) = breaks({"T": ["a: A"]}, current)
+    assert is_accepted(line, [entry], current) == expected
