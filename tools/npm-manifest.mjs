@@ -1,6 +1,7 @@
-// Writes a package.json as it is published: node tools/npm-manifest.mjs SOURCE FOLDER [PLATFORM]
+// Writes a package.json as it is published: node tools/npm-manifest.mjs SOURCE FOLDER [PLATFORM | --local]
 // It gets the version of Cargo.toml, in its dependencies too where they say `workspace:*`. With PLATFORM, such as linux-x64-gnu, it is
-// that of the package that has the addon for that platform.
+// that of the package that has the addon for that platform. With --local, it is for installing from a tarball and has no optional
+// dependencies: npm would look for each on a registry, and `npm ci` rejects a lock file that lacks one.
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -42,10 +43,12 @@ export function ofPlatform({ name, license, engines }, version, platform) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
-  const [source, folder, platform] = process.argv.slice(2);
+  const [source, folder, variant] = process.argv.slice(2);
+  const local = variant === "--local";
   const version = execFileSync(fileURLToPath(new URL("version", import.meta.url)), { encoding: "utf8" }).trim();
   // An installation from source has the built files in dist/npm. A tarball has them at its top level.
   const described = JSON.parse(readFileSync(source, "utf8").replaceAll("dist/npm/", ""));
-  const manifest = platform ? ofPlatform(described, version, platform) : whole(described, version);
+  if (local) delete described.optionalDependencies;
+  const manifest = variant && !local ? ofPlatform(described, version, variant) : whole(described, version);
   writeFileSync(join(folder, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
 }

@@ -22,6 +22,9 @@ from packaging.requirements import Requirement
 
 ROOT = Path(__file__).parents[1]
 CRATES = ("podstripe-placement", "podstripe")
+PLATFORM_PACKAGES = "podstripe-node-[a-z]*.tgz"
+# Relative to dist. The podstripe-node in dist itself is for tarball installs, and depends on no platform's package.
+NPM_PACKAGES = ("podstripe", "addons/podstripe-node", "podstripe-elements")
 # crates.io takes no more.
 LIMIT = 10 * 1024 * 1024
 # Of what pip installs beside the package. They ask for their notice alone; the Rust crates are judged by deny.toml.
@@ -80,8 +83,8 @@ def archives(root: Path, version: str) -> list[Path]:
         *(root / f"target/crates/package/{crate}-{version}.crate" for crate in CRATES),
         *sorted((dist / "wheels").glob("*.whl")),
         dist / f"podstripe-{version}.tar.gz",
-        *sorted((dist / "addons").glob("*.tgz")),
-        *(dist / f"{name}-{version}.tgz" for name in ("podstripe", "podstripe-node", "podstripe-elements")),
+        *sorted((dist / "addons").glob(PLATFORM_PACKAGES)),
+        *(dist / f"{name}-{version}.tgz" for name in NPM_PACKAGES),
     ]
 
 
@@ -151,7 +154,7 @@ def commands(version: str) -> list[str]:
     return [
         f"cargo publish {' '.join(f'-p {crate}' for crate in CRATES)}",
         f".venv/bin/twine upload dist/wheels/*.whl dist/podstripe-{version}.tar.gz",
-        f"for file in ./dist/addons/*.tgz ./dist/podstripe{{,-node,-elements}}-{version}.tgz; do",
+        f"for file in ./dist/addons/{PLATFORM_PACKAGES} ./dist/{{{','.join(NPM_PACKAGES)}}}-{version}.tgz; do",
         '  npm publish "$file"',
         "done",
     ]

@@ -1,7 +1,7 @@
 // podstripe-node and the packages with its addon: which are installed where, and what happens where none loads.
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { readFile, readdir, rm, writeFile } from "node:fs/promises";
+import { readdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
@@ -20,19 +20,11 @@ async function loaded(folder) {
   return { ...JSON.parse(stdout), warnings: stderr.match(/PODSTRIPE_NODE_FALLBACK.*/g) ?? [] };
 }
 
-test("podstripe depends on nothing, podstripe-node on packages of its own version", async () => {
+test("podstripe depends on nothing, podstripe-node only on podstripe of its own version", async () => {
   assert.equal((await manifest(whole, "podstripe")).dependencies, undefined);
   const { dependencies, optionalDependencies } = await manifest(whole, "podstripe-node");
   assert.deepEqual(dependencies, { podstripe: VERSION });
-  assert.equal(optionalDependencies[ADDON], VERSION);
-  assert.deepEqual([...new Set(Object.values(optionalDependencies))], [VERSION]);
-});
-
-test("each of those packages can be loaded", async () => {
-  const { optionalDependencies } = await manifest(whole, "podstripe-node");
-  const source = await readFile(join(whole, "node_modules/podstripe-node/engine.js"), "utf8");
-  const loaded = [...source.matchAll(/require\("(podstripe-node-.*?)"\)/g)].map(([, name]) => name);
-  assert.deepEqual(loaded, Object.keys(optionalDependencies));
+  assert.equal(optionalDependencies, undefined);
 });
 
 test("the addon runs where its package is installed, without a warning", async () => {
