@@ -9,6 +9,8 @@ from typer.core import TyperCommand, TyperGroup
 from .options import HEADINGS
 
 MAX_UNGROUPED = 10
+OPTIONAL_ARGUMENTS = ("show", "partition-for")
+"""Commands that can run without their argument. Most others check for theirs after parsing, so typer cannot tell."""
 
 
 class GroupedCommands(TyperGroup):
@@ -25,6 +27,22 @@ class GroupedCommands(TyperGroup):
 
 class GroupedOptions(TyperCommand):
     """Lists a command's own options, then the shared ones under their headings."""
+
+    def __init__(self, *args: Any, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        for argument in self._arguments():
+            argument.metavar = argument.metavar or argument.name.upper()
+
+    def _arguments(self) -> list[Any]:
+        return [param for param in self.params if param.param_type_name == "argument"]
+
+    def collect_usage_pieces(self, ctx: Any) -> list[str]:
+        """Returns the usage line in the conventional notation: `PLAN`, `[FILE]` and `[KEY]...`."""
+        pieces = ["[OPTIONS]"]
+        for argument in self._arguments():
+            name = f"[{argument.metavar}]" if self.name in OPTIONAL_ARGUMENTS else argument.metavar
+            pieces.append(name if argument.nargs == 1 else f"{name}...")
+        return pieces
 
     def format_options(self, ctx: Any, formatter: Any) -> None:
         sections: dict[str, list[tuple[str, str]]] = {name: [] for name in ("Arguments", "Options", *HEADINGS)}
