@@ -21,7 +21,8 @@ def validate(given: Given) -> Result:
 
     Finds duplicate replicas, unknown or ineligible brokers, isolation violations, partitions in too few racks, leader
     skew and more. Broker and rack checks need --brokers, isolation checks need --pods and a rule, and checks against
-    the current assignment need --current. Disk checks also need --log-dirs. Use - as a FILE to read standard input.
+    the current assignment need --current. Disk checks need the capacities of a snapshot or a live cluster. Use - as a
+    FILE to read standard input.
 
     \b
     Examples:

@@ -245,11 +245,11 @@ _DECLARED = (
     option(
         int | None,
         "max_bytes",
-        "Maximum bytes to copy. Needs --log-dirs. [default: no limit]",
+        "Maximum bytes to copy. Needs replica sizes. [default: no limit]",
         metavar="BYTES",
         parser=bytes_of,
     ),
-    _number("max_moves_per_broker", "Maximum replica moves to any one broker. [default: no limit]"),
+    _number("max_moves_per_broker", "Maximum replica moves to a broker, and in a batch from it. [default: no limit]"),
     option(
         Any,
         "intervals",
