@@ -7,6 +7,8 @@ import sys
 from pathlib import Path
 
 import pytest
+from moves_table import fingerprint
+from sized_cluster import JOBS
 
 
 @pytest.mark.integration
@@ -15,6 +17,12 @@ def test_the_document_is_what_the_example_writes(root: Path, tmp_path: Path) -> 
     page.write_text(text.partition("<!--")[0], encoding="utf-8")
     subprocess.run([sys.executable, root / "examples/python/moves_table.py", page], check=True, timeout=900)
     assert page.read_text(encoding="utf-8") == text
+
+
+@pytest.mark.parametrize("job", JOBS)
+def test_the_table_was_written_with_the_current_planner(root: Path, job: str) -> None:
+    text = (root / "docs/moves.md").read_text(encoding="utf-8")
+    assert fingerprint(job) in text, "the planner has changed: run `make moves` and review the table"
 
 
 def test_the_fewest_moves_are_as_few_as_any_and_break_nothing(root: Path) -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import hashlib
 import sys
 from collections.abc import Iterator
 from pathlib import Path
@@ -16,6 +17,27 @@ import podstripe
 
 MARK = "<!-- The rest of this page is written by `make moves`. -->"
 BROKERS = (12, 24, 36, 60, 150)
+
+
+def generated(job: str, seed: int) -> Cluster:
+    """Returns one of the table's clusters. Seed 0 is the smallest."""
+    return Cluster.generate(job, BROKERS[seed], seed, topics_per_broker=2)
+
+
+def batched(cluster: Cluster, plan: podstripe.Plan) -> list[Rows]:
+    """Returns the assignment that each batch of the plan gives on its own."""
+    split = podstripe.batches(**cluster.request(), plan=plan, max_moves_per_broker=10)
+    return [cluster.after(batch.plan) for batch in split.batches]
+
+
+def fingerprint(job: str) -> str:
+    """Returns a comment that identifies the plan and batches for the smallest cluster.
+
+    The table is slow to compute. A quick test compares this instead, to detect that a planner has changed."""
+    cluster = generated(job, 0)
+    plan = cluster.plan().plan
+    assignments = [sorted(rows.items()) for rows in (cluster.after(plan), *batched(cluster, plan))]
+    return f"<!-- {job}: {hashlib.sha256(repr(assignments).encode()).hexdigest()[:12]} -->\n"
 
 
 def assigned(cluster: Cluster) -> Rows | None:
@@ -43,8 +65,8 @@ def lines(job: str) -> Iterator[str]:
     """Yields one row per tool, over all clusters."""
     results: dict[str, list[tuple[Cluster, Rows, Rows]]] = {}
     times: list[float] = []
-    for seed, brokers in enumerate(BROKERS):
-        cluster = Cluster.generate(job, brokers, seed, topics_per_broker=2)
+    for seed in range(len(BROKERS)):
+        cluster = generated(job, seed)
         plan = cluster.plan().plan
         ours = cluster.after(plan)
         baseline = greedy(cluster, ours)
@@ -52,8 +74,7 @@ def lines(job: str) -> Iterator[str]:
             if rows:
                 results.setdefault(tool, []).append((cluster, rows, baseline))
         if bound := cluster.busiest_link(ours):
-            split = podstripe.batches(**cluster.request(), plan=plan, max_moves_per_broker=10)
-            times.append(sum(cluster.busiest_link(cluster.after(batch.plan)) for batch in split.batches) / bound)
+            times.append(sum(map(cluster.busiest_link, batched(cluster, plan))) / bound)
     for tool, runs in results.items():
         copies = [cluster.sizes[key] for cluster, rows, _ in runs for key, _ in cluster.copies(rows)]
         ratios = [
@@ -73,6 +94,7 @@ def main(page: Path) -> None:
     head = "| Job | Planner | Moves | TB copied | Fullest broker | Violations | Batch time |\n"
     head += "|---|---|--:|--:|--:|--:|--:|\n"
     table = "".join(line for job in JOBS for line in lines(job))
+    table += "\n" + "".join(map(fingerprint, JOBS))
     page.write_text(f"{page.read_text(encoding='utf-8').partition(MARK)[0]}{MARK}\n\n{head}{table}", encoding="utf-8")
 
 
