@@ -1,0 +1,90 @@
+"""The pages name only options that the commands have, and leave out no page, planner or function."""
+
+import re
+from pathlib import Path
+
+import pytest
+from typer.main import get_command
+
+from podstripe.cli.app import PLANNERS, application
+
+ROOT = Path(__file__).parents[2]
+PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/*.md"), *ROOT.glob("bindings-*/README.md")]
+COMMANDS = get_command(application([])).commands
+OPTIONS = {
+    name: {"--help", *(flag for param in command.params for flag in param.opts)} for name, command in COMMANDS.items()
+}
+FLAG = r"(?<![\w-])--[a-z][a-z-]*"
+
+
+def page(name):
+    return (ROOT / name).read_text(encoding="utf-8")
+
+
+def commands_with(flag):
+    return {name for name, options in OPTIONS.items() if flag in options}
+
+
+def table(heading):
+    """The rows of the table in commands.md whose first column has this heading."""
+    (rows,) = re.findall(rf"^\| {heading} \|.*\n.*\n((?:\|.*\n)+)", page("docs/commands.md"), re.M)
+    return [re.split(r"(?<!\\)\|", row)[1:-1] for row in rows.splitlines()]
+
+
+def test_examples_in_pages_and_help_use_options_of_their_command():
+    texts = [*map(page, PAGES), *(command.help for command in COMMANDS.values())]
+    example = rf"(?:podstripe |`)({'|'.join(OPTIONS)}) ([^`|&\n]*)"
+    used = {
+        (name, flag)
+        for text in texts
+        for name, arguments in re.findall(example, text.replace("\\\n", ""))
+        for flag in re.findall(FLAG, arguments)
+    }
+    assert ("audit", "--allow-empty") in used
+    assert {(name, flag) for name, flag in used if flag not in OPTIONS[name]} == set()
+
+
+@pytest.mark.parametrize("name", ["docs/texts.md", "docs/troubleshooting.md"])
+def test_general_advice_names_the_command_if_only_one_has_the_option(name):
+    for passage in re.split(r"\n\n|\n(?=\|)", page(name)):
+        # The table of formats names the options of Kafka's tools.
+        for flag in re.findall(rf"(?<!^\| )`({FLAG})", passage):
+            if len(commands := commands_with(flag)) == 1:
+                assert re.search(rf"`(podstripe )?{commands.pop()}[` ]", passage), f"{flag} in: {passage}"
+
+
+def test_most_commands_have_the_common_options():
+    flags = [flag for options, _ in table("Common options") for flag in re.findall(FLAG, options)]
+    assert [flag for flag in flags if len(commands_with(flag)) <= len(COMMANDS) / 2] == []
+
+
+def test_the_planners_have_their_options_except_where_the_table_says():
+    for options, _, exceptions in table("Planner options"):
+        for flag in re.findall(FLAG, options):
+            assert set(PLANNERS) - commands_with(flag) == set(re.findall(r"`(.+?)`", exceptions)), flag
+
+
+def test_the_readme_links_to_every_page():
+    linked = {
+        ROOT / path for path in re.findall(r"\]\(([\w/.-]+\.md)", page("README.md").partition("## Documentation")[2])
+    }
+    assert {*ROOT.glob("*.md"), *ROOT.glob("docs/*.md")} - linked == {ROOT / "README.md"}
+
+
+@pytest.mark.parametrize(
+    ("name", "separator"), [("docs/concepts.md", "-"), ("docs/library.md", "_"), ("bindings-python/README.md", "_")]
+)
+def test_an_overview_names_every_planner(name, separator):
+    assert [planner for planner in PLANNERS if f"`{planner.replace('-', separator)}`" not in page(name)] == []
+
+
+def test_the_npm_readme_names_every_function():
+    functions = re.findall(r"^  (\w+),$", page("bindings-wasm/js/exports.js"), re.M)
+    assert "place" in functions
+    assert [name for name in functions if not re.search(rf"`{name}[`(]", page("bindings-wasm/README.md"))] == []
+
+
+def test_one_page_states_the_input_limits():
+    for name in ("MAX_TEXT_BYTES", "MAX_JSON_BYTES"):
+        (size,) = re.findall(rf"{name}: usize = (\d+) << 20", page("core/src/limits.rs"))
+        assert [path.name for path in PAGES if re.search(rf"\b{size} Mi?B\b", page(path))] == ["texts.md"]
