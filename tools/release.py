@@ -29,8 +29,8 @@ NPM_PACKAGES = ("podstripe", "addons/podstripe-node", "podstripe-elements")
 LIMIT = 10 * 1024 * 1024
 # Of what pip installs beside the package. They ask for their notice alone; the Rust crates are judged by deny.toml.
 LICENCES = {"Apache-2.0", "BSD-2-Clause", "BSD-3-Clause", "ISC", "MIT", "MIT-0", "PSF-2.0"}
-# What npm packages need that is not ours: under the BSD licence.
-FOREIGN = {"lit"}
+# What npm packages need that is not ours: under the BSD and MIT licences.
+FOREIGN = {"lit", "@types/react"}
 # Packages without a licence expression name it in words.
 IN_WORDS = {"MIT License": "MIT", "ISC License (ISCL)": "ISC"}
 

@@ -2,6 +2,7 @@
 
 import base64
 import hashlib
+import importlib
 import io
 import json
 import os
@@ -212,6 +213,14 @@ def test_the_pages_give_an_install_with_the_addon_and_one_for_browsers_without_i
     installs = [packages(command) for command in TARBALL_COMMANDS]
     assert {"podstripe", "podstripe-elements"} in installs
     assert any("podstripe-node" in names for names in installs)
+
+
+def test_the_release_check_accepts_the_tarballs(monkeypatch):
+    monkeypatch.syspath_prepend(ROOT / "tools")
+    release = importlib.import_module("release")
+    packages = [release.package(file) for file in (ROOT / "dist").glob("*.tgz")]
+    assert "podstripe-elements" in {package.name for package in packages}
+    assert list(release.faults(packages, VERSION)) == []
 
 
 def test_the_addon_package_for_a_registry_depends_on_every_platform(tmp_path):
