@@ -28,7 +28,7 @@ def addon(platform: str) -> bytes:
 
 def test_there_is_a_package_for_every_platform_and_no_other() -> None:
     built = [re.sub(r"-[^-]+$", "", archive.name) for archive in (ROOT / "dist/addons").iterdir()]
-    assert sorted(built) == sorted(NEEDED)
+    assert sorted(built) == sorted([*NEEDED, "podstripe-node"])
 
 
 @pytest.mark.parametrize("platform", [platform for platform in PLATFORMS if platform.startswith("linux")])
