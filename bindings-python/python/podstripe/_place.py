@@ -78,5 +78,5 @@ def place(
 
 
 def place_request(request: Mapping[str, Any]) -> _native.Placement:
-    """Place topics from a mapping in the README's JSON request format. A seed is required."""
+    """Place topics from a mapping in the JSON request format of docs/library.md. A seed is required."""
     return _native.place(request)
