@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from importlib.metadata import version
 from pathlib import Path
 
+import forked
 import pytest
 
 DATA = Path(__file__).parents[2] / "examples" / "data"
@@ -55,15 +56,13 @@ class Ended:
     err: str
 
 
-def podstripe(*arguments: object, stdin: bytes | str = "", **changes: str) -> Ended:
-    """Run the command with its output in pipes."""
-    ended = subprocess.run(
-        command(arguments),
-        input=stdin.encode() if isinstance(stdin, str) else stdin,
-        capture_output=True,
-        env=environment(**changes),
-        timeout=60,
-    )
+def podstripe(*arguments: object, stdin: bytes | str = "", fresh: bool = False, **changes: str) -> Ended:
+    """Run the command with its output in pipes.
+
+    It gets a new interpreter if `fresh` is set or the environment is changed. Otherwise it is forked, which is faster.
+    """
+    data = stdin.encode() if isinstance(stdin, str) else stdin
+    ended = forked.run([*map(str, arguments)], data, environment(**changes), fresh or bool(changes))
     return Ended(ended.returncode, ended.stdout.decode(), ended.stderr.decode())
 
 
@@ -126,7 +125,8 @@ def test_help_of_place_has_examples_that_fit_a_terminal() -> None:
     ["generate", "show", "convert", "diff", "validate", "explain", "impact", "strays", "topic-hash", *REASSIGNING],
 )
 def test_help_fits_a_terminal(name: str) -> None:
-    ended = podstripe(name, "--help")
+    # A new interpreter also shows that the command's module loads without the others.
+    ended = podstripe(name, "--help", fresh=True)
     assert ended.code == 0
     assert "Examples:\n" in ended.out
     assert all(len(line) <= 80 for line in ended.out.splitlines())

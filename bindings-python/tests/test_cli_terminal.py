@@ -6,13 +6,14 @@ import os
 import pty
 import re
 import struct
-import subprocess
 import termios
 from collections.abc import Mapping
+from multiprocessing.connection import Connection
 from pathlib import Path
 
+import forked
 import pytest
-from test_cli import CANARY, FLEET, FLEET_PODS, MAIN_JOB, command, environment
+from test_cli import CANARY, FLEET, FLEET_PODS, MAIN_JOB, environment
 
 FLEET_JOB = (
     *("place", "--brokers", FLEET, "--pods", FLEET_PODS, "--topic", "orders", "--replication-factor", 3),
@@ -21,14 +22,15 @@ FLEET_JOB = (
 ESCAPE = re.compile(r"\x1b\[[0-9;]*m")
 
 
-def on_terminal(*arguments: object, columns: int = 80, changes: Mapping[str, str] | None = None, code: int = 0) -> str:
+def on_terminal(
+    *arguments: object, columns: int = 80, changes: Mapping[str, str] | None = None, code: int = 0, fresh: bool = False
+) -> str:
     """What the command writes to a terminal of some width."""
     ours, its = pty.openpty()
     fcntl.ioctl(its, termios.TIOCSWINSZ, struct.pack("HHHH", 40, columns, 0, 0))
     variables = {"TERM": "xterm-256color", "LC_ALL": "C.UTF-8", "PAGER": "cat", **(changes or {})}
-    process = subprocess.Popen(
-        command(arguments), stdin=its, stdout=its, stderr=its, env=environment(**variables), close_fds=True
-    )
+    streams = [Connection(os.dup(its)) for _ in range(3)]
+    process = forked.start([*map(str, arguments)], environment(**variables), streams, fresh)
     os.close(its)
     written = b""
     while True:
@@ -41,7 +43,8 @@ def on_terminal(*arguments: object, columns: int = 80, changes: Mapping[str, str
             break
         written += piece
     os.close(ours)
-    assert process.wait(timeout=60) == code
+    process.join(forked.TIMEOUT)
+    assert process.exitcode == code
     return written.decode().replace("\r\n", "\n")
 
 
@@ -73,7 +76,7 @@ def test_no_colours(name: str, value: str) -> None:
 
 
 def test_a_terminal_that_has_only_ascii() -> None:
-    shown = on_terminal(*MAIN_JOB, changes={"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0"})
+    shown = on_terminal(*MAIN_JOB, changes={"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0"}, fresh=True)
     assert shown.isascii()
     assert "          9 *  6 canary" in plain(shown)
     assert "  stable       1        6  ################" in plain(shown)
