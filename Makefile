@@ -103,7 +103,7 @@ test-no-std:
 	tests/no_std/run
 
 test-python: $(VENV)/test.group python
-	$(BIN)/pytest -q -m "not integration" bindings-python/tests tools/site
+	$(BIN)/pytest -q -n auto --dist worksteal -m "not integration" bindings-python/tests tools/site
 
 test-js: js
 	tests/js/run
