@@ -123,7 +123,7 @@ test-compat: python npm-tools
 # The live cluster runs alone: its timeouts assume that it has the machine to itself.
 test-integration: installed
 	$(MAKE) $(IN_PARALLEL) engines test-calculator test-install test-browser test-go test-jvm test-fleet test-readme docs \
-	  test-packages vectors kafka-diff
+	  test-packages vectors kafka-diff MARKS="not release"
 	$(MAKE) kafka-live kafka-releases
 
 GO := bindings-wasm/go examples/go tests/conformance/go
@@ -162,14 +162,16 @@ test-fleet: $(VENV)/integration.group python python-release
 test-readme: $(VENV)/test.group python js go jvm
 	$(BIN)/pytest -q tests/readme
 
+# Selects the packaging tests by their pytest markers. The default is all of them.
+MARKS :=
 test-packages: $(VENV)/test.group npm-tools packages
 	@tools/need chromium
-	$(BIN)/pytest -q $(addprefix tests/packaging/test_,python.py crates.py new_field.py version.py)
+	$(BIN)/pytest -q -m "$(MARKS)" $(addprefix tests/packaging/test_,python.py crates.py new_field.py version.py)
 	tests/packaging/npm/run
 
 # After test-jvm, because both use Maven's build folder.
 test-install: $(VENV)/test.group packages go test-jvm
-	$(BIN)/pytest -q --durations=5 tests/packaging/test_install.py
+	$(BIN)/pytest -q -m "$(MARKS)" --durations=5 tests/packaging/test_*install*.py
 
 engines: js-release python-release go jvm $(BUILT)/conformance
 	@tools/need chromium
@@ -199,7 +201,7 @@ kafka-releases: $(VENV)/test.group python
 
 release-check:
 	@tools/need rust python node java chromium musl mingw
-	$(MAKE) $(VENV)/release.group msrv test-packages test-bundlers test-go test-jvm test-wheels addons
+	$(MAKE) $(VENV)/release.group msrv test-packages test-install test-bundlers test-go test-jvm test-wheels addons
 	$(BIN)/pytest -q tests/packaging/test_addons.py
 	$(MAKE) kafka-releases KAFKA_RELEASES="2.8.2-zookeeper 3.9.1-zookeeper"
 	$(BIN)/cargo-deny --locked check licenses bans sources

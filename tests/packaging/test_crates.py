@@ -36,6 +36,7 @@ def test_a_crate_holds_its_sources_and_what_a_reader_needs(crate: str) -> None:
     assert listed == CARGOS_OWN | sources | {"LICENSE", "NOTICE", "README.md"}
 
 
+@pytest.mark.release
 def test_the_crates_build_from_what_is_published() -> None:
     packages = [option for crate in CRATES for option in ("-p", crate)]
     # Cargo caches a packaged dependency by version and target folder, so a reused folder would test old sources.

@@ -55,8 +55,8 @@ def clone(tmp_path_factory):
     [
         "{wheel}[cli]",
         ".[cli]",
-        "podstripe[cli] @ git+file://{clone}",
-        "podstripe[cli] @ git+file://{clone}#subdirectory=bindings-python",
+        pytest.param("podstripe[cli] @ git+file://{clone}", marks=pytest.mark.release),
+        pytest.param("podstripe[cli] @ git+file://{clone}#subdirectory=bindings-python", marks=pytest.mark.release),
     ],
 )
 def test_pip(source, clone, tmp_path):
@@ -68,7 +68,15 @@ def test_pip(source, clone, tmp_path):
     assert run("bin/podstripe", "place", "--brokers", BROKERS, *topic, "--replica-assignment", cwd=tmp_path) == EXPECTED
 
 
-@pytest.mark.parametrize("source", ["{tarball}", "git+file://{clone}", "{clone}", "{clone}/bindings-wasm"])
+@pytest.mark.parametrize(
+    "source",
+    [
+        "{tarball}",
+        pytest.param("git+file://{clone}", marks=pytest.mark.release),
+        pytest.param("{clone}", marks=pytest.mark.release),
+        pytest.param("{clone}/bindings-wasm", marks=pytest.mark.release),
+    ],
+)
 def test_npm(source, clone, tmp_path):
     project = shutil.copytree(PROJECTS / "node", tmp_path / "project")
     source = source.format(tarball=ROOT / f"dist/podstripe-{VERSION}.tgz", clone=clone)
@@ -76,6 +84,7 @@ def test_npm(source, clone, tmp_path):
     assert run("node", "main.mjs", BROKERS, cwd=project).split() == [EXPECTED, EXPECTED]
 
 
+@pytest.mark.release
 def test_cargo(clone, tmp_path):
     project = shutil.copytree(PROJECTS / "rust", tmp_path / "project")
     run("cargo", "init", "--vcs", "none", cwd=project)

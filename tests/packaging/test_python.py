@@ -55,6 +55,7 @@ def test_the_wheel(tmp_path: Path) -> None:
     check(install(only("*.whl"), tmp_path), tmp_path)
 
 
+@pytest.mark.release
 def test_a_wheel_built_from_the_source_archive(tmp_path: Path) -> None:
     archive = only("podstripe-*.tar.gz")
     (tmp_path / "unpacked").mkdir()
