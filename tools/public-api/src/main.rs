@@ -65,7 +65,9 @@ fn run() -> Result<bool, Box<dyn Error>> {
 /// Returns one item per line, like `cargo public-api -sss`, or like `cargo public-api -s` if `full` is set.
 fn public_items(root: &Path, name: &str, full: bool) -> Result<String, Box<dyn Error>> {
     let cargo = env::var_os("CARGO").unwrap_or_else(|| OsString::from("cargo"));
-    let target = env::var_os("CARGO_TARGET_DIR").map_or_else(|| root.join("target"), PathBuf::from);
+    // A folder of its own: RUSTC_BOOTSTRAP makes Cargo rebuild proc-macro2 and all that depends on it.
+    let target =
+        env::var_os("CARGO_TARGET_DIR").map_or_else(|| root.join("target"), PathBuf::from).join("public-api");
     let status = Command::new(cargo)
         .current_dir(root)
         // rustdoc's JSON is not stable, and a stable rustdoc makes it only if told that it may.
