@@ -20,6 +20,8 @@ FLEET_JOB = (
     *(*CANARY, "--seed", 42),
 )
 ESCAPE = re.compile(r"\x1b\[[0-9;]*m")
+PROGRESS = re.compile(r"(\rpodstripe: [^\r\n]* \(\d+ s\) *)+\r +\r")
+"""The line that a slow run shows and then erases. Whether it appears depends on the machine's load."""
 
 
 def on_terminal(
@@ -45,7 +47,7 @@ def on_terminal(
     os.close(ours)
     process.join(forked.TIMEOUT)
     assert process.exitcode == code
-    return written.decode().replace("\r\n", "\n")
+    return PROGRESS.sub("", written.decode()).replace("\r\n", "\n")
 
 
 def plain(text: str) -> str:
