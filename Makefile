@@ -87,12 +87,13 @@ public-api:
 # Tier 2: the suites that need only Rust, Python and Node, on development builds.
 .PHONY: test test-rust test-no-std test-python test-js test-vectors test-compat
 
+# test-no-std has its own target folder, so it can compile while the Python extension does.
 # test-compat runs after lint, because both write rustdoc's JSON to the same file.
 test:
 	@tools/need rust python node
 	$(MAKE) $(IN_PARALLEL) $(VENV)/test.group js
-	$(MAKE) $(IN_PARALLEL) python npm-tools
-	$(MAKE) $(IN_PARALLEL) test-python test-rust lint test-unit test-js test-no-std test-vectors
+	$(MAKE) $(IN_PARALLEL) python npm-tools test-no-std
+	$(MAKE) $(IN_PARALLEL) test-python test-rust lint test-unit test-js test-vectors
 	$(MAKE) --no-print-directory test-compat
 
 test-rust:
@@ -118,19 +119,32 @@ test-compat: python npm-tools
 
 # Tier 3: release builds with browsers, Kafka, other hosts and package managers.
 .PHONY: test-integration installed test-browser test-calculator test-go test-jvm test-fleet test-readme test-packages \
-  test-install engines vectors kafka-diff kafka-live kafka-releases
+  test-npm-packages test-other-packages test-install live-suites beside-live-suites engines vectors kafka-diff \
+  kafka-live kafka-releases
 
-# The live cluster runs alone: its timeouts assume that it has the machine to itself.
-test-integration: installed
-	$(MAKE) $(IN_PARALLEL) engines test-calculator test-install test-browser test-go test-jvm test-fleet test-readme docs \
-	  test-packages vectors kafka-diff MARKS="not release"
-	$(MAKE) kafka-live kafka-releases
+# The live tests often wait, but their timeouts assume that a core is free when they need one. So only work without
+# timeouts runs beside them, at the lowest priority. What both sides need is built first.
+test-integration:
+	@tools/need rust python node java chromium
+	@tools/rust-target wasm32-unknown-unknown
+	$(MAKE) $(IN_PARALLEL) installed $(PORTABLE)
+	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites
+	$(MAKE) $(IN_PARALLEL) engines test-calculator test-install test-browser test-go test-jvm test-fleet test-readme \
+	  test-npm-packages vectors kafka-diff MARKS="not release"
+
+live-suites:
+	$(MAKE) kafka-live
+	$(MAKE) kafka-releases
+
+beside-live-suites:
+	nice -n 19 $(MAKE) python-release npm-packages docs test-other-packages MARKS="not release"
 
 GO := bindings-wasm/go examples/go tests/conformance/go
 installed:
 	@tools/need rust python node java chromium
-	$(MAKE) $(VENV)/integration.group $(VENV)/docs.group python npm-tools
-	@tools/rust-target wasm32-unknown-unknown
+	$(MAKE) $(VENV)/integration.group
+	$(MAKE) $(VENV)/docs.group
+	$(MAKE) python js npm-tools
 	@tools/rust-src
 	for folder in examples/calculator tests/packaging/npm; do tools/npm-install $$folder || exit 1; done
 	tests/conformance/kafka/run classpath >/dev/null
@@ -164,9 +178,14 @@ test-readme: $(VENV)/test.group python js go jvm
 
 # Selects the packaging tests by their pytest markers. The default is all of them.
 MARKS :=
-test-packages: $(VENV)/test.group npm-tools packages
-	@tools/need chromium
+test-packages: test-other-packages test-npm-packages
+
+# The Python package, the crates, the version and the type generators.
+test-other-packages: $(VENV)/test.group npm-tools python-release
 	$(BIN)/pytest -q -m "$(MARKS)" $(addprefix tests/packaging/test_,python.py crates.py new_field.py version.py)
+
+test-npm-packages: npm-tools npm-packages
+	@tools/need chromium
 	tests/packaging/npm/run
 
 # After test-jvm, because both use Maven's build folder.
