@@ -135,8 +135,9 @@ $(BUILT)/jvm: $(BUILT)/java-types bindings-wasm/jvm/pom.xml $(call tree,bindings
 
 # Test programs and the documentation site
 
+# The core has no examples, but asking for them selects its dev-dependencies, so Cargo reuses the build of `cargo test`.
 $(BUILT)/conformance: $(CORE) $(call crate,tests/conformance)
-	cargo build -q -p podstripe-conformance
+	cargo build -q -p podstripe-conformance -p podstripe --bins --examples
 	$(STAMP)
 
 PAGES := $(call tree,docs/*) $(wildcard *.md bindings-*/README.md bindings-wasm/*/README.md core/README.md core/*/README.md) \
