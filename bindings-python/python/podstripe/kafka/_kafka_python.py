@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from contextlib import suppress
 from functools import cached_property
 from typing import Any
 
@@ -45,6 +46,8 @@ class KafkaPython(Reader):
         self._topics_on_disk: set[str] | None = None
         self._silent: dict[int, Exception] = {}
         """Brokers that failed to respond. They are not asked again, since each request would wait for its timeout."""
+        self.unreachable: set[int] = set()
+        """The same brokers, and those that rejected the login."""
 
     def reason(self, error: Exception) -> str:
         return words_of(error)
@@ -55,7 +58,11 @@ class KafkaPython(Reader):
     @cached_property
     def _cluster(self) -> dict[str, Any]:
         # The client's describe_cluster fails before 3.7, and shows no more than Metadata before 4.0.
-        return metadata_brokers(self.admin) if self._version < (4, 0) else dict(self.admin.describe_cluster())
+        if self._version >= (4, 0):
+            # In a half-upgraded cluster, the request may still reach such a broker.
+            with suppress(UnsupportedVersionError):
+                return dict(self.admin.describe_cluster())
+        return metadata_brokers(self.admin)
 
     @property
     def _version(self) -> tuple[int, ...]:
@@ -108,6 +115,8 @@ class KafkaPython(Reader):
         responses = ask_brokers(self.admin, {id: request for id, request in requests.items() if id not in self._silent})
         for broker in requests:
             response = self._silent.get(broker) or responses[broker]
+            if isinstance(response, Exception):
+                self.unreachable.add(broker)
             if isinstance(response, Exception) and self.is_transient(response):
                 self._silent[broker] = response
             elif code := getattr(response, "error_code", 0):
@@ -146,8 +155,9 @@ class KafkaPython(Reader):
     def _hidden_topics(self, visible: set[str]) -> set[str]:
         """Returns the topics that exist but may not be described, and notes if there could be others."""
         listed = self.ask(None, self.admin.list_config_resources, ["TOPIC"]) if self._version >= (4, 1) else None
-        if listed is not None:
-            return self._failing(sorted(set(listed.get("topic", ())) - visible), TopicAuthorizationFailedError)
+        # A broker before 4.1 in a half-upgraded cluster answers with version 0, which never lists topics.
+        if listed and listed.get("topic"):
+            return self._failing(sorted(set(listed["topic"]) - visible), TopicAuthorizationFailedError)
         if self._failing(PROBES, TopicAuthorizationFailedError):
             self.lacks("hiddenTopics", RESTRICTED)
             return set()
@@ -188,7 +198,7 @@ class KafkaPython(Reader):
 
     def log_dirs(self) -> dict[str, Any]:
         # No list of topics asks for all, those that the metadata does not have too.
-        brokers = self._directories("logDirs", DescribeLogDirsRequest(topics=None))
+        brokers = self._directories("logDirs", None)
         found = [(broker["broker"], directory) for broker in brokers for directory in broker["log_dirs"]]
         self._topics_on_disk = {topic["name"] for _, directory in found for topic in directory["topics"]}
         disks = [
@@ -200,12 +210,13 @@ class KafkaPython(Reader):
         return {"logDirs": brokers, "disks": disks}
 
     def empty_log_dirs(self) -> dict[str, Any]:
-        return {"emptyLogDirs": self._directories("cordonedBrokers", DescribeLogDirsRequest(topics=[]))}
+        return {"emptyLogDirs": self._directories("cordonedBrokers", [])}
 
-    def _directories(self, what: str, request: Any) -> list[dict[str, Any]]:
+    def _directories(self, what: str, topics: list[Any] | None) -> list[dict[str, Any]]:
+        requests = {broker: DescribeLogDirsRequest(topics=topics) for broker in self._live()}
         return [
             {"broker": broker, "log_dirs": [directory.to_dict() for directory in response.results]}
-            for broker, response in self._responses(what, dict.fromkeys(self._live(), request))
+            for broker, response in self._responses(what, requests)
         ]
 
     def _live(self) -> list[int]:

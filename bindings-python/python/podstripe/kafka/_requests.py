@@ -72,15 +72,22 @@ def send(admin: Any, request: Any, broker: int | None = None) -> Any:
 
 
 def ask_brokers(admin: Any, requests: Mapping[int, Any]) -> dict[int, Any]:
-    """The answer of each broker to its request, or the error that there is instead."""
+    """The answer of each broker to its request, or the error that there is instead.
+
+    Each broker needs a request object of its own: the client fixes an object's version when it first sends it.
+    """
     for request in requests.values():
         if not isinstance(request, READ_ONLY):
             raise TypeError(f"{type(request).__name__} may change the cluster")
     manager = admin._manager
 
     async def ask() -> dict[int, Any]:
-        pending = {broker: manager.send(request, node_id=broker) for broker, request in requests.items()}
-        answers = {}
+        pending, answers = {}, {}
+        for broker, request in requests.items():
+            try:
+                pending[broker] = manager.send(request, node_id=broker)
+            except KafkaError as error:
+                answers[broker] = error
         for broker, answer in pending.items():
             try:
                 answers[broker] = await answer
