@@ -16,6 +16,7 @@ from kafka.net.compat import KafkaNetClient
 from kafka.protocol.metadata import MetadataRequest
 
 from .._requests import words_of
+from .environment import override
 
 STAGGER_SECONDS = 0.5
 """The delay before the next address is also tried, and between two attempts on one address."""
@@ -39,7 +40,7 @@ def connect(servers: str, options: dict[str, Any], timeout: float, retry_for: fl
         # Like the Java library, prefer the region in the host name. kafka-python reads only this variable.
         host = MSK_HOST.search(servers)
         if region := host[1] if host else os.environ.get("AWS_REGION"):
-            os.environ["AWS_DEFAULT_REGION"] = region
+            override("AWS_DEFAULT_REGION", region)
     start = time.monotonic()
     results: SimpleQueue[Any] = SimpleQueue()
     failures: dict[tuple[str, int], ConnectError] = {}

@@ -5,10 +5,10 @@ kafka-python takes Kerberos and AWS credentials from the environment, so those s
 
 from __future__ import annotations
 
-import os
 from importlib.util import find_spec
 from typing import Any
 
+from .environment import override
 from .jaas import JAAS, read_login
 from .oauth import OAUTH_KEYS, TokenProvider
 from .properties import Properties
@@ -79,11 +79,11 @@ def _kerberos(properties: Properties, login: dict[str, str]) -> dict[str, Any]:
         raise properties.error(MECHANISM, "GSSAPI (Kerberos) needs the package gssapi: pip install gssapi") from None
     if _is_set(login, "useKeyTab"):
         # A private cache keeps the user's own tickets from being used or replaced.
-        os.environ["KRB5CCNAME"] = "MEMORY:podstripe"
+        override("KRB5CCNAME", "MEMORY:podstripe")
         if "keyTab" in login:
-            os.environ["KRB5_CLIENT_KTNAME"] = login["keyTab"]
+            override("KRB5_CLIENT_KTNAME", login["keyTab"])
     elif "ticketCache" in login:
-        os.environ["KRB5CCNAME"] = login["ticketCache"]
+        override("KRB5CCNAME", login["ticketCache"])
     if "principal" in login:
         try:
             name = gssapi.Name(login["principal"], gssapi.NameType.kerberos_principal)
@@ -106,10 +106,10 @@ def _msk(properties: Properties, login: dict[str, str]) -> dict[str, Any]:
     if find_spec("botocore") is None:
         raise properties.error(MECHANISM, "AWS_MSK_IAM needs the package botocore: pip install botocore")
     if "awsProfileName" in login:
-        os.environ["AWS_PROFILE"] = login["awsProfileName"]
+        override("AWS_PROFILE", login["awsProfileName"])
         # botocore would prefer these to the profile.
         for variable in ("AWS_ACCESS_KEY_ID", "AWS_DEFAULT_PROFILE", "AWS_WEB_IDENTITY_TOKEN_FILE"):
-            os.environ.pop(variable, None)
+            override(variable, None)
     return {}
 
 
