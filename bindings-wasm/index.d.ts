@@ -32,6 +32,8 @@ import type {
   Placement,
   PlacementWarning,
   Preflight,
+  ProbeStep,
+  ProbeVerdict,
   ReadableFormat,
   Reassigned,
   Results,
@@ -690,6 +692,8 @@ export interface RolloutRequest extends RulesOptions, RolloutSafeguards {
   podOrder?: readonly string[] | null;
   /** The active controller's broker, which comes last. */
   controller?: number | null;
+  /** The highest acceptable share of partitions with a replica in the canary pod. More is an error. */
+  maxExposurePercent?: number | null;
 }
 
 /** Orders brokers for a deployment: canary pod first, in groups that can restart together. */
@@ -727,6 +731,8 @@ export interface StepRequest extends RulesOptions {
   brokers?: BrokersLike | null;
   /** Whether to cancel the run. */
   cancel?: boolean | null;
+  /** The controller's release, if that differs from the snapshot's. */
+  kafkaVersion?: string | null;
 }
 
 /** An action that Kafka rejected. */
@@ -767,6 +773,82 @@ export interface CommandState {
   exitCode?: number | null;
 }
 
+/** One attempt to write a record to a broker and read it back. */
+export interface ProbeSample {
+  broker: number;
+  /** When the attempt started. */
+  atMillis: Wide;
+  outcome: "ok" | "error" | "timeout" | "lost" | "altered";
+  /** How long it took, in whole milliseconds. A sample without it counts for errors only. */
+  latencyMillis?: number | null;
+  /** What went wrong. */
+  detail?: string | null;
+}
+
+/** The limits of the probe's verdict. */
+export interface ProbeThresholds {
+  /** The successful samples that a broker needs to pass. Defaults to 20. */
+  minSamples?: number | null;
+  /** The share of failed samples that is tolerated. Defaults to 1. */
+  maxErrorPercent?: number | null;
+  /** The number of different seconds in which a bad broker has errors. Defaults to 5. */
+  errorSeconds?: number | null;
+  /** How long a broker's latency is ignored, from its first timed sample. Defaults to 20. */
+  warmUpSeconds?: number | null;
+  /** The length of the windows in which latency is compared. Defaults to 10. */
+  windowSeconds?: number | null;
+  /** The number of consecutive slow windows of a bad broker. Defaults to 3. */
+  slowWindows?: number | null;
+  /** How much higher the latency of a slow window is than the old build's, relatively. Defaults to 100. */
+  slowdownPercent?: number | null;
+  /** How much higher it is in absolute terms. Defaults to 20. */
+  slowdownMillis?: number | null;
+  /** The median latency above which no broker passes. Defaults to 1,000. */
+  maxLatencyMillis?: number | null;
+}
+
+export interface ProbeVerdictRequest {
+  /** The samples of all brokers, in any order. */
+  samples: readonly ProbeSample[];
+  /** The brokers with the new build. */
+  canaries: readonly number[];
+  /** The brokers with the old build. Defaults to all others. If empty, the canaries are compared with each other. */
+  stable?: readonly number[] | null;
+  /** The current time, against which samples are stale. Defaults to that of the latest sample. */
+  nowMillis?: Wide | null;
+  thresholds?: ProbeThresholds | null;
+}
+
+/** Compares each broker that has a new build with those that have the old one, over the same period. */
+export function probeVerdict(request: ProbeVerdictRequest): ProbeVerdict;
+
+export interface ProbeStepRequest extends RulesOptions {
+  /** A snapshot of the cluster as it is now. */
+  cluster: string;
+  /** The current time in seconds. */
+  now: Wide;
+  /** When the run began, in seconds. Defaults to `now`. */
+  started?: Wide | null;
+  /** The recent samples. */
+  samples?: readonly ProbeSample[] | null;
+  /** The brokers with their pods. Pods with a rule have the new build. */
+  brokers?: BrokersLike | null;
+  /** The brokers with the new build, in place of those pods. */
+  canaries?: readonly number[] | null;
+  /** The shortest time to probe a good build. Defaults to 60. */
+  durationSeconds?: number | null;
+  thresholds?: ProbeThresholds | null;
+}
+
+/** Returns the next step of comparing the canary brokers with the others. */
+export function probeStep(request: ProbeStepRequest): ProbeStep;
+
+/** The host that a broker advertises. */
+export interface BrokerHost {
+  broker: number;
+  host: string;
+}
+
 export interface DeployStepRequest extends StepRequest {
   /** Identifies the build. Only the same build resumes a journal. */
   build: string;
@@ -794,6 +876,29 @@ export interface DeployStepRequest extends StepRequest {
   promote?: boolean | null;
   /** Whether to repeat the step that failed or was interrupted. */
   retry?: boolean | null;
+  /** Whether the driver runs the probe. */
+  hasProbe?: boolean | null;
+  /** The probe's recent samples. */
+  samples?: readonly ProbeSample[] | null;
+  thresholds?: ProbeThresholds | null;
+  /** Why the driver cannot run the probe. This becomes a warning. */
+  probeProblem?: string | null;
+  /** Whether the driver has a command that confirms a broker's build. */
+  hasVerify?: boolean | null;
+  /** How long to wait between two restarts. */
+  pauseSeconds?: number | null;
+  /** Whether brokers outside the canary pod must not be restarted. */
+  canaryOnly?: boolean | null;
+  /** Whether to deploy although the canary pod cannot contain a bad build. */
+  allowUncontained?: boolean | null;
+  /** The highest acceptable share of partitions with a replica in the canary pod. */
+  maxExposurePercent?: number | null;
+  /** The brokers' hosts, for the commands. */
+  hosts?: readonly BrokerHost[] | null;
+  /** The brokers that did not answer while the snapshot was taken. */
+  unreachable?: readonly number[] | null;
+  /** Each topic's leader epochs, in partition order. They show restarts that fall between two snapshots. */
+  leaderEpochs?: Readonly<Record<string, readonly number[]>> | null;
 }
 
 /** Returns the next actions of a canary deployment, or the reason to wait or stop. Store the journal before acting. */

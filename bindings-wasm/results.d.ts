@@ -157,6 +157,7 @@ export type FindingCode =
   | "DISK_PEAK"
   | "DUPLICATE_REPLICA"
   | "EXPOSURE_BELOW_INTENDED"
+  | "EXPOSURE_TOO_HIGH"
   | "FENCED_BROKERS_NEEDED"
   | "FRAGILE"
   | "INTERNAL_TOPICS"
@@ -200,7 +201,9 @@ export type FindingCode =
   | "POD_RACKS_NARROW"
   | "POD_TOO_SMALL"
   | "PREFERRED_LEADER_UNAVAILABLE"
+  | "PROBE_UNAVAILABLE"
   | "QUORUM_AT_RISK"
+  | "QUORUM_IN_POD"
   | "RACKS_NARROW"
   | "RACKS_UNKNOWN"
   | "REASSIGNMENT_IN_FLIGHT"
@@ -232,7 +235,20 @@ export type PartitionHealth = "inSync" | "underReplicated" | "underMinIsr" | "of
 export type StepStatus = "confirm" | "running" | "waiting" | "done" | "cancelled" | "stopped" | "rejected";
 /** The kind of an action, which determines the fields that are set. */
 export type ActionKind =
-  "setConfig" | "reassign" | "cancel" | "elect" | "createTopic" | "addPartitions" | "restart" | "undo" | "check";
+  | "setConfig"
+  | "reassign"
+  | "cancel"
+  | "elect"
+  | "createTopic"
+  | "addPartitions"
+  | "restart"
+  | "undo"
+  | "check"
+  | "verify";
+/** Whether the samples show that a build serves clients. */
+export type ProbeStatus = "good" | "inconclusive" | "bad";
+/** Why a broker has its status. */
+export type ProbeReason = "healthy" | "corruption" | "errors" | "slow" | "tooFewSamples" | "warmingUp" | "noBaseline";
 
 /** The result of each call, by name. */
 export interface Results {
@@ -303,6 +319,8 @@ export interface Results {
   savePlan: string;
   applyStep: ApplyStep;
   deployStep: DeployStep;
+  probeStep: ProbeStep;
+  probeVerdict: ProbeVerdict;
 }
 /** A partition in the result of `readMetadata`. */
 export interface PartitionMetadata {
@@ -2187,6 +2205,8 @@ export interface ClusterAction {
   name?: string;
   /** The value of the config. */
   value?: string;
+  /** The broker's host name, if it is known. */
+  host?: string;
 }
 /** The progress of a run. */
 export interface ApplyProgress {
@@ -2217,7 +2237,7 @@ export interface DeployStep {
   remaining: number[];
   /** Whether the soak has passed and the deployment waits for `promote`. */
   awaitsPromotion: boolean;
-  /** During the soak, the seconds left. Otherwise `null`. */
+  /** During the soak or a pause, the seconds left. Otherwise `null`. */
   secondsLeft: number | null;
   /** The journal to store and pass to the next call, or `null` if there is nothing to store. */
   journal: string | null;
@@ -2259,4 +2279,84 @@ export interface DeployStep {
   counts: Counts;
   /** Before a deployment, its obstacles and risks. */
   findings: Finding[];
+  /** Those of `deployed` whose build is unknown, because a command failed or has not been seen to succeed. */
+  unconfirmed: number[];
+  /** What the driver must do to collect samples, or `null` if it should not probe. Before the user's first consent, use it only to check the permissions. */
+  probing: ProbeWork | null;
+  /** The probe's verdict on the brokers with the new build. After a failure, it is the verdict at that time. */
+  evidence: ProbeVerdict | null;
+}
+/** What a driver must do to collect samples. */
+export interface ProbeWork {
+  /** The topic to write to. The driver deletes it when the run ends. */
+  topic: string;
+  /** The configs to create it with. */
+  configs: Record<string, string>;
+  /** The actions that give each broker a partition to lead. */
+  actions: ClusterAction[];
+  /** The brokers to probe, sorted by id. */
+  targets: ProbeTarget[];
+  /** How long samples are needed. */
+  historySeconds: number;
+}
+/** A broker and its partition of the probe's topic. */
+export interface ProbeTarget {
+  /** The broker. */
+  broker: number;
+  /** The partition id. */
+  partition: number;
+  /** Whether the broker leads the partition. Start probing once it does, and go on while it is listed. */
+  leads: boolean;
+}
+/** The verdict on a build. */
+export interface ProbeVerdict {
+  /** The worst status of any broker. */
+  status: ProbeStatus;
+  /** The message of the first broker with that status, or a summary if all are good. */
+  message: string;
+  /** The brokers with the new build, sorted by id. */
+  brokers: ProbedBroker[];
+  /** The figures of all brokers with the old build. */
+  stable: ProbeFigures;
+}
+/** The verdict on one broker with the new build. */
+export interface ProbedBroker {
+  /** The broker. */
+  broker: number;
+  /** Its status. */
+  status: ProbeStatus;
+  /** The reason for the status. */
+  reason: ProbeReason;
+  /** A description with the figures that decided. */
+  message: string;
+  /** Its figures. */
+  figures: ProbeFigures;
+}
+/** A summary of samples. */
+export interface ProbeFigures {
+  /** The number of samples. */
+  samples: number;
+  /** The number of errors and timeouts. */
+  errors: number;
+  /** The number of acknowledged records that were missing. */
+  lost: number;
+  /** The number of records that came back changed. */
+  altered: number;
+  /** The median latency in the latest window, or `null` without a successful sample. */
+  medianMillis: number | null;
+  /** The 90th percentile of the same. */
+  p90Millis: number | null;
+}
+/** The next step of a probe. */
+export interface ProbeStep {
+  /** `running`, `done` if the build is good, or `stopped` if it is bad or the evidence stays inconclusive. */
+  status: StepStatus;
+  /** What is happening, or the result. */
+  message: string;
+  /** The seconds left of the duration, or `null` once it is over. */
+  secondsLeft: number | null;
+  /** What the driver must do to collect samples. */
+  probing: ProbeWork;
+  /** The verdict on the samples so far. */
+  evidence: ProbeVerdict;
 }

@@ -44,4 +44,6 @@ export const CALLS = {
   savePlan: "text",
   applyStep: "data",
   deployStep: "data",
+  probeStep: "data",
+  probeVerdict: "data",
 };

@@ -46,6 +46,8 @@ export const {
   savePlan,
   applyStep,
   deployStep,
+  probeStep,
+  probeVerdict,
   placeJson,
   placeFlat,
   partitioner,

@@ -22,6 +22,9 @@ pub const MAX_LISTED: u64 = 5_000_000;
 pub const MAX_SEEDS: u32 = 1_000;
 /// Maximum number of isolation rules per call.
 pub const MAX_RULES: usize = 1_000;
+
+/// The maximum number of probe samples in one call.
+pub const MAX_SAMPLES: usize = 1_000_000;
 /// Maximum number of ranges and explicit partition ids per rule.
 pub const MAX_RULE_ITEMS: usize = 1_000_000;
 /// Maximum number of elementary steps per call (random draws, racks visited, replicas placed): about ten seconds on one

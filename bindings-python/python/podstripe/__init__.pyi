@@ -127,6 +127,11 @@ from ._results.common import (
     PlacementWarning as PlacementWarning,
     Plan as Plan,
     PlanPartition as PlanPartition,
+    ProbedBroker as ProbedBroker,
+    ProbeFigures as ProbeFigures,
+    ProbeTarget as ProbeTarget,
+    ProbeVerdict as ProbeVerdict,
+    ProbeWork as ProbeWork,
     Remedy as Remedy,
     RolloutStep as RolloutStep,
     Share as Share,
@@ -205,6 +210,7 @@ from ._results.preflight import (
     Scenario as Scenario,
     TopicExposure as TopicExposure,
 )
+from ._results.probe_step import ProbeStep as ProbeStep
 from ._results.reassigned import BalanceStep as BalanceStep, Reassigned as Reassigned, Unreachable as Unreachable
 from ._results.rollback import Rollback as Rollback
 from ._results.rollout import Rollout as Rollout, WaitingBroker as WaitingBroker
@@ -217,7 +223,13 @@ from ._results.strays import (
 from ._results.topic_hashes import GroupHash as GroupHash, TopicHash as TopicHash, TopicHashes as TopicHashes
 from ._results.validation import Validation as Validation
 from ._rollout import rollout as rollout
-from ._steps import apply_step as apply_step, deploy_step as deploy_step, save_plan as save_plan
+from ._steps import (
+    apply_step as apply_step,
+    deploy_step as deploy_step,
+    probe_step as probe_step,
+    probe_verdict as probe_verdict,
+    save_plan as save_plan,
+)
 from ._types import (
     UNKNOWN as UNKNOWN,
     Broker as Broker,

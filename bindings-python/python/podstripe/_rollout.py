@@ -27,6 +27,7 @@ def rollout(
     controller: int | None = None,
     voters: Sequence[int] | str | None = None,
     allow_downtime: bool | None = None,
+    max_exposure_percent: int | None = None,
 ) -> Rollout:
     """Order brokers for a deployment: canary pod first, each pod in groups that can restart together.
 
@@ -36,6 +37,9 @@ def rollout(
     A majority of the quorum's `voters` keeps running. They default to those of a snapshot among the inputs; pass `[]`
     for ZooKeeper. `allow_downtime` also schedules restarts that are unsafe even on a healthy cluster, as with a
     replication factor of 1.
+
+    Broken isolation and a quorum that depends on the canary pod are warnings. It is an error if more than
+    `max_exposure_percent` of the partitions have a replica in that pod.
 
     >>> rows = [{"partition": 0, "replicas": [1, 2, 3]}, {"partition": 1, "replicas": [2, 3, 4]}]
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 5)]

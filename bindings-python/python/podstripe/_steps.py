@@ -1,4 +1,4 @@
-"""The decisions of `apply` and `deploy`. `podstripe.kafka` has the drivers that act on them."""
+"""The decisions of `apply`, `deploy` and `probe`. `podstripe.kafka` has the drivers that act on them."""
 
 from __future__ import annotations
 
@@ -9,7 +9,9 @@ from . import _native
 
 if TYPE_CHECKING:
     from ._results.apply_step import ApplyStep
+    from ._results.common import ProbeVerdict
     from ._results.deploy_step import DeployStep
+    from ._results.probe_step import ProbeStep
     from .typing import BrokersLike, CanaryLike, CurrentLike, PlanLike, RulesLike, TextLike
 
 
@@ -46,6 +48,7 @@ def apply_step(
     max_wait_seconds: int | None = None,
     allow_replication_factor_change: bool | None = None,
     allow_isolation_violations: bool | None = None,
+    kafka_version: str | None = None,
 ) -> ApplyStep:
     """Return the next actions for applying a plan, or the reason to wait or stop. Changes nothing.
 
@@ -56,7 +59,7 @@ def apply_step(
     `throttle` is in bytes per second. Each broker sends and receives at most `max_moves_per_broker` replicas at a time
     (5), within `max_disk_percent` of its disk (90). The run gives up when nothing can progress for `max_wait_seconds`
     (900). A plan without a starting state needs consent to change a replication factor, and any plan needs consent to
-    add an isolation violation.
+    add an isolation violation. `kafka_version` is the controller's release, if that differs from the snapshot's.
     """
     step: ApplyStep = _native.call("applyStep", dict(locals()))
     return step
@@ -86,6 +89,19 @@ def deploy_step(
     promote: bool | None = None,
     retry: bool | None = None,
     cancel: bool | None = None,
+    kafka_version: str | None = None,
+    has_probe: bool | None = None,
+    samples: Sequence[Mapping[str, Any]] | None = None,
+    thresholds: Mapping[str, int | None] | None = None,
+    probe_problem: str | None = None,
+    has_verify: bool | None = None,
+    pause_seconds: int | None = None,
+    canary_only: bool | None = None,
+    allow_uncontained: bool | None = None,
+    max_exposure_percent: int | None = None,
+    hosts: Sequence[Mapping[str, Any]] | None = None,
+    unreachable: Sequence[int] | None = None,
+    leader_epochs: Mapping[str, Sequence[int]] | None = None,
 ) -> DeployStep:
     """Return the next actions of a deployment, or the reason to wait or stop. Runs nothing.
 
@@ -95,7 +111,61 @@ def deploy_step(
 
     The options of `rollout` apply, but `at_once` defaults to 1. The canary pod is watched for `soak_seconds` (600), and
     the other pods follow once `promote` is set. Each restart must end within `deadline_seconds` (900). `retry` repeats
-    the step that failed or was interrupted, and `cancel` ends the deployment.
+    the step that failed or was interrupted, and `cancel` ends the deployment. `pause_seconds` (0) lie between two
+    restarts, and `canary_only` keeps all other brokers untouched. A canary pod that cannot contain a bad build needs
+    `allow_uncontained`.
+
+    With `has_probe`, the driver does the work in each step's `probing` and passes the recent `samples`, as for
+    `probe_verdict`. `probe_problem` says why it cannot. A driver that knows them also passes `hosts`
+    (`{broker, host}`), the `unreachable` brokers, and each topic's `leader_epochs` in partition order. If it cannot
+    read the cluster, it passes a snapshot without brokers whose `unknown` says why, so that an undo can still run.
     """
     step: DeployStep = _native.call("deployStep", dict(locals()))
+    return step
+
+
+def probe_verdict(
+    samples: Sequence[Mapping[str, Any]],
+    canaries: Sequence[int],
+    *,
+    stable: Sequence[int] | None = None,
+    now_millis: int | None = None,
+    thresholds: Mapping[str, int | None] | None = None,
+) -> ProbeVerdict:
+    """Compare each broker that has a new build with those that have the old one, over the same period.
+
+    A sample is one attempt to write a record to a broker and read it back: `{broker, at_millis, outcome,
+    latency_millis, detail}`. The outcome is `ok`, `error`, `timeout`, `lost` or `altered`. `stable` defaults to all
+    other brokers, and `now_millis` to the latest sample. docs/probe.md lists the `thresholds`.
+
+    >>> outcomes = {1: "ok", 2: "error"}
+    >>> samples = [{"broker": id, "at_millis": at * 500, "outcome": outcomes[id]} for at in range(20) for id in (1, 2)]
+    >>> probe_verdict(samples, [2]).message
+    'broker 2 failed 20 of 20 probes, compared with 0 of 20 on the old build'
+    """
+    verdict: ProbeVerdict = _native.call("probeVerdict", dict(locals()))
+    return verdict
+
+
+def probe_step(
+    cluster: TextLike,
+    now: int,
+    *,
+    started: int | None = None,
+    samples: Sequence[Mapping[str, Any]] | None = None,
+    brokers: BrokersLike | None = None,
+    canary: CanaryLike | None = None,
+    rules: RulesLike | None = None,
+    rack_aware: bool | None = None,
+    canaries: Sequence[int] | None = None,
+    duration_seconds: int | None = None,
+    thresholds: Mapping[str, int | None] | None = None,
+) -> ProbeStep:
+    """Return the next step of comparing the canary brokers with the others. Changes nothing.
+
+    `cluster` is a snapshot taken at `now`, and the run began at `started`, both in seconds. The driver does the work in
+    each step's `probing`, and passes the recent `samples`. The brokers with the new build are the pods with a rule, or
+    `canaries`. A good build is probed for at least `duration_seconds` (60).
+    """
+    step: ProbeStep = _native.call("probeStep", dict(locals()))
     return step

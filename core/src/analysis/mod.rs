@@ -86,7 +86,7 @@ pub use replication::follower::{
     FollowerCase, FollowerStart, KnownLog, LeaderLog, Segment, Start, StartRule, follower_start,
 };
 pub use rollout::{BlockedCreation, GroupRule, Rollout, RolloutOptions, RolloutStep, WaitingBroker, rollout};
-pub(crate) use rollout::{Safeguards, guarded_rollout};
+pub(crate) use rollout::{Safeguards, canary_brokers, guarded_rollout};
 pub use share::Share;
 pub use storage::{capacity::DiskLimits, ledger::BrokerDisk};
 pub(crate) use storage::{

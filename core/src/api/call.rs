@@ -98,6 +98,8 @@ calls! { it:
     "savePlan" => text(api::save_plan(it.request())?),
     "applyStep" => data(api::apply_step(&api::ApplyRequest::from_value(it.request())?)?),
     "deployStep" => data(api::deploy_step(&api::DeployRequest::from_value(it.request())?)?),
+    "probeStep" => data(api::probe_step(&api::ProbeRequest::from_value(it.request())?)?),
+    "probeVerdict" => data(api::probe_verdict(&api::ProbeVerdictRequest::from_value(it.request())?)),
 }
 
 fn plan(purpose: api::Purpose, arguments: &Arguments<'_>) -> Result<crate::reassign::Reassigned, Error> {

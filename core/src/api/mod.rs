@@ -16,6 +16,8 @@
 //! | [`save_plan`] | a plan and the current topics as plain data | text |
 //! | [`apply_step`] | [`ApplyRequest`] | [`ApplyStep`](crate::execute::ApplyStep) |
 //! | [`deploy_step`] | [`DeployRequest`] | [`DeployStep`](crate::execute::DeployStep) |
+//! | [`probe_step`] | [`ProbeRequest`] | [`ProbeStep`](crate::execute::ProbeStep) |
+//! | [`probe_verdict`] | [`ProbeVerdictRequest`] | [`ProbeVerdict`](crate::execute::ProbeVerdict) |
 //! | [`audit`](audit()) | [`AuditRequest`] | [`Audit`](crate::analysis::Audit) |
 //! | [`blast_radius`](blast_radius()) | [`BlastRadiusRequest`] | [`BlastRadius`](crate::analysis::BlastRadius) |
 //! | [`copy_time`](copy_time()) | [`CopyTimeRequest`] | [`CopyTime`](crate::analysis::CopyTime) |
@@ -63,7 +65,10 @@ mod request;
 mod strays;
 
 pub use crate::deprecated::api::*;
-pub use crate::execute::{ApplyRequest, DeployRequest, apply_step, deploy_step};
+pub use crate::execute::{
+    ApplyRequest, DeployRequest, ProbeRequest, ProbeVerdictRequest, apply_step, deploy_step, probe_step,
+    probe_verdict,
+};
 pub use crate::placement::Spread;
 pub use crate::planning::compare::request::{Choice, CompareRequest};
 pub use crate::planning::compare::result::{ChoiceOutcome, ComparedChoice, Comparison};

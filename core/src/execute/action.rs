@@ -60,6 +60,8 @@ pub enum ActionKind {
     Undo,
     /// Start the user's check command.
     Check,
+    /// Start the user's command that confirms the build of `broker`, which is in `pod`.
+    Verify,
 }
 
 /// A change to the cluster, or a command to start.
@@ -94,6 +96,9 @@ pub struct ClusterAction {
     /// The value of the config.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub value: Option<String>,
+    /// The broker's host name, if it is known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub host: Option<String>,
 }
 
 impl ClusterAction {
@@ -108,6 +113,7 @@ impl ClusterAction {
             assignment: Vec::new(),
             name: None,
             value: None,
+            host: None,
         }
     }
 

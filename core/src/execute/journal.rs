@@ -8,30 +8,37 @@ use crate::{
     value::{brief, checked_text, json_parts},
 };
 
-/// The format version of both journals.
-pub(super) const VERSION: u32 = 1;
-
-/// Parses a journal whose version is in the field `marker`.
-pub(super) fn parse<T: DeserializeOwned>(marker: &str, command: &str, text: &str) -> Result<T, Error> {
+/// Parses a journal whose version, from 1 to `newest`, is in the field `marker`.
+pub(super) fn parse<T: DeserializeOwned>(
+    marker: &str,
+    command: &str,
+    newest: u32,
+    text: &str,
+) -> Result<T, Error> {
     let text = checked_text("journal", text, MAX_TEXT_BYTES)?;
     let invalid = |what: &str| {
         Error::new(ErrorCode::InvalidRequest, format_args!("journal: {what}")).with_field("journal")
     };
     let parts = json_parts("journal", text)?;
     match parts.iter().find(|(key, _)| key == marker).map(|(_, version)| *version) {
-        Some("1") => serde_json::from_str(text).map_err(|error| {
-            invalid(&alloc::format!(
-                "the journal is damaged at line {}, column {}",
-                error.line(),
-                error.column()
-            ))
-        }),
-        Some(version) => Err(invalid(&alloc::format!("expected version {VERSION}, got {}", brief(version)))),
+        Some(version) if version.parse().is_ok_and(|version| (1..=newest).contains(&version)) => {
+            serde_json::from_str(text).map_err(|error| {
+                invalid(&alloc::format!(
+                    "the journal is damaged at line {}, column {}",
+                    error.line(),
+                    error.column()
+                ))
+            })
+        }
+        Some(version) => {
+            let older = if newest > 1 { " or older" } else { "" };
+            Err(invalid(&alloc::format!("expected version {newest}{older}, got {}", brief(version))))
+        }
         None => Err(invalid(&alloc::format!("expected a journal written by {command}"))),
     }
 }
 
-/// Defines an opaque public journal, which results contain as a JSON string.
+/// Defines an opaque public journal, which results contain as a JSON string. `VERSION` must be in scope.
 macro_rules! journal {
     ($(#[$doc:meta])* $Journal:ident($Inner:ty), $marker:literal, $command:literal) => {
         $(#[$doc])*
@@ -44,7 +51,7 @@ macro_rules! journal {
             /// # Errors
             /// Returns `PARSE_ERROR` or `INVALID_REQUEST` if the text is not a journal of this kind and version.
             pub fn from_text(text: &str) -> Result<Self, crate::error::Error> {
-                crate::execute::journal::parse($marker, $command, text).map(Self)
+                crate::execute::journal::parse($marker, $command, VERSION, text).map(Self)
             }
 
             /// Returns the text to store.

@@ -1,4 +1,4 @@
-//! Decides each step of executing a plan or a deployment. It performs no I/O and reads no clock.
+//! Decides each step of executing a plan, a deployment or a probe. It performs no I/O and reads no clock.
 //!
 //! A driver repeats four things until the status is final:
 //!
@@ -17,6 +17,7 @@ mod apply;
 mod deploy;
 mod journal;
 mod observed;
+mod probe;
 mod saved_plan;
 
 pub use action::{ActionKind, ClusterAction, StepStatus};
@@ -31,5 +32,12 @@ pub use deploy::{
     request::{CommandState, DeployRequest},
     result::DeployStep,
     step::deploy_step,
+};
+pub use probe::{
+    judge::probe_verdict,
+    request::{ProbeOutcome, ProbeSample, ProbeThresholds, ProbeVerdictRequest},
+    step::{ProbeRequest, ProbeStep, probe_step},
+    topic::{ProbeTarget, ProbeWork},
+    verdict::{ProbeFigures, ProbeReason, ProbeStatus, ProbeVerdict, ProbedBroker},
 };
 pub use saved_plan::SavedPlan;

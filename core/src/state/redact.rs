@@ -7,7 +7,7 @@ use alloc::{
     vec::Vec,
 };
 
-use super::{Snapshot, TopicId, is_internal};
+use super::{PROBE_TOPIC, Snapshot, TopicId, is_internal};
 
 /// The topic configs that are kept, unless their value has a word that is not in [`WORDS`].
 const CONFIGS: [&str; 5] = [
@@ -32,7 +32,11 @@ impl<'a> Names<'a> {
     fn new(start: &str, names: impl Iterator<Item = &'a String>) -> Self {
         let mut map: BTreeMap<&str, String> = names.map(|name| (name.as_str(), String::new())).collect();
         for (number, (old, new)) in (1..).zip(&mut map) {
-            *new = if is_internal(old) { (*old).into() } else { format!("{start}{number}") };
+            *new = if is_internal(old) || *old == PROBE_TOPIC {
+                (*old).into()
+            } else {
+                format!("{start}{number}")
+            };
         }
         Self(map)
     }

@@ -78,6 +78,8 @@ fn each_row_has_its_name_and_every_case_call_and_file_has_rows() {
         "savePlan",
         "applyStep",
         "deployStep",
+        "probeStep",
+        "probeVerdict",
     ];
     let others = [
         "place",

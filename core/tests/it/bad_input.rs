@@ -64,6 +64,8 @@ fn arguments(call: &str, request: &Value) -> Vec<value::Value> {
         | "savePlan"
         | "applyStep"
         | "deployStep"
+        | "probeStep"
+        | "probeVerdict"
         | "explain"
         | "impact"
         | "findStrays"

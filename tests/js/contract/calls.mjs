@@ -19,6 +19,8 @@ export const REPORTS = [
   "savePlan",
   "applyStep",
   "deployStep",
+  "probeStep",
+  "probeVerdict",
   "explain",
   "impact",
   "findStrays",

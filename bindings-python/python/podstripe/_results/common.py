@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import NOT_SET, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._mixins import _Fraction, _PlanExports, _SnakeCaseCall
 from .._types import UNKNOWN, Unknown
 from .enums import (
@@ -11,6 +11,8 @@ from .enums import (
     Direction,
     FindingCode,
     NoteCode,
+    ProbeReason,
+    ProbeStatus,
     RemedyCall,
     Severity,
     WarningCode,
@@ -408,3 +410,83 @@ class ClusterAction:
     """The name of the config."""
     value: str | None = None
     """The value of the config."""
+    host: str | None = None
+    """The broker's host name, if it is known."""
+
+
+@with_rows
+@dataclass(frozen=True, slots=True)
+class ProbeWork:
+    """What a driver must do to collect samples."""
+
+    topic: str
+    """The topic to write to. The driver deletes it when the run ends."""
+    configs: dict[str, str]
+    """The configs to create it with."""
+    actions: Rows[ClusterAction]
+    """The actions that give each broker a partition to lead."""
+    targets: Rows[ProbeTarget]
+    """The brokers to probe, sorted by id."""
+    history_seconds: int
+    """How long samples are needed."""
+
+
+@with_rows
+@dataclass(frozen=True)
+class ProbeVerdict(Answer):
+    """The verdict on a build."""
+
+    status: ProbeStatus
+    """The worst status of any broker."""
+    message: str
+    """The message of the first broker with that status, or a summary if all are good."""
+    brokers: Rows[ProbedBroker]
+    """The brokers with the new build, sorted by id."""
+    stable: ProbeFigures
+    """The figures of all brokers with the old build."""
+
+
+@dataclass(frozen=True, slots=True)
+class ProbeTarget:
+    """A broker and its partition of the probe's topic."""
+
+    broker: int
+    """The broker."""
+    partition: int
+    """The partition id."""
+    leads: bool
+    """Whether the broker leads the partition. Start probing once it does, and go on while it is listed."""
+
+
+@dataclass(frozen=True, slots=True)
+class ProbedBroker:
+    """The verdict on one broker with the new build."""
+
+    broker: int
+    """The broker."""
+    status: ProbeStatus
+    """Its status."""
+    reason: ProbeReason
+    """The reason for the status."""
+    message: str
+    """A description with the figures that decided."""
+    figures: ProbeFigures
+    """Its figures."""
+
+
+@dataclass(frozen=True, slots=True)
+class ProbeFigures:
+    """A summary of samples."""
+
+    samples: int
+    """The number of samples."""
+    errors: int
+    """The number of errors and timeouts."""
+    lost: int
+    """The number of acknowledged records that were missing."""
+    altered: int
+    """The number of records that came back changed."""
+    median_millis: int | None
+    """The median latency in the latest window, or `None` without a successful sample."""
+    p90_millis: int | None
+    """The 90th percentile of the same."""

@@ -8,6 +8,8 @@ from .._types import Counts
 from .common import (
     ClusterAction,
     Finding,
+    ProbeVerdict,
+    ProbeWork,
     RolloutStep,
 )
 from .enums import (
@@ -34,7 +36,7 @@ class DeployStep(Answer):
     awaits_promotion: bool
     """Whether the soak has passed and the deployment waits for `promote`."""
     seconds_left: int | None
-    """During the soak, the seconds left. Otherwise `None`."""
+    """During the soak or a pause, the seconds left. Otherwise `None`."""
     journal: str | None
     """The journal to store and pass to the next call, or `None` if there is nothing to store."""
     steps: Rows[RolloutStep]
@@ -45,3 +47,10 @@ class DeployStep(Answer):
     """The number of findings of each severity."""
     findings: Rows[Finding]
     """Before a deployment, its obstacles and risks."""
+    unconfirmed: tuple[int, ...]
+    """Those of `deployed` whose build is unknown, because a command failed or has not been seen to succeed."""
+    probing: ProbeWork | None
+    """What the driver must do to collect samples, or `None` if it should not probe. Before the user's first consent,
+    use it only to check the permissions."""
+    evidence: ProbeVerdict | None
+    """The probe's verdict on the brokers with the new build. After a failure, it is the verdict at that time."""

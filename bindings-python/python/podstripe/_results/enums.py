@@ -158,6 +158,7 @@ FindingCode = Literal[
     "DISK_PEAK",
     "DUPLICATE_REPLICA",
     "EXPOSURE_BELOW_INTENDED",
+    "EXPOSURE_TOO_HIGH",
     "FENCED_BROKERS_NEEDED",
     "FRAGILE",
     "INTERNAL_TOPICS",
@@ -201,7 +202,9 @@ FindingCode = Literal[
     "POD_RACKS_NARROW",
     "POD_TOO_SMALL",
     "PREFERRED_LEADER_UNAVAILABLE",
+    "PROBE_UNAVAILABLE",
     "QUORUM_AT_RISK",
+    "QUORUM_IN_POD",
     "RACKS_NARROW",
     "RACKS_UNKNOWN",
     "REASSIGNMENT_IN_FLIGHT",
@@ -280,9 +283,15 @@ StepStatus = Literal["confirm", "running", "waiting", "done", "cancelled", "stop
 """The status of a run after a step. All but `confirm`, `running` and `waiting` are final."""
 
 ActionKind = Literal[
-    "setConfig", "reassign", "cancel", "elect", "createTopic", "addPartitions", "restart", "undo", "check"
+    "setConfig", "reassign", "cancel", "elect", "createTopic", "addPartitions", "restart", "undo", "check", "verify"
 ]
 """The kind of an action, which determines the fields that are set."""
+
+ProbeStatus = Literal["good", "inconclusive", "bad"]
+"""Whether the samples show that a build serves clients."""
+
+ProbeReason = Literal["healthy", "corruption", "errors", "slow", "tooFewSamples", "warmingUp", "noBaseline"]
+"""Why a broker has its status."""
 
 Fact = Literal[
     "brokers",

@@ -143,7 +143,7 @@ impl IndirectReach {
 }
 
 impl QuorumReach {
-    fn new(
+    pub(crate) fn new(
         judge: &Judge<'_>,
         current: &ClusterState,
         quorum: &Quorum,

@@ -37,6 +37,8 @@ codes! {
         DuplicateReplica = "DUPLICATE_REPLICA",
         /// Topics have a smaller share of partitions in the canary pod than the interval implies.
         ExposureBelowIntended = "EXPOSURE_BELOW_INTENDED",
+        /// A bad build on the canary brokers could reach a larger share of partitions than the given limit.
+        ExposureTooHigh = "EXPOSURE_TOO_HIGH",
         /// A pod has enough brokers for new topics only if fenced brokers are counted.
         FencedBrokersNeeded = "FENCED_BROKERS_NEEDED",
         /// New topics are affected if every broker in a pod is fenced or shutting down.
@@ -123,8 +125,12 @@ codes! {
         PodTooSmall = "POD_TOO_SMALL",
         /// The new preferred leader is out of sync and cannot lead.
         PreferredLeaderUnavailable = "PREFERRED_LEADER_UNAVAILABLE",
+        /// The probe cannot run, so only replication is watched on some or all brokers.
+        ProbeUnavailable = "PROBE_UNAVAILABLE",
         /// Restarting a voter would leave the controller quorum without a majority.
         QuorumAtRisk = "QUORUM_AT_RISK",
+        /// The controller quorum has no majority without the canary pod, so a bad build there can stop the cluster.
+        QuorumInPod = "QUORUM_IN_POD",
         /// A partition uses fewer racks than it could, or has more replicas in one rack than necessary.
         RacksNarrow = "RACKS_NARROW",
         /// The input has no rack information, so rack spread is not checked.
@@ -194,6 +200,7 @@ impl FindingCode {
             | Self::ConflictingPodRules
             | Self::DiskFull
             | Self::DuplicateReplica
+            | Self::ExposureTooHigh
             | Self::MoveFailed
             | Self::MoveUnsafe
             | Self::PlanStale
@@ -217,16 +224,17 @@ impl FindingCode {
             | Self::ObserversLost
             | Self::PartialView
             | Self::QuorumAtRisk
+            | Self::QuorumInPod
             | Self::ReplicationFactorChange
             | Self::RestartBlocked
             | Self::RestartNeedsDowntime
             | Self::NothingLeftInSync
             | Self::NothingToCopyFrom
             | Self::TooFewBrokers => &[Error, Warning],
-            Self::DirectoriesUnknown
-            | Self::NoIsolatedPartition
-            | Self::ReassignmentInFlight
-            | Self::ThrottleLeftBehind => &[Warning, Info],
+            Self::NoIsolatedPartition => &[Error, Warning, Info],
+            Self::DirectoriesUnknown | Self::ReassignmentInFlight | Self::ThrottleLeftBehind => {
+                &[Warning, Info]
+            }
             Self::DirectoryMove
             | Self::ExposureBelowIntended
             | Self::Fragile

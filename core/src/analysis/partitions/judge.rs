@@ -144,6 +144,13 @@ impl<'a> Judge<'a> {
         quorum.voters.iter().filter(|id| !down.contains(id)).copied().collect()
     }
 
+    /// Returns the brokers in the pods that have an active rule, ascending.
+    pub(crate) fn isolated_brokers(&self) -> Vec<BrokerId> {
+        let rules = self.eligibility.active_rules();
+        let is_isolated = |broker: &Broker| rules.iter().any(|rule| broker.pod.as_ref() == Some(&rule.pod));
+        crate::state::ids_where(self.cluster.brokers(), is_isolated)
+    }
+
     /// Returns the status of a broker.
     #[must_use]
     pub fn status(&self, id: BrokerId) -> BrokerStatus {

@@ -23,6 +23,7 @@
 //! it can still be read, and no step takes it offline.
 
 mod constraints;
+mod containment;
 mod creation;
 mod groups;
 mod options;
@@ -31,7 +32,7 @@ use alloc::{format, string::String, vec, vec::Vec};
 use serde::Serialize;
 
 pub(crate) use self::options::Safeguards;
-use self::{constraints::Constraints, creation::Factors};
+use self::{constraints::Constraints, containment::containment, creation::Factors};
 pub use self::{
     constraints::WaitingBroker,
     creation::BlockedCreation,
@@ -49,7 +50,7 @@ use super::{
 use crate::{
     cluster::BrokerId,
     error::Error,
-    state::ClusterState,
+    state::{ClusterState, ids_where},
     value::{Note, quoted},
 };
 
@@ -151,6 +152,12 @@ pub(crate) fn guarded_rollout(
     let mut findings = found.findings(options.margin);
     findings.extend(safeguards.quorum.and_then(|quorum| found.add_quorum(judge, current, quorum)));
     findings.extend(check_canaries(judge, options, &mut found));
+    findings.extend(containment(
+        current,
+        judge,
+        &canary_brokers(judge, options.pods.as_deref()),
+        safeguards,
+    )?);
     let counts = Counts::ordered(&mut findings);
     let waves = waves(judge, options);
     let mut groups = Vec::new();
@@ -230,6 +237,16 @@ fn check_canaries(
         }
     }
     findings
+}
+
+/// Returns the brokers that get a build first, ascending: the pods with a rule, or else the first of `pods`.
+pub(crate) fn canary_brokers(judge: &Judge<'_>, pods: Option<&[String]>) -> Vec<BrokerId> {
+    match (judge.eligibility().active_rules(), pods.and_then(<[String]>::first)) {
+        ([], Some(first)) => {
+            ids_where(judge.cluster().brokers(), |broker| broker.pod.as_ref() == Some(first))
+        }
+        _ => judge.isolated_brokers(),
+    }
 }
 
 fn is_ruled(judge: &Judge<'_>, pod: &str) -> bool {

@@ -43,4 +43,6 @@ pub(crate) struct Safeguards<'a> {
     pub(crate) allow_downtime: bool,
     /// Whether partitions may be missing from the input. Any two brokers may then share one.
     pub(crate) is_partial: bool,
+    /// The highest acceptable share of partitions with a replica on the canary brokers.
+    pub(crate) max_exposure_percent: Option<u32>,
 }

@@ -240,7 +240,9 @@ impl<'a> Metadata<'a> {
 
     /// Whether internal topics are shown, all of those that have a log.
     fn shows_internal_topics(&self, disks: &Disks) -> bool {
-        let is_internal = |name: &str| name.starts_with("__") && name != CLUSTER_METADATA;
+        let is_internal = |name: &str| {
+            name.starts_with("__") && name != CLUSTER_METADATA && name != crate::state::PROBE_TOPIC
+        };
         self.topics.iter().any(|topic| is_internal(&topic.name))
             && disks.logs.iter().all(|log| {
                 log.moved.is_some() || !is_internal(&log.topic) || self.by_name(&log.topic).is_some()

@@ -53,6 +53,8 @@ pub struct RolloutRequest {
     pub quorum: Option<Quorum>,
     /// Whether to schedule restarts that interrupt service even on a healthy cluster, as with a replication factor of 1.
     pub allow_downtime: bool,
+    /// The highest acceptable share of partitions with a replica on the canary pod. More is an error.
+    pub max_exposure_percent: Option<u32>,
 }
 
 impl RolloutRequest {
@@ -66,6 +68,7 @@ impl RolloutRequest {
             notes: Vec::new(),
             quorum: None,
             allow_downtime: false,
+            max_exposure_percent: None,
         }
     }
 
@@ -82,7 +85,7 @@ impl RolloutRequest {
     ///
     /// Requires `brokers` and `current`, which may be text or plain data, and optionally `canary`, `rules`,
     /// `rackAware`, `minInsyncReplicas`, `rule` (`exact` or `strict`), `margin`, `atOnce`, `podOrder`, `controller`,
-    /// `voters` and `allowDowntime`.
+    /// `voters`, `allowDowntime` and `maxExposurePercent`.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
@@ -98,6 +101,7 @@ impl RolloutRequest {
             "controller",
             "voters",
             "allowDowntime",
+            "maxExposurePercent",
         ];
         requested(request, "a rollout request", &[&own, &RULES], |object| {
             let mut notes = Vec::new();
@@ -121,6 +125,11 @@ impl RolloutRequest {
                 notes,
                 quorum,
                 allow_downtime: object.flag_or("allowDowntime", false)?,
+                max_exposure_percent: object.optional_number(
+                    "maxExposurePercent",
+                    100,
+                    ErrorCode::InvalidRequest,
+                )?,
             })
         })
     }
@@ -145,7 +154,8 @@ fn pods_from(object: &Object<'_>, cluster: &RuledCluster) -> Result<Option<Vec<S
 /// # Errors
 /// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
 pub fn rollout(request: &RolloutRequest) -> Result<Rollout, Error> {
-    let RolloutRequest { cluster, current, options, notes, quorum, allow_downtime } = request;
+    let RolloutRequest { cluster, current, options, notes, quorum, allow_downtime, max_exposure_percent } =
+        request;
     if cluster.cluster.brokers().is_empty() {
         return Err(nothing("brokers", "broker"));
     }
@@ -161,7 +171,12 @@ pub fn rollout(request: &RolloutRequest) -> Result<Rollout, Error> {
         notes.push(Note::new(NoteCode::PartialView, message));
     }
     let is_partial = notes.iter().any(|note| note.code == NoteCode::PartialView);
-    let safeguards = Safeguards { quorum: quorum.as_ref(), allow_downtime: *allow_downtime, is_partial };
+    let safeguards = Safeguards {
+        quorum: quorum.as_ref(),
+        allow_downtime: *allow_downtime,
+        is_partial,
+        max_exposure_percent: *max_exposure_percent,
+    };
     let mut order = cluster.judged(|judge| analysis::guarded_rollout(current, judge, options, safeguards))?;
     order.notes = notes;
     (order.verdict, order.counts) =

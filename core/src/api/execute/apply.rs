@@ -14,7 +14,7 @@ use crate::{
     value::{Object, Value},
 };
 
-const FIELDS: [&str; 14] = [
+const FIELDS: [&str; 15] = [
     "cluster",
     "now",
     "plan",
@@ -29,6 +29,7 @@ const FIELDS: [&str; 14] = [
     "maxWaitSeconds",
     "allowReplicationFactorChange",
     "allowIsolationViolations",
+    "kafkaVersion",
 ];
 
 impl ApplyRequest {

@@ -1,17 +1,21 @@
 //! Reads the request of `deployStep`.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
-use super::inputs::{cluster_from, now_from, rules_from};
+use super::{
+    inputs::{cluster_from, now_from, rules_from},
+    probe::{samples_from, thresholds_from},
+};
 use crate::{
     api::request::{inputs::ids_from_input, object::requested, place::RULES},
+    cluster::BrokerId,
     error::{Error, ErrorCode},
     execute::{CommandState, DeployJournal, DeployRequest},
-    limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TEXT_BYTES},
-    value::{Field, Value},
+    limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_TOPICS},
+    value::{Field, Object, Value},
 };
 
-const FIELDS: [&str; 19] = [
+const FIELDS: [&str; 32] = [
     "cluster",
     "now",
     "build",
@@ -31,6 +35,19 @@ const FIELDS: [&str; 19] = [
     "promote",
     "retry",
     "cancel",
+    "kafkaVersion",
+    "hasProbe",
+    "samples",
+    "thresholds",
+    "probeProblem",
+    "hasVerify",
+    "pauseSeconds",
+    "canaryOnly",
+    "allowUncontained",
+    "maxExposurePercent",
+    "hosts",
+    "unreachable",
+    "leaderEpochs",
 ];
 
 impl DeployRequest {
@@ -65,6 +82,27 @@ impl DeployRequest {
                 promote: object.flag_or("promote", false)?,
                 retry: object.flag_or("retry", false)?,
                 cancel: object.flag_or("cancel", false)?,
+                has_probe: object.flag_or("hasProbe", false)?,
+                samples: samples_from(&object)?,
+                thresholds: thresholds_from(&object)?,
+                probe_problem: object
+                    .optional_text("probeProblem", "a reason", MAX_NAME_BYTES)?
+                    .map(Into::into),
+                has_verify: object.flag_or("hasVerify", false)?,
+                pause_seconds: object.optional_id("pauseSeconds")?.map_or(0, i32::unsigned_abs),
+                canary_only: object.flag_or("canaryOnly", false)?,
+                allow_uncontained: object.flag_or("allowUncontained", false)?,
+                max_exposure_percent: object.optional_number(
+                    "maxExposurePercent",
+                    100,
+                    ErrorCode::InvalidRequest,
+                )?,
+                hosts: list_from(object.get("hosts")?, "hosts", host_from)?
+                    .into_iter()
+                    .filter(is_host_name)
+                    .collect(),
+                unreachable: object.get("unreachable")?.as_ref().map_or(Ok(Vec::new()), ids_from_input)?,
+                leader_epochs: epochs_from(&object)?,
             })
         })
     }
@@ -81,4 +119,22 @@ fn list_from<T>(
 fn command_from(field: Field<'_>) -> Result<CommandState, Error> {
     let command = field.object("a command", &["broker", "exitCode"])?;
     Ok(CommandState::new(command.optional_id("broker")?, command.optional_wide("exitCode")?))
+}
+
+fn host_from(field: Field<'_>) -> Result<(BrokerId, String), Error> {
+    let entry = field.object("a broker's host", &["broker", "host"])?;
+    Ok((entry.id("broker", "the broker's id")?, entry.text("host", "a host name", MAX_NAME_BYTES)?.into()))
+}
+
+/// A broker chooses the host that it advertises. One that a command could take for an option or for code stays unknown.
+fn is_host_name((_, host): &(BrokerId, String)) -> bool {
+    let is_allowed = |letter: char| letter.is_ascii_alphanumeric() || ".-_:%[]".contains(letter);
+    !host.is_empty() && !host.starts_with('-') && host.chars().all(is_allowed)
+}
+
+fn epochs_from(object: &Object<'_>) -> Result<BTreeMap<String, Vec<i32>>, Error> {
+    let Some(field) = object.get("leaderEpochs")? else { return Ok(BTreeMap::new()) };
+    let most = usize::try_from(MAX_PARTITIONS).unwrap_or(usize::MAX);
+    let topics = field.entries("leader epochs by topic", MAX_TOPICS)?;
+    topics.map(|(topic, epochs)| Ok((topic.into(), epochs.ids("leader epochs", most)?))).collect()
 }

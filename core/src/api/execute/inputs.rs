@@ -1,9 +1,9 @@
 //! The fields that these requests share.
 
-use alloc::vec::Vec;
+use alloc::{string::ToString as _, vec::Vec};
 
 use crate::{
-    api::request::inputs::{plan_from_input, state_from_input},
+    api::request::inputs::{plan_from_input, state_from_input, version_from},
     error::Error,
     execute::SavedPlan,
     formats::{Format, Half, SAVED_PLAN, SnapshotText},
@@ -13,7 +13,7 @@ use crate::{
     value::{Field, Object, Top, Value, checked_text},
 };
 
-/// Reads `cluster`, a snapshot as text.
+/// Reads `cluster`, a snapshot as text. `kafkaVersion` replaces the release in it.
 pub(super) fn cluster_from(object: &Object<'_>) -> Result<Snapshot, Error> {
     let field = object.required("cluster", "a snapshot")?;
     let text = field.text("a snapshot", MAX_TEXT_BYTES)?;
@@ -23,13 +23,20 @@ pub(super) fn cluster_from(object: &Object<'_>) -> Result<Snapshot, Error> {
         // The controller lists a reassignment before a broker's metadata shows its new replicas.
         now.replicas.extend(missing(&now.adding, &now.replicas));
     }
+    if object.has("kafkaVersion")? {
+        snapshot.kafka_version = Some(version_from(object)?.to_string());
+    }
     Ok(snapshot)
 }
 
 /// Reads `now`, in seconds.
 pub(super) fn now_from(object: &Object<'_>) -> Result<u64, Error> {
-    let field = object.required("now", "the current time in seconds")?;
-    field.wide_integer()?.try_into().map_err(|_| field.expected(format_args!("seconds, at least 0")))
+    time_from(&object.required("now", "the current time in seconds")?, "seconds")
+}
+
+/// Reads a point in time.
+pub(super) fn time_from(field: &Field<'_>, unit: &str) -> Result<u64, Error> {
+    field.wide_integer()?.try_into().map_err(|_| field.expected(format_args!("{unit}, at least 0")))
 }
 
 /// Reads `brokers` with the rules, if there are any.

@@ -151,9 +151,17 @@ pub(crate) fn state_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Resu
     into_state(field, state_or_plan_from(field, Some(Half::Current), notes)?)
 }
 
+/// Like [`state_from_input`], but keeps the topic of a running probe.
+pub(crate) fn whole_state_from_input(
+    field: &Field<'_>,
+    notes: &mut Vec<Note>,
+) -> Result<ClusterState, Error> {
+    into_state(field, whole_state_or_plan_from(field, Some(Half::Current), notes)?)
+}
+
 /// Like [`state_from_input`], but does not accept text.
 pub(crate) fn state_from_objects(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
-    into_state(field, state_or_plan_from_objects(field, Some(Half::Current), notes)?)
+    into_state(field, without_probe(state_or_plan_from_objects(field, Some(Half::Current), notes)?))
 }
 
 fn into_state(field: &Field<'_>, read: StateOrPlan) -> Result<ClusterState, Error> {
@@ -178,8 +186,23 @@ pub(crate) fn plan_from_input(
     })
 }
 
-/// Either.
+/// Either, without the topic of a running probe.
 pub(crate) fn state_or_plan_from(
+    field: &Field<'_>,
+    half: Option<Half>,
+    notes: &mut Vec<Note>,
+) -> Result<StateOrPlan, Error> {
+    whole_state_or_plan_from(field, half, notes).map(without_probe)
+}
+
+fn without_probe(mut read: StateOrPlan) -> StateOrPlan {
+    if let StateOrPlan::State(state) = &mut read {
+        state.remove_probe_topic();
+    }
+    read
+}
+
+fn whole_state_or_plan_from(
     field: &Field<'_>,
     half: Option<Half>,
     notes: &mut Vec<Note>,

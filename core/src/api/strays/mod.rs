@@ -4,7 +4,7 @@ use alloc::{collections::BTreeSet, vec::Vec};
 
 use super::request::{
     inputs::{
-        has_all_topics, is_json_list, log_dirs_of_answer, needed_log_dirs_from_input, state_from_input,
+        has_all_topics, is_json_list, log_dirs_of_answer, needed_log_dirs_from_input, whole_state_from_input,
     },
     object::requested,
 };
@@ -86,7 +86,7 @@ impl FindStraysRequest {
             let mut notes = Vec::new();
             let field = object.required("current", "the current topics")?;
             check_names(&field)?;
-            let mut request = Self::new(state_from_input(&field, &mut notes)?, Disks::default())
+            let mut request = Self::new(whole_state_from_input(&field, &mut notes)?, Disks::default())
                 .with_completeness(match (object.get("containsAllReplicas")?, field.value()) {
                     (Some(flag), _) => stated(flag.flag()?),
                     (None, Value::Text(_)) => has_all_topics(&field)?.map_or(Completeness::Unstated, stated),

@@ -3,7 +3,7 @@
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{
-    journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun},
+    journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun, VERSION},
     outcome::progress,
     request::ApplyRequest,
     result::ApplyStep,
@@ -20,7 +20,6 @@ use crate::{
     error::{Error, count_of, named},
     execute::{
         SavedPlan, StepStatus,
-        journal::VERSION,
         observed::{Observed, partition},
         saved_plan::Target,
     },

@@ -8,6 +8,9 @@ use crate::{
     execute::{journal::journal, observed::Baseline},
 };
 
+/// The format version.
+pub(super) const VERSION: u32 = 1;
+
 journal! {
     /// The state of a run of [`apply_step`](crate::api::apply_step), including the throttles to restore.
     ApplyJournal(Run), "podstripeApply", "apply"

@@ -32,7 +32,8 @@ const CLEANUP_SECONDS: u64 = 60;
 /// Returns `INVALID_REQUEST` if there is neither a plan nor a journal, or if the snapshot has no brokers or no ISR;
 /// `CONFLICTING_POD_RULES`.
 pub fn apply_step(request: &ApplyRequest) -> Result<ApplyStep, Error> {
-    let observed = Observed::new(&request.cluster)?;
+    let cluster = request.cluster.without_probe_topic();
+    let observed = Observed::new(&cluster)?;
     if request.max_disk_percent.is_some()
         && request.journal.as_ref().is_none_or(|journal| journal.0.max_disk_percent.is_none())
         && request.cluster.disks.is_empty()

@@ -4,18 +4,19 @@ use alloc::{format, string::String, vec::Vec};
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{
-    journal::{DeployJournal, Deployment, Member, MemberState, Stage},
+    evidence::{is_unprobed, probing},
+    journal::{DeployJournal, Deployment, Member, MemberState, Stage, VERSION},
     request::DeployRequest,
     result::DeployStep,
     signs::{doubt, order},
 };
 use crate::{
     analysis::{
-        AuditOptions, Finding, FindingCode, InputFindings, Judge, Rollout, Severity, audit, brokers_by_pod,
+        Finding, FindingCode, InputFindings, Judge, Rollout, Severity, brokers_by_pod, canary_brokers,
         ignored_rules, unknown_name,
     },
     error::{Error, are, count_of, named},
-    execute::{StepStatus, journal::VERSION, observed::Observed},
+    execute::{StepStatus, observed::Observed},
 };
 
 pub(super) fn digest(build: &str) -> String {
@@ -25,7 +26,7 @@ pub(super) fn digest(build: &str) -> String {
 pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<DeployStep, Error> {
     let ruled = observed.labelled(request.rules.as_ref())?;
     ruled.judged(|judge| {
-        let mut rollout = order(request, observed, judge, request.pod_order.clone())?;
+        let mut rollout = order(request, observed, judge, Some(request.pod_order.clone()))?;
         let mut brokers = members(request, judge, &rollout);
         // The brokers of a failed deployment keep its build, so an undo has to include them.
         let failed = request.journal.as_ref().map(|journal| &journal.0).filter(|earlier| {
@@ -34,15 +35,27 @@ pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<
         let touched = failed.map(|earlier| earlier.ids(|member| member.touched)).unwrap_or_default();
         for member in &mut brokers {
             member.touched = touched.binary_search(&member.id).is_ok();
+            member.host = request.hosts.get(&member.id).cloned();
+            if let Some(earlier) =
+                failed.and_then(|it| it.brokers.iter().find(|it| it.id == member.id && it.touched))
+            {
+                member.host = earlier.host.clone().or(member.host.take());
+            }
         }
         let mut findings = core::mem::take(&mut rollout.findings);
-        if !rollout.waiting.is_empty() {
-            // Half a deployment is worse than none.
-            for finding in &mut findings {
+        for finding in &mut findings {
+            let is_error = match finding.code {
+                FindingCode::QuorumInPod => !request.allow_uncontained,
+                FindingCode::IsolationBroken => false,
+                // Half a deployment is worse than none.
+                _ => !rollout.waiting.is_empty(),
+            };
+            if is_error {
                 finding.severity = Severity::Error;
             }
         }
-        findings.extend(risks(request, observed, judge, &brokers, rollout.waiting.is_empty())?);
+        findings.extend(risks(request, observed, judge, &brokers));
+        findings.extend(uncontained(request, observed, judge, &brokers, rollout.waiting.is_empty()));
         InputFindings::take(&mut Vec::new(), &ruled.cluster).add_to(&mut findings);
         let deployment = Deployment {
             podstripe_deploy: VERSION,
@@ -56,10 +69,15 @@ pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<
             undoing: None,
             baseline: observed.health(),
             brokers,
+            soaked: false,
+            calm_since: None,
+            blind_since: None,
+            failing: None,
+            evidence: None,
         };
         let count = count_of("broker", deployment.ids(|member| member.state == MemberState::Pending).len());
         let canaries = deployment.ids(|member| member.canary);
-        let message = if canaries.is_empty() {
+        let mut message = if canaries.is_empty() {
             format!("restart {count}")
         } else {
             format!(
@@ -68,25 +86,24 @@ pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<
                 request.soak()
             )
         };
+        if request.has_probe {
+            message += "; probe all brokers as a client throughout";
+        }
         let step = DeployStep::checked(message, findings);
         let remaining = deployment.ids(|_| true);
+        let probing = probing(request, observed, &deployment).filter(|_| step.status == StepStatus::Confirm);
         let journal = (step.status == StepStatus::Confirm).then_some(DeployJournal(deployment));
-        Ok(DeployStep { steps: rollout.steps, remaining, journal, ..step })
+        Ok(DeployStep { steps: rollout.steps, remaining, journal, probing, ..step })
     })
 }
 
 fn members(request: &DeployRequest, judge: &Judge<'_>, rollout: &Rollout) -> Vec<Member> {
-    let rules = judge.eligibility().active_rules();
-    let is_canary = |pod: &String| match rules {
-        [] => request.pod_order.first() == Some(pod),
-        _ => rules.iter().any(|rule| rule.pod == *pod),
-    };
+    let canaries = canary_brokers(judge, Some(&request.pod_order));
     let live = rollout.steps.iter().flat_map(|step| &step.brokers).map(|id| (*id, MemberState::Pending));
     let others = rollout.down.iter().chain(rollout.waiting.iter().map(|waiting| &waiting.broker));
     let member = |(id, state)| {
         let pod = judge.broker(id).and_then(|broker| broker.pod.clone());
-        let canary = state == MemberState::Pending && pod.as_ref().is_some_and(is_canary);
-        Member { id, pod, canary, touched: false, state, witness: None }
+        Member::new(id, pod, state == MemberState::Pending && canaries.binary_search(&id).is_ok(), state)
     };
     let mut members: Vec<Member> =
         live.chain(others.map(|id| (*id, MemberState::Skipped))).map(member).collect();
@@ -99,8 +116,7 @@ fn risks(
     observed: &Observed<'_>,
     judge: &Judge<'_>,
     members: &[Member],
-    is_complete: bool,
-) -> Result<Vec<Finding>, Error> {
+) -> Vec<Finding> {
     let mut findings = Vec::new();
     ignored_rules(judge, &mut findings);
     let mut add = |code, severity, message: String| findings.push(Finding::new(code, severity, message));
@@ -119,27 +135,44 @@ fn risks(
         let message = format!("{} {} down and will keep the old build", named(&down), are(down.len()));
         add(FindingCode::OfflineBroker, Severity::Warning, message);
     }
+    if let Some(problem) = &request.probe_problem {
+        let message =
+            format!("only replication is watched, so a build that fails clients can pass: {problem}");
+        add(FindingCode::ProbeUnavailable, Severity::Warning, message);
+    }
+    let unprobed: Vec<_> = members.iter().map(|it| it.id).filter(|id| is_unprobed(observed, *id)).collect();
+    if request.has_probe && !unprobed.is_empty() {
+        let message = format!("only replication is watched on cordoned {}", named(&unprobed));
+        add(FindingCode::ProbeUnavailable, Severity::Warning, message);
+    }
+    findings
+}
+
+/// Reports a deployment in which no canary partition would meet the build first.
+fn uncontained(
+    request: &DeployRequest,
+    observed: &Observed<'_>,
+    judge: &Judge<'_>,
+    members: &[Member],
+    is_complete: bool,
+) -> Option<Finding> {
+    let severity = |is_error| if is_error { Severity::Error } else { Severity::Warning };
     let is_canary = |id: &i32| members.iter().any(|member| member.canary && member.id == *id);
-    let wants_soak = request.soak_seconds.is_some() || request.has_check;
-    let severity = if wants_soak { Severity::Error } else { Severity::Warning };
     if !members.iter().any(|member| member.canary) {
-        if is_complete {
-            let message = "there is no canary pod, so the build is not watched before it reaches every broker; give the \
-                           pods and the canary rule";
-            add(FindingCode::CanaryNotDeployed, severity, message.into());
-        }
-    } else if !observed.partitions().any(|(_, now)| now.replicas.first().is_some_and(is_canary)) {
-        let message = "the canary pod leads no partition, so the soak sees no client traffic; isolate some topics first";
-        add(FindingCode::NoIsolatedPartition, Severity::Warning, message.into());
+        let needs_canary = request.soak_seconds.is_some() || request.has_check || request.canary_only;
+        let message = "there is no canary pod, so the build is not watched before it reaches every broker; give the \
+                       pods and the canary rule";
+        let severity = severity(needs_canary || !request.allow_uncontained);
+        return is_complete.then(|| Finding::new(FindingCode::CanaryNotDeployed, severity, message));
     }
-    let violations = audit(observed.state, judge, AuditOptions::default())?.isolation.violations;
-    if violations > 0 {
-        let message = format!(
-            "the isolation rules are broken by {}, so a bad build can reach more than the canary partitions; run \
-             isolate first",
-            count_of("partition", violations)
-        );
-        add(FindingCode::IsolationBroken, Severity::Warning, message);
-    }
-    Ok(findings)
+    let has_no_rule = judge.eligibility().active_rules().is_empty();
+    let has_canary_partition = observed.partitions().any(|(topic, now)| {
+        now.replicas.first().is_some_and(is_canary)
+            && (has_no_rule || judge.set_for(&topic.name, now.partition).is_ok_and(|set| judge.confines(set)))
+    });
+    let message = "the canary pod leads no canary partition, so no canary traffic tests the build; isolate some \
+                   topics first";
+    (!has_canary_partition).then(|| {
+        Finding::new(FindingCode::NoIsolatedPartition, severity(!request.allow_uncontained), message)
+    })
 }

@@ -1,12 +1,16 @@
 //! The stored state of a deployment. Changing these types changes the journal's format.
 
 use alloc::{string::String, vec::Vec};
+use core::ops::Not;
 use serde::{Deserialize, Serialize};
 
 use crate::{
     cluster::BrokerId,
-    execute::{journal::journal, observed::Baseline},
+    execute::{ActionKind, ClusterAction, ProbeVerdict, journal::journal, observed::Baseline},
 };
+
+/// The format version. Version 1 lacks the fields that have a default, and the stages `verify` and `settle`.
+pub(super) const VERSION: u32 = 2;
 
 journal! {
     /// The state of a run of [`deploy_step`](crate::api::deploy_step), including the brokers that have the new build.
@@ -25,7 +29,7 @@ pub(super) struct Deployment {
     pub(super) since: u64,
     /// The number of consecutive snapshots in which the restarted brokers were in sync.
     pub(super) agreeing: u8,
-    /// When the last check command of this soak was started.
+    /// When the last check or verify command of this stage was started.
     pub(super) checked: Option<u64>,
     /// Whether the brokers outside the canary pod may be restarted.
     pub(super) promoted: bool,
@@ -35,6 +39,21 @@ pub(super) struct Deployment {
     pub(super) baseline: Baseline,
     /// In deployment order.
     pub(super) brokers: Vec<Member>,
+    /// Whether this driver's soak has passed, so that only its final checks are repeated.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) soaked: bool,
+    /// When the last restart ended. Earlier latencies and timeouts may be due to that restart.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) calm_since: Option<u64>,
+    /// Since when the cluster's state has been unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) blind_since: Option<u64>,
+    /// A failure that takes effect once the running commands have ended.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) failing: Option<String>,
+    /// The probe's verdict when the deployment ended or failed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) evidence: Option<ProbeVerdict>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -42,7 +61,10 @@ pub(super) struct Deployment {
 pub(super) enum Stage {
     Gate,
     Restart,
+    Verify,
     Elect,
+    /// Between two restarts, and after the last.
+    Settle,
     Soak,
     Approval,
     /// Ended, but it can be retried or undone.
@@ -70,6 +92,21 @@ pub(super) struct Member {
     pub(super) state: MemberState,
     /// A partition that it leads as the preferred leader.
     pub(super) witness: Option<(String, i32)>,
+    /// The leader epoch and the replicas of the witness, while no other restart can change the epoch.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) epoch: Option<(i32, Vec<BrokerId>)>,
+    /// Whether its restart command succeeded, and so did the verify command if there is one.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) confirmed: bool,
+    /// The host that it advertised before the new build could change that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) host: Option<String>,
+    /// From when its samples describe the new build.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) serving_since: Option<u64>,
+    /// Since when it has been in the cluster without answering the driver.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) silent_since: Option<u64>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -86,6 +123,32 @@ pub(super) enum MemberState {
 }
 
 impl Deployment {
+    /// Converts a journal of any version to the current one.
+    pub(super) fn upgraded(mut self) -> Self {
+        if self.podstripe_deploy < VERSION {
+            self.podstripe_deploy = VERSION;
+            for member in &mut self.brokers {
+                member.confirmed = member.has_new_build();
+            }
+        }
+        self
+    }
+
+    /// Returns whether brokers are being restarted, or have not got their partitions back yet.
+    pub(super) const fn is_restarting(&self) -> bool {
+        matches!(self.stage, Stage::Restart | Stage::Verify | Stage::Elect)
+    }
+
+    /// Returns the broker whose turn is next.
+    pub(super) fn next(&self) -> Option<&Member> {
+        self.brokers.iter().find(|member| member.is_pending())
+    }
+
+    /// Returns whether the canary pod has the build, and the soak is due.
+    pub(super) fn must_soak(&self) -> bool {
+        self.undoing.is_none() && !self.promoted && !self.next().is_some_and(|member| member.canary)
+    }
+
     pub(super) const fn enter(&mut self, stage: Stage, now: u64) {
         (self.stage, self.since, self.agreeing, self.checked) = (stage, now, 0, None);
     }
@@ -103,6 +166,41 @@ impl Deployment {
 }
 
 impl Member {
+    pub(super) const fn new(id: BrokerId, pod: Option<String>, canary: bool, state: MemberState) -> Self {
+        Self {
+            id,
+            pod,
+            canary,
+            touched: false,
+            state,
+            witness: None,
+            epoch: None,
+            confirmed: false,
+            host: None,
+            serving_since: None,
+            silent_since: None,
+        }
+    }
+
+    /// Returns the action that starts a command for this broker.
+    pub(super) fn command(&self, kind: ActionKind) -> ClusterAction {
+        ClusterAction {
+            broker: Some(self.id),
+            pod: self.pod.clone(),
+            host: self.host.clone(),
+            ..ClusterAction::new(kind)
+        }
+    }
+
+    pub(super) const fn is_pending(&self) -> bool {
+        matches!(self.state, MemberState::Pending)
+    }
+
+    /// Returns whether it has been restarted with the new build and has its partitions back.
+    pub(super) const fn has_new_build(&self) -> bool {
+        self.touched && matches!(self.state, MemberState::Finished)
+    }
+
     pub(super) const fn is_restarting(&self) -> bool {
         matches!(self.state, MemberState::Restarting { .. })
     }

@@ -1,22 +1,26 @@
 //! Restarts brokers with a new build, canary pod first.
 //!
 //! ```text
-//! gate ──> restart ──> elect ──┬─> gate                                 more brokers in this wave
-//!                              ├─> soak ──> approval ──> gate           after the last canary broker
-//!                              └─> done
+//! gate ──> restart ──> verify ──> elect ──┬─> settle ──> gate               between restarts, and after the last
+//!                                         └─> soak ──> approval ──> gate    after the last canary broker
 //! ```
 //!
 //! The gate asks [`rollout`](crate::analysis::rollout()) on fresh state which brokers may restart. After a failure, the
-//! same stages run the undo command on the brokers that have the new build.
+//! gate, the restart and the election run the undo command on the brokers that have the new build. If the build has made
+//! the cluster unreadable, `blind` takes their place until it can be read again.
 //!
-//! A restart counts only if a snapshot shows it: the broker is down, or it has lost the leadership of a partition that
-//! it led as the preferred leader. The second sign outlasts the restart, so one that falls between two snapshots is
-//! seen too.
+//! A restart counts only if a snapshot shows it: the broker is down, it has lost the leadership of a partition that it
+//! led as the preferred leader, or that partition's leader epoch shows that it lost and regained it.
 
 mod begin;
+mod blind;
+mod evidence;
+mod gate;
 pub(super) mod journal;
 pub(super) mod request;
+mod restart;
 pub(super) mod result;
 mod signs;
-mod stages;
 pub(super) mod step;
+mod turn;
+mod watch;

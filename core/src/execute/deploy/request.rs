@@ -1,16 +1,21 @@
 //! The input of one step of a deployment.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::journal::DeployJournal;
-use crate::{cluster::BrokerId, planning::ruled_cluster::RuledCluster, state::Snapshot};
+use crate::{
+    cluster::BrokerId,
+    execute::{ProbeSample, ProbeThresholds},
+    planning::ruled_cluster::RuledCluster,
+    state::Snapshot,
+};
 
 /// Request for [`deploy_step`](crate::api::deploy_step). Give the same options in every call.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 #[expect(clippy::struct_excessive_bools, reason = "each is an independent option")]
 pub struct DeployRequest {
-    /// The cluster as it is now.
+    /// The cluster as it is now. If it cannot be read, a snapshot without brokers whose `unknown` says why.
     pub cluster: Snapshot,
     /// The current time in seconds, on a clock that continues across restarts of the driver.
     pub now: u64,
@@ -18,7 +23,7 @@ pub struct DeployRequest {
     pub build: String,
     /// The journal of the previous step, if there is one.
     pub journal: Option<DeployJournal>,
-    /// Whether this is a driver's first call. The soak then starts again.
+    /// Whether this is a driver's first call. A soak then starts again, even if it had passed.
     pub first: bool,
     /// The commands that this driver started most recently.
     pub commands: Vec<CommandState>,
@@ -48,6 +53,30 @@ pub struct DeployRequest {
     pub retry: bool,
     /// In a driver's first call, whether to end the deployment, and undo it if there is an undo command.
     pub cancel: bool,
+    /// Whether the driver runs the probe. No broker is then restarted without evidence on the earlier ones.
+    pub has_probe: bool,
+    /// The probe's recent samples.
+    pub samples: Vec<ProbeSample>,
+    /// The limits of the probe's verdict.
+    pub thresholds: ProbeThresholds,
+    /// Why the driver cannot run the probe that it would run by default. This becomes a warning.
+    pub probe_problem: Option<String>,
+    /// Whether the driver has a command that confirms the build of a restarted broker.
+    pub has_verify: bool,
+    /// How long to wait between two restarts, in seconds.
+    pub pause_seconds: u32,
+    /// Whether brokers outside the canary pod must not be restarted.
+    pub canary_only: bool,
+    /// Whether to deploy although the canary pod cannot contain a bad build.
+    pub allow_uncontained: bool,
+    /// The highest acceptable share of partitions with a replica on the canary pod.
+    pub max_exposure_percent: Option<u32>,
+    /// The brokers' host names, for the commands.
+    pub hosts: BTreeMap<BrokerId, String>,
+    /// The brokers that did not answer the driver while it took the snapshot.
+    pub unreachable: Vec<BrokerId>,
+    /// Each topic's leader epochs, indexed by partition id. They show restarts that fall between two snapshots.
+    pub leader_epochs: BTreeMap<String, Vec<i32>>,
 }
 
 impl DeployRequest {
@@ -74,6 +103,18 @@ impl DeployRequest {
             promote: false,
             retry: false,
             cancel: false,
+            has_probe: false,
+            samples: Vec::new(),
+            thresholds: ProbeThresholds::default(),
+            probe_problem: None,
+            has_verify: false,
+            pause_seconds: 0,
+            canary_only: false,
+            allow_uncontained: false,
+            max_exposure_percent: None,
+            hosts: BTreeMap::new(),
+            unreachable: Vec::new(),
+            leader_epochs: BTreeMap::new(),
         }
     }
 
@@ -83,6 +124,17 @@ impl DeployRequest {
 
     pub(super) fn deadline(&self) -> u64 {
         self.deadline_seconds.unwrap_or(900).into()
+    }
+
+    /// Returns a partition's leader epoch, if it is known.
+    pub(super) fn leader_epoch(&self, topic: &str, partition: i32) -> Option<i32> {
+        let epoch = self.leader_epochs.get(topic)?.get(usize::try_from(partition).ok()?);
+        epoch.copied().filter(|epoch| *epoch >= 0)
+    }
+
+    /// Returns whether the command for a broker is running.
+    pub(super) fn is_busy(&self, broker: BrokerId) -> bool {
+        self.command(Some(broker)).is_some_and(|command| command.exit_code.is_none())
     }
 
     /// Returns the state of the command for a broker, or of the check command.

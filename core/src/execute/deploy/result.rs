@@ -7,7 +7,7 @@ use super::journal::DeployJournal;
 use crate::{
     analysis::{Counts, Finding, RolloutStep, Verdict},
     cluster::BrokerId,
-    execute::{ClusterAction, StepStatus},
+    execute::{ClusterAction, ProbeVerdict, ProbeWork, StepStatus},
 };
 
 /// The next step of a deployment.
@@ -28,7 +28,7 @@ pub struct DeployStep {
     pub remaining: Vec<BrokerId>,
     /// Whether the soak has passed and the deployment waits for `promote`.
     pub awaits_promotion: bool,
-    /// During the soak, the seconds left. Otherwise `None`.
+    /// During the soak or a pause, the seconds left. Otherwise `None`.
     pub seconds_left: Option<u32>,
     /// The journal to store and pass to the next call, or `None` if there is nothing to store.
     pub journal: Option<DeployJournal>,
@@ -40,6 +40,13 @@ pub struct DeployStep {
     pub counts: Counts,
     /// Before a deployment, its obstacles and risks.
     pub findings: Vec<Finding>,
+    /// Those of `deployed` whose build is unknown, because a command failed or has not been seen to succeed.
+    pub unconfirmed: Vec<BrokerId>,
+    /// What the driver must do to collect samples, or `None` if it should not probe. Before the user's first consent,
+    /// use it only to check the permissions.
+    pub probing: Option<ProbeWork>,
+    /// The probe's verdict on the brokers with the new build. After a failure, it is the verdict at that time.
+    pub evidence: Option<ProbeVerdict>,
 }
 
 impl DeployStep {

@@ -15,32 +15,46 @@ use crate::{
         action::MAX_ACTIONS,
         observed::{Observed, partition},
     },
-    state::{Fact, Leader, Quorum},
+    state::{Fact, Leader, PartitionState, Quorum},
 };
+
+/// How long a broker may be in the cluster without answering. A load balancer can take a while to notice it.
+const SILENT_SECONDS: u64 = 60;
 
 /// Explains why the snapshot cannot show that a restart is safe, if it cannot.
 pub(super) fn doubt(request: &DeployRequest, observed: &Observed<'_>) -> Option<String> {
-    let facts = [Fact::Brokers, Fact::Topics, Fact::HiddenTopics, Fact::Configs, Fact::Reassignments];
+    observed.lacks(&[Fact::Brokers]).or_else(|| doubt_about_replicas(request, observed))
+}
+
+/// Like [`doubt`], but accepts that single brokers do not answer.
+pub(super) fn doubt_about_replicas(request: &DeployRequest, observed: &Observed<'_>) -> Option<String> {
+    let facts = [Fact::Topics, Fact::HiddenTopics, Fact::Configs, Fact::Reassignments];
     let lacks_quorum = request.cluster.quorum.is_none() && request.voters.is_none();
     observed.lacks(&facts).or_else(|| lacks_quorum.then(|| "cannot read the controller quorum".into()))
 }
 
-/// Returns the restart order for the current state.
+/// Returns the restart order for the current state. The exposure is checked only with the order of the `pods`.
 pub(super) fn order(
     request: &DeployRequest,
     observed: &Observed<'_>,
     judge: &Judge<'_>,
-    pods: Vec<String>,
+    pods: Option<Vec<String>>,
 ) -> Result<Rollout, Error> {
     let options = RolloutOptions {
         margin: request.margin,
         at_once: Some(request.at_once.unwrap_or(1)),
-        pods: Some(pods),
+        pods,
         ..RolloutOptions::default()
     };
+    let max_exposure_percent = request.max_exposure_percent.filter(|_| options.pods.is_some());
     let given = request.voters.clone().map(Quorum::new);
     let quorum = request.cluster.quorum.as_ref().or(given.as_ref());
-    let safeguards = Safeguards { quorum, allow_downtime: request.allow_downtime, is_partial: false };
+    let safeguards = Safeguards {
+        quorum,
+        allow_downtime: request.allow_downtime,
+        is_partial: false,
+        max_exposure_percent,
+    };
     guarded_rollout(observed.state, judge, &options, safeguards)
 }
 
@@ -61,27 +75,79 @@ pub(super) fn choose_witnesses(
         }
     }
     for member in members.iter_mut().filter(|member| matches(member)) {
+        member.epoch = None;
         member.witness = led.get(&member.id).map(|(topic, now)| (topic.name.clone(), now.partition));
     }
 }
 
+fn witness_of<'a>(member: &Member, observed: &Observed<'a>) -> Option<&'a PartitionState> {
+    let (topic, id) = member.witness.as_ref()?;
+    partition(observed.topics.get(topic.as_str())?, *id).filter(|now| !now.is_moving())
+}
+
+/// Records the leader epoch of each witness that its broker leads.
+///
+/// Some releases also raise the epoch when a follower shuts down, so it is forgotten while a follower restarts.
+pub(super) fn record_epochs(deployment: &mut Deployment, request: &DeployRequest, observed: &Observed<'_>) {
+    let restarting = deployment.ids(Member::is_restarting);
+    for member in &mut deployment.brokers {
+        let Some(((topic, id), now)) = member.witness.as_ref().zip(witness_of(member, observed)) else {
+            continue;
+        };
+        if now.replicas.iter().any(|id| *id != member.id && restarting.contains(id)) {
+            member.epoch = None;
+        } else if now.leader == Leader::Broker(member.id)
+            && member.epoch.as_ref().is_none_or(|(_, replicas)| *replicas != now.replicas)
+        {
+            member.epoch = request.leader_epoch(topic, *id).map(|epoch| (epoch, now.replicas.clone()));
+        }
+    }
+}
+
 /// Returns whether a broker is down, or has been since its witness was chosen.
-pub(super) fn has_dropped_out(member: &Member, observed: &Observed<'_>) -> bool {
-    let witness =
-        member.witness.as_ref().and_then(|(topic, id)| partition(observed.topics.get(topic.as_str())?, *id));
+pub(super) fn has_dropped_out(member: &Member, request: &DeployRequest, observed: &Observed<'_>) -> bool {
+    let epoch = member.witness.as_ref().and_then(|(topic, id)| request.leader_epoch(topic, *id));
+    // Losing a partition and getting it back takes two epochs.
+    let has_returned = |now: &PartitionState| {
+        let before = member.epoch.as_ref().filter(|(_, replicas)| *replicas == now.replicas);
+        before.zip(epoch).is_some_and(|((before, _), epoch)| epoch.saturating_sub(*before) >= 2)
+    };
     !observed.is_live(member.id)
-        || witness.is_some_and(|now| {
-            !now.is_moving()
-                && now.replicas.first() == Some(&member.id)
-                && now.leader != Leader::Broker(member.id)
+        || witness_of(member, observed).is_some_and(|now| {
+            now.replicas.first() == Some(&member.id)
+                && (now.leader != Leader::Broker(member.id) || has_returned(now))
         })
 }
 
 /// Describes the brokers that have dropped out after they got the new build, if any.
-pub(super) fn dropouts(deployment: &Deployment, observed: &Observed<'_>) -> Option<String> {
-    let ids =
-        deployment.ids(|it| it.touched && it.state == MemberState::Finished && has_dropped_out(it, observed));
+pub(super) fn dropouts(
+    deployment: &Deployment,
+    request: &DeployRequest,
+    observed: &Observed<'_>,
+) -> Option<String> {
+    let ids = deployment.ids(|it| it.has_new_build() && has_dropped_out(it, request, observed));
     (!ids.is_empty()).then(|| format!("{} dropped out of the cluster with the new build", named(&ids)))
+}
+
+/// Tracks the brokers that run the new build without answering, and describes those that have done so for too long.
+pub(super) fn silence(
+    deployment: &mut Deployment,
+    request: &DeployRequest,
+    observed: &Observed<'_>,
+) -> Option<String> {
+    let offline = deployment.baseline.offline;
+    for member in &mut deployment.brokers {
+        let is_back = || {
+            member.state == MemberState::Restarting { exited: true, seen: true }
+                && not_in_sync(&[member.id], observed, offline).is_none()
+        };
+        let is_silent = request.unreachable.contains(&member.id) && (member.has_new_build() || is_back());
+        member.silent_since = member.silent_since.or(Some(request.now)).filter(|_| is_silent);
+    }
+    let ids = deployment
+        .ids(|it| it.silent_since.is_some_and(|since| request.now.saturating_sub(since) >= SILENT_SECONDS));
+    (!ids.is_empty())
+        .then(|| format!("{} did not answer for {SILENT_SECONDS} s with the new build", named(&ids)))
 }
 
 /// Explains why these brokers, which are sorted, are not fully back, if they are not.

@@ -1,19 +1,21 @@
 //! One step of a deployment: resume the journal, and run stages until one has something to report.
 
-use alloc::{format, string::String};
+use alloc::{format, string::String, vec::Vec};
 
 use super::{
     begin::{begin, digest},
-    journal::{DeployJournal, Deployment, MemberState, Stage, Undoing},
+    blind::{undo_blindly, unreadable, unreliable},
+    evidence::{assess, probing},
+    journal::{DeployJournal, Deployment, Member, MemberState, Stage, Undoing},
     request::DeployRequest,
     result::DeployStep,
-    signs::has_dropped_out,
-    stages::{Outcome, Turn},
+    signs::{record_epochs, silence},
+    turn::{Outcome, Turn, running},
 };
 use crate::{
     analysis::{Finding, FindingCode, Severity},
     error::{Error, count_of, named},
-    execute::{StepStatus, observed::Observed},
+    execute::{ProbeStatus, ProbeVerdict, ProbeWork, StepStatus, observed::Observed},
     state::{ids_where, missing},
 };
 
@@ -23,28 +25,44 @@ use crate::{
 /// pod unless `retry` is set. See [`execute`](crate::execute) for the driver's duties.
 ///
 /// # Errors
-/// Returns `INVALID_REQUEST` if the snapshot has no brokers or no ISR; `CONFLICTING_POD_RULES`.
+/// Returns `INVALID_REQUEST` if the snapshot has no ISR, or no brokers and no reason for that; `CONFLICTING_POD_RULES`.
 pub fn deploy_step(request: &DeployRequest) -> Result<DeployStep, Error> {
-    let observed = Observed::new(&request.cluster)?;
+    let cluster = request.cluster.without_probe_topic();
     let (cancels, retries) = (request.first && request.cancel, request.first && request.retry);
     let stored = request.journal.as_ref().map(|journal| &journal.0);
     let Some(stored) = stored.filter(|it| !it.has_ended() || cancels || retries && it.stage == Stage::Failed)
     else {
-        return if cancels {
-            Ok(DeployStep::new(StepStatus::Cancelled, "there is no deployment to cancel"))
+        return if !cancels {
+            match unreadable(&cluster) {
+                Some(why) => Ok(DeployStep::new(StepStatus::Stopped, why)),
+                None => begin(request, &Observed::new(&cluster)?),
+            }
+        } else if request.has_undo {
+            let message = "nothing was undone: without the journal, it is unknown which brokers have the new build; \
+                           give the journal, or deploy the old build";
+            Ok(DeployStep::new(StepStatus::Stopped, message))
         } else {
-            begin(request, &observed)
+            Ok(DeployStep::new(StepStatus::Cancelled, "there is no deployment to cancel"))
         };
     };
+    let view = match unreadable(&cluster) {
+        Some(why) => Err(why),
+        None => Ok(Observed::new(&cluster)?),
+    };
+    let observed = view.as_ref().ok();
     let other_build = (!cancels && request.first && stored.build != digest(&request.build)).then(|| {
         let message = "the journal holds an unfinished deployment with another command; resume it with that command, \
                        or cancel it";
         Finding::new(FindingCode::RunUnfinished, Severity::Error, message)
     });
-    if let Some(finding) = observed.other_cluster("journal", stored.cluster_id.as_deref()).or(other_build) {
+    let other_cluster = observed.and_then(|it| it.other_cluster("journal", stored.cluster_id.as_deref()));
+    if let Some(finding) = other_cluster.or(other_build) {
         return Ok(DeployStep::checked(String::new(), [finding].into()));
     }
-    let mut deployment = stored.clone();
+    let mut deployment = stored.clone().upgraded();
+    for member in deployment.brokers.iter_mut().filter(|member| member.host.is_none()) {
+        member.host = request.hosts.get(&member.id).cloned();
+    }
     let step = if cancels && !request.has_undo {
         if !deployment.has_ended() {
             deployment.enter(Stage::Failed, request.now);
@@ -56,12 +74,13 @@ pub fn deploy_step(request: &DeployRequest) -> Result<DeployStep, Error> {
         if cancels {
             undo(&mut deployment, Undoing::Cancelled, request.now);
         } else if request.first {
-            resume(&mut deployment, request, &observed);
+            resume(&mut deployment, request, observed);
         }
-        run(&mut Turn { request, observed: &observed, deployment: &mut deployment })?
+        run(request, view.as_ref(), &mut deployment)?
     };
     let deployed = deployment.ids(|member| member.touched);
-    let mut all = [deployment.ids(|_| true), ids_where(observed.brokers, |_| true)].concat();
+    let current = observed.map(|it| ids_where(it.brokers, |_| true)).unwrap_or_default();
+    let mut all = [deployment.ids(|_| true), current].concat();
     all.sort_unstable();
     let left_out = missing(&all, &deployment.ids(|member| member.state == MemberState::Finished));
     let step = if step.status == StepStatus::Done && !left_out.is_empty() {
@@ -71,47 +90,53 @@ pub fn deploy_step(request: &DeployRequest) -> Result<DeployStep, Error> {
     } else {
         step
     };
-    let remaining = missing(&all, &deployed);
-    Ok(DeployStep { deployed, remaining, journal: Some(DeployJournal(deployment)), ..step })
+    Ok(DeployStep {
+        remaining: missing(&all, &deployed),
+        deployed,
+        unconfirmed: deployment.ids(|member| member.touched && !member.confirmed),
+        evidence: deployment.evidence.clone().or(step.evidence),
+        journal: Some(DeployJournal(deployment)),
+        ..step
+    })
 }
 
-fn run(turn: &mut Turn<'_, '_>) -> Result<DeployStep, Error> {
-    let now = turn.request.now;
+/// Runs stages until one has something to report. `view` is the cluster, or why it cannot be read.
+fn run(
+    request: &DeployRequest,
+    view: Result<&Observed<'_>, &String>,
+    deployment: &mut Deployment,
+) -> Result<DeployStep, Error> {
+    let now = request.now;
+    let probing = view.ok().and_then(|observed| probing(request, observed, deployment));
     // Each pass finishes a broker, promotes, or fails at most twice, so the loop ends.
-    loop {
-        let outcome = match (turn.deployment.stage, &turn.deployment.undoing) {
-            (Stage::Gate, _) => turn.gate()?,
-            (Stage::Restart, _) => turn.restart(),
-            (Stage::Elect, _) => turn.elect(),
-            (Stage::Soak, _) => turn.soak(),
-            (Stage::Approval, _) => turn.approval(),
-            (Stage::Undone, Some(Undoing::Failed(failure))) => {
-                return Ok(DeployStep::new(
-                    StepStatus::Stopped,
-                    format!("{failure}; the deployment was undone"),
-                ));
+    while !deployment.has_ended() {
+        let evidence =
+            view.ok().zip(probing.as_ref()).and_then(|(it, work)| assess(request, it, deployment, work));
+        let outcome = match view {
+            Ok(observed) => stage(request, observed, deployment, probing.as_ref(), evidence.as_ref())?,
+            Err(why) if deployment.undoing.is_some() => undo_blindly(deployment, request, why),
+            // Until the promotion, an undo restarts only canary brokers, which needs no view of the cluster.
+            Err(why)
+                if request.has_undo && !request.first && !deployment.promoted && is_begun(deployment) =>
+            {
+                Outcome::Fail(why.clone())
             }
-            (Stage::Undone | Stage::Failed, _) => {
-                return Ok(DeployStep::new(StepStatus::Cancelled, "the deployment was undone"));
-            }
-            (Stage::Done, _) => {
-                let count = count_of(
-                    "broker",
-                    turn.deployment.ids(|member| member.state == MemberState::Finished).len(),
-                );
-                return Ok(DeployStep::new(StepStatus::Done, format!("deployed to {count}")));
-            }
+            Err(why) => Outcome::Report(DeployStep::new(StepStatus::Stopped, why)),
         };
-        match (outcome, turn.deployment.undoing.clone()) {
-            (Outcome::Report(step), _) => return Ok(step),
-            (Outcome::Enter(stage), _) => turn.deployment.enter(stage, now),
-            (Outcome::Fail(failure), None) if turn.request.has_undo => {
+        let is_last = matches!(outcome, Outcome::Fail(_) | Outcome::Enter(Stage::Done));
+        if is_last && deployment.evidence.is_none() {
+            deployment.evidence.clone_from(&evidence);
+        }
+        match (outcome, deployment.undoing.clone()) {
+            (Outcome::Report(step), _) => return Ok(DeployStep { probing, evidence, ..step }),
+            (Outcome::Enter(stage), _) => deployment.enter(stage, now),
+            (Outcome::Fail(failure), None) if request.has_undo => {
                 let message = format!("{failure}; undoing the deployment");
-                undo(turn.deployment, Undoing::Failed(failure), now);
+                undo(deployment, Undoing::Failed(failure), now);
                 return Ok(DeployStep::new(StepStatus::Running, message));
             }
             (Outcome::Fail(failure), undoing) => {
-                turn.deployment.enter(Stage::Failed, now);
+                deployment.enter(Stage::Failed, now);
                 let message = match undoing {
                     None => failure,
                     Some(Undoing::Cancelled) => format!("the undo failed: {failure}"),
@@ -121,6 +146,68 @@ fn run(turn: &mut Turn<'_, '_>) -> Result<DeployStep, Error> {
             }
         }
     }
+    Ok(match (deployment.stage, &deployment.undoing) {
+        (Stage::Done, _) => {
+            let count =
+                count_of("broker", deployment.ids(|member| member.state == MemberState::Finished).len());
+            DeployStep::new(StepStatus::Done, format!("deployed to {count}"))
+        }
+        (_, Some(Undoing::Failed(failure))) => {
+            DeployStep::new(StepStatus::Stopped, format!("{failure}; the deployment was undone"))
+        }
+        _ => DeployStep::new(StepStatus::Cancelled, "the deployment was undone"),
+    })
+}
+
+fn is_begun(deployment: &Deployment) -> bool {
+    deployment.brokers.iter().any(|member| member.touched)
+}
+
+/// Runs the current stage, unless the probe or a silent broker has failed the build.
+fn stage(
+    request: &DeployRequest,
+    observed: &Observed<'_>,
+    deployment: &mut Deployment,
+    probing: Option<&ProbeWork>,
+    evidence: Option<&ProbeVerdict>,
+) -> Result<Outcome, Error> {
+    if deployment.undoing.is_some() {
+        if let Some(why) = unreliable(observed) {
+            return Ok(undo_blindly(deployment, request, &why));
+        }
+        deployment.blind_since = None;
+    } else if deployment.failing.is_none() {
+        let bad = evidence.filter(|verdict| verdict.status == ProbeStatus::Bad);
+        let failure =
+            bad.map(|verdict| verdict.message.clone()).or_else(|| silence(deployment, request, observed));
+        let context = if deployment.stage == Stage::Soak { "the soak failed: " } else { "" };
+        deployment.failing = failure.map(|failure| format!("{context}{failure}"));
+        deployment.evidence = bad.cloned();
+    }
+    if let Some(failure) = deployment.failing.clone() {
+        // Terminating an installation halfway would leave the broker in an unknown state.
+        let is_busy = |member: &Member| member.is_restarting() && request.is_busy(member.id);
+        let has_time = request.now.saturating_sub(deployment.since) < request.deadline();
+        return Ok(if has_time && deployment.brokers.iter().any(is_busy) {
+            running(format!("{failure}; waiting for the running command"), Vec::new())
+        } else {
+            Outcome::Fail(failure)
+        });
+    }
+    if !deployment.is_restarting() {
+        record_epochs(deployment, request, observed);
+    }
+    let mut turn = Turn { request, observed, deployment, probing, evidence };
+    Ok(match turn.deployment.stage {
+        Stage::Gate => turn.gate()?,
+        Stage::Restart => turn.restart(),
+        Stage::Verify => turn.verify(),
+        Stage::Elect => turn.elect(),
+        Stage::Settle => turn.settle(),
+        Stage::Soak => turn.soak(),
+        Stage::Approval => turn.approval(),
+        ended @ (Stage::Failed | Stage::Done | Stage::Undone) => Outcome::Enter(ended),
+    })
 }
 
 /// Turns a deployment round. The brokers with the new build are restarted again, the latest first.
@@ -131,16 +218,21 @@ fn undo(deployment: &mut Deployment, why: Undoing, now: u64) {
     for member in &mut deployment.brokers {
         member.state = if member.touched { MemberState::Pending } else { MemberState::Skipped };
     }
-    deployment.undoing = Some(why);
+    (deployment.undoing, deployment.failing, deployment.blind_since) = (Some(why), None, None);
     deployment.enter(Stage::Gate, now);
 }
 
-/// Prepares a stored deployment for a new driver.
-fn resume(deployment: &mut Deployment, request: &DeployRequest, observed: &Observed<'_>) {
+/// Prepares a stored deployment for a new driver, which trusts no evidence that an earlier one collected.
+fn resume(deployment: &mut Deployment, request: &DeployRequest, observed: Option<&Observed<'_>>) {
+    (deployment.soaked, deployment.blind_since) = (false, None);
+    for member in &mut deployment.brokers {
+        (member.serving_since, member.silent_since) = (None, None);
+    }
     if request.retry {
+        deployment.failing = None;
         for member in &mut deployment.brokers {
-            member.witness = None;
-            member.state = match (member.state, observed.is_live(member.id)) {
+            (member.witness, member.epoch) = (None, None);
+            member.state = match (member.state, observed.is_none_or(|it| it.is_live(member.id))) {
                 (MemberState::Restarting { .. }, _) => MemberState::Pending,
                 (MemberState::Finished, false) if member.touched => MemberState::Pending,
                 // It goes through the election again, and so gets a new witness.
@@ -153,10 +245,12 @@ fn resume(deployment: &mut Deployment, request: &DeployRequest, observed: &Obser
         }
         return deployment.enter(Stage::Elect, request.now);
     }
-    let is_lost = |state| state == MemberState::Restarting { exited: false, seen: false };
-    let unseen = |member: &&_| !has_dropped_out(member, observed);
-    // The deadline of a command whose fate is unknown keeps running. Time without a driver does not count as a soak.
-    if !deployment.brokers.iter().filter(unseen).any(|member| is_lost(member.state)) {
-        deployment.enter(deployment.stage, request.now);
+    let is_interrupted = |it: &Member| matches!(it.state, MemberState::Restarting { exited: false, .. });
+    match deployment.stage {
+        // The deadline of a command whose fate is unknown keeps running.
+        Stage::Restart if deployment.brokers.iter().any(is_interrupted) => deployment.agreeing = 0,
+        Stage::Approval => deployment.enter(Stage::Soak, request.now),
+        Stage::Gate if deployment.undoing.is_none() => deployment.enter(Stage::Settle, request.now),
+        stage => deployment.enter(stage, request.now),
     }
 }

@@ -1,124 +1,15 @@
 //! Deployments with good builds, bad builds and unreliable commands.
 
 use podstripe::{
-    api::{DeployRequest, deploy_step},
-    execute::{ActionKind, CommandState, DeployJournal, DeployStep, StepStatus},
+    execute::{ActionKind, DeployStep, StepStatus},
     state::{Fact, Unknown},
 };
 
 use super::{
+    deployer::Deployer,
     random_runs::{Dice, Seed, runs},
-    simulator::{Kafka, Partition},
+    simulator::Partition,
 };
-
-/// Drives a deployment. Every command returns at once, and its broker restarts a little later.
-struct Deployer {
-    kafka: Kafka,
-    request: DeployRequest,
-    journal: Option<String>,
-    /// The commands so far.
-    ran: Vec<(ActionKind, i32)>,
-    /// When brokers stop (`false`) and start.
-    events: Vec<(u64, i32, bool)>,
-    /// The ticks from a command until its broker stops, or `None` if it never does.
-    delay: Option<u64>,
-    exit_code: i64,
-    check_code: i64,
-}
-
-impl Deployer {
-    fn new() -> Self {
-        let rows: [&[i32]; 6] = [&[1, 2, 3], &[2, 3, 1], &[3, 1, 2], &[4, 5, 6], &[5, 6, 4], &[6, 4, 5]];
-        let mut kafka = Kafka::new(6).with("t", &rows, 10);
-        kafka
-            .nodes
-            .iter_mut()
-            .for_each(|(id, node)| node.pod = Some(if *id > 3 { "canary" } else { "stable" }));
-        let mut request = DeployRequest::new(kafka.snapshot(), 0, "v2");
-        (request.first, request.promote, request.pod_order) = (true, true, vec!["canary".into()]);
-        (request.soak_seconds, request.deadline_seconds) = (Some(40), Some(30));
-        let (ran, events) = (Vec::new(), Vec::new());
-        Self { kafka, request, journal: None, ran, events, delay: Some(3), exit_code: 0, check_code: 0 }
-    }
-
-    fn decide(&mut self) -> DeployStep {
-        let request = &mut self.request;
-        request.now = self.kafka.now;
-        request.journal = self.journal.as_deref().map(|text| DeployJournal::from_text(text).unwrap());
-        let step = deploy_step(request).unwrap();
-        self.journal = step.journal.as_ref().map(DeployJournal::to_text).or(self.journal.take());
-        request.first = false;
-        if step.status.is_final() {
-            self.crash();
-        }
-        step
-    }
-
-    fn crash(&mut self) {
-        (self.request.first, self.request.commands) = (true, Vec::new());
-    }
-
-    fn act(&mut self, step: &DeployStep) {
-        if step.actions.iter().any(|action| action.kind != ActionKind::Elect) {
-            self.request.commands.clear();
-        }
-        for action in &step.actions {
-            match (action.kind, action.broker) {
-                (ActionKind::Elect, _) => self.kafka.perform(action).unwrap(),
-                (kind, Some(id)) => {
-                    self.ran.push((kind, id));
-                    self.request.commands.push(CommandState::new(Some(id), Some(self.exit_code)));
-                    let stops_at = self.delay.map(|delay| self.kafka.now + delay);
-                    self.events
-                        .extend(stops_at.into_iter().flat_map(|at| [(at, id, false), (at + 4, id, true)]));
-                }
-                _ => self.request.commands.push(CommandState::new(None, Some(self.check_code))),
-            }
-        }
-    }
-
-    fn tick(&mut self) {
-        self.kafka.tick();
-        let now = self.kafka.now;
-        for (_, id, up) in self.events.clone().into_iter().filter(|event| event.0 == now) {
-            self.kafka.node(id).up = up;
-            if !up {
-                let counts = |kafka: &Kafka| kafka.partitions().map(|it| it.isr.len()).collect::<Vec<_>>();
-                let before = counts(&self.kafka);
-                self.kafka.stop(id);
-                assert!(
-                    counts(&self.kafka).iter().zip(before).all(|(now, before)| *now >= before.min(2)),
-                    "{id}"
-                );
-            }
-        }
-        self.request.cluster = self.kafka.snapshot();
-    }
-
-    fn until(&mut self, is_reached: impl Fn(&DeployStep) -> bool) -> DeployStep {
-        for _ in 0..2_000 {
-            self.tick();
-            let step = self.decide();
-            self.act(&step);
-            if is_reached(&step) || step.status.is_final() {
-                return step;
-            }
-        }
-        panic!("the deployment does not end");
-    }
-
-    fn finish(&mut self) -> DeployStep {
-        self.until(|_| false)
-    }
-
-    fn reach_soak(&mut self) {
-        assert_eq!(self.until(|step| step.seconds_left.is_some()).deployed, [4, 5, 6]);
-    }
-
-    fn brokers(&self, kind: ActionKind) -> Vec<i32> {
-        self.ran.iter().filter(|(other, _)| *other == kind).map(|(_, id)| *id).collect()
-    }
-}
 
 #[test]
 fn commands_that_return_at_once_restart_one_broker_at_a_time() {
@@ -347,6 +238,9 @@ fn a_driver_may_crash_at_any_point() {
             }
         }
         assert_eq!(last.status, if is_bad { StepStatus::Stopped } else { StepStatus::Done }, "{last:?}");
-        assert_eq!(deployer.brokers(ActionKind::Restart), [4, 5, 6, 1, 2, 3][..if is_bad { 3 } else { 6 }]);
+        // A command whose exit was not seen is repeated.
+        let mut restarted = deployer.brokers(ActionKind::Restart);
+        restarted.dedup();
+        assert_eq!(restarted, [4, 5, 6, 1, 2, 3][..if is_bad { 3 } else { 6 }]);
     }
 }

@@ -1,8 +1,15 @@
-//! `apply_step` and `deploy_step`, driven against a simulated cluster.
+//! `apply_step`, `deploy_step` and the probe, driven against a simulated cluster.
 
 mod apply;
 mod deploy;
+mod deployer;
 mod driver;
+mod gates;
 mod plans;
+mod probe;
+mod probed_deploy;
 mod random_runs;
 mod simulator;
+mod soaks;
+mod stored;
+mod undo;

@@ -33,12 +33,30 @@ pub(super) fn add(calls: &mut Calls) {
     let brokers: Value =
         (0..6).map(|id| json!({"id": id, "pod": if id < 3 { "stable" } else { "canary" }})).collect();
     let canary = json!({"pod": "canary", "interval": 5});
-    let mut request =
-        json!({"cluster": cluster, "now": 0, "build": "v2", "brokers": brokers, "canary": canary});
+    let mut request = json!({"cluster": cluster, "now": 0, "build": "v2", "brokers": brokers, "canary": canary, "allowUncontained": true});
     calls.add("a deployment is checked", "deployStep", request.clone());
     request["journal"] = last(calls)["journal"].clone();
     calls.add("a canary restarts", "deployStep", request.clone());
     request["journal"] = last(calls)["journal"].clone();
     request["commands"] = json!([{"broker": 3, "exitCode": 1}]);
     calls.add("a restart command fails", "deployStep", request);
+
+    let samples = |new: fn(u64) -> (&'static str, u64), seconds| -> Value {
+        let sample = |(second, broker): (u64, u64)| {
+            let (outcome, latency) = if broker == 3 { new(second) } else { ("ok", 4 + second % 3) };
+            json!({"broker": broker, "atMillis": second * 1000, "outcome": outcome, "latencyMillis": latency})
+        };
+        (0..seconds).flat_map(|second| [(second, 0), (second, 3)]).map(sample).collect()
+    };
+    let verdict = |samples: Value| json!({"samples": samples, "canaries": [3]});
+    calls.add("a good build", "probeVerdict", verdict(samples(|_| ("ok", 6), 32)));
+    calls.add("a slow build", "probeVerdict", verdict(samples(|second| ("ok", 100 + second), 52)));
+    calls.add("a failing build", "probeVerdict", verdict(samples(|_| ("error", 1), 10)));
+    let request = json!({"cluster": cluster, "now": 10, "started": 0, "canaries": [3], "samples": samples(|_| ("ok", 6), 9)});
+    calls.add("a probe starts", "probeStep", request);
+    let request = json!({
+        "cluster": cluster, "now": 0, "build": "v2", "brokers": brokers, "canary": canary, "hasProbe": true,
+        "maxExposurePercent": 100, "allowUncontained": true, "hosts": [{"broker": 3, "host": "k3"}],
+    });
+    calls.add("a deployment with a probe is checked", "deployStep", request);
 }

@@ -1,0 +1,108 @@
+//! Reads the requests of `probeStep` and `probeVerdict`.
+
+use alloc::vec::Vec;
+
+use super::inputs::{cluster_from, now_from, rules_from, time_from};
+use crate::{
+    api::request::{inputs::ids_from_input, object::requested, place::RULES},
+    error::{Error, ErrorCode},
+    execute::{ProbeOutcome, ProbeRequest, ProbeSample, ProbeThresholds, ProbeVerdictRequest},
+    limits::{MAX_NAME_BYTES, MAX_SAMPLES},
+    value::{Field, Object, Value},
+};
+
+const OUTCOMES: [(&str, ProbeOutcome); 5] = [
+    ("ok", ProbeOutcome::Ok),
+    ("error", ProbeOutcome::Error),
+    ("timeout", ProbeOutcome::Timeout),
+    ("lost", ProbeOutcome::Lost),
+    ("altered", ProbeOutcome::Altered),
+];
+
+impl ProbeVerdictRequest {
+    /// Reads a request from plain data, with the names of its fields in camelCase.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` or `LIMIT_EXCEEDED`, with the field path.
+    pub fn from_value(request: &Value) -> Result<Self, Error> {
+        let known = ["samples", "canaries", "stable", "nowMillis", "thresholds"];
+        requested(request, "a probeVerdict request", &[&known], |object| {
+            object.required("samples", "a list of samples")?;
+            Ok(Self {
+                samples: samples_from(&object)?,
+                canaries: ids_from_input(&object.required("canaries", "the brokers with the new build")?)?,
+                stable: object.get("stable")?.as_ref().map(ids_from_input).transpose()?,
+                now_millis: object.get("nowMillis")?.map(|it| time_from(&it, "milliseconds")).transpose()?,
+                thresholds: thresholds_from(&object)?,
+            })
+        })
+    }
+}
+
+impl ProbeRequest {
+    /// Reads a request from plain data, with the names of its fields in camelCase.
+    ///
+    /// `cluster` is text. The pods and rules are in `brokers`, `canary`, `rules` and `rackAware`.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST`, `LIMIT_EXCEEDED` or a format error, with the field path.
+    pub fn from_value(request: &Value) -> Result<Self, Error> {
+        let known =
+            ["cluster", "now", "started", "samples", "brokers", "canaries", "durationSeconds", "thresholds"];
+        requested(request, "a probeStep request", &[&known, &RULES], |object| {
+            let now = now_from(&object)?;
+            Ok(Self {
+                cluster: cluster_from(&object)?,
+                now,
+                started: object.get("started")?.map_or(Ok(now), |field| time_from(&field, "seconds"))?,
+                samples: samples_from(&object)?,
+                rules: rules_from(&object)?,
+                canaries: object.get("canaries")?.as_ref().map(ids_from_input).transpose()?,
+                duration_seconds: object.optional_id("durationSeconds")?.map(i32::unsigned_abs),
+                thresholds: thresholds_from(&object)?,
+            })
+        })
+    }
+}
+
+/// Reads `samples`.
+pub(super) fn samples_from(object: &Object<'_>) -> Result<Vec<ProbeSample>, Error> {
+    let Some(field) = object.get("samples")? else { return Ok(Vec::new()) };
+    field.list("samples", MAX_SAMPLES)?.map(sample_from).collect()
+}
+
+fn sample_from(field: Field<'_>) -> Result<ProbeSample, Error> {
+    let sample = field.object("a sample", &["broker", "atMillis", "outcome", "latencyMillis", "detail"])?;
+    Ok(ProbeSample {
+        broker: sample.id("broker", "the broker's id")?,
+        at_millis: time_from(&sample.required("atMillis", "the time in milliseconds")?, "milliseconds")?,
+        outcome: sample.required("outcome", "ok, error, timeout, lost or altered")?.choice(&OUTCOMES)?,
+        latency_millis: sample.optional_id("latencyMillis")?.map(i32::unsigned_abs),
+        detail: sample.optional_text("detail", "a description", MAX_NAME_BYTES)?.map(Into::into),
+    })
+}
+
+/// Reads `thresholds`.
+pub(super) fn thresholds_from(object: &Object<'_>) -> Result<ProbeThresholds, Error> {
+    const DAY: i64 = 86_400;
+    let mut limits = ProbeThresholds::default();
+    let Some(field) = object.get("thresholds")? else { return Ok(limits) };
+    let fields = [
+        ("minSamples", &mut limits.min_samples, 1, 100_000),
+        ("maxErrorPercent", &mut limits.max_error_percent, 0, 99),
+        ("errorSeconds", &mut limits.error_seconds, 1, DAY),
+        ("warmUpSeconds", &mut limits.warm_up_seconds, 0, DAY),
+        ("windowSeconds", &mut limits.window_seconds, 1, 3_600),
+        ("slowWindows", &mut limits.slow_windows, 1, 100),
+        ("slowdownPercent", &mut limits.slowdown_percent, 0, 1_000_000),
+        ("slowdownMillis", &mut limits.slowdown_millis, 0, 1_000_000),
+        ("maxLatencyMillis", &mut limits.max_latency_millis, 1, 1_000_000),
+    ];
+    let given = field.object("thresholds", &fields.each_ref().map(|(name, ..)| *name))?;
+    for (name, limit, least, most) in fields {
+        if let Some(field) = given.get(name)? {
+            *limit = field.integer(least, most, ErrorCode::InvalidRequest)?.try_into().unwrap_or(u32::MAX);
+        }
+    }
+    Ok(limits)
+}

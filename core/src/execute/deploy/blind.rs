@@ -1,0 +1,83 @@
+//! Undoes a build that has made the cluster unreadable, or has stopped its controller quorum.
+//!
+//! Without a controller, the metadata is frozen and shows dead brokers as live, so no restart is known to be safe. Waiting
+//! would leave the bad build in place for good. The undo therefore goes on, in the order of least harm:
+//!
+//! 1. Brokers that do not answer while others do, all at once.
+//! 2. Canary brokers, one at a time.
+//! 3. Other brokers, one at a time, and only if downtime is allowed.
+
+use alloc::{format, string::String, vec::Vec};
+
+use super::{
+    gate::start,
+    journal::{Deployment, Member, MemberState},
+    request::DeployRequest,
+    restart::{Commands, poll_commands},
+    result::DeployStep,
+    turn::{Outcome, running, wait},
+};
+use crate::{
+    execute::{StepStatus, observed::Observed},
+    state::{Fact, Snapshot},
+};
+
+/// How long the cluster must stay unreadable before an undo starts. A controller election takes less.
+const SETTLE_SECONDS: u64 = 10;
+/// How long an undone broker gets to make the cluster readable before the next one is undone.
+const RESTART_SECONDS: u64 = 60;
+
+/// Returns why the driver could not read the cluster at all, if it could not.
+pub(super) fn unreadable(cluster: &Snapshot) -> Option<String> {
+    let unknown = cluster.unknown.first().filter(|_| cluster.brokers.as_ref().is_none_or(Vec::is_empty))?;
+    Some(format!("cannot read the cluster ({})", unknown.why))
+}
+
+/// Returns why a snapshot says nothing reliable about brokers and replicas, if it does not.
+pub(super) fn unreliable(observed: &Observed<'_>) -> Option<String> {
+    if observed.snapshot.quorum.is_none() && observed.lacks(&[Fact::Reassignments]).is_some() {
+        return Some("the controller does not answer".into());
+    }
+    observed.lacks(&[Fact::Topics, Fact::HiddenTopics]).filter(|_| observed.state.topics.is_empty())
+}
+
+/// Takes the next step of an undo while the cluster's state is unknown.
+pub(super) fn undo_blindly(deployment: &mut Deployment, request: &DeployRequest, why: &str) -> Outcome {
+    let (now, deadline) = (request.now, request.deadline());
+    let blind_since = *deployment.blind_since.get_or_insert(now);
+    let elapsed = now.saturating_sub(deployment.since);
+    match poll_commands(deployment, request) {
+        Commands::Running(what) if elapsed < deadline => return running(what, Vec::new()),
+        Commands::Running(what) => return Outcome::Fail(format!("timed out after {deadline} s: {what}")),
+        Commands::Failed(failure) => return Outcome::Fail(failure),
+        Commands::Ended => {}
+    }
+    let is_silent = |member: &Member| request.unreachable.contains(&member.id);
+    let mut ids = deployment.ids(|member| member.is_pending() && is_silent(member));
+    let mut patience = SETTLE_SECONDS;
+    if ids.is_empty() {
+        let next =
+            deployment.brokers.iter().find(|it| it.is_pending() && (it.canary || request.allow_downtime));
+        ids.extend(next.map(|member| member.id));
+        if deployment.brokers.iter().any(Member::is_restarting) {
+            patience = RESTART_SECONDS;
+        }
+    }
+    if ids.is_empty() {
+        let advice = deployment.next().map_or("", |_| "; allow downtime to undo the other brokers unchecked");
+        return wait(&format!("{why}{advice}"), elapsed, deadline);
+    }
+    if elapsed.min(now.saturating_sub(blind_since)) < patience.min(deadline) {
+        return Outcome::Report(DeployStep::new(
+            StepStatus::Waiting,
+            format!("{why}; the undo goes on shortly"),
+        ));
+    }
+    // The earlier restarts have had their time, and these will erase their signs.
+    for member in &mut deployment.brokers {
+        if let MemberState::Restarting { seen, .. } = &mut member.state {
+            *seen = true;
+        }
+    }
+    start(deployment, &ids, now, |member| is_silent(member) || member.witness.is_none())
+}

@@ -1,0 +1,190 @@
+//! Follows the restarted brokers until they serve clients again.
+
+use alloc::{format, string::String, vec::Vec};
+
+use super::{
+    journal::{Deployment, Member, MemberState, Stage},
+    request::DeployRequest,
+    result::DeployStep,
+    signs::{choose_witnesses, doubt, elections, has_dropped_out, not_in_sync},
+    turn::{Outcome, Turn, running},
+};
+use crate::{
+    cluster::BrokerId,
+    error::named,
+    execute::{ActionKind, StepStatus},
+};
+
+/// The state of the restart or undo commands.
+pub(super) enum Commands {
+    Running(String),
+    Failed(String),
+    Ended,
+}
+
+/// Records the commands that have succeeded, and returns the state of all.
+pub(super) fn poll_commands(deployment: &mut Deployment, request: &DeployRequest) -> Commands {
+    let mut failure = None;
+    for member in &mut deployment.brokers {
+        let MemberState::Restarting { exited, .. } = &mut member.state else { continue };
+        match request.command(Some(member.id)).and_then(|command| command.exit_code) {
+            Some(0) => *exited = true,
+            Some(code) => failure = Some(format!("the command for broker {} exited with {code}", member.id)),
+            None => {}
+        }
+    }
+    let busy = deployment.ids(|member| member.is_restarting() && request.is_busy(member.id));
+    if busy.is_empty() {
+        failure.map_or(Commands::Ended, Commands::Failed)
+    } else {
+        Commands::Running(format!("the command for {} is still running", named(&busy)))
+    }
+}
+
+/// Returns whether the exit of a broker's command has not been seen.
+const fn is_unfinished(member: &Member) -> bool {
+    matches!(member.state, MemberState::Restarting { exited: false, .. })
+}
+
+impl Turn<'_, '_> {
+    /// Waits until the commands have succeeded, and their brokers have restarted and are back in sync.
+    pub(super) fn restart(&mut self) -> Outcome {
+        let (request, observed) = (self.request, self.observed);
+        let is_undoing = self.deployment.undoing.is_some();
+        for member in self.deployment.brokers.iter_mut().filter(|member| member.is_restarting()) {
+            let has_dropped_out = has_dropped_out(member, request, observed);
+            if let MemberState::Restarting { seen, .. } = &mut member.state {
+                *seen |= has_dropped_out;
+            }
+        }
+        let ids = self.deployment.ids(Member::is_restarting);
+        let pending = match poll_commands(self.deployment, request) {
+            Commands::Running(what) => Some(what),
+            Commands::Failed(failure) => return Outcome::Fail(failure),
+            Commands::Ended => {
+                // The restarted brokers may need the stopped ones to catch up.
+                let down = self.stopped_by_the_build();
+                if is_undoing && !down.is_empty() {
+                    return self.start(&down);
+                }
+                let pending = self.not_back(&ids);
+                if pending.is_some() && self.deployment.brokers.iter().any(is_unfinished) {
+                    return self.await_interrupted();
+                }
+                pending
+            }
+        };
+        self.deployment.agreeing =
+            if pending.is_none() { self.deployment.agreeing.saturating_add(1) } else { 0 };
+        match pending {
+            Some(what) => self.work(what, Vec::new()),
+            None if self.deployment.agreeing < 2 => {
+                running(format!("{} restarted and caught up", named(&ids)), Vec::new())
+            }
+            None if request.has_verify && !is_undoing => Outcome::Enter(Stage::Verify),
+            // An interrupted command may have restarted its broker without installing anything.
+            None if self.deployment.brokers.iter().any(is_unfinished) => self.elect_and_repeat(),
+            None => self.confirm(),
+        }
+    }
+
+    /// Explains why the restarted brokers are not known to be back, if they are not.
+    fn not_back(&self, ids: &[BrokerId]) -> Option<String> {
+        let unseen =
+            self.deployment.ids(|it| matches!(it.state, MemberState::Restarting { seen: false, .. }));
+        if !unseen.is_empty() {
+            return Some(format!("no restart of {} has been seen", named(&unseen)));
+        }
+        not_in_sync(ids, self.observed, self.deployment.baseline.offline).or_else(|| {
+            match ids.iter().find(|id| self.request.unreachable.contains(id)) {
+                Some(id) => Some(format!("broker {id} is in the cluster, but does not answer")),
+                // The brokers that are still to be undone may be the cause.
+                None if self.deployment.undoing.is_some() && self.deployment.next().is_some() => None,
+                None => doubt(self.request, self.observed),
+            }
+        })
+    }
+
+    /// Handles commands that an earlier driver started. They may still act, so they are repeated only after the deadline.
+    fn await_interrupted(&mut self) -> Outcome {
+        if self.elapsed() >= self.request.deadline() {
+            return self.repeat();
+        }
+        let message = format!(
+            "the interrupted command may still restart {}; it is repeated after the deadline, or now if you retry",
+            named(&self.deployment.ids(is_unfinished))
+        );
+        Outcome::Report(DeployStep::new(StepStatus::Waiting, message))
+    }
+
+    /// Sends the brokers of this step through the gate again.
+    fn repeat(&mut self) -> Outcome {
+        for member in self.deployment.brokers.iter_mut().filter(|member| member.is_restarting()) {
+            member.state = MemberState::Pending;
+        }
+        Outcome::Enter(Stage::Gate)
+    }
+
+    /// Repeats the command for brokers that are back. Unless they lead a partition, their next restart could be missed.
+    fn elect_and_repeat(&mut self) -> Outcome {
+        let actions = elections(&self.deployment.ids(Member::is_restarting), self.observed);
+        if actions.is_empty() || self.elapsed() >= self.request.deadline() {
+            self.repeat()
+        } else {
+            running("electing preferred leaders".into(), actions)
+        }
+    }
+
+    fn confirm(&mut self) -> Outcome {
+        let is_deploying = self.deployment.undoing.is_none();
+        for member in self.deployment.brokers.iter_mut().filter(|member| member.is_restarting()) {
+            (member.state, member.confirmed) =
+                (MemberState::Restarting { exited: true, seen: true }, is_deploying);
+        }
+        Outcome::Enter(Stage::Elect)
+    }
+
+    /// Runs the user's command that confirms the build of each restarted broker.
+    pub(super) fn verify(&mut self) -> Outcome {
+        let request = self.request;
+        if !request.has_verify {
+            return Outcome::Enter(Stage::Restart);
+        }
+        let ids = self.deployment.ids(Member::is_restarting);
+        let what = format!("verifying the build of {}", named(&ids));
+        if self.deployment.checked.is_none() {
+            self.deployment.checked = Some(request.now);
+            let restarted = self.deployment.brokers.iter().filter(|member| member.is_restarting());
+            return running(what, restarted.map(|member| member.command(ActionKind::Verify)).collect());
+        }
+        let codes = ids.iter().map(|id| Some((*id, request.command(Some(*id))?.exit_code?)));
+        let Some(codes) = codes.collect::<Option<Vec<_>>>() else { return self.work(what, Vec::new()) };
+        match codes.iter().find(|(_, code)| *code != 0) {
+            None => self.confirm(),
+            Some(_) if self.deployment.brokers.iter().any(is_unfinished) => self.elect_and_repeat(),
+            Some((id, code)) => Outcome::Fail(format!(
+                "broker {id} may not run the new build: the verify command exited with {code}"
+            )),
+        }
+    }
+
+    /// Gives the restarted brokers their partitions back, so that the new build serves clients.
+    pub(super) fn elect(&mut self) -> Outcome {
+        let ids =
+            self.deployment.ids(|member| member.is_restarting() || member.state == MemberState::Finished);
+        let actions = elections(&ids, self.observed);
+        if !actions.is_empty() {
+            // An election would hide a dropout.
+            return self
+                .dropouts()
+                .map_or_else(|| self.work("electing preferred leaders".into(), actions), Outcome::Fail);
+        }
+        let is_undoing = self.deployment.undoing.is_some();
+        choose_witnesses(&mut self.deployment.brokers, self.observed, Member::is_restarting);
+        for member in self.deployment.brokers.iter_mut().filter(|member| member.is_restarting()) {
+            (member.state, member.touched) = (MemberState::Finished, !is_undoing);
+        }
+        self.deployment.calm_since = Some(self.request.now);
+        Outcome::Enter(if is_undoing { Stage::Gate } else { Stage::Settle })
+    }
+}

@@ -1,0 +1,136 @@
+//! Watches the brokers that have the new build: between restarts, during the soak, and until the user promotes.
+
+use alloc::{format, string::String};
+
+use super::{
+    evidence::missing_evidence,
+    journal::{Member, MemberState, Stage},
+    result::DeployStep,
+    signs::{doubt, not_in_sync},
+    turn::{Outcome, Turn, wait},
+};
+use crate::{
+    error::named,
+    execute::{ActionKind, ClusterAction, StepStatus},
+};
+
+/// The time between the starts of two check commands, and the age at which a check is too old to promote on.
+const CHECK_SECONDS: u64 = 30;
+
+/// When the check command runs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Checks {
+    Never,
+    AtTheEnd,
+    Throughout,
+}
+
+impl Turn<'_, '_> {
+    /// Pauses, and collects evidence on the last restart before the next one.
+    pub(super) fn settle(&mut self) -> Outcome {
+        if self.deployment.must_soak() || !self.deployment.brokers.iter().any(Member::has_new_build) {
+            return Outcome::Enter(Stage::Gate);
+        }
+        let pause = self.deployment.next().map_or(0, |_| self.request.pause_seconds.into());
+        // Until the whole canary pod has the build, the user's metrics mix both builds.
+        let checks = if self.deployment.promoted { Checks::AtTheEnd } else { Checks::Never };
+        if let Some(failure) = self.dropouts().or_else(|| self.failed_check()) {
+            return Outcome::Fail(failure);
+        }
+        self.watch("pausing before the next restart", pause, checks).unwrap_or(Outcome::Enter(Stage::Gate))
+    }
+
+    /// Watches the cluster after the last canary broker.
+    pub(super) fn soak(&mut self) -> Outcome {
+        if let Some(failure) = self.trouble().or_else(|| self.failed_check()) {
+            return Outcome::Fail(format!("the soak failed: {failure}"));
+        }
+        let seconds = if self.deployment.soaked { 0 } else { self.request.soak() };
+        if let Some(outcome) = self.watch("watching the canary pod", seconds, Checks::Throughout) {
+            return outcome;
+        }
+        match doubt(self.request, self.observed) {
+            Some(doubt) => wait(&doubt, self.elapsed().saturating_sub(seconds), self.request.deadline()),
+            None => Outcome::Enter(Stage::Approval),
+        }
+    }
+
+    /// Waits for the user's consent. If it comes late, the final checks of the soak are repeated.
+    pub(super) fn approval(&mut self) -> Outcome {
+        if let Some(failure) = self.trouble() {
+            return Outcome::Fail(format!("after the soak, {failure}"));
+        }
+        let others = self.deployment.ids(Member::is_pending);
+        if !others.is_empty() && (self.request.canary_only || !self.request.promote) {
+            let message = format!("the soak passed; next, deploy to {}", named(&others));
+            return Outcome::Report(DeployStep {
+                awaits_promotion: true,
+                ..DeployStep::new(StepStatus::Confirm, message)
+            });
+        }
+        if self.elapsed() > CHECK_SECONDS || missing_evidence(self).is_some() {
+            self.deployment.soaked = true;
+            return Outcome::Enter(Stage::Soak);
+        }
+        self.deployment.promoted = true;
+        Outcome::Enter(Stage::Gate)
+    }
+
+    /// Describes what is wrong with the canary pod or the cluster, if anything.
+    fn trouble(&self) -> Option<String> {
+        let baseline = &self.deployment.baseline;
+        let canaries = self.deployment.ids(|member| member.state == MemberState::Finished);
+        self.dropouts()
+            .or_else(|| not_in_sync(&canaries, self.observed, baseline.offline))
+            .or_else(|| baseline.decline(self.observed))
+    }
+
+    fn failed_check(&self) -> Option<String> {
+        let request = self.request;
+        let (started, command) = self.deployment.checked.zip(request.command(None))?;
+        match command.exit_code {
+            None if request.now.saturating_sub(started) >= request.deadline() => {
+                Some(format!("the check command timed out after {} s", request.deadline()))
+            }
+            None | Some(0) => None,
+            Some(code) => Some(format!("the check command exited with {code}")),
+        }
+    }
+
+    /// Returns `None` once the time is up, the probe has its evidence, and a check that started after the end has passed.
+    fn watch(&mut self, doing: &str, seconds: u64, checks: Checks) -> Option<Outcome> {
+        let (request, now) = (self.request, self.request.now);
+        let checks = if request.has_check { checks } else { Checks::Never };
+        let end = self.deployment.since.saturating_add(seconds);
+        let check = self.deployment.checked.zip(request.command(None));
+        let is_checking = check.is_some_and(|(_, command)| command.exit_code.is_none());
+        let started = check.map(|(started, _)| started);
+        let (message, is_over) = match missing_evidence(self) {
+            _ if now < end => (doing.into(), false),
+            Some(missing) if now - end >= self.probe_deadline() => {
+                let reason = format!("the probe is inconclusive: {}", missing.message);
+                return Some(wait(&reason, now - end, self.probe_deadline()));
+            }
+            Some(missing) => (format!("collecting evidence on broker {}", missing.broker), false),
+            None => ("running the check command".into(), true),
+        };
+        let has_final_check = started.is_some_and(|started| started >= end);
+        if is_over && (checks == Checks::Never || has_final_check && !is_checking) {
+            return None;
+        }
+        let mut step = DeployStep::new(StepStatus::Running, message);
+        let is_due = match checks {
+            Checks::Never => false,
+            _ if is_over && !has_final_check => true,
+            Checks::AtTheEnd => false,
+            Checks::Throughout => started.is_none_or(|started| now.saturating_sub(started) >= CHECK_SECONDS),
+        };
+        if is_due && !is_checking {
+            self.deployment.checked = Some(now);
+            step.actions.push(ClusterAction::new(ActionKind::Check));
+        }
+        let has_countdown = now < end || self.deployment.stage == Stage::Soak;
+        step.seconds_left = end.saturating_sub(now).try_into().ok().filter(|_| has_countdown);
+        Some(Outcome::Report(step))
+    }
+}

@@ -1,0 +1,96 @@
+//! The result of comparing samples. A deployment's journal stores it, so a change here changes that format.
+
+use alloc::{string::String, vec::Vec};
+use serde::{Deserialize, Serialize};
+
+use crate::cluster::BrokerId;
+
+/// Whether the samples show that a build serves clients.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum ProbeStatus {
+    /// There are enough samples, and they are within the thresholds.
+    Good,
+    /// There are too few samples, or there is trouble that cannot be blamed on the build.
+    Inconclusive,
+    /// The new build is worse than the old one.
+    Bad,
+}
+
+/// Why a broker has its status.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum ProbeReason {
+    /// Nothing is wrong.
+    Healthy,
+    /// Records were lost or altered.
+    Corruption,
+    /// Too many requests failed.
+    Errors,
+    /// Latency is too high.
+    Slow,
+    /// The broker has too few recent samples.
+    TooFewSamples,
+    /// The broker serves requests, but its latency has not been compared yet.
+    WarmingUp,
+    /// The broker serves requests, but the other brokers have too few samples for a comparison.
+    NoBaseline,
+}
+
+/// A summary of samples.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ProbeFigures {
+    /// The number of samples.
+    pub samples: u32,
+    /// The number of errors and timeouts.
+    pub errors: u32,
+    /// The number of acknowledged records that were missing.
+    pub lost: u32,
+    /// The number of records that came back changed.
+    pub altered: u32,
+    /// The median latency in the latest window, or `None` without a successful sample.
+    pub median_millis: Option<u32>,
+    /// The 90th percentile of the same.
+    pub p90_millis: Option<u32>,
+}
+
+/// The verdict on one broker with the new build.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ProbedBroker {
+    /// The broker.
+    pub broker: BrokerId,
+    /// Its status.
+    pub status: ProbeStatus,
+    /// The reason for the status.
+    pub reason: ProbeReason,
+    /// A description with the figures that decided.
+    pub message: String,
+    /// Its figures.
+    pub figures: ProbeFigures,
+}
+
+/// The verdict on a build.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct ProbeVerdict {
+    /// The worst status of any broker.
+    pub status: ProbeStatus,
+    /// The message of the first broker with that status, or a summary if all are good.
+    pub message: String,
+    /// The brokers with the new build, sorted by id.
+    pub brokers: Vec<ProbedBroker>,
+    /// The figures of all brokers with the old build, from the first sample of the new one.
+    pub stable: ProbeFigures,
+}

@@ -1,0 +1,172 @@
+//! Drives `deploy_step` on a simulated cluster.
+
+use std::collections::BTreeSet;
+
+use podstripe::{
+    api::{DeployRequest, deploy_step},
+    execute::{ActionKind, CommandState, DeployJournal, DeployStep, ProbeOutcome, ProbeSample, StepStatus},
+};
+
+use super::simulator::Kafka;
+
+/// Drives a deployment. Every command returns at once, and its broker restarts a little later.
+pub(super) struct Deployer {
+    pub(super) kafka: Kafka,
+    pub(super) request: DeployRequest,
+    pub(super) journal: Option<String>,
+    /// The commands so far.
+    pub(super) ran: Vec<(ActionKind, i32)>,
+    /// When brokers stop (`false`) and start.
+    pub(super) events: Vec<(u64, i32, bool)>,
+    /// The ticks from a command until its broker stops, or `None` if it never does.
+    pub(super) delay: Option<u64>,
+    pub(super) exit_code: i64,
+    pub(super) check_code: i64,
+    pub(super) verify_code: i64,
+    /// The brokers whose last command installed the new build.
+    pub(super) upgraded: BTreeSet<i32>,
+    /// Returns a sample's outcome and latency, from the broker, whether it has the new build, and the time.
+    pub(super) serves: fn(i32, bool, u64) -> (ProbeOutcome, u32),
+    /// Changes what the driver sees of the cluster.
+    pub(super) distort: fn(&mut Self),
+    /// When each restart and check command started.
+    pub(super) times: Vec<(ActionKind, u64)>,
+}
+
+impl Deployer {
+    pub(super) fn new() -> Self {
+        let rows: [&[i32]; 6] = [&[1, 2, 3], &[2, 3, 1], &[3, 1, 2], &[4, 5, 6], &[5, 6, 4], &[6, 4, 5]];
+        let mut kafka = Kafka::new(6).with("t", &rows, 10);
+        kafka
+            .nodes
+            .iter_mut()
+            .for_each(|(id, node)| node.pod = Some(if *id > 3 { "canary" } else { "stable" }));
+        let mut request = DeployRequest::new(kafka.snapshot(), 0, "v2");
+        (request.first, request.promote, request.pod_order) = (true, true, vec!["canary".into()]);
+        (request.soak_seconds, request.deadline_seconds) = (Some(40), Some(30));
+        let (ran, events) = (Vec::new(), Vec::new());
+        Self {
+            kafka,
+            request,
+            journal: None,
+            ran,
+            events,
+            delay: Some(3),
+            exit_code: 0,
+            check_code: 0,
+            verify_code: 0,
+            upgraded: BTreeSet::new(),
+            serves: |_, _, _| (ProbeOutcome::Ok, 5),
+            distort: |_| {},
+            times: Vec::new(),
+        }
+    }
+
+    /// Returns a deployer with a probe, whose new build serves like this.
+    pub(super) fn probing(serves: fn(i32, bool, u64) -> (ProbeOutcome, u32)) -> Self {
+        let mut deployer = Self { serves, ..Self::new() };
+        deployer.request.has_probe = true;
+        deployer
+    }
+
+    pub(super) fn decide(&mut self) -> DeployStep {
+        let request = &mut self.request;
+        request.now = self.kafka.now;
+        request.journal = self.journal.as_deref().map(|text| DeployJournal::from_text(text).unwrap());
+        let step = deploy_step(request).unwrap();
+        self.journal = step.journal.as_ref().map(DeployJournal::to_text).or(self.journal.take());
+        request.first = false;
+        if step.status.is_final() {
+            self.crash();
+        }
+        step
+    }
+
+    pub(super) fn crash(&mut self) {
+        (self.request.first, self.request.commands) = (true, Vec::new());
+    }
+
+    pub(super) fn act(&mut self, step: &DeployStep) {
+        if step.actions.iter().any(|action| action.kind != ActionKind::Elect) {
+            self.request.commands.clear();
+        }
+        if let Some(work) = step.probing.as_ref().filter(|_| step.status != StepStatus::Confirm) {
+            for action in &work.actions {
+                self.kafka.perform(action).unwrap();
+            }
+            let oldest = self.kafka.now.saturating_sub(work.history_seconds.into()) * 1000;
+            self.request.samples.retain(|sample| sample.at_millis >= oldest);
+            for (target, millis) in work.targets.iter().flat_map(|target| [(target, 0), (target, 500)]) {
+                let (id, at) = (target.broker, self.kafka.now * 1000 + millis);
+                let (outcome, latency) = (self.serves)(id, self.upgraded.contains(&id), at);
+                let outcome = if target.leads { outcome } else { ProbeOutcome::Error };
+                self.request.samples.push(ProbeSample::new(id, at, outcome, latency));
+            }
+        }
+        for action in &step.actions {
+            self.times.push((action.kind, self.kafka.now));
+            match (action.kind, action.broker) {
+                (ActionKind::Verify, id) => {
+                    self.request.commands.push(CommandState::new(id, Some(self.verify_code)))
+                }
+                (ActionKind::Elect, _) => self.kafka.perform(action).unwrap(),
+                (kind, Some(id)) => {
+                    self.ran.push((kind, id));
+                    self.request.commands.push(CommandState::new(Some(id), Some(self.exit_code)));
+                    let stops_at = self.delay.map(|delay| self.kafka.now + delay);
+                    self.events
+                        .extend(stops_at.into_iter().flat_map(|at| [(at, id, false), (at + 4, id, true)]));
+                }
+                _ => self.request.commands.push(CommandState::new(None, Some(self.check_code))),
+            }
+        }
+    }
+
+    pub(super) fn tick(&mut self) {
+        self.kafka.tick();
+        let now = self.kafka.now;
+        for (_, id, up) in self.events.clone().into_iter().filter(|event| event.0 == now) {
+            self.kafka.node(id).up = up;
+            match self.ran.iter().rfind(|(_, other)| *other == id) {
+                Some((ActionKind::Restart, _)) if up => self.upgraded.insert(id),
+                _ => self.upgraded.remove(&id),
+            };
+            if !up {
+                let counts = |kafka: &Kafka| kafka.partitions().map(|it| it.isr.len()).collect::<Vec<_>>();
+                let before = counts(&self.kafka);
+                self.kafka.stop(id);
+                assert!(
+                    counts(&self.kafka).iter().zip(before).all(|(now, before)| *now >= before.min(2)),
+                    "{id}"
+                );
+            }
+        }
+        self.request.cluster = self.kafka.snapshot();
+        self.request.unreachable.clear();
+        (self.distort)(self);
+    }
+
+    pub(super) fn until(&mut self, is_reached: impl Fn(&DeployStep) -> bool) -> DeployStep {
+        for _ in 0..2_000 {
+            self.tick();
+            let step = self.decide();
+            self.act(&step);
+            if is_reached(&step) || step.status.is_final() {
+                return step;
+            }
+        }
+        panic!("the deployment does not end");
+    }
+
+    pub(super) fn finish(&mut self) -> DeployStep {
+        self.until(|_| false)
+    }
+
+    pub(super) fn reach_soak(&mut self) {
+        assert_eq!(self.until(|step| step.seconds_left.is_some()).deployed, [4, 5, 6]);
+    }
+
+    pub(super) fn brokers(&self, kind: ActionKind) -> Vec<i32> {
+        self.ran.iter().filter(|(other, _)| *other == kind).map(|(_, id)| *id).collect()
+    }
+}

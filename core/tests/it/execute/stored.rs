@@ -1,0 +1,124 @@
+//! Journals and plans that real runs of d68981f1 wrote open whole and resume.
+
+use podstripe::{
+    api::{ApplyRequest, apply_step, call},
+    execute::{ActionKind, ApplyJournal, DeployJournal, ProbeOutcome, StepStatus},
+    formats::snapshot_json,
+    value::Value,
+};
+use serde_json::json;
+
+use super::{
+    deployer::Deployer,
+    driver::{Driver, plan, saved},
+    simulator::{Kafka, Partition, Topic},
+};
+use crate::support::files;
+
+const CLUSTER_ID: &str = "MkU3OEVBNTcwNTJENDM2Qg";
+
+fn stored(name: &str) -> String {
+    files::read(&format!("tests/compat/stored-d68981f1/{name}")).trim_end().into()
+}
+
+/// Replaces the topic ids of the real cluster by the simulator's.
+fn simulated(text: &str) -> String {
+    text.replace("O34tZlOYQbaqr7UJ4RWorw", "id1").replace("20DA_J82TZ6UzKtbMcY4yw", "id1")
+}
+
+/// Returns the cluster before (`from`) or after (`replicas`) the stored plan.
+fn cluster(side: &str) -> Kafka {
+    let mut kafka = Kafka { id: CLUSTER_ID, ..Kafka::new(6) };
+    let plan: serde_json::Value = serde_json::from_str(&stored("plan.json")).unwrap();
+    for row in plan["partitions"].as_array().unwrap() {
+        let replicas: Vec<i32> = serde_json::from_value(row[side].clone()).unwrap();
+        let topic = Topic { id: 1, min_isr: 2, ..Topic::default() };
+        let topic = kafka.topics.entry(row["topic"].as_str().unwrap().into()).or_insert(topic);
+        topic.partitions.push(Partition::new(&replicas, 10));
+    }
+    kafka
+}
+
+#[test]
+fn the_plan_and_its_rollback_open_whole_and_apply() {
+    for (name, side) in [("plan.json", "from"), ("plan.rollback.json", "replicas")] {
+        let argument = |request: serde_json::Value| [Value::from_json("", &request.to_string()).unwrap()];
+        let text = stored(name);
+        assert_eq!(call("savePlan", &argument(json!({"plan": text}))).unwrap().into_text(), text);
+        let request =
+            json!({"cluster": snapshot_json(&cluster(side).snapshot()), "now": 0, "plan": simulated(&text)});
+        let step = apply_step(&ApplyRequest::from_value(&argument(request)[0]).unwrap()).unwrap();
+        assert_eq!((step.status, step.progress.partitions), (StepStatus::Confirm, 26), "{step:?}");
+    }
+}
+
+#[test]
+fn the_journal_of_apply_opens_whole_and_resumes() {
+    let text = stored("plan.journal");
+    assert_eq!(ApplyJournal::from_text(&text).unwrap().to_text(), text);
+    // The stored run had ended, so this puts it back to its start.
+    let unfinished = simulated(&text).replace("\"closed\"", "\"moving\"").replace("\"done\"", "\"planned\"");
+    let kafka = cluster("from");
+    let mut driver = Driver::new(kafka.clone(), saved(plan("orders", &[(0, &[1, 2, 3])]), &kafka));
+    (driver.journal, driver.request.first) = (Some(unfinished), false);
+    assert_eq!(driver.finish().status, StepStatus::Done);
+    assert_eq!(driver.kafka.replicas("orders"), cluster("replicas").replicas("orders"));
+}
+
+/// Returns a deployer that resumes a stored journal with the probe.
+fn resuming(name: &str) -> Deployer {
+    let text = stored(name);
+    assert_eq!(DeployJournal::from_text(&text).unwrap().to_text(), text);
+    let mut deployer = Deployer::probing(|_, _, _| (ProbeOutcome::Ok, 5));
+    // A journal has only a digest of its command, so it gets that of the deployer's.
+    let digest = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap()["build"].to_string();
+    let own = digest(&deployer.decide().journal.unwrap().to_text());
+    deployer.journal = Some(text.replace(&digest(&text), &own));
+    deployer.kafka = Kafka { nodes: deployer.kafka.nodes, now: 1_798_300_000, ..cluster("replicas") };
+    deployer.crash();
+    deployer
+}
+
+#[test]
+fn the_journals_of_deploy_open_whole_and_resume() {
+    for (name, retry, restarted) in [
+        ("deploy-awaiting-approval.journal", false, &[1, 2, 3][..]),
+        ("deploy-failed.journal", false, &[4, 5, 6, 1, 2, 3]),
+        ("deploy-failed.journal", true, &[1, 2, 3]),
+        ("deploy-failed-after-promotion.journal", true, &[1, 2, 3]),
+    ] {
+        let mut deployer = resuming(name);
+        deployer.request.retry = retry;
+        let step = deployer.finish();
+        assert_eq!(
+            (step.status, step.unconfirmed.as_slice()),
+            (StepStatus::Done, &[][..]),
+            "{name}: {step:?}"
+        );
+        assert_eq!(deployer.brokers(ActionKind::Restart), restarted, "{name}");
+    }
+}
+
+#[test]
+fn the_journals_of_deploy_are_undone() {
+    for (name, undone) in [
+        ("deploy-awaiting-approval.journal", &[4, 5, 6][..]),
+        ("deploy-failed.journal", &[4, 5, 6]),
+        ("deploy-failed-after-promotion.journal", &[1, 4, 5, 6]),
+    ] {
+        let mut deployer = resuming(name);
+        (deployer.request.cancel, deployer.request.has_undo) = (true, true);
+        assert_eq!(deployer.finish().message, "the deployment was undone");
+        let mut brokers = deployer.brokers(ActionKind::Undo);
+        brokers.sort_unstable();
+        assert_eq!(brokers, undone, "{name}");
+    }
+}
+
+#[test]
+fn a_journal_of_version_2_opens_whole() {
+    let text = files::read("tests/compat/deploy-journal-2.json");
+    assert_eq!(DeployJournal::from_text(&text).unwrap().to_text(), text.trim_end());
+    let error = DeployJournal::from_text(&text.replace("Deploy\":2", "Deploy\":3")).unwrap_err();
+    assert_eq!(error.message(), "journal: expected version 2 or older, got 3");
+}
