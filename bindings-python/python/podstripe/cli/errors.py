@@ -5,6 +5,7 @@
 | done | 0 | warnings, if standard output is for a program |
 | differences, findings or strays | 1 | the same |
 | bad input: options, files, what the core refuses | 2 | one line; with `--json` a JSON object |
+| the probe is inconclusive | 3 | nothing |
 | standard output cannot be written | 74 | one line |
 | Ctrl-C | 130 | nothing |
 | broken pipe | 141 | nothing |
@@ -24,6 +25,7 @@ from .. import InternalError, PlacementError
 
 FOUND = 1
 BAD_INPUT = 2
+INCONCLUSIVE = 3
 BUG = 70
 CANNOT_WRITE = 74
 INTERRUPTED = 130
@@ -82,6 +84,11 @@ OPTIONS = {
     "max_disk_percent": "--max-disk-percent",
     "max_wait_seconds": "--max-wait",
     "deadline_seconds": "--deadline",
+    "pause_seconds": "--pause",
+    "soak_seconds": "--soak",
+    "duration_seconds": "--duration",
+    "max_exposure_percent": "--max-exposure",
+    "canaries": "--pods with --canary-name and --canary-interval, or --broker-list",
 }
 """The option for each field of the request that has another name."""
 
@@ -101,6 +108,10 @@ class CommandError(Exception):
     def __init__(self, message: str, *, code: str = "BAD_USAGE") -> None:
         super().__init__(message)
         self.code = code
+
+
+class Unreachable(CommandError):
+    """No connection to the cluster could be opened."""
 
 
 def too_large(source: str, limit: int, unit: str) -> CommandError:

@@ -9,7 +9,8 @@
 
 `read` never modifies the cluster. docs/kafka.md lists the data that each client provides.
 
-`apply` executes a plan, and `deploy` runs a canary deployment; see docs/apply.md and docs/deploy.md.
+`apply` executes a plan, `deploy` runs a canary deployment, and `probe` tests the canary brokers as a client; see
+docs/apply.md, docs/deploy.md and docs/probe.md.
 
 `CanaryPartitioner` and `CanaryAssignor` are for producers and consumers; see docs/clients.md.
 """
@@ -29,6 +30,7 @@ if TYPE_CHECKING:
     from ._assignor import CanaryAssignor
     from ._execute.apply import apply
     from ._execute.deploy import deploy
+    from ._execute.probe import probe
     from ._partitioner import CanaryPartitioner
 
 Part = Literal["brokers", "topics", "log_dirs", "groups"]
@@ -46,6 +48,7 @@ __all__ = [
     "Snapshot",
     "apply",
     "deploy",
+    "probe",
     "read",
 ]
 
@@ -54,6 +57,7 @@ _NEED_KAFKA_PYTHON = {
     "CanaryPartitioner": "._partitioner",
     "apply": "._execute.apply",
     "deploy": "._execute.deploy",
+    "probe": "._execute.probe",
 }
 
 

@@ -127,7 +127,7 @@ def apply(
         def costs(step: ApplyStep) -> Impact | None:
             if step.plan is None or session.as_json or given.snapshot is None:
                 return None
-            known = given.request | dict.fromkeys(("current", "log_dirs", "kafka_version"), given.snapshot)
+            known = dict.fromkeys(("current", "log_dirs", "kafka_version"), given.snapshot) | given.request
             known.pop("rack_aware", None)
             return impact_of(**known, plan=step.plan, throttle=throttle)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import ExitStack
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
@@ -9,10 +10,11 @@ import typer
 
 from ..errors import FOUND, CommandError, naming, only_one_of
 from ..framework.options import Voters, duration, integer
+from ..framework.probe_options import HEADING, ProbeOptions
 from ..framework.session import Session, changing, resumable
 from ..layout.listing import ids
 from ..layout.page import say
-from .rollout import AllowDowntime, Margin, PodOrder
+from .rollout import AllowDowntime, Margin, MaxExposure, PodOrder
 
 if TYPE_CHECKING:
     from ... import DeployStep
@@ -23,10 +25,37 @@ Restart = Annotated[
 ]
 Check = Annotated[
     str | None,
-    typer.Option("--check", metavar="COMMAND", help="Runs every 30 s of the soak and at its end; must exit with 0."),
+    typer.Option(
+        "--check",
+        metavar="COMMAND",
+        help="Runs every 30 s of the soak, at its end, and after each later restart; must exit with 0.",
+    ),
 ]
 Undo = Annotated[
     str | None, typer.Option("--undo", metavar="COMMAND", help="Restores the old build on {broker} after a failure.")
+]
+Verify = Annotated[
+    str | None,
+    typer.Option("--verify", metavar="COMMAND", help="Exits with 0 if the restarted {broker} runs the new build."),
+]
+Probe = Annotated[
+    bool | None,
+    typer.Option(
+        "--probe/--no-probe",
+        help="Test every broker as a client, and stop on a bad verdict. [default: if permitted]",
+        show_default=False,
+        rich_help_panel=HEADING,
+    ),
+]
+Pause = Annotated[
+    int | None,
+    typer.Option("--pause", metavar="DURATION", parser=duration, help="Time between two restarts. [default: 0s]"),
+]
+AllowUncontained = Annotated[
+    bool,
+    typer.Option(
+        "--allow-uncontained", help="Deploy without a canary partition, or with the quorum's majority in the pod."
+    ),
 ]
 Soak = Annotated[
     int | None,
@@ -45,7 +74,7 @@ AtOnce = Annotated[
     int | None, typer.Option("--at-once", metavar="N", parser=integer, help="Maximum brokers per step. [default: 1]")
 ]
 CanaryOnly = Annotated[
-    bool, typer.Option("--canary-only", help="Stop after the soak. A later call goes on from there.")
+    bool, typer.Option("--canary-only", help="Stop after the soak. A later call soaks again, and goes on.")
 ]
 Retry = Annotated[
     bool, typer.Option("--retry", help="Repeat the step that failed or was interrupted, instead of starting again.")
@@ -57,11 +86,14 @@ JournalFile = Annotated[Path, typer.Option("--journal", metavar="FILE", help="St
 @changing
 def deploy(
     session: Session,
+    probing: ProbeOptions,
     *,
     restart: Restart = None,
     soak: Soak = None,
     check: Check = None,
     undo: Undo = None,
+    verify: Verify = None,
+    pause: Pause = None,
     deadline: Deadline = None,
     canary_only: CanaryOnly = False,
     retry: Retry = False,
@@ -72,12 +104,16 @@ def deploy(
     pod: PodOrder = None,
     voters: Voters = None,
     allow_downtime: AllowDowntime = False,
+    allow_uncontained: AllowUncontained = False,
+    max_exposure: MaxExposure = None,
+    probe: Probe = None,
 ) -> int:
     """Deploy a build, canary pod first.
 
     Runs your command for each broker in the order of rollout, when a restart keeps min ISR and the quorum. Waits until
-    the broker has restarted and is back in sync. After the canary pod, watches the cluster and asks before it goes on.
-    Run the same command again to resume. Commands are not run by a shell; {broker} and {pod} are replaced in them.
+    the broker has restarted and is back in sync, and probes all brokers as a client. After the canary pod, watches the
+    cluster and asks before it goes on. Run the same command again to resume. Commands are not run by a shell; {broker},
+    {host} and {pod} are replaced in them.
 
     \b
     Examples:
@@ -91,6 +127,8 @@ def deploy(
     from ..reports.execution import DeployLog
 
     only_one_of({"--retry": retry, "--cancel": cancel})
+    has_probe_options = probing.has_connection or bool(probing.thresholds)
+    only_one_of({"--no-probe": probe is False, "the probe's options": has_probe_options})
     if restart is None and not cancel:
         raise CommandError("Missing option '--exec'; see podstripe deploy --help")
     log = DeployLog(session.as_json)
@@ -101,11 +139,14 @@ def deploy(
             return not canary_only and session.ask("Deploy to the other brokers?")
         return session.ask("Start the deployment?")
 
-    with (
-        resumable(journal, lambda: _state(log.last)),
-        naming({"journal": str(journal)}),
-        session.connect(("brokers", "topics")) as (_, shared),
-    ):
+    with resumable(journal, lambda: _state(log.last)), naming({"journal": str(journal)}), ExitStack() as stack:
+        if cancel and undo is not None:
+            shared = stack.enter_context(session.connect_for_undo())
+        else:
+            _, shared = stack.enter_context(session.connect(("brokers", "topics")))
+        if not cancel:
+            client = probing.client(shared["admin"], session.server, session.config, session.timeout)
+            shared |= {"probe": "auto" if probe is None else probe, "probe_client": stack.enter_context(client)}
         from ...kafka import deploy as run
 
         step = run(
@@ -113,6 +154,12 @@ def deploy(
             journal=journal,
             check=check,
             undo=undo,
+            verify=verify,
+            pause_seconds=pause,
+            thresholds=probing.thresholds,
+            canary_only=canary_only,
+            allow_uncontained=allow_uncontained,
+            max_exposure_percent=max_exposure,
             confirm=confirm,
             progress=log.write_progress,
             soak_seconds=soak,
@@ -140,4 +187,8 @@ def deploy(
 
 
 def _state(step: DeployStep | None) -> str | None:
-    return None if step is None else f"{step.message} (new build on: {ids(step.deployed) or 'none'})"
+    if step is None:
+        return None
+    confirmed = [id for id in step.deployed if id not in step.unconfirmed]
+    unknown = f"; unknown build on: {ids(step.unconfirmed)}" if step.unconfirmed else ""
+    return f"{step.message} (new build on: {ids(confirmed) or 'none'}{unknown})"

@@ -8,7 +8,7 @@ import typer
 
 from ... import rollout as order_of
 from ..framework.command import Result, command
-from ..framework.options import CANARY, Plot, Voters, integer
+from ..framework.options import CANARY, Plot, Voters, integer, percent
 from ..framework.request import Given
 
 Strict = Annotated[
@@ -37,6 +37,15 @@ AllowDowntime = Annotated[
     bool,
     typer.Option("--allow-downtime", help="Also schedule restarts that are never safe, as with replication factor 1."),
 ]
+MaxExposure = Annotated[
+    int | None,
+    typer.Option(
+        "--max-exposure",
+        metavar="PERCENT",
+        parser=percent,
+        help="Fail if a larger share of partitions has a replica in the canary pod. [default: no limit]",
+    ),
+]
 
 
 @command(
@@ -55,6 +64,7 @@ def rollout(
     plot: Plot = None,
     voters: Voters = None,
     allow_downtime: AllowDowntime = False,
+    max_exposure: MaxExposure = None,
 ) -> Result:
     """Plan a rolling restart.
 
@@ -81,6 +91,7 @@ def rollout(
         controller=controller,
         voters=given.snapshot if voters is None else voters,
         allow_downtime=allow_downtime,
+        max_exposure_percent=max_exposure,
     )
     if plot is not None:
         from ..reports.plot import plot_rollout

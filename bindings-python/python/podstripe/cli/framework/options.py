@@ -45,6 +45,13 @@ def integer(text: str) -> int:
     return int(text)
 
 
+def percent(text: str) -> int:
+    """A whole percentage: 10 or 10%."""
+    if re.fullmatch(r"[0-9]{1,30}%?", text) is None:
+        raise typer.BadParameter(f"expected a whole percentage, such as 10 or 10%, got {text[:60]!r}")
+    return int(text.removesuffix("%"))
+
+
 def integers(text: str) -> list[int]:
     """Comma-separated decimal integers: 3,6."""
     return [integer(part) for part in text.split(",")]
@@ -124,7 +131,7 @@ def option(kind: Any, name: str, help: str, default: Any = None, **more: Any) ->
     flag = more.pop("flag", f"--{name.replace('_', '-')}")
     if flag.removeprefix("--") in SETTINGS:
         more |= {"envvar": variable(flag.removeprefix("--")), "show_envvar": False}
-    more["rich_help_panel"] = next((heading for heading, names in HEADINGS.items() if name in names), None)
+    more.setdefault("rich_help_panel", next((heading for heading, names in HEADINGS.items() if name in names), None))
     declared = Annotated[kind, typer.Option(flag, *more.pop("short", ()), help=help, **more)]
     return Parameter(name, Parameter.KEYWORD_ONLY, default=default, annotation=declared)
 

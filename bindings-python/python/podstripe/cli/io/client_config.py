@@ -12,12 +12,12 @@ from ..layout.page import say
 from .files import name_of, read_bytes
 
 
-def client_config(path: Path) -> dict[str, Any]:
+def client_config(path: Path, flag: str = "--command-config") -> dict[str, Any]:
     """Returns the options for kafka-python, and reports ignored settings on standard error."""
     try:
-        options, note = client_options(read_bytes("--command-config", path, MAX_BYTES))
+        options, note = client_options(read_bytes(flag, path, MAX_BYTES))
     except ConfigError as error:
-        raise CommandError(f"--command-config {name_of(path)}: {error}") from None
+        raise CommandError(f"{flag} {name_of(path)}: {error}") from None
     if note is not None:
-        say(f"note: --command-config {name_of(path)}: {note}")
+        say(f"note: {flag} {name_of(path)}: {note}")
     return options

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import signal
 import time
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from importlib.util import find_spec
@@ -13,7 +13,7 @@ from typing import Any
 
 from ...kafka import read
 from ...kafka._reader import within
-from ..errors import CommandError
+from ..errors import CommandError, Unreachable
 from ..layout.progress import working
 
 DEFAULT_SECONDS, CLOSE_SECONDS = 30, 2
@@ -61,12 +61,18 @@ class Live:
 
 
 @contextmanager
-def connected(server: str, config: Path | None, timeout: int | None) -> Iterator[Live]:
-    """Connects to a cluster. After an error the client stays open, because it may be stuck in a request."""
+def connected(
+    server: str, config: Path | None, timeout: int | None, flags: Mapping[str, str] | None = None
+) -> Iterator[Live]:
+    """Connects to a cluster. After an error the client stays open, because it may be stuck in a request.
+
+    `flags` has the options that gave the server or the file, if they are not the usual ones.
+    """
+    server_flag, config_flag = ((flags or {}).get(flag, flag) for flag in ("--bootstrap-server", "--command-config"))
     if timeout is not None and timeout < 1:
         raise CommandError(f"--timeout: expected at least 1 second, got {timeout}")
     seconds = min(timeout or DEFAULT_SECONDS, 24 * 3600)
-    options = _options(config)
+    options = _options(config, config_flag)
     # Short enough that an unresponsive broker leaves time for another attempt.
     options["request_timeout_ms"] = min(options.get("request_timeout_ms", 2**31), 250 * seconds)
     options.setdefault("reconnect_backoff_max_ms", 500)
@@ -80,7 +86,7 @@ def connected(server: str, config: Path | None, timeout: int | None) -> Iterator
                 limits = (seconds, seconds) if timeout else (CONNECT_SECONDS, RECONNECT_SECONDS)
                 admin = connect(server, options, *limits)
         except ConnectError as error:
-            raise CommandError(f"--bootstrap-server {server}: {error}") from None
+            raise Unreachable(f"{server_flag} {server}: {error}") from None
         opened = ExitStack()
         yield Live(server, opened.enter_context(admin), seconds, deadline)
         with suppress(TimeoutError):
@@ -100,13 +106,13 @@ def _ignoring_sigpipe() -> Iterator[None]:
         signal.signal(signal.SIGPIPE, previous)
 
 
-def _options(config: Path | None) -> dict[str, Any]:
+def _options(config: Path | None, flag: str) -> dict[str, Any]:
     if find_spec("kafka") is None:
         raise CommandError("--bootstrap-server needs the package kafka-python: pip install 'kafka-python>=3.0.12,<4'")
     if config is None:
         return {}
     if missing := [name for name in ("cryptography", "javaproperties") if find_spec(name) is None]:
-        raise CommandError(f"--command-config needs more packages: pip install {' '.join(missing)}")
+        raise CommandError(f"{flag} needs more packages: pip install {' '.join(missing)}")
     from .client_config import client_config
 
-    return client_config(config)
+    return client_config(config, flag)

@@ -1,4 +1,4 @@
-"""The reports of `podstripe apply` and `podstripe deploy`, written step by step."""
+"""The reports of `podstripe apply`, `deploy` and `probe`, written step by step."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Generic, TypeVar
 
-from ... import ApplyStep, DeployStep, Impact
+from ... import ApplyStep, DeployStep, Impact, ProbeStep
 from ..layout.byte_counts import size_text
 from ..layout.listing import ids
 from ..layout.page import BLANK, Tone, open_page, write_bytes
@@ -17,9 +17,12 @@ from ..layout.summary import Fact, write_summary
 from .impact import cost_facts, timed
 from .rollout import write_restart_steps
 from .sections.disks import write_disks
+from .sections.evidence import TONES as VERDICT_TONES, write_evidence
 from .sections.findings import verdict_line, write_findings, write_not_checked
 
-Step = TypeVar("Step", ApplyStep, DeployStep)
+Step = TypeVar("Step", ApplyStep, DeployStep, ProbeStep)
+ProbedStep = TypeVar("ProbedStep", DeployStep, ProbeStep)
+CheckedStep = ApplyStep | DeployStep
 
 HEARTBEAT_SECONDS = 15
 TONES = {"done": Tone.GOOD, "waiting": Tone.WARNING, "stopped": Tone.BAD, "rejected": Tone.BAD}
@@ -28,6 +31,9 @@ CONSENT = {
     "ISOLATION_BROKEN": "--allow-isolation-violations if that is intended",
     "DISK_FULL": "--max-disk-percent to raise the limit",
     "RESTART_NEEDS_DOWNTIME": "--allow-downtime to restart them anyway",
+    "NO_ISOLATED_PARTITION": "--allow-uncontained to deploy anyway",
+    "QUORUM_IN_POD": "--allow-uncontained to deploy anyway",
+    "CANARY_NOT_DEPLOYED": "--allow-uncontained, without --soak, --check or --canary-only, to restart without a canary",
     "RUN_UNFINISHED": "--cancel to end it",
 }
 """The option that lifts each error."""
@@ -50,23 +56,31 @@ class _Log(Generic[Step]):
         """Writes a step of a run in progress."""
         self.last = step
         (state, line), now = self._describe(step), time.monotonic()
-        if state != self._shown[0] or now - self._shown[1] >= HEARTBEAT_SECONDS or (self._as_json and step.actions):
+        has_actions = self._as_json and not isinstance(step, ProbeStep) and bool(step.actions)
+        if state != self._shown[0] or now - self._shown[1] >= HEARTBEAT_SECONDS or has_actions:
             self._shown = state, now
             if not self._wrote_json(step):
                 self._page.paragraph(f"{time.strftime('%H:%M:%S')}  {line}", TONES.get(step.status, Tone.NORMAL))
+                self._write_details(step)
                 sys.stdout.flush()
+
+    def _write_details(self, step: Step) -> None:
+        """Writes what follows the line of a step in progress."""
 
     def _wrote_json(self, step: Step) -> bool:
         if self._as_json:
-            fields = json.loads(step.to_json()) | {"journal": None}
+            fields = json.loads(step.to_json())
+            fields |= {"journal": None} if "journal" in fields else {}
             write_bytes(json.dumps(fields, ensure_ascii=False, separators=(",", ":")))
         return self._as_json
 
-    def _write_findings(self, step: Step) -> None:
+    def _write_findings(self, step: CheckedStep) -> None:
         if step.findings:
             self._page.lines([BLANK, (verdict_line(step),), BLANK])
             write_findings(self._page, step)
-        for code in dict.fromkeys(row.code for row in step.findings if row.severity == "error" and row.code in CONSENT):
+        # With brokers, that code means that the canary pod is down, which no option lifts.
+        errors = (row for row in step.findings if not (row.code == "CANARY_NOT_DEPLOYED" and row.brokers))
+        for code in dict.fromkeys(row.code for row in errors if row.severity == "error" and row.code in CONSENT):
             self._page.paragraph(f"{code}: pass {CONSENT[code]}", Tone.QUIET)
 
     def write_end(self, step: Step) -> None:
@@ -75,7 +89,8 @@ class _Log(Generic[Step]):
             # Only a dry run ends on a step in progress.
             status = "would resume" if step.status in ("running", "waiting") else step.status
             self._page.paragraph(f"{status}: {step.message}", TONES.get(step.status, Tone.TITLE))
-            self._write_findings(step)
+            if not isinstance(step, ProbeStep):
+                self._write_findings(step)
 
 
 class ApplyLog(_Log[ApplyStep]):
@@ -111,24 +126,59 @@ class ApplyLog(_Log[ApplyStep]):
             yield f"about {timed(progress.seconds_left)}"
 
 
-class DeployLog(_Log[DeployStep]):
+class _ProbedLog(_Log[ProbedStep]):
+    """A log with the probe's table."""
+
+    _table_at = 0.0
+
+    def _write_details(self, step: ProbedStep) -> None:
+        # The commands write to the same terminal, so the table is repeated rather than redrawn.
+        has_samples = step.evidence is not None and any(row.figures.samples for row in step.evidence.brokers)
+        if has_samples and step.probing is not None and time.monotonic() - self._table_at >= HEARTBEAT_SECONDS - 1:
+            self._write_table(step)
+
+    def _write_table(self, step: ProbedStep) -> None:
+        if step.evidence is not None and not self._as_json:
+            self._table_at = time.monotonic()
+            write_evidence(self._page, step.evidence)
+
+    def _describe(self, step: ProbedStep) -> tuple[object, str]:
+        return step.message, step.message + (f", {timed(step.seconds_left)} left" if step.seconds_left else "")
+
+
+class ProbeLog(_ProbedLog[ProbeStep]):
+    """The report of `probe`."""
+
+    def write_end(self, step: ProbeStep) -> None:
+        """Writes the figures and the verdict."""
+        if not self._wrote_json(step):
+            self._write_table(step)
+            verdict = "good" if step.status == "done" else "bad" if step.evidence.status == "bad" else "inconclusive"
+            self._page.paragraph(f"{verdict}: {step.message}", VERDICT_TONES[verdict])
+
+
+class DeployLog(_ProbedLog[DeployStep]):
     """The report of `deploy`."""
 
     def write_review(self, step: DeployStep) -> None:
         """Writes what the deployment will do next."""
         if self._wrote_json(step):
             return
+        self._write_table(step)
         self._page.paragraph(step.message if step.awaits_promotion else f"plan: {step.message}", Tone.TITLE)
         if not step.awaits_promotion:
             write_restart_steps(self._page, step.steps)
             self._write_findings(step)
             self._page.lines([BLANK])
 
-    def _describe(self, step: DeployStep) -> tuple[object, str]:
-        return step.message, step.message + (f", {timed(step.seconds_left)} left" if step.seconds_left else "")
-
     def write_end(self, step: DeployStep) -> None:
-        """Also lists the brokers that have the new build, unless all have it."""
+        """Also writes the evidence, and lists the brokers by build unless all have the new one."""
+        self._write_table(step)
         super().write_end(step)
         if step.deployed and step.status != "done" and not self._as_json:
-            write_summary(self._page, [Fact("new build", ids(step.deployed)), Fact("old build", ids(step.remaining))])
+            builds = {
+                "new build": [id for id in step.deployed if id not in step.unconfirmed],
+                "unknown build": step.unconfirmed,
+                "old build": step.remaining,
+            }
+            write_summary(self._page, [Fact(label, ids(brokers)) for label, brokers in builds.items() if brokers])

@@ -73,14 +73,16 @@ def elect(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:
                 yield wanted[topic.topic, result.partition_id], _error(result)
 
 
-def create_topics(admin: Any, actions: Sequence[ClusterAction], configs: Mapping[str, str]) -> Rejections:
+def create_topics(
+    admin: Any, actions: Sequence[ClusterAction], configs: Mapping[str, str], *, validate_only: bool = False
+) -> Rejections:
     """Creates topics with manual assignments."""
     wanted = {action.topic: action for action in actions}
     topics = {
         name: {"assignments": dict(enumerate(map(list, action.assignment))), "configs": dict(configs)}
         for name, action in wanted.items()
     }
-    for topic in admin.create_topics(topics, raise_errors=False)["topics"]:
+    for topic in admin.create_topics(topics, validate_only=validate_only, raise_errors=False)["topics"]:
         if topic["error_code"]:
             yield wanted[topic["name"]], for_code(topic["error_code"])(topic["error_message"] or "")
 

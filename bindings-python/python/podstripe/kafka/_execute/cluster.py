@@ -26,6 +26,7 @@ Result = TypeVar("Result")
 
 PAUSE_SECONDS = 1.0
 
+DESCRIBE = "Describe on the cluster and all topics"
 PERMISSIONS = {
     "setConfig": "AlterConfigs",
     "reassign": "Alter",
@@ -42,32 +43,44 @@ class Cluster:
     def __init__(self, admin: Any, timeout: float, topic_configs: Mapping[str, str] | None = None) -> None:
         if not hasattr(admin, "alter_partition_reassignments"):
             raise TypeError(f"expected a KafkaAdminClient of kafka-python 3, got {type(admin).__qualname__}")
-        self._admin, self._timeout = admin, timeout
-        self._observer: Observer | None = None
+        self.admin, self.timeout = admin, timeout
+        self.observer: Observer | None = None
+        """The observer of the latest snapshot."""
+        self.topic_configs = topic_configs or {}
         self._read_seconds = 0.0
         self._senders: dict[str, actions.Sender] = {
             "setConfig": actions.set_configs,
             "reassign": actions.reassign,
             "cancel": actions.reassign,
             "elect": actions.elect,
-            "createTopic": partial(actions.create_topics, configs=topic_configs or {}),
+            "createTopic": lambda admin, same: actions.create_topics(admin, same, self.topic_configs),
             "addPartitions": actions.add_partitions,
         }
 
     def observe(self, *, sizes: bool) -> str:
         """Returns a snapshot. The first one is retried until it is complete, because a run is validated against it."""
-        deadline, is_first = time.monotonic() + self._timeout, self._observer is None
+        deadline, is_first = time.monotonic() + self.timeout, self.observer is None
+
+        def read(admin: Any) -> tuple[Observer, float, str]:
+            observer = Observer(admin, self.observer)
+            return observer, time.monotonic(), observer.snapshot(sizes=sizes)
+
         while True:
-            observer, started = Observer(self._admin, self._observer), time.monotonic()
+            observer, started, snapshot = self.ask(read)
+            if not (is_first and observer.should_retry and time.monotonic() < deadline):
+                self.observer, self._read_seconds = observer, time.monotonic() - started
+                return snapshot
+            time.sleep(PAUSE_SECONDS / 2)
+
+    def ask(self, job: Callable[[Any], Result], permission: str = DESCRIBE) -> Result:
+        """Calls a function with the admin client, and again after a transient error."""
+        deadline = time.monotonic() + self.timeout
+        while True:
             try:
-                snapshot = self._call(partial(observer.snapshot, sizes=sizes))
+                return self._call(partial(job, self.admin), permission)
             except _Transient as error:
                 if time.monotonic() >= deadline:
                     raise ExecutionError(f"lost the connection to the cluster: {error}") from error
-            else:
-                if not (is_first and observer.should_retry and time.monotonic() < deadline):
-                    self._observer, self._read_seconds = observer, time.monotonic() - started
-                    return snapshot
             time.sleep(PAUSE_SECONDS / 2)
 
     def pause(self) -> None:
@@ -77,7 +90,7 @@ class Cluster:
     def require_alter(self) -> None:
         """Fails early if this user may not reassign partitions and elect leaders. An empty request changes nothing."""
         with suppress(_Transient):
-            self._call(partial(self._admin.alter_partition_reassignments, {}), "Alter on the cluster")
+            self._call(partial(self.admin.alter_partition_reassignments, {}), "Alter on the cluster")
 
     def perform(self, steps: Sequence[ClusterAction]) -> list[dict[str, Any]]:
         """Performs actions in order and returns those that Kafka rejected. The core repeats any that were not sent."""
@@ -100,15 +113,15 @@ class Cluster:
         return failures
 
     def _send(self, kind: str, same: Sequence[ClusterAction]) -> list[tuple[ClusterAction, Exception]]:
-        return list(self._senders[kind](self._admin, same))
+        return list(self._senders[kind](self.admin, same))
 
-    def _call(self, job: Callable[[], Result], permission: str = "Describe on the cluster and all topics") -> Result:
+    def _call(self, job: Callable[[], Result], permission: str = DESCRIBE) -> Result:
         # The client would keep using a controller that has stopped.
-        self._admin._controller_id = None
+        self.admin._controller_id = None
         try:
-            return within(self._timeout, job)
+            return within(self.timeout, job)
         except TimeoutError as error:
-            raise ExecutionError(f"the cluster did not respond within {self._timeout:g} s") from error
+            raise ExecutionError(f"the cluster did not respond within {self.timeout:g} s") from error
         except AuthorizationError as error:
             raise _denied(permission) from error
         except RuntimeError as error:

@@ -2,13 +2,20 @@
 
 from __future__ import annotations
 
+import os
 import re
 import shlex
 import shutil
+import signal
 import subprocess
+import sys
+import time
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from typing import TYPE_CHECKING
+from warnings import warn
 
+from .._connection.environment import user_environment
 from .error import ExecutionError
 
 if TYPE_CHECKING:
@@ -17,7 +24,7 @@ if TYPE_CHECKING:
 Command = str | Sequence[str]
 
 SHELL_OPERATORS = {"&&", "||", "|", ";", "&", ">", ">>", "<", "2>&1"}
-PLACEHOLDER = re.compile(r"\{(broker|pod)\}")
+PLACEHOLDER = re.compile(r"\{(broker|pod|host)\}")
 STANDARD_ERROR = 2
 GRACE_SECONDS = 10
 
@@ -33,10 +40,10 @@ def arguments_of(what: str, command: Command, *, per_broker: bool) -> list[str]:
         problem = "is empty"
     elif isinstance(command, str) and (operators := SHELL_OPERATORS.intersection(words)):
         problem = f"is not run by a shell, so {min(operators)} would be an argument; put it in a script"
-    elif per_broker and not any("{broker}" in word for word in words):
-        problem = "must contain {broker}"
+    elif per_broker and not any("{broker}" in word or "{host}" in word for word in words):
+        problem = "must contain {broker} or {host}"
     elif not per_broker and any(map(PLACEHOLDER.search, words)):
-        problem = "runs once for the whole canary pod, so it cannot contain {broker} or {pod}"
+        problem = "runs once for the whole canary pod, so it cannot contain {broker}, {host} or {pod}"
     elif not PLACEHOLDER.search(words[0]) and shutil.which(words[0]) is None:
         problem = f"{words[0]!r} was not found, or is not executable"
     if problem:
@@ -58,10 +65,16 @@ class Commands:
             self._started = {action.broker: self._spawn(action) for action in actions}
 
     def _spawn(self, action: ClusterAction) -> subprocess.Popen[bytes] | int:
-        values = {"broker": str(action.broker), "pod": action.pod or ""}
+        if action.host is None and any("{host}" in word for word in self._templates[action.kind]):
+            warn(f"the host of broker {action.broker} is unknown, or is not a valid host name", stacklevel=2)
+            return 126
+        values = {"broker": str(action.broker), "pod": action.pod or "", "host": action.host or ""}
         words = [PLACEHOLDER.sub(lambda name: values[name[1]], word) for word in self._templates[action.kind]]
         try:
-            return subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=STANDARD_ERROR)
+            # In a session of its own, so that everything that it starts can be stopped with it.
+            return subprocess.Popen(
+                words, stdin=subprocess.DEVNULL, stdout=STANDARD_ERROR, env=user_environment(), start_new_session=True
+            )
         except (OSError, ValueError) as error:
             # As in a shell.
             return 127 if isinstance(error, FileNotFoundError) else 126
@@ -74,12 +87,23 @@ class Commands:
         ]
 
     def stop(self) -> None:
-        """Ends the commands that have outlived their deadline."""
+        """Ends the commands that are still running, with the processes that they started."""
         for process in self._started.values():
             if not isinstance(process, int) and process.poll() is None:
-                process.terminate()
-                try:
-                    process.wait(GRACE_SECONDS)
-                except subprocess.TimeoutExpired:
-                    process.kill()
-                    process.wait()
+                _end(process)
+
+
+def _end(process: subprocess.Popen[bytes]) -> None:
+    if sys.platform == "win32":
+        subprocess.run(["taskkill", "/F", "/T", "/PID", str(process.pid)], capture_output=True, check=False)
+    else:
+        deadline = time.monotonic() + GRACE_SECONDS
+        # Raised once the group is empty. On macOS, a group of only zombies gives the second error.
+        with suppress(ProcessLookupError, PermissionError):
+            os.killpg(process.pid, signal.SIGTERM)
+            while time.monotonic() < deadline:
+                process.poll()
+                os.killpg(process.pid, 0)
+                time.sleep(0.05)
+            os.killpg(process.pid, signal.SIGKILL)
+    process.wait()

@@ -5,15 +5,20 @@ from __future__ import annotations
 import shlex
 import time
 from collections.abc import Callable
+from contextlib import ExitStack, suppress
+from dataclasses import dataclass
 from os import PathLike
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, Literal
+from warnings import warn
 
 from ..._steps import deploy_step
 from .apply import ACTIVE
-from .cluster import Cluster
 from .commands import Command, Commands, arguments_of
-from .journal import opened
+from .error import ExecutionError
+from .journal import Journal, opened
+from .prober import TOPIC, Prober, delete_topic
+from .view import View, unreadable
 
 if TYPE_CHECKING:
     from ... import DeployStep
@@ -30,6 +35,9 @@ def deploy(
     progress: Callable[[DeployStep], None] | None = None,
     dry_run: bool = False,
     timeout: float = 30,
+    verify: Command | None = None,
+    probe: bool | Literal["auto"] = False,
+    probe_client: Any = None,
     **options: Any,
 ) -> DeployStep:
     """Runs a restart command for each broker, canary pod first, and watches through a `KafkaAdminClient`.
@@ -37,58 +45,139 @@ def deploy(
     Returns the last step, whose `status` is `"done"` on success. The `options` are those of `podstripe.deploy_step`,
     such as `brokers`, `canary` and `soak_seconds`. With `cancel=True`, `restart` may be `None`.
 
-    A command is a list of arguments, or a string that is split into them. No shell runs it. `{broker}` and `{pod}` are
-    replaced in `restart` and in `undo`, which runs after a failure. `check` runs during the soak and must exit with 0.
+    A command is a list of arguments, or a string that is split into them. No shell runs it. `{broker}`, `{host}` and
+    `{pod}` are replaced in `restart`, in `verify`, which confirms a restarted broker's build, and in `undo`, which runs
+    after a failure. `check` runs during the soak and after each later restart. All must exit with 0.
+
+    With `probe=True`, every broker is tested as a client throughout, and a bad verdict fails the deployment. With
+    `"auto"`, a missing permission is only a warning. The probe uses the listener and credentials of `probe_client`,
+    another `KafkaAdminClient`, or else those of `admin`. Giving that client implies `probe=True`.
 
     The state is kept in the file `journal`, and a call with the same file resumes the deployment. `confirm` is asked
     before the first restart and after the soak. Without it, the deployment ends after the soak unless `promote=True`.
     `progress` receives the other steps. With `dry_run`, the first step is returned and nothing is written or run.
 
-    Raises `ExecutionError` without a permission, or if the cluster does not respond for `timeout` seconds.
+    To undo a build that has made the cluster unreachable, pass a function that connects as `admin`. It is called until
+    it succeeds.
+
+    Raises `ExecutionError` without a permission, or if the cluster does not respond for `timeout` seconds and no undo
+    can run.
     """
     if restart is None and not options.get("cancel"):
         raise TypeError("expected a restart command, or cancel=True")
-    given = {"restart": restart, "undo": undo, "check": check}
+    if probe not in (True, False, "auto"):
+        raise TypeError(f'probe: expected True, False or "auto", got {probe!r}')
+    given = {"restart": restart, "undo": undo, "check": check, "verify": verify}
     templates = {
         kind: arguments_of(kind, command, per_broker=kind != "check")
         for kind, command in given.items()
         if command is not None
     }
-    commands, cluster = Commands(templates), Cluster(admin, timeout)
-    options |= {"has_check": check is not None, "has_undo": undo is not None}
-    with opened(Path(journal), read_only=dry_run) as stored:
+    options |= {f"has_{kind}": kind in templates for kind in ("check", "undo", "verify")}
+    options |= {"build": shlex.join(templates.get("restart", ())), "has_probe": bool(probe) or probe_client is not None}
+    with opened(Path(journal), read_only=dry_run) as stored, ExitStack() as stack:
+        driver = _Driver(View(admin, timeout, stack), stored, Commands(templates), options)
+        stack.callback(driver.clean_up, dry_run)
+        step = driver.begin(probe_client, may_skip_probe=probe == "auto" and probe_client is None)
+        try:
+            return step if dry_run else driver.run(step, confirm, progress)
+        except KeyboardInterrupt:
+            # The terminal's signal does not reach the commands, which have their own sessions.
+            driver.commands.stop()
+            raise
 
-        def decide(first: bool = False) -> DeployStep:
-            # A command that is seen to have ended must have ended before the snapshot.
-            states = commands.states()
-            snapshot, build = cluster.observe(sizes=False), shlex.join(templates.get("restart", ()))
-            return deploy_step(
-                snapshot, int(time.time()), build, journal=stored.text, first=first, commands=states, **options
-            )
 
-        step = decide(first=True)
-        if dry_run:
+@dataclass
+class _Driver:
+    view: View
+    journal: Journal
+    commands: Commands
+    options: dict[str, Any]
+    prober: Prober | None = None
+
+    def begin(self, probe_client: Any, *, may_skip_probe: bool) -> DeployStep:
+        """Returns the first step, once it is known whether the probe can run."""
+        if self.journal.text is not None:
+            # The brokers with the new build must be known before the first read, so that it can avoid them.
+            self.view.deployed = deploy_step(
+                unreadable("not read yet"), 0, "", journal=self.journal.text, first=True, cancel=True
+            ).deployed
+        step = self.decide(first=True)
+        if step.probing is None or self.view.cluster is None:
             return step
-        if step.status in ACTIVE:
-            cluster.require_alter()
+        self.prober = Prober(self.view.cluster, probe_client)
+        if (problem := self.prober.obstacle(step.probing, self.view.deployed)) is None:
+            return step
+        if not may_skip_probe:
+            raise ExecutionError(f"cannot probe: {problem}")
+        self.options |= {"has_probe": False, "probe_problem": problem}
+        step = self.decide(first=True)
+        if not step.findings:
+            warn(f"only replication is watched: {problem}", stacklevel=3)
+        return step
+
+    def decide(self, *, first: bool = False) -> DeployStep:
+        # A command that is seen to have ended must have ended before the snapshot.
+        states, cluster = self.commands.states(), self.view.read()
+        if self.view.error is not None and not (self.options["has_undo"] and self.view.deployed):
+            raise self.view.error
+        samples = None if self.prober is None else self.prober.samples()
+        known: dict[str, Any] = {"journal": self.journal.text, "first": first, "commands": states, "samples": samples}
+        step = deploy_step(now=int(time.time()), **cluster, **known, **self.options)
+        if self.view.error is not None and step.status == "stopped":
+            self.journal.store(step.journal)
+            raise ExecutionError(step.message) from self.view.error
+        self.view.deployed = step.deployed or self.view.deployed
+        return step
+
+    def run(
+        self,
+        step: DeployStep,
+        confirm: Callable[[DeployStep], bool] | None,
+        progress: Callable[[DeployStep], None] | None,
+    ) -> DeployStep:
+        """Runs the deployment from its first step to its last."""
+        if step.status in ACTIVE and self.view.cluster is not None and not self.options.get("cancel"):
+            self.view.cluster.require_alter()
         if step.status == "confirm" and not step.awaits_promotion:
             if confirm is not None and not confirm(step):
                 return step
-            stored.store(step.journal)
-            step = decide(first=True)
+            self.journal.store(step.journal)
+            step = self.decide(first=True)
         while True:
-            stored.store(step.journal)
+            self.journal.store(step.journal)
             if step.status not in ACTIVE:
-                commands.stop()
+                self.commands.stop()
                 return step
             if step.awaits_promotion:
-                if confirm is None or not confirm(step):
+                if confirm is None or not confirm(step) or self.options.get("canary_only"):
                     return step
-                options["promote"] = True
+                self.options["promote"] = True
             else:
                 if progress is not None:
                     progress(step)
-                commands.start([action for action in step.actions if action.kind != "elect"])
-                cluster.perform([action for action in step.actions if action.kind == "elect"])
-                cluster.pause()
-            step = decide()
+                self._act(step)
+            step = self.decide()
+
+    def _act(self, step: DeployStep) -> None:
+        self.commands.start([action for action in step.actions if action.kind != "elect"])
+        if (cluster := self.view.cluster) is None:
+            return time.sleep(1)
+        if self.prober is not None and step.probing is None:
+            self.prober.stop()
+        # The build may be the cause of an error, so it must not keep the undo from running.
+        with suppress(*[ExecutionError] if self.options["has_undo"] and step.deployed else []):
+            cluster.perform([action for action in step.actions if action.kind == "elect"])
+            if self.prober is not None and step.probing is not None:
+                self.prober.follow(step.probing)
+        return cluster.pause()
+
+    def clean_up(self, dry_run: bool) -> None:
+        """Deletes the probe's topic. Cancelling also deletes one that a killed driver has left."""
+        if self.prober is not None:
+            self.prober.stop()
+        cluster = self.view.cluster
+        if cluster is not None and cluster.observer is not None and not dry_run:
+            is_left_over = self.options.get("cancel") and cluster.observer.has_topic(TOPIC)
+            if is_left_over or (self.prober is not None and self.prober.has_started):
+                delete_topic(cluster)

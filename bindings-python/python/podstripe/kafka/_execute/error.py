@@ -1,7 +1,7 @@
-"""The error of both drivers."""
+"""The error of the drivers."""
 
 from __future__ import annotations
 
 
 class ExecutionError(Exception):
-    """`apply` or `deploy` cannot go on, for example without a permission. Call it again to resume from its journal."""
+    """A driver cannot go on, for example without a permission. `apply` and `deploy` resume when called again."""

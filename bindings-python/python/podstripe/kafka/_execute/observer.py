@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from operator import itemgetter
 from typing import Any
 
 from kafka.admin import ConfigSourceType
@@ -13,24 +14,75 @@ _Visibility = tuple[set[str], set[str], list[dict[str, str]]]
 """The visible topics, the hidden ones, and the notes that there may be others."""
 
 
+def _refresh(admin: Any) -> None:
+    # The client would repeat a broker's rejected login forever, without connecting again.
+    admin._manager._auth_failures.clear()
+    # It also forgets a broker that has stopped, and would not find it again for minutes.
+    admin._manager.run(admin._manager.cluster.refresh_metadata)
+
+
+class ProbeObserver:
+    """Reads only the brokers and one topic, so that a step costs the same on any cluster."""
+
+    def __init__(self, topic: str) -> None:
+        self._topic = topic
+        self._directories: dict[str, Any] | None = None
+
+    def snapshot(self, admin: Any) -> str:
+        """Returns a snapshot. Which brokers are cordoned is read once."""
+        _refresh(admin)
+        reader = KafkaPython(admin)
+        self._directories = self._directories or reader.empty_log_dirs()
+        topics = [topic for topic in admin.describe_topics([self._topic]) if topic["partitions"]]
+        text: str = _native.call(
+            "snapshot", {"brokers": reader._cluster["brokers"], "topics": topics, **self._directories}
+        )
+        return text
+
+
 class Observer(KafkaPython):
     """Takes one snapshot. `previous` is the observer of the one before."""
 
     def __init__(self, admin: Any, previous: Observer | None) -> None:
         super().__init__(admin)
         self._visibility: _Visibility | None = previous._visibility if previous else None
+        self._cordons: dict[str, Any] | None = previous._cordons if previous else None
+        """The empty log directories, which are read once. The probe cannot use a cordoned broker."""
         self._moving_before: dict[Any, Any] = {}
+        self._topics: list[dict[str, Any]] = []
+        self.is_kraft = False
 
     def snapshot(self, *, sizes: bool) -> str:
         """Reads sizes last, so that they include every copy that the topics show as finished."""
-        # The client forgets a broker that has stopped, and would not find it again for minutes.
-        self.admin._manager.run(self.admin._manager.cluster.refresh_metadata)
+        _refresh(self.admin)
         request = self.brokers()
+        self.is_kraft = request["quorum"] is None or bool(request["quorum"]["currentVoters"])
         self._moving_before = self.ask("reassignments", self._reassignments) or {}
         request |= self.topics()
-        request |= self.log_dirs() if sizes else {}
+        self._topics = request["topics"]
+        if not sizes and self._cordons is None:
+            self._cordons = self.empty_log_dirs()
+        request |= self.log_dirs() if sizes else self._cordons or {}
         text: str = _native.call("snapshot", {**request, "unknown": self.unknown})
         return text
+
+    def has_topic(self, name: str) -> bool:
+        """Returns whether the snapshot has this topic."""
+        return any(topic["name"] == name for topic in self._topics)
+
+    def signs(self) -> dict[str, Any]:
+        """Returns what a deployment needs beyond the snapshot, as arguments of `deploy_step`."""
+        epochs = {
+            topic["name"]: [
+                row["leader_epoch"] for row in sorted(topic["partitions"], key=itemgetter("partition_index"))
+            ]
+            for topic in self._topics
+        }
+        return {
+            "hosts": [{"broker": it.node_id, "host": it.host} for it in self.admin._manager.cluster.brokers()],
+            "unreachable": sorted(self.unreachable),
+            "leader_epochs": {name: each for name, each in epochs.items() if min(each, default=-1) >= 0},
+        }
 
     def _reassignments(self) -> Any:
         # One that ends while the topics are read would otherwise look like a partition with too many replicas.

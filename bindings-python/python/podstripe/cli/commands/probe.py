@@ -1,0 +1,67 @@
+"""`podstripe probe`."""
+
+from __future__ import annotations
+
+from typing import Annotated, Any
+
+import typer
+
+from ..errors import FOUND, INCONCLUSIVE, naming
+from ..framework.options import duration, integers
+from ..framework.probe_options import ProbeOptions
+from ..framework.session import Session, changing_without, interruptible
+from ..layout.page import say
+
+Duration = Annotated[
+    int | None,
+    typer.Option("--duration", metavar="DURATION", parser=duration, help="Minimum time to probe. [default: 1m]"),
+]
+Canaries = Annotated[
+    Any,
+    typer.Option(
+        "--broker-list", metavar="IDS", parser=integers, help="Brokers with the new build. [default: the canary pod]"
+    ),
+]
+
+
+@changing_without("yes", "kafka_version")
+def probe(session: Session, probing: ProbeOptions, *, length: Duration = None, canaries: Canaries = None) -> int:
+    """Test the canary brokers as a client.
+
+    Writes to and reads from every broker, and compares errors, damaged records and latency of the canary brokers with
+    those of the others. Run it after your operator or playbook has restarted the canary pod. It creates the topic
+    __podstripe_probe and deletes it at the end.
+
+    \b
+    Examples:
+      podstripe probe --bootstrap-server b:9092 --pods pods.json \\
+          --canary-name canary --canary-interval 10 --duration 10m
+      podstripe probe --bootstrap-server b:9092 --broker-list 4,5,6
+    \b
+    Exit codes: 0 good, 1 bad, 3 inconclusive,
+    2 bad input, no permission or no connection, 130 interrupted.
+    """
+    from ..reports.execution import ProbeLog
+
+    log = ProbeLog(session.as_json)
+    with (
+        interruptible(lambda: "the probe has no verdict"),
+        naming({"canaries": "--broker-list"} if canaries else {}),
+        session.connect(("brokers", "topics")) as (_, shared),
+        probing.client(shared["admin"], session.server, session.config, session.timeout) as client,
+    ):
+        from ...kafka import probe as run
+
+        step = run(
+            probe_client=client,
+            progress=log.write_progress,
+            canaries=canaries,
+            duration_seconds=length,
+            thresholds=probing.thresholds,
+            **shared,
+        )
+    if session.dry_run:
+        say("the probe can run; nothing was changed")
+        return 0
+    log.write_end(step)
+    return 0 if step.status == "done" else FOUND if step.evidence.status == "bad" else INCONCLUSIVE

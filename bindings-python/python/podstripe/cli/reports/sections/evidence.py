@@ -1,0 +1,44 @@
+"""The probe's figures: one row per broker with the new build, and one for all that have the old build."""
+
+from __future__ import annotations
+
+from .... import ProbedBroker, ProbeVerdict
+from ...layout.grid import Column, write_table
+from ...layout.listing import numbers
+from ...layout.page import Page, Span, Tone
+from .shares import count_cell
+
+TONES = {"good": Tone.GOOD, "inconclusive": Tone.WARNING, "bad": Tone.BAD}
+REASONS = {
+    "corruption": "damaged records",
+    "tooFewSamples": "too few samples",
+    "warmingUp": "warming up",
+    "noBaseline": "no baseline",
+}
+
+
+def write_evidence(page: Page, verdict: ProbeVerdict) -> None:
+    """Writes the table."""
+    old = [verdict.stable] if verdict.stable.samples else []
+    rows = [*(row.figures for row in verdict.brokers), *old]
+    columns = [
+        Column(
+            "broker", [*(Span(str(row.broker), Tone.LEADER) for row in verdict.brokers), *(Span("old") for _ in old)]
+        ),
+        Column("samples", numbers(row.samples for row in rows), right=True),
+        Column("errors", [count_cell(row.errors, Tone.BAD) for row in rows], right=True),
+        Column("damaged", [count_cell(row.lost + row.altered, Tone.BAD) for row in rows], right=True),
+        Column("median ms", [_millis(row.median_millis) for row in rows], right=True),
+        Column("p90 ms", [_millis(row.p90_millis) for row in rows], right=True, optional=True),
+        Column("verdict", [*map(_verdict, verdict.brokers), *(Span("baseline", Tone.QUIET) for _ in old)]),
+    ]
+    write_table(page, columns)
+
+
+def _millis(latency: int | None) -> Span:
+    return Span("-", Tone.QUIET) if latency is None else Span(str(latency))
+
+
+def _verdict(row: ProbedBroker) -> Span:
+    reason = REASONS.get(row.reason, row.reason)
+    return Span({"good": "good", "bad": f"bad: {reason}"}.get(row.status, reason), TONES[row.status])

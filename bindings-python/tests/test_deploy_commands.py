@@ -1,0 +1,176 @@
+"""The user's commands and the probe's client, without a cluster. tests/live runs whole deployments."""
+
+import json
+import os
+import subprocess
+import sys
+import time
+from types import SimpleNamespace
+
+import pytest
+from kafka import errors
+from kafka.record.default_records import DefaultRecordBatchBuilder
+from kafka_admins import kafka_python
+from test_cli import KAFKA, podstripe
+
+from podstripe import ClusterAction, deploy_step, probe_step, probe_verdict
+from podstripe.cli.framework.probe_options import THRESHOLDS
+from podstripe.kafka import ExecutionError, deploy, read
+from podstripe.kafka._connection import environment
+from podstripe.kafka._connection.options import client_options
+from podstripe.kafka._execute import commands as commands_module, prober
+from podstripe.kafka._execute.commands import Commands, arguments_of
+from podstripe.kafka._execute.routing import avoiding
+from podstripe.kafka._probe.session import Failure, _during, _is_intact
+
+SNAPSHOT = KAFKA / "snapshot.json"
+
+
+def wait_for(is_reached):
+    deadline = time.monotonic() + 60
+    while not is_reached():
+        assert time.monotonic() < deadline
+        time.sleep(0.01)
+
+
+def run(words, **action):
+    commands = Commands({"restart": words})
+    commands.start([ClusterAction(kind="restart", broker=4, **action)])
+    wait_for(lambda: commands.states()[0]["exit_code"] is not None)
+    return commands.states()[0]["exit_code"]
+
+
+@pytest.mark.parametrize("install", ["sleep 99", "trap '' TERM; sleep 99"], ids=["obedient", "stubborn"])
+def test_stopping_a_command_ends_the_processes_that_it_started(install, tmp_path, monkeypatch):
+    monkeypatch.setattr(commands_module, "GRACE_SECONDS", 0.3)
+    script = 'sh -c "$1" sh "$2" && echo restarted'
+    commands = Commands({"restart": ["sh", "-c", script, "sh", f'echo $$ > "$1"; {install}', str(tmp_path / "pid")]})
+    commands.start([ClusterAction(kind="restart", broker=4)])
+    wait_for(lambda: (tmp_path / "pid").exists() and (tmp_path / "pid").read_text())
+    commands.stop()
+    ps = ["ps", "-o", "stat=", "-p", (tmp_path / "pid").read_text().strip()]
+    wait_for(lambda: subprocess.run(ps, capture_output=True, text=True).stdout.strip()[:1] in ("", "Z"))
+
+
+def test_commands_keep_the_users_identity(monkeypatch, capfd):
+    monkeypatch.setattr(environment, "_originals", {})
+    own = {"AWS_PROFILE": "mine", "AWS_ACCESS_KEY_ID": "dummy", "AWS_EC2_METADATA_DISABLED": "true"}
+    monkeypatch.setattr(os, "environ", dict(own))
+    login = 'software.amazon.msk.auth.iam.IAMLoginModule required awsProfileName="kafka";'
+    client_options(f"security.protocol=SASL_SSL\nsasl.mechanism=AWS_MSK_IAM\nsasl.jaas.config={login}".encode())
+    environment.override("KRB5CCNAME", "MEMORY:podstripe")
+    assert (os.environ["AWS_PROFILE"], "AWS_ACCESS_KEY_ID" in os.environ) == ("kafka", False)
+    assert run([sys.executable, "-c", "import json, os; print(json.dumps(dict(os.environ)))"]) == 0
+    seen = json.loads(capfd.readouterr().err)
+    assert {name: value for name, value in seen.items() if name.startswith(("AWS", "KRB5"))} == own
+
+
+def test_a_command_may_name_the_host_and_does_not_run_without_it(capfd):
+    words = arguments_of("restart", "echo ssh {host}", per_broker=True)
+    assert (run(words, host="k4.example"), capfd.readouterr().err) == (0, "ssh k4.example\n")
+    with pytest.warns(UserWarning, match="the host of broker 4 is unknown"):
+        assert (run(words), capfd.readouterr().err) == (126, "")
+
+
+@pytest.mark.parametrize(("host", "is_used"), [("k0.example", True), ("::1", True), ("-oX=y", False), ("a;b", False)])
+def test_only_a_host_name_reaches_a_command(host, is_used):
+    options = {"voters": [], "allow_uncontained": True, "hosts": [{"broker": id, "host": host} for id in range(6)]}
+    journal = deploy_step(SNAPSHOT, 0, "v2", **options).journal
+    (action,) = deploy_step(SNAPSHOT, 0, "v2", journal=journal, **options).actions
+    assert action.host == (host if is_used else None)
+
+
+def unreachable():
+    raise OSError("connection refused")
+
+
+def test_an_undo_runs_although_the_cluster_cannot_be_reached(root, tmp_path):
+    journal = tmp_path / "deploy.journal"
+    journal.write_bytes((root / "tests/compat/stored-d68981f1/deploy-failed.journal").read_bytes())
+    with pytest.raises(ExecutionError, match="connection refused"):
+        deploy(unreachable, None, journal, cancel=True)
+    assert not list(tmp_path.glob("undone.*"))
+    with pytest.raises(ExecutionError, match=r"waited 2 s: cannot read the cluster \(connection refused\)"):
+        deploy(
+            unreachable, None, journal, undo=["touch", f"{tmp_path}/undone.{{broker}}"], cancel=True, deadline_seconds=2
+        )
+    assert sorted(path.name for path in tmp_path.glob("undone.*")) == ["undone.4", "undone.5", "undone.6"]
+
+
+def test_requests_for_any_broker_avoid_the_new_build():
+    cluster = SimpleNamespace(brokers=lambda: [SimpleNamespace(node_id=id) for id in (1, 2, 4)])
+    manager = SimpleNamespace(least_loaded_node=lambda: 4, cluster=cluster, connection_delay=lambda id: id == 2)
+    admin, distrusted = SimpleNamespace(_manager=manager, _refresh_controller_id=None), [4]
+    with avoiding(admin, lambda: distrusted):
+        assert manager.least_loaded_node() == 1
+        distrusted.append(1)
+        assert manager.least_loaded_node() == 4
+        distrusted.pop()
+    assert manager.least_loaded_node() == 4
+
+
+def test_each_broker_of_a_half_upgraded_cluster_gets_its_own_request():
+    admin, sent = kafka_python(list_config_resources={}), []
+    send = admin._manager.send
+    admin._manager.send = lambda request, node_id=None: sent.append(request) or send(request, node_id)
+    read(admin, ["brokers", "topics"])
+    assert len(set(map(id, sent))) == len(sent)
+    # A broker before 4.1 lists no topics, which is no proof that none is hidden.
+    assert any(type(request).__name__ == "DescribeLogDirsRequest" and request.topics is None for request in sent)
+
+
+@pytest.mark.parametrize(
+    ("error", "outcome", "detail"),
+    [
+        (errors.MessageSizeTooLargeError(), "error", "write: MESSAGE_SIZE_TOO_LARGE"),
+        (errors.TopicAuthorizationFailedError(), "error", "write: TOPIC_AUTHORIZATION_FAILED"),
+        (errors.KafkaConnectionError("socket disconnected"), "error", "write: socket disconnected"),
+        (errors.RequestTimedOutError(), "timeout", "write: timed out"),
+        (IndexError("list index out of range"), "error", "write: list index out of range"),
+    ],
+)
+def test_every_error_becomes_a_sample(error, outcome, detail):
+    with pytest.raises(Failure) as failure, _during("write"):
+        raise error
+    assert (failure.value.outcome, str(failure.value)) == (outcome, detail)
+
+
+def test_a_record_is_intact_only_with_its_offset_value_and_checksum():
+    def batch(value, timestamp=1):
+        builder = DefaultRecordBatchBuilder(2, 0, False, -1, -1, -1, 1000)
+        builder.append(0, timestamp, None, value, [])
+        return bytes(builder.build())
+
+    sent = batch(b"value")
+    cases = {
+        sent: True,
+        sent + batch(b"next"): True,
+        batch(b"value", timestamp=2): True,
+        batch(b"other"): False,
+        sent[:18] + bytes([sent[18] ^ 1]) + sent[19:]: False,
+        (1).to_bytes(8) + sent[8:]: False,
+        sent[:-1]: False,
+    }
+    assert {fetched: _is_intact(fetched, 0, sent, b"value") for fetched in cases} == cases
+
+
+def test_the_driver_and_the_core_name_the_same_topic():
+    assert probe_step(SNAPSHOT, 0, canaries=[1]).probing.topic == prober.TOPIC
+
+
+@pytest.mark.parametrize("name", [name for name, *_ in THRESHOLDS])
+def test_every_threshold_option_is_one_of_the_core(name):
+    assert probe_verdict([], [1], thresholds={name: 1}).status == "inconclusive"
+
+
+@pytest.mark.parametrize(
+    ("arguments", "problem"),
+    [
+        (("--no-probe", "--warm-up", 0), "--no-probe and the probe's options cannot be used together"),
+        (("--max-exposure", "ten"), "expected a whole percentage"),
+        (("--pause", "1.5s"), "expected a duration"),
+    ],
+)
+def test_options_are_checked_before_connecting(arguments, problem):
+    ended = podstripe("deploy", "--bootstrap-server", "127.0.0.1:1", "--exec", "true {broker}", *arguments)
+    assert ended.code == 2 and problem in ended.err
