@@ -107,7 +107,7 @@ impl Deployer {
             self.times.push((action.kind, self.kafka.now));
             match (action.kind, action.broker) {
                 (ActionKind::Verify, id) => {
-                    self.request.commands.push(CommandState::new(id, Some(self.verify_code)))
+                    self.request.commands.push(CommandState::new(id, Some(self.verify_code)));
                 }
                 (ActionKind::Elect, _) => self.kafka.perform(action).unwrap(),
                 (kind, Some(id)) => {
