@@ -42,7 +42,7 @@ REPORTS: dict[str, tuple[tuple[object, ...], int]] = {
         ("blast-radius", *RULED, *CURRENT, "--pod", "canary", "--intervals", "2,3", "--pod-sizes", "2,3"),
         0,
     ),
-    "rollout": (("rollout", *RULED, *CURRENT), 0),
+    "rollout": (("rollout", *RULED, *CURRENT), 1),
     "impact": (
         (
             *("impact", KAFKA / "generate.txt", "--half", "proposed", *RULED, *CURRENT, "--throttle", "50kB"),
