@@ -208,12 +208,34 @@ kafka-diff: engines
 kafka-live: $(VENV)/test.group python js jvm
 	tools/npm-install tests/live/js
 	cargo build -q -p podstripe-draws
-	$(BIN)/pytest --disable-warnings --durations=5 tests/live --ignore tests/live/production
+	$(BIN)/pytest --disable-warnings --durations=5 tests/live --ignore tests/live/production --ignore tests/live/long
 
 # Secured clusters of older releases: make kafka-releases KAFKA_RELEASES=3.9.1-zookeeper
 kafka-releases: $(VENV)/test.group python
 	@tools/need java
 	$(BIN)/pytest --disable-warnings --durations=5 tests/live/production
+
+# Live runs that are too long for CI. CLUSTERS_AT_ONCE clusters run side by side.
+.PHONY: kafka-builds kafka-soaks kafka-containment kafka-upgrade synthetic-soaks
+CLUSTERS_AT_ONCE ?= 1
+LONG_RUN = $(BIN)/pytest --disable-warnings -n $(CLUSTERS_AT_ONCE)
+kafka-builds kafka-soaks kafka-containment kafka-upgrade: $(VENV)/test.group python jvm
+
+kafka-builds:
+	$(LONG_RUN) tests/live/long/test_bad_builds.py
+
+kafka-soaks:
+	$(LONG_RUN) tests/live/long/test_good_builds.py
+
+kafka-containment:
+	$(LONG_RUN) -rP tests/live/long/test_containment.py
+
+kafka-upgrade:
+	$(LONG_RUN) tests/live/production/long_runs.py
+
+# The error rates of the probe's verdict.
+synthetic-soaks:
+	APPLY_RUNS=10000 cargo test -q --release --test it execute::soaks -- --nocapture
 
 # Tier 4: builds and checks the packages for every platform. Nothing is uploaded.
 .PHONY: release-check msrv test-bundlers test-wheels

@@ -23,7 +23,7 @@ RACKS = {1: "a", 2: "b", 3: "c", 4: "a", 5: "b", 6: "c"}
 JAVA = ("java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData")
 SETTINGS = {
     "controller.listener.names": "CONTROLLER",
-    "listener.security.protocol.map": "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT",
+    "listener.security.protocol.map": "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,INTERNAL:PLAINTEXT",
     "auto.create.topics.enable": "false",
     "auto.leader.rebalance.enable": "false",
     "min.insync.replicas": "2",
@@ -79,9 +79,15 @@ class Cluster:
         self.home = Path(tempfile.mkdtemp(prefix="podstripe-live-"))
         self.ports = {node: free_port() for node in (CONTROLLER, *RACKS)}
         self.bootstrap = ",".join(f"127.0.0.1:{self.ports[broker]}" for broker in RACKS)
+        # Replication has its own listener, so that a bad build can fail clients alone.
+        self.internal_ports = {broker: free_port() for broker in RACKS}
+        self.builds: dict[int, dict[str, str]] = {}
+        """The settings that a broker's current build changes."""
         self.processes: dict[int | str, subprocess.Popen[bytes]] = {}
+        self.disabled: dict[int, subprocess.Popen[bytes]] = {}
         self.environment = os.environ | {
             "KAFKA": self.bootstrap,
+            "KAFKA_INTERNAL": ",".join(f"127.0.0.1:{port}" for port in self.internal_ports.values()),
             "KAFKA_TOOLS": str(self.home / "tools"),
             "PATH": os.pathsep.join((str(self.home / "bin"), str(ROOT / ".venv/bin"), os.environ["PATH"])),
         }
@@ -134,6 +140,9 @@ class Cluster:
         ]
         return {"broker": broker, "logDirs": directories}
 
+    def listeners(self, broker: int, client_port: int) -> str:
+        return f"PLAINTEXT://127.0.0.1:{client_port},INTERNAL://127.0.0.1:{self.internal_ports[broker]}"
+
     def write_settings(self, node: int) -> Path:
         address = f"127.0.0.1:{self.ports[node]}"
         settings = self.common_settings | {
@@ -144,7 +153,12 @@ class Cluster:
         if node == CONTROLLER:
             settings |= {"process.roles": "controller", "listeners": f"CONTROLLER://{address}"}
         else:
-            settings |= {"process.roles": "broker", "listeners": f"PLAINTEXT://{address}", "broker.rack": RACKS[node]}
+            settings |= {
+                "process.roles": "broker",
+                "broker.rack": RACKS[node],
+                "inter.broker.listener.name": "INTERNAL",
+            }
+            settings |= {"listeners": self.listeners(node, self.ports[node])} | self.builds.get(node, {})
         self.settings(node).write_text("".join(f"{key}={value}\n" for key, value in settings.items()))
         return self.settings(node)
 
@@ -167,12 +181,13 @@ class Cluster:
         folder: Path | None = None,
         status: int = 0,
         meanwhile: Callable[[], object] = lambda: None,
+        seconds: int = 300,
     ) -> str:
         """What a shell command prints. Kafka's tools and `podstripe` are found by name.
 
         `meanwhile` is called again and again until the command ends.
         """
-        end = time.monotonic() + 300
+        end = time.monotonic() + seconds
         with subprocess.Popen(
             ["bash", "-o", "pipefail", "-c", command],
             cwd=folder or self.home,
@@ -190,7 +205,7 @@ class Cluster:
                     if time.monotonic() > end:
                         process.kill()
                         out, err = process.communicate()
-                        raise TimeoutError(f"{command}\nhas not ended within five minutes\n{out}{err}")
+                        raise TimeoutError(f"{command}\nhas not ended within {seconds} s\n{out}{err}")
                     meanwhile()
             except BaseException:
                 process.kill()
@@ -200,7 +215,7 @@ class Cluster:
 
     def unfenced(self) -> set[int]:
         """The brokers that the controller counts as live."""
-        listed = self.run("kafka-cluster.sh list-endpoints --include-fenced-brokers --bootstrap-server $KAFKA")
+        listed = self.run("kafka-cluster.sh list-endpoints --include-fenced-brokers --bootstrap-server $KAFKA_INTERNAL")
         rows = [line.split() for line in listed.splitlines()[1:]]
         return {int(row[0]) for row in rows if "unfenced" in row}
 
@@ -217,7 +232,7 @@ class Cluster:
 
     def start(self, *brokers: int) -> None:
         for broker in brokers:
-            self.launch(broker, "server", str(self.settings(broker)))
+            self.launch(broker, "server", str(self.write_settings(broker)))
         self.wait_for(broker for broker in RACKS if broker in self.processes)
 
     def stop(self, *brokers: int, by: signal.Signals = signal.SIGTERM) -> None:
@@ -228,9 +243,25 @@ class Cluster:
             self.processes.pop(broker).wait(60)
         self.wait_for(broker for broker in RACKS if broker in self.processes)
 
+    def disable(self, *brokers: int, by: signal.Signals) -> None:
+        """Kills or freezes brokers without waiting for the controller. `install` replaces them."""
+        for broker in brokers:
+            self.disabled[broker] = self.processes.pop(broker)
+            self.disabled[broker].send_signal(by)
+
+    def install(self, builds: dict[int, dict[str, str]]) -> None:
+        """Restarts brokers with these changes to their settings."""
+        for broker in builds.keys() & self.disabled.keys():
+            self.disabled[broker].kill()
+            self.disabled.pop(broker).wait()
+        self.stop(*(broker for broker in builds if broker in self.processes))
+        self.builds |= builds
+        self.start(*builds)
+
     def close(self) -> None:
-        for process in self.processes.values():
+        processes = [*self.processes.values(), *self.disabled.values()]
+        for process in processes:
             process.kill()
-        for process in self.processes.values():
+        for process in processes:
             process.wait()
         shutil.rmtree(self.home)

@@ -45,9 +45,9 @@ def shell(cluster: Cluster) -> Iterator[Shell]:
     # Inside the cluster's folder, which is removed at the end.
     shell = Shell(cluster, Path(tempfile.mkdtemp(dir=cluster.home)))
     yield shell
-    stopped = [broker for broker in RACKS if broker not in cluster.processes]
-    if stopped:
-        cluster.start(*stopped)
+    changed = [broker for broker in RACKS if broker not in cluster.processes or cluster.builds.get(broker)]
+    if changed:
+        cluster.install({broker: {} for broker in changed})
     listing = "kafka-topics.sh --list --exclude-internal --bootstrap-server $KAFKA"
     for topic in shell(listing).split():
         shell(f"kafka-topics.sh --delete --topic '{topic}' --bootstrap-server $KAFKA")

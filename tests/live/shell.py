@@ -24,21 +24,23 @@ class Shell:
         self.folder = folder
         (folder / "pods.json").write_text(json.dumps(PODS))
         command = cluster.home / "bin/deploy-broker"
-        command.write_text('#!/bin/sh\n# Returns at once. Shell.serve_restarts does the work.\ntouch "restart.$1"\n')
+        # Returns at once. Shell.serve_restarts does the work.
+        command.write_text('#!/bin/sh\nprintf %s "$2" > "build.$1" && mv "build.$1" "restart.$1"\n')
         command.chmod(0o755)
 
-    def __call__(self, command: str, *, status: int = 0, meanwhile: Callable[[], object] = lambda: None) -> str:
-        return self.cluster.run(command, folder=self.folder, status=status, meanwhile=meanwhile)
+    def __call__(self, command: str, **options: Any) -> str:
+        return self.cluster.run(command, folder=self.folder, **options)
 
-    def serve_restarts(self) -> list[int]:
-        """Restarts the brokers that `deploy-broker` was called for, and returns them."""
-        brokers = sorted(int(request.suffix[1:]) for request in self.folder.glob("restart.*"))
-        for broker in brokers:
-            (self.folder / f"restart.{broker}").unlink()
-        if brokers:
-            self.cluster.stop(*(broker for broker in brokers if broker in self.cluster.processes))
-            self.cluster.start(*brokers)
-        return brokers
+    def serve_restarts(self, new_build: Callable[[int], dict[str, str]] = lambda _: {}) -> list[int]:
+        """Restarts the brokers that `deploy-broker ID [new]` was called for, and returns them."""
+        builds = {}
+        for request in sorted(self.folder.glob("restart.*")):
+            broker = int(request.suffix[1:])
+            builds[broker] = new_build(broker) if request.read_text() == "new" else {}
+            request.unlink()
+        if builds:
+            self.cluster.install(builds)
+        return list(builds)
 
     def json(self, command: str, *, status: int = 0) -> Any:
         return json.loads(self(command + " --json", status=status))

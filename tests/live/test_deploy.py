@@ -4,12 +4,14 @@ import json
 import signal
 from contextlib import closing
 
+import pytest
+from builds import BUILDS, QUICK, RULE, is_stopped_and_undone
 from confluent_kafka import Consumer, TopicPartition
 from records import Writer, client, count
 
 DEPLOY = (
     "podstripe deploy --bootstrap-server $KAFKA --pods pods.json --canary-name canary --canary-interval 10 "
-    "--exempt-internal-topics --yes --json"
+    f"--exempt-internal-topics --yes --json {QUICK}"
 )
 
 
@@ -18,8 +20,9 @@ def last(printed):
 
 
 def test_a_command_that_restarts_nothing_ends_in_a_timeout(shell):
+    shell.create_isolated("orders")
     step = last(shell(f"{DEPLOY} --exec 'true {{broker}}' --deadline 3s", status=1))
-    assert (step["status"], step["deployed"]) == ("stopped", [4])
+    assert (step["status"], step["deployed"], step["unconfirmed"]) == ("stopped", [4], [4])
     assert step["message"] == "timed out after 3 s: no restart of broker 4 has been seen"
 
 
@@ -57,3 +60,42 @@ def test_a_bad_build_stays_in_the_canary_pod_and_is_undone(shell):
     assert count(cluster.bootstrap, "orders", 20) == writer.written
     # Later tests expect coordinators on every broker.
     shell("podstripe apply plan.rollback.json --bootstrap-server $KAFKA --yes --max-disk-percent 100")
+
+
+@pytest.mark.parametrize("name", ["denies-clients", "closed-port", "one-in-five"])
+def test_a_build_that_fails_clients_is_stopped_and_undone(shell, name):
+    """`make kafka-builds` tries all the others."""
+    is_stopped_and_undone(shell, BUILDS[name])
+    assert "podstripe" not in shell("kafka-topics.sh --list --bootstrap-server $KAFKA")
+
+
+def test_a_second_call_notices_a_canary_that_restarted_and_got_its_leaders_back(shell):
+    shell.create_isolated("orders")
+    command = f"{DEPLOY} --exec 'deploy-broker {{broker}}' --verify 'test {{host}} = 127.0.0.1' --soak 0"
+    assert last(shell(f"{command} --canary-only", meanwhile=shell.serve_restarts))["awaitsPromotion"]
+    shell.cluster.install({4: {}})
+    shell.wait_for_replicas()
+    shell("kafka-leader-election.sh --election-type preferred --all-topic-partitions --bootstrap-server $KAFKA")
+    step = last(shell(command, status=1))
+    assert step["message"].startswith("the soak failed: broker") and "dropped out" in step["message"]
+    assert step["remaining"] == [1, 2, 3]
+
+
+def test_the_probe_is_a_gate_on_its_own_and_its_topic_is_no_violation(shell):
+    shell.create_isolated("orders")
+    cluster, reports = shell.cluster, []
+    probe = f"podstripe probe --bootstrap-server $KAFKA {RULE} {QUICK} --duration 5"
+    audit = f"podstripe audit --bootstrap-server $KAFKA {RULE} --fail-on never"
+    before = shell.json(audit)
+
+    def audit_meanwhile():
+        if not reports and "__podstripe_probe" in shell("kafka-topics.sh --list --bootstrap-server $KAFKA"):
+            reports.append(shell.json(audit))
+
+    assert shell(probe, meanwhile=audit_meanwhile).endswith("good: brokers 4, 5, 6 passed the probe\n")
+    assert reports == [before]
+    cluster.install({5: BUILDS["rejects-writes"].settings})
+    verdict = last(shell(f"{probe} --json", status=1))["evidence"]
+    assert [row["broker"] for row in verdict["brokers"] if row["status"] == "bad"] == [5]
+    cluster.stop(5)
+    assert shell(probe, status=3).endswith("inconclusive: broker 5 is down\n")

@@ -4,14 +4,19 @@ from __future__ import annotations
 
 import re
 
+from builds import QUICK
 from cluster import ROOT
 from records import Member, Writer, count, write
 from shell import PODS, Shell
 
 PAGE = (ROOT / "docs/tutorial.md").read_text(encoding="utf-8")
 STEPS: list[tuple[str, str]] = re.findall(r"^```sh\n(.*?)^```$(?:\n\n```text\n(.*?)^```$)?", PAGE, re.M | re.S)
-# The test machine's own disk may be nearly full, and a short soak is enough here.
-CHANGES = {"podstripe apply": "podstripe apply --max-disk-percent 100", "--soak 10m": "--soak 3s"}
+# The test machine's own disk may be nearly full, and a short soak without a warm-up is enough here.
+CHANGES = {
+    "podstripe apply": "podstripe apply --max-disk-percent 100",
+    "--soak 10m": f"--soak 3s {QUICK}",
+    "--soak 1m": f"--soak 0 {QUICK}",
+}
 
 
 def run(shell: Shell, commands: str) -> tuple[str, list[int]]:

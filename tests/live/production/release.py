@@ -47,14 +47,24 @@ ACLS = {
 
 class Release:
     def __init__(self, version, mode, home, classes):
-        self.version, self.is_kraft, self.home = version, mode == "kraft", home
-        self.classpath = os.pathsep.join((self.jars(), str(classes)))
+        self.is_kraft, self.home, self.classes = mode == "kraft", home, classes
+        self.install(version)
         self.processes = {}
         names = [(node, listener) for node in RACKS for listener in (*LISTENERS, "CONTROLLER")]
         with ExitStack() as sockets:
             self.ports = {
                 name: sockets.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1] for name in names
             }
+
+    def install(self, version):
+        """Sets the release of the brokers that start from now on."""
+        self.version = version
+        self.classpath = os.pathsep.join((self.jars(), str(self.classes)))
+
+    def restart(self, node):
+        self.processes[node].terminate()
+        self.processes[node].wait(120)
+        self.launch(node, "Server", "kafka.Kafka", f"{node}.properties")
 
     def jars(self):
         if self.version == NEWEST:

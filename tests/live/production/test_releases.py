@@ -10,6 +10,7 @@ from pathlib import Path
 from threading import Thread
 
 import pytest
+from builds import QUICK
 from cluster import until
 from confluent_kafka.admin import AdminClient, AlterConfigOpType, ConfigEntry, ConfigResource
 from release import NEWEST, PODS, RACKS, SECURITY, TOPICS, VOTERS
@@ -81,7 +82,8 @@ def test_the_commands_on_a_healthy_cluster(kafka):
     for (_, id), replicas in after(result(kafka, "isolate")).items():
         assert set(replicas) <= set(PODS["canary" if id % 2 else "stable"])
     assert not any(3 in replicas for replicas in after(result(kafka, "drain", "--broker-list", 3)).values())
-    order = result(kafka, "rollout", user="reader")
+    order = result(kafka, "rollout", user="reader", status=1)
+    assert codes(order) == {"ISOLATION_BROKEN"}
     assert sorted(broker for step in order["steps"] for broker in step["brokers"]) == list(RACKS)
     assert (order["steps"][0]["pod"], order["notChecked"]) == ("canary", [])
 
@@ -193,6 +195,25 @@ def test_a_silent_first_address_does_not_use_up_the_timeout(newest):
             "snapshot", server=f"127.0.0.1:{silent.getsockname()[1]},{newest.address('TLS')}", properties=TLS
         )
     assert "payments" in ended.stdout, ended.stderr
+
+
+def test_the_probe_works_over_tls_with_scram_and_names_a_missing_permission(kafka):
+    def run(*arguments, user="admin"):
+        properties = login(user, "SCRAM-SHA-512" if user == "admin" else "PLAIN")
+        ended = kafka.run(*arguments, *RULE, server=kafka.address("SASL"), properties=properties)
+        return ended.returncode, ended.stdout + ended.stderr
+
+    status, printed = run("probe", "--duration", 0, *QUICK.split())
+    assert (status, printed.splitlines()[-1]) == (0, "good: brokers 3, 4, 5 passed the probe")
+    until("the topic is deleted", lambda: kafka.admin.list_topics(timeout=30).topics.keys() == TOPICS.keys())
+    missing = "the probe's user needs Write on topic __podstripe_probe"
+    deploy = ("deploy", "--exec", "true {broker}", "--dry-run")
+    status, printed = run(*deploy, user="reader")
+    assert status == 0 and f"only replication is watched, so a build that fails clients can pass: {missing}" in printed
+    assert run(*deploy, "--probe", user="reader") == (2, f"podstripe: cannot probe: {missing}\n")
+    (kafka.home / "application.properties").write_text(login("admin", "SCRAM-SHA-256"))
+    status, printed = run("probe", "--probe-command-config", "application.properties", user="reader")
+    assert status == 2 and "this user needs Create on topic __podstripe_probe" in printed
 
 
 def test_the_commands_right_after_a_broker_is_killed(kafka):

@@ -1,0 +1,125 @@
+"""Bad builds, and a deployment of one with the default options."""
+
+import json
+import re
+import signal
+import time
+from contextlib import ExitStack, closing
+from dataclasses import dataclass, field
+from typing import Any
+
+from cluster import free_port
+from proxy import FETCH, PRODUCE, Proxy, closing_on, delaying, flipping_a_bit
+from records import count, write
+
+RULE = "--pods pods.json --canary-name canary --canary-interval 10 --exempt-internal-topics"
+QUICK = "--warm-up 0 --latency-window 2 --min-samples 5 --slowdown-ms 500"
+"""Thresholds for tests whose subject is not latency. A JVM without a warm-up is slower."""
+INIT_PRODUCER_ID = 22
+
+
+@dataclass
+class Build:
+    description: str
+    failure: str
+    """A pattern for the message with which the deployment must stop."""
+    settings: dict = field(default_factory=dict)
+    fault: Any = None
+    has_closed_port: bool = False
+    signal: Any = None
+    """Sent to the brokers once the soak begins."""
+    brokers: tuple = (4, 5, 6)
+    connection: str = "--bootstrap-server $KAFKA"
+
+
+BUILDS = {
+    "rejects-writes": Build(
+        "rejects produce requests", r"broker 4 failed .*write: MESSAGE_SIZE_TOO_LARGE", {"message.max.bytes": "100"}
+    ),
+    "denies-clients": Build(
+        "an authorizer denies clients, podstripe included",
+        r"broker 4 failed .*TOPIC_AUTHORIZATION_FAILED",
+        {"authorizer.class.name": "podstripe.live.DenyClients"},
+    ),
+    "closed-port": Build(
+        "advertises a closed client port; podstripe uses the admin listener",
+        r"broker 4 failed .*connect to",
+        has_closed_port=True,
+        connection="--bootstrap-server $KAFKA_INTERNAL --probe-bootstrap-server $KAFKA",
+    ),
+    "closed-admin-port": Build(
+        "advertises a closed port on the listener that podstripe uses", "broker 4 did not answer", has_closed_port=True
+    ),
+    "drops-fetches": Build("closes the connection on a fetch", r"broker 4 failed .*read: ", fault=closing_on(FETCH)),
+    "slow": Build("answers 500 ms later", r"broker 4 has a median latency of 1\d\d\d ms", fault=delaying(0.5)),
+    "one-broker": Build(
+        "only the last canary broker rejects produce requests",
+        r"the soak failed: broker 6 failed",
+        {"message.max.bytes": "100"},
+        brokers=(6,),
+    ),
+    "one-in-five": Build("one produce request in five fails", "broker 4 failed", fault=closing_on(PRODUCE, 0.2)),
+    "slow-tail": Build(
+        "one request in five takes 500 ms longer", r"broker \d has a (90th|median)", fault=delaying(0.5, 0.2)
+    ),
+    "corrupts": Build("flips a bit in fetched records", "broker 4 altered", fault=flipping_a_bit),
+    "no-producer-ids": Build(
+        "fails requests for a producer id", r"broker 4 failed .*producer id", fault=closing_on(INIT_PRODUCER_ID)
+    ),
+    "hangs": Build("one broker hangs during the soak", "the soak failed: broker", signal=signal.SIGSTOP, brokers=(5,)),
+    "dies": Build("the whole pod dies during the soak", "the soak failed: broker", signal=signal.SIGKILL),
+}
+
+
+def settings_of(build, cluster, broker, proxies):
+    """Returns what a build changes in a broker's configuration."""
+    if broker not in build.brokers:
+        return {}
+    if build.fault is not None:
+        port = proxies.enter_context(closing(Proxy(cluster.ports[broker], build.fault))).port
+    else:
+        port = free_port() if build.has_closed_port else cluster.ports[broker]
+    return build.settings | {"advertised.listeners": cluster.listeners(broker, port)}
+
+
+def steps_in(file):
+    """Returns the complete lines of a file as steps, each with the time at which it was printed."""
+    lines = [line.split(" ", 1) for line in file.read_text().split("\n")[:-1]] if file.exists() else []
+    return [json.loads(step) | {"at": float(at)} for at, step in lines]
+
+
+def deploy(shell, build, options="", status=1):
+    """Deploys a build with an undo command. Returns the steps, the restarted brokers, and when a signal was sent."""
+    cluster, log, restarted, signalled = shell.cluster, shell.folder / "steps", [], []
+    commands = "--exec 'deploy-broker {broker} new' --undo 'deploy-broker {broker}'"
+    stamp = "while read -r step; do printf '%s %s\\n' $EPOCHREALTIME \"$step\"; done"
+
+    def serve():
+        restarted.extend(shell.serve_restarts(lambda broker: settings_of(build, cluster, broker, proxies)))
+        is_soaking = any(step["message"] == "watching the canary pod" for step in steps_in(log))
+        if build.signal and is_soaking and not signalled:
+            signalled.append(time.time())
+            cluster.disable(*build.brokers, by=build.signal)
+
+    with ExitStack() as proxies:
+        command = f"podstripe deploy {build.connection} {RULE} {commands} --yes --json {options} | {stamp} > steps"
+        shell(command, status=status, meanwhile=serve, seconds=900)
+    return steps_in(log), restarted, signalled
+
+
+def is_stopped_and_undone(shell, build, options=""):
+    """Asserts that, and returns the failure and the seconds from when the broker led again, or was signalled."""
+    shell.create_isolated("orders")
+    steps, restarted, signalled = deploy(shell, build, options)
+    last = steps[-1]
+    assert re.search(build.failure, last["message"]), last
+    assert last["message"].endswith("; the deployment was undone"), last
+    assert (last["deployed"], set(restarted) - {4, 5, 6}) == ([], set())
+    write(shell.cluster.bootstrap, "orders", 20, 1)
+    assert sum(count(shell.cluster.bootstrap, "orders", 20).values()) == 20
+    failed = next(at for at, step in enumerate(steps) if step["message"].endswith("undoing the deployment"))
+    # A broker that never answers is never elected.
+    (since, *_) = signalled or [
+        step["at"] for step in reversed(steps[:failed]) if step["message"].startswith(("electing", "deploying"))
+    ]
+    return last["message"].removesuffix("; the deployment was undone"), steps[failed]["at"] - since

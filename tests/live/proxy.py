@@ -1,0 +1,70 @@
+"""A loopback proxy that makes a broker's client listener misbehave, as a bad build would."""
+
+import random
+import socket
+import time
+from contextlib import suppress
+from threading import Thread
+
+PRODUCE, FETCH = 0, 1
+
+
+def read_frame(stream):
+    size = stream.read(4)
+    if len(size) < 4:
+        raise EOFError
+    return size + stream.read(int.from_bytes(size))
+
+
+class Proxy:
+    """Passes each response through `fault(api_key, frame)`, which returns a frame, or `None` to disconnect."""
+
+    def __init__(self, broker_port, fault):
+        self.broker_port, self.fault = broker_port, fault
+        self.listener = socket.create_server(("127.0.0.1", 0))
+        self.port = self.listener.getsockname()[1]
+        Thread(target=self.accept, daemon=True).start()
+
+    def accept(self):
+        with suppress(OSError):
+            while True:
+                Thread(target=self.serve, args=self.listener.accept()[:1], daemon=True).start()
+
+    def serve(self, client):
+        with suppress(OSError, EOFError), client, socket.create_connection(("127.0.0.1", self.broker_port)) as broker:
+            for each in (client, broker):
+                each.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            with client.makefile("rb") as requests, broker.makefile("rb") as responses:
+                while True:
+                    request = read_frame(requests)
+                    broker.sendall(request)
+                    if (response := self.fault(int.from_bytes(request[4:6]), read_frame(responses))) is None:
+                        return
+                    client.sendall(response)
+
+    def close(self):
+        with suppress(OSError):
+            self.listener.shutdown(socket.SHUT_RDWR)
+        self.listener.close()
+
+
+def closing_on(api_key, share=1):
+    dice = random.Random(1095)
+    return lambda key, frame: None if key == api_key and dice.random() < share else frame
+
+
+def delaying(seconds, share=1):
+    dice = random.Random(1095)
+
+    def fault(_, frame):
+        time.sleep(seconds if dice.random() < share else 0)
+        return frame
+
+    return fault
+
+
+def flipping_a_bit(key, frame):
+    """Changes a byte of the last record in a fetch response."""
+    if key != FETCH or len(frame) < 1000:
+        return frame
+    return frame[:-100] + bytes([frame[-100] ^ 1]) + frame[-99:]
