@@ -12,7 +12,8 @@ ROOT = Path(__file__).parents[2]
 PAGES = [*ROOT.glob("*.md"), *ROOT.glob("docs/*.md"), *ROOT.glob("bindings-*/README.md")]
 COMMANDS = get_command(application([])).commands
 OPTIONS = {
-    name: {"--help", *(flag for param in command.params for flag in param.opts)} for name, command in COMMANDS.items()
+    name: {"--help", *(flag for param in command.params for flag in (*param.opts, *param.secondary_opts))}
+    for name, command in COMMANDS.items()
 }
 FLAG = r"(?<![\w-])--[a-z][a-z-]*"
 

@@ -16,7 +16,7 @@ PARTS = {
     "plan": ("Plan moves", "Create, compare, check, split and undo reassignment plans.", "_plans _reassign"),
     "report": ("Audit and other reports", "Report the current risks of a cluster.", "_audit _compare _rollout"),
     "cost": ("Costs, hashes and strays", "Estimate the cost of a plan, and compute Kafka's hashes.", "_impact"),
-    "execute": ("Execute plans", "Decide the steps of applying a plan or deploying a build.", "_steps"),
+    "execute": ("Execute plans", "Decide the steps of applying a plan, deploying a build or probing it.", "_steps"),
     "clients": ("Canary clients", "Route canary traffic to canary partitions.", "_partitioner _assign"),
     "results": ("Results", "The frozen dataclasses that the functions return.", "_results"),
     "errors": ("Errors", "Every error is a `PlacementError`.", "_errors"),
