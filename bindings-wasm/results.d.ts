@@ -2280,11 +2280,11 @@ export interface DeployStep {
   /** Before a deployment, its obstacles and risks. */
   findings: Finding[];
   /** Those of `deployed` whose build is unknown, because a command failed or has not been seen to succeed. */
-  unconfirmed: number[];
+  unconfirmed?: number[];
   /** What the driver must do to collect samples, or `null` if it should not probe. Before the user's first consent, use it only to check the permissions. */
-  probing: ProbeWork | null;
+  probing?: ProbeWork;
   /** The probe's verdict on the brokers with the new build. After a failure, it is the verdict at that time. */
-  evidence: ProbeVerdict | null;
+  evidence?: ProbeVerdict;
 }
 /** What a driver must do to collect samples. */
 export interface ProbeWork {
@@ -2316,7 +2316,7 @@ export interface ProbeVerdict {
   message: string;
   /** The brokers with the new build, sorted by id. */
   brokers: ProbedBroker[];
-  /** The figures of all brokers with the old build. */
+  /** The figures of all brokers with the old build, from the first sample of the new one. */
   stable: ProbeFigures;
 }
 /** The verdict on one broker with the new build. */

@@ -443,7 +443,7 @@ class ProbeVerdict(Answer):
     brokers: Rows[ProbedBroker]
     """The brokers with the new build, sorted by id."""
     stable: ProbeFigures
-    """The figures of all brokers with the old build."""
+    """The figures of all brokers with the old build, from the first sample of the new one."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -47,10 +47,10 @@ class DeployStep(Answer):
     """The number of findings of each severity."""
     findings: Rows[Finding]
     """Before a deployment, its obstacles and risks."""
-    unconfirmed: tuple[int, ...]
+    unconfirmed: tuple[int, ...] = ()
     """Those of `deployed` whose build is unknown, because a command failed or has not been seen to succeed."""
-    probing: ProbeWork | None
+    probing: ProbeWork | None = None
     """What the driver must do to collect samples, or `None` if it should not probe. Before the user's first consent,
     use it only to check the permissions."""
-    evidence: ProbeVerdict | None
+    evidence: ProbeVerdict | None = None
     """The probe's verdict on the brokers with the new build. After a failure, it is the verdict at that time."""

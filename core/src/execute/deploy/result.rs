@@ -41,11 +41,14 @@ pub struct DeployStep {
     /// Before a deployment, its obstacles and risks.
     pub findings: Vec<Finding>,
     /// Those of `deployed` whose build is unknown, because a command failed or has not been seen to succeed.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub unconfirmed: Vec<BrokerId>,
     /// What the driver must do to collect samples, or `None` if it should not probe. Before the user's first consent,
     /// use it only to check the permissions.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub probing: Option<ProbeWork>,
     /// The probe's verdict on the brokers with the new build. After a failure, it is the verdict at that time.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub evidence: Option<ProbeVerdict>,
 }
 
