@@ -27,6 +27,7 @@ TOPICS = ("topic", "topic_regex", "exclude_topic", "exclude_internal")
 HEADINGS = {
     "Input files": ("brokers", "racks", "pods", "current", "half", "log_dirs", "groups", "snapshot"),
     "Live cluster": ("bootstrap_server", "command_config", "timeout"),
+    "Probe": (),
     "Placement rules": RULES,
     "Topic filters": (*TOPICS, "internal_topics"),
     "Limits": ("max_moves", "max_moves_per_broker", "max_bytes", "max_disk_percent"),
@@ -35,7 +36,7 @@ HEADINGS = {
         *("as_json", "as_reassignment", "as_rollback", "as_argument", "as_text"),
     ),
 }
-"""The shared options under each heading of `--help`."""
+"""The headings of `--help` in order, with the shared options that do not name their own."""
 
 
 def integer(text: str) -> int:
