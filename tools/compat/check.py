@@ -29,7 +29,7 @@ def breaks(released: dict[str, list[str]], current: dict[str, list[str]]) -> Ite
 
 
 def is_accepted(line: str, accepted: Collection[str], current: dict[str, list[str]]) -> bool:
-    """Returns whether `accepted.txt` allows a change. An entry for a lost fact counts only while its new form exists."""
+    """Returns whether `accepted.txt` allows a change. A lost fact is allowed only while its new form exists."""
     item, _, change = line.partition(": ")
     if change.startswith("now "):
         return line in accepted
