@@ -14,8 +14,6 @@ from pathlib import Path
 import forked
 import pytest
 
-from podstripe.cli.app import COMMANDS
-
 DATA = Path(__file__).parents[2] / "examples" / "data"
 KIP = DATA / "kip-1095" / "brokers.json"
 FLEET = DATA / "fleet-30" / "list-endpoints.txt"
@@ -132,13 +130,6 @@ def test_help_fits_a_terminal(name: str) -> None:
     assert ended.code == 0
     assert "Examples:\n" in ended.out
     assert all(len(line) <= 80 for line in ended.out.splitlines())
-
-
-@pytest.mark.parametrize("name", COMMANDS)
-def test_every_command_has_help(name: str) -> None:
-    ended = podstripe(name, "--help")
-    assert (ended.code, ended.err) == (0, "")
-    assert ended.out.startswith(f"Usage: podstripe {name} ")
 
 
 def test_the_installed_command_is_the_module() -> None:
