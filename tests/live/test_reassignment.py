@@ -105,7 +105,10 @@ def test_a_replica_left_on_a_stopped_broker_is_reported_as_stray(shell: Shell) -
         shell.describe()
         (shell.folder / "listing.json").write_text(json.dumps([shell.cluster.listing(6)]))
         strays = shell.json("podstripe strays --current describe.txt --log-dirs listing.json", status=1)
-        [stray] = strays["alreadyMoved" if returned else "strays"]
+        # An earlier deployment may have deleted the probe's topic while this broker was down.
+        [stray] = (
+            row for row in strays["alreadyMoved" if returned else "strays"] if row["topic"] != "__podstripe_probe"
+        )
         assert (stray["topic"], stray["partition"], stray["broker"]) == ("events", 2, 6)
         assert int(stray["size"]) >= size
     # Kafka does not list it any more, and the report says so.
