@@ -1,4 +1,5 @@
-// Requests and functions. The result types are generated.
+// The functions and their inputs. The request and result types are generated.
+import type { ApplyStepRequest, AuditRequest, BalanceLeadersRequest, BatchesRequest, BlastRadiusRequest, CompareOptions, DeployStepRequest, ElectRequest, GenerateRequest, ImpactRequest, LoadOptions, PreflightRequest, ProbeStepRequest, ProbeVerdictRequest, ReassignRequest, RolloutRequest, SavePlanRequest, StraysRequest, ValidateRequest } from "./requests.js";
 import type {
   Algorithm,
   ApplyStep,
@@ -8,6 +9,7 @@ import type {
   BlastRadius,
   Broker,
   BrokersText,
+  ClusterSummary,
   Comparison,
   CopyTime,
   Counts,
@@ -47,6 +49,7 @@ import type {
   WritableFormat,
 } from "./results.js";
 
+export type * from "./requests.js";
 export type * from "./results.js";
 
 /** A topic to place, or to add partitions to: exactly one of `partitions` and `totalPartitions`. */
@@ -204,6 +207,54 @@ export interface Engine {
 /** Returns the active engine and the reason for any fallback. */
 export function engine(): Engine;
 
+/** A snapshot or tool output: text, its bytes in UTF-8, or decoded JSON. */
+export type ClusterInput = string | Uint8Array | object;
+
+/** Loads a cluster from inputs in any format, oldest first. `options` add pods and rules, or replace a part. */
+export function load(inputs: ClusterInput | readonly ClusterInput[] | null, options?: LoadOptions | null): Cluster;
+
+/** The options of a method: the request of the function of the same name, without the cluster and the plan. */
+export type OptionsOf<Request> = Omit<Request, "brokers" | "current" | "logDirs" | "groups" | "voters" | "plan">;
+
+/** A plan as text in any format, as data, or in the result of a planner. */
+export type PlanInput = string | PlanLike | PlacementLike | { plan: PlanLike } | { proposed: PlacementLike | PlanLike };
+
+/** A cluster that has been parsed. It never changes, and needs no freeing. Each method is a function of this package. */
+export interface Cluster {
+  /** What the inputs hold. */
+  readonly summary: ClusterSummary;
+  /** The brokers with their racks and pods. */
+  readonly brokers: ClusterSummary["brokers"];
+  /** Notes about the inputs. */
+  readonly notes: ClusterSummary["notes"];
+  /** Returns the cluster as it is once a plan has completed. Replica sizes and free space move with the replicas. */
+  after(plan: PlanInput): Cluster;
+  /** Returns the cluster as a snapshot, which has its pods but not its rules. `redact` replaces names, for sharing. */
+  toJson(options?: { redact?: boolean | null } | null): string;
+  audit(options?: OptionsOf<AuditRequest>): Audit;
+  preflight(options?: OptionsOf<PreflightRequest>): Preflight;
+  blastRadius(options?: OptionsOf<BlastRadiusRequest>): BlastRadius;
+  rollout(options?: OptionsOf<RolloutRequest>): Rollout;
+  compare(choices: readonly Choice[], options?: OptionsOf<CompareOptions>): Comparison;
+  findStrays(options?: OptionsOf<StraysRequest>): Strays;
+  topicHashes(): TopicHashes;
+  isolate(options?: OptionsOf<ReassignRequest>): Reassigned;
+  drain(options: OptionsOf<ReassignRequest> & NamedBrokers): Reassigned;
+  fill(options: OptionsOf<ReassignRequest> & NamedBrokers): Reassigned;
+  fix(options?: OptionsOf<ReassignRequest>): Reassigned;
+  changeReplicationFactor(replicationFactor: number, options?: OptionsOf<ReassignRequest>): Reassigned;
+  rebalance(options?: OptionsOf<ReassignRequest>): Reassigned;
+  balanceLeaders(options?: OptionsOf<BalanceLeadersRequest>): Reassigned;
+  generate(options?: OptionsOf<GenerateRequest>): Generated;
+  generateText(options?: OptionsOf<GenerateRequest>): string;
+  validate(plan: PlanInput, options?: OptionsOf<ValidateRequest>): Validation;
+  impact(plan: PlanInput, options?: OptionsOf<ImpactRequest>): Impact;
+  batches(plan: PlanInput, options?: OptionsOf<BatchesRequest>): Batches;
+  rollback(plan: PlanInput, options?: { half?: Half | null }): Results["rollback"];
+  elect(plan?: PlanInput | null, options?: OptionsOf<ElectRequest>): Results["elect"];
+  savePlan(plan: PlanInput): string;
+}
+
 /** Places topics with Kafka's placement algorithm, extended with pods and canary partitions (KIP-1095). */
 export function place(request: PlaceRequest): Placement;
 
@@ -258,7 +309,7 @@ export interface SnapshotRequest {
   throttles?: object | null;
   /** A plan. The snapshot then shows the topics just after it starts. */
   duringPlan?: string | PlanLike | null;
-  /** A plan. The snapshot then shows the topics once it completes. Replica sizes stay as they were read. */
+  /** A plan. The snapshot then shows the topics once it completes. Replica sizes and free space move too. */
   afterPlan?: string | PlanLike | null;
 }
 
@@ -293,6 +344,8 @@ export interface PlacementLike {
 
 /** Returns all placed topics as a `kafka-reassign-partitions` plan, byte-identical to the tool's own. */
 export function toReassignmentJson(placement: PlacementLike | PlanLike): string;
+/** Returns the plan of a planner's result. */
+export function toReassignmentJson(result: { plan: PlanLike } | { proposed: PlacementLike | PlanLike }): string;
 
 /** Returns a topic's `kafka-topics --replica-assignment` argument. `topic` is optional if there is only one. */
 export function toReplicaAssignment(placement: PlacementLike | PlanLike, topic?: string | null): string;
@@ -402,26 +455,6 @@ export function convert(
  */
 export type CurrentLike = string | object;
 
-export interface GenerateRequest extends Omit<PlaceRequest, "topics" | "errors" | "brokers" | "bestOf" | "current"> {
-  /** The brokers, as objects or text. */
-  brokers: PlaceRequest["brokers"] | string;
-  current: CurrentLike;
-  /** Topic names, or the contents of a topics-to-move file. Defaults to all topics. */
-  topicsToMove?: readonly string[] | string | null;
-  /** Broker ids, or a `--broker-list` string. Defaults to all available brokers. */
-  brokerIds?: readonly number[] | string | null;
-  /** @deprecated Use `brokerIds`. */
-  brokerList?: readonly number[] | string | null;
-  /** The output of kafka-log-dirs. Adds log directories to the current assignment. */
-  logDirs?: LogDirsLike | null;
-  /** Overrides each topic's replication factor. */
-  replicationFactor?: number | null;
-  /** The controller's Kafka version. Defaults to the latest known. */
-  kafkaVersion?: string | null;
-  /** The highest allowed disk use. Needs capacities in `logDirs`. By default, over 90 is a warning and over 100 an error. */
-  maxDiskPercent?: number | null;
-}
-
 /** Proposes a plan like `kafka-reassign-partitions --generate`, with pods and canary partitions. */
 export function generate(request: GenerateRequest): Generated;
 
@@ -440,24 +473,6 @@ export function diff(
   } | null,
 ): Diff;
 
-export interface ValidateRequest {
-  plan: string | PlanLike;
-  half?: Half | null;
-  /** Applies to topics whose setting is unknown. Defaults to 1. */
-  minInsyncReplicas?: number | null;
-  /** The controller's Kafka version, such as `"4.2"`. Defaults to the latest known. */
-  kafkaVersion?: string | null;
-  brokers?: PlaceRequest["brokers"] | string | null;
-  current?: CurrentLike | null;
-  canary?: PlaceRequest["canary"];
-  rules?: PlaceRequest["rules"];
-  rackAware?: boolean | null;
-  /** Replica sizes and disk capacities. With `current`, disks are checked. */
-  logDirs?: LogDirsLike | null;
-  /** The highest allowed disk use. Needs capacities in `logDirs`. By default, over 90 is a warning and over 100 an error. */
-  maxDiskPercent?: number | null;
-}
-
 /** Checks a plan against brokers, rules and current topics. Omitted inputs are not checked. */
 export function validate(request: ValidateRequest): Validation;
 
@@ -469,57 +484,12 @@ export type Wide = number | bigint | string;
 /** Brokers as objects or as text in any format. */
 export type BrokersLike = PlaceRequest["brokers"] | string;
 
-/** Isolation rules and rack awareness. */
-export interface RulesOptions {
-  canary?: Canary | null;
-  rules?: readonly Rule[] | null;
-  rackAware?: boolean | null;
-}
-
 /** The findings of a check, with counts by severity. */
 export interface Verdict {
   /** `"fine"` if nothing but `info` was found. */
   verdict: "fine" | "findings";
   counts: Counts;
   findings: Finding[];
-}
-
-/** The fields shared by all minimal-move planners. */
-export interface PlannerOptions extends RulesOptions {
-  brokers: BrokersLike;
-  current: CurrentLike;
-  /** The controller's Kafka version. Defaults to the latest known. */
-  kafkaVersion?: string | null;
-  /** The topics to change. Defaults to all non-internal topics. */
-  topics?: readonly string[] | null;
-  excludeTopics?: readonly string[] | null;
-  internalTopics?: boolean | null;
-  /** For topics that do not show their own setting. Defaults to 1. */
-  minInsyncReplicas?: number | null;
-}
-
-/** Request for `balanceLeaders`. At most one of `pod`, `rack` and `brokerIds` selects brokers to demote. */
-export interface BalanceLeadersRequest extends PlannerOptions {
-  pod?: string | null;
-  rack?: string | null;
-  brokerIds?: readonly number[] | string | null;
-}
-
-/** A request for a plan that may move replicas. */
-export interface ReassignRequest extends PlannerOptions {
-  /** The maximum number of replica moves, in total and per broker. */
-  maxMoves?: number | null;
-  maxMovesPerBroker?: number | null;
-  /** The maximum bytes to copy, using the sizes in `logDirs`. */
-  maxBytes?: Wide | null;
-  /** Replica sizes and disk capacities. With them, brokers are balanced by bytes. */
-  logDirs?: LogDirsLike | null;
-  /** Whether to plan for the partitions that can reach the goal if others cannot. */
-  partial?: boolean | null;
-  /** Whether unknown racks are an error. */
-  requireRacks?: boolean | null;
-  /** The highest allowed disk use. Needs capacities in `logDirs`. By default, over 90 is a warning and over 100 an error. */
-  maxDiskPercent?: number | null;
 }
 
 /** Brokers selected by pod, rack or id. */
@@ -543,20 +513,6 @@ export function balanceLeaders(request: BalanceLeadersRequest): Reassigned;
 /** Evens out bytes and topics within each pod, within `maxMoves` and `maxBytes`. */
 export function rebalance(request: ReassignRequest): Reassigned;
 
-export interface BatchesRequest extends ValidateRequest {
-  current: CurrentLike;
-  /** The output of kafka-log-dirs. Required by `maxBytes`. */
-  logDirs?: LogDirsLike | null;
-  /** Bytes per second. */
-  throttle?: Wide | null;
-  maxPartitions?: number | null;
-  /** The per-batch limit on replicas a broker receives, and on those it sends. */
-  maxMovesPerBroker?: number | null;
-  maxBytes?: Wide | null;
-  /** Whether the partitions that a rule confines to a pod come first or last. */
-  isolated?: "first" | "last" | null;
-}
-
 /** Splits a plan into sequential batches. */
 export function batches(request: BatchesRequest): Batches;
 
@@ -567,30 +523,8 @@ export function rollback(request: {
   half?: Half | null;
 }): Results["rollback"];
 
-export interface ElectRequest extends RulesOptions {
-  current: CurrentLike;
-  /** A plan that is executed before the election. */
-  plan?: string | PlanLike | null;
-  half?: Half | null;
-  brokers?: BrokersLike | null;
-  kafkaVersion?: string | null;
-}
-
 /** Lists partitions not led by their preferred leader, as input for kafka-leader-election. */
 export function elect(request: ElectRequest): Results["elect"];
-
-export interface AuditRequest extends RulesOptions {
-  brokers: BrokersLike;
-  current: CurrentLike;
-  /** Applies to topics whose setting is unknown. Defaults to 1. */
-  minInsyncReplicas?: number | null;
-  /** The expected replication factor of every partition. */
-  replicationFactor?: number | null;
-  /** The controller's Kafka version. Defaults to the latest known. */
-  kafkaVersion?: string | null;
-  /** Whether to accept a listing without partitions, such as when a filter matched none. */
-  allowEmpty?: boolean | null;
-}
 
 /** Checks the current topics against brokers and rules. */
 export function audit(request: AuditRequest): Audit;
@@ -599,18 +533,6 @@ export function audit(request: AuditRequest): Audit;
 export interface WhatIfChoices {
   intervals?: readonly number[] | null;
   podSizes?: readonly number[] | null;
-}
-
-export interface PreflightRequest extends RulesOptions {
-  brokers: BrokersLike;
-  /** Topics to create. Pass existing topics as `current`. */
-  topics?: readonly { name: string; partitions: number; replicationFactor: number }[] | null;
-  current?: CurrentLike | null;
-  /** Replication factors to check besides those of the topics. Defaults to 3 if there are none. */
-  replicationFactors?: readonly number[] | null;
-  /** Whether to check `__consumer_offsets` and `__transaction_state` if the input lacks them. */
-  internalTopics?: boolean | null;
-  whatIf?: WhatIfChoices | null;
 }
 
 /** Predicts problems during topic creation or a canary deployment. */
@@ -632,69 +554,10 @@ export interface Choice {
 }
 
 /** Compares the exposure and cost of canary intervals, pod sizes and plans on one cluster. */
-export function compare(request: {
-  current: CurrentLike;
-  choices: readonly Choice[];
-  /** Defaults to those in `current`, as does `logDirs`. */
-  brokers?: BrokersLike | null;
-  logDirs?: LogDirsLike | null;
-  pod?: string | null;
-  rackAware?: boolean | null;
-  internalTopics?: boolean | null;
-  minInsyncReplicas?: number | null;
-  kafkaVersion?: string | null;
-  exempt?: Exemptions | null;
-}): Comparison;
-
-export interface BlastRadiusRequest extends RulesOptions {
-  current: CurrentLike;
-  brokers?: BrokersLike | null;
-  /** Set one of `pod`, `rack` and `brokerIds`, or none for the comparison only. */
-  pod?: string | null;
-  rack?: string | null;
-  brokerIds?: readonly number[] | string | null;
-  minInsyncReplicas?: number | null;
-  /** The output of kafka-log-dirs. */
-  logDirs?: LogDirsLike | null;
-  /** The alternatives to compare. Defaults to intervals 2 to 100 and multiples of the replication factor. */
-  whatIf?: WhatIfChoices | null;
-  /** Whether to list every partition's condition, for visualization. */
-  listPartitions?: boolean | null;
-  /** Groups whose coordinators to look up. Requires `__consumer_offsets` in the listing. */
-  groupIds?: readonly string[] | null;
-  /** Groups to name if they are affected. Defaults to those of a snapshot given as `current`. */
-  groups?: readonly GroupLike[] | string | null;
-  /** The voters of the KRaft quorum, or `[]` for ZooKeeper. Defaults to those of a snapshot among the inputs. */
-  voters?: readonly number[] | string | null;
-}
+export function compare(request: { current: CurrentLike; choices: readonly Choice[] } & CompareOptions): Comparison;
 
 /** Finds the partitions exposed to a pod, rack or set of brokers. */
 export function blastRadius(request: BlastRadiusRequest): BlastRadius;
-
-export interface RolloutSafeguards {
-  /** The voters of the KRaft quorum, or `[]` for ZooKeeper. Defaults to those of a snapshot among the inputs. */
-  voters?: readonly number[] | string | null;
-  /** Also schedules restarts that are unsafe even on a healthy cluster, as with a replication factor of 1. */
-  allowDowntime?: boolean | null;
-}
-
-export interface RolloutRequest extends RulesOptions, RolloutSafeguards {
-  brokers: BrokersLike;
-  current: CurrentLike;
-  minInsyncReplicas?: number | null;
-  /** `"exact"`: every partition keeps its minimum ISR. `"strict"`: no two brokers in a step share a partition. */
-  rule?: "exact" | "strict" | null;
-  /** The number of in-sync replicas to keep above the minimum. */
-  margin?: number | null;
-  /** The maximum number of brokers down at once. */
-  atOnce?: number | null;
-  /** The pods to deploy first, in order. */
-  podOrder?: readonly string[] | null;
-  /** The active controller's broker, which comes last. */
-  controller?: number | null;
-  /** The highest acceptable share of partitions with a replica in the canary pod. More is an error. */
-  maxExposurePercent?: number | null;
-}
 
 /** Orders brokers for a deployment: canary pod first, in groups that can restart together. */
 export function rollout(request: RolloutRequest): Rollout;
@@ -707,33 +570,8 @@ export interface MergeRequest {
 /** Merges several inputs into one cluster, field by field. Inputs that agree give the same result in any order. */
 export function merge(request: MergeRequest): Merged;
 
-export interface SavePlanRequest {
-  /** A plan, or a result of `place`. */
-  plan: string | object;
-  /** The topics that the plan was made for. A snapshot also supplies the cluster's id. */
-  current?: CurrentLike | null;
-}
-
 /** Returns a plan with its starting state as JSON, so that `applyStep` can detect that it is stale. */
 export function savePlan(request: SavePlanRequest): string;
-
-/** The fields that `applyStep` and `deployStep` share. */
-export interface StepRequest extends RulesOptions {
-  /** A snapshot of the cluster as it is now. */
-  cluster: string;
-  /** The current time in seconds, on a clock that continues across restarts of the driver. */
-  now: Wide;
-  /** The stored journal of the previous step. */
-  journal?: string | null;
-  /** Whether this is a driver's first call. */
-  first?: boolean | null;
-  /** The brokers with their pods, for the rules. */
-  brokers?: BrokersLike | null;
-  /** Whether to cancel the run. */
-  cancel?: boolean | null;
-  /** The controller's release, if that differs from the snapshot's. */
-  kafkaVersion?: string | null;
-}
 
 /** An action that Kafka rejected. */
 export interface ActionFailure {
@@ -741,25 +579,6 @@ export interface ActionFailure {
   topic?: string | null;
   partition?: number | null;
   error: string;
-}
-
-export interface ApplyStepRequest extends StepRequest {
-  /** In a driver's first call: a saved plan, a result of `place`, or any other plan. */
-  plan?: string | object | null;
-  /** The actions of the previous step that Kafka rejected. */
-  failures?: readonly ActionFailure[] | null;
-  /** The replication throttle in bytes per second. */
-  throttle?: Wide | null;
-  /** The most replicas that a broker sends, and receives, at a time. Defaults to 5. */
-  maxMovesPerBroker?: number | null;
-  /** The highest allowed disk use. Defaults to 90. */
-  maxDiskPercent?: number | null;
-  /** How long to wait while nothing can progress. Defaults to 900. */
-  maxWaitSeconds?: number | null;
-  /** Whether a plan without a starting state may change replication factors. */
-  allowReplicationFactorChange?: boolean | null;
-  /** Whether the plan may add replicas that break the rules. */
-  allowIsolationViolations?: boolean | null;
 }
 
 /** Returns the next actions for applying a plan, or the reason to wait or stop. Store the journal before acting. */
@@ -807,38 +626,8 @@ export interface ProbeThresholds {
   maxLatencyMillis?: number | null;
 }
 
-export interface ProbeVerdictRequest {
-  /** The samples of all brokers, in any order. */
-  samples: readonly ProbeSample[];
-  /** The brokers with the new build. */
-  canaries: readonly number[];
-  /** The brokers with the old build. Defaults to all others. If empty, the canaries are compared with each other. */
-  stable?: readonly number[] | null;
-  /** The current time, against which samples are stale. Defaults to that of the latest sample. */
-  nowMillis?: Wide | null;
-  thresholds?: ProbeThresholds | null;
-}
-
 /** Compares each broker that has a new build with those that have the old one, over the same period. */
 export function probeVerdict(request: ProbeVerdictRequest): ProbeVerdict;
-
-export interface ProbeStepRequest extends RulesOptions {
-  /** A snapshot of the cluster as it is now. */
-  cluster: string;
-  /** The current time in seconds. */
-  now: Wide;
-  /** When the run began, in seconds. Defaults to `now`. */
-  started?: Wide | null;
-  /** The recent samples. */
-  samples?: readonly ProbeSample[] | null;
-  /** The brokers with their pods. Pods with a rule have the new build. */
-  brokers?: BrokersLike | null;
-  /** The brokers with the new build, in place of those pods. */
-  canaries?: readonly number[] | null;
-  /** The shortest time to probe a good build. Defaults to 60. */
-  durationSeconds?: number | null;
-  thresholds?: ProbeThresholds | null;
-}
 
 /** Returns the next step of comparing the canary brokers with the others. */
 export function probeStep(request: ProbeStepRequest): ProbeStep;
@@ -847,58 +636,6 @@ export function probeStep(request: ProbeStepRequest): ProbeStep;
 export interface BrokerHost {
   broker: number;
   host: string;
-}
-
-export interface DeployStepRequest extends StepRequest {
-  /** Identifies the build. Only the same build resumes a journal. */
-  build: string;
-  /** The commands that this driver started most recently. */
-  commands?: readonly CommandState[] | null;
-  /** The pods to deploy first, in order. */
-  podOrder?: readonly string[] | null;
-  /** The maximum number of brokers down at once. Defaults to 1. */
-  atOnce?: number | null;
-  /** The number of in-sync replicas to keep above the minimum. */
-  margin?: number | null;
-  /** Whether to restart brokers that interrupt service even on a healthy cluster. */
-  allowDowntime?: boolean | null;
-  /** The quorum's voters, if the snapshot lacks them. */
-  voters?: readonly number[] | null;
-  /** How long to watch the canary pod. Defaults to 600. */
-  soakSeconds?: number | null;
-  /** The time limit of each restart and each wait. Defaults to 900. */
-  deadlineSeconds?: number | null;
-  /** Whether the driver has a check command. */
-  hasCheck?: boolean | null;
-  /** Whether the driver has an undo command. */
-  hasUndo?: boolean | null;
-  /** Whether the user agrees to go on after the soak. */
-  promote?: boolean | null;
-  /** Whether to repeat the step that failed or was interrupted. */
-  retry?: boolean | null;
-  /** Whether the driver runs the probe. */
-  hasProbe?: boolean | null;
-  /** The probe's recent samples. */
-  samples?: readonly ProbeSample[] | null;
-  thresholds?: ProbeThresholds | null;
-  /** Why the driver cannot run the probe. This becomes a warning. */
-  probeProblem?: string | null;
-  /** Whether the driver has a command that confirms a broker's build. */
-  hasVerify?: boolean | null;
-  /** How long to wait between two restarts. */
-  pauseSeconds?: number | null;
-  /** Whether brokers outside the canary pod must not be restarted. */
-  canaryOnly?: boolean | null;
-  /** Whether to deploy although the canary pod cannot contain a bad build. */
-  allowUncontained?: boolean | null;
-  /** The highest acceptable share of partitions with a replica in the canary pod. */
-  maxExposurePercent?: number | null;
-  /** The brokers' hosts, for the commands. */
-  hosts?: readonly BrokerHost[] | null;
-  /** The brokers that did not answer while the snapshot was taken. */
-  unreachable?: readonly number[] | null;
-  /** Each topic's leader epochs, in partition order. They show restarts that fall between two snapshots. */
-  leaderEpochs?: Readonly<Record<string, readonly number[]>> | null;
 }
 
 /** Returns the next actions of a canary deployment, or the reason to wait or stop. Store the journal before acting. */
@@ -923,52 +660,6 @@ export interface LogState {
   localBytes?: Wide | null;
   /** Base offset and bytes of each local segment. */
   segments?: readonly (readonly [base: Wide, size: Wide])[] | null;
-}
-
-export interface ImpactRequest extends RulesOptions {
-  brokers: BrokersLike;
-  current: CurrentLike;
-  plan: string | PlanLike;
-  half?: Half | null;
-  logs?:
-    | readonly (Omit<LogState, "logEnd"> & {
-        topic: string;
-        partition: number;
-        logEnd?: Wide | null;
-        /** Bytes per second. */
-        writeRate?: Wide | null;
-        remote?: boolean | null;
-        compact?: boolean | null;
-      })[]
-    | null;
-  /** The output of kafka-log-dirs. */
-  logDirs?: LogDirsLike | null;
-  groups?: readonly GroupLike[] | string | null;
-  /** Other changes that bump group epochs. */
-  otherChanges?: {
-    partitionsAdded?: readonly string[] | null;
-    topicsCreated?: readonly string[] | null;
-    topicsDeleted?: readonly string[] | null;
-    /** Whether `group.version` is raised to the first release with hashes (4.1). */
-    groupVersionRaised?: boolean | null;
-  } | null;
-  /** The brokers to measure exposure to. Defaults to the canary pod. */
-  exposedBrokers?: readonly number[] | string | null;
-  minInsyncReplicas?: number | null;
-  /** Bytes per second, as in `kafka-reassign-partitions --throttle`. */
-  throttle?: Wide | null;
-  /** Bytes per second for copies within a broker, as in `--replica-alter-log-dirs-throttle`. */
-  directoryThrottle?: Wide | null;
-  /** `follower.fetch.last.tiered.offset.enable` (KIP-1023). */
-  lastTieredEnabled?: boolean | null;
-  /** Free bytes of brokers by id. */
-  usableBytes?: Readonly<Record<string, Wide>> | null;
-  /** The controller's Kafka version. Defaults to the latest known. */
-  kafkaVersion?: string | null;
-  /** Whether to model `kafka-reassign-partitions --cancel`. */
-  cancel?: boolean | null;
-  /** The highest allowed disk use. Needs capacities in `logDirs`. By default, over 90 is a warning and over 100 an error. */
-  maxDiskPercent?: number | null;
 }
 
 /** Estimates a plan's cost: bytes, time, leaders, consumer groups, strays (KIP-1101, KIP-550, KIP-1023). */
@@ -1003,17 +694,6 @@ export type LogDirsLike =
       logDirs: readonly { logDir: string; error?: string | null; logs?: readonly LogOnDisk[] | null }[];
     }[]
   | readonly DescribedLogDirs[];
-
-export interface StraysRequest {
-  /** The controller's metadata. */
-  current: CurrentLike;
-  logDirs: LogDirsLike;
-  /** Whether `current` lists every topic, so that unlisted logs are stray.
-   * Defaults to true for objects. A snapshot records it, and other text counts as complete if it lists internal topics. */
-  containsAllReplicas?: boolean | null;
-  /** Whether `current` may be empty, which marks every log as stray. */
-  allowEmptyMetadata?: boolean | null;
-}
 
 /** Finds replicas on disk that are unknown to the controller (KIP-550). */
 export function findStrays(request: StraysRequest): Strays;

@@ -47,28 +47,6 @@ export type WritableFormat =
   | "kcl"
   | "rpk"
   | "kafkactl";
-/** A Kafka placement algorithm. */
-export type Algorithm = "striped" | "classic";
-/** How partitions are passed to the placer: `"controller"` restarts it for each consecutive run, as Kafka does, and `"grouped"` places all partitions of a broker set together. */
-export type Spread = "controller" | "grouped";
-/** A stable code to match on. See docs/codes.md. */
-export type WarningCode =
-  | "RACKS_UNKNOWN"
-  | "RACKS_INCOMPLETE"
-  | "UNUSABLE_BROKERS"
-  | "PODLESS_BROKERS"
-  | "RULE_IGNORED"
-  | "VACUOUS_ISOLATION"
-  | "NO_ISOLATED_PARTITION"
-  | "EMPTY_TOPIC"
-  | "UNEVEN_RACKS"
-  | "UNAVAILABLE_BROKERS_LISTED"
-  | "REASSIGNMENT_IN_FLIGHT"
-  | "REPLICATION_FACTOR_CHANGE"
-  | "CANNOT_FINISH"
-  | "OBSERVERS_LOST"
-  | "TOPIC_MARKED_FOR_DELETION"
-  | "PODS_WITHOUT_RULE";
 /** A stable code to match on. See docs/codes.md. */
 export type NoteCode =
   | "BROKER_ERRORS"
@@ -115,6 +93,28 @@ export type NoteCode =
   | "TOPICS_MISSING"
   | "UNKNOWN_BROKERS"
   | "TOPIC_EXISTS";
+/** A Kafka placement algorithm. */
+export type Algorithm = "striped" | "classic";
+/** How partitions are passed to the placer: `"controller"` restarts it for each consecutive run, as Kafka does, and `"grouped"` places all partitions of a broker set together. */
+export type Spread = "controller" | "grouped";
+/** A stable code to match on. See docs/codes.md. */
+export type WarningCode =
+  | "RACKS_UNKNOWN"
+  | "RACKS_INCOMPLETE"
+  | "UNUSABLE_BROKERS"
+  | "PODLESS_BROKERS"
+  | "RULE_IGNORED"
+  | "VACUOUS_ISOLATION"
+  | "NO_ISOLATED_PARTITION"
+  | "EMPTY_TOPIC"
+  | "UNEVEN_RACKS"
+  | "UNAVAILABLE_BROKERS_LISTED"
+  | "REASSIGNMENT_IN_FLIGHT"
+  | "REPLICATION_FACTOR_CHANGE"
+  | "CANNOT_FINISH"
+  | "OBSERVERS_LOST"
+  | "TOPIC_MARKED_FOR_DELETION"
+  | "PODS_WITHOUT_RULE";
 /** A format that `parse` reads. */
 export type ReadableFormat =
   | "snapshot"
@@ -500,6 +500,32 @@ export interface UnknownFact {
   /** The reason reported by the client or broker. */
   why: string;
 }
+/** What a loaded cluster holds. */
+export interface ClusterSummary {
+  /** The cluster id, or `null` if unknown. */
+  clusterId: string | null;
+  /** The brokers with their racks and pods. Empty if no input lists them. */
+  brokers: Broker[];
+  /** The number of topics, or `null` if no input lists them. */
+  topics: number | null;
+  /** The number of partitions, or `null` if no input lists them. */
+  partitions: number | null;
+  /** The number of replicas whose size is known. */
+  sizes: number;
+  /** The number of log directories whose capacity is known. */
+  capacities: number;
+  /** The pods that have an isolation rule. */
+  isolatedPods: string[];
+  /** Notes about the inputs. */
+  notes: Note[];
+}
+/** A note about an input, such as skipped lines or missing information. */
+export interface Note {
+  /** The code to match on. */
+  code: NoteCode;
+  /** A human-readable message. */
+  message: string;
+}
 /** The result of `place`. */
 export interface Placement {
   /** The random seed. The same request and seed give the same placement. */
@@ -648,13 +674,6 @@ export interface PlacementWarning {
   /** The affected brokers. */
   brokers?: number[];
 }
-/** A note about an input, such as skipped lines or missing information. */
-export interface Note {
-  /** The code to match on. */
-  code: NoteCode;
-  /** A human-readable message. */
-  message: string;
-}
 /** The brokers parsed from an input. */
 export interface BrokersText {
   /** The brokers, in input order. */
@@ -728,6 +747,8 @@ export interface Document {
   }[];
   /** Notes about the input. */
   notes: Note[];
+  /** The capacities of the log directories. */
+  disks?: DiskCapacity[];
 }
 /** A reassignment plan in the format of `kafka-reassign-partitions`. */
 export interface Plan {
@@ -932,6 +953,8 @@ export interface Reassigned {
   disks: BrokerDisk[];
   /** For `rebalance`, the balance before the plan and after each tenth of its moves, most useful first. */
   progress?: BalanceStep[];
+  /** One row per partition of the plan, for tables and data frames. */
+  moves: PartitionMove[];
 }
 /** The number of findings of each severity. */
 export interface Counts {
@@ -1016,6 +1039,23 @@ export interface BalanceStep {
   percentAboveMean: string;
   /** The replicas that exceed an even share of their topic within their pod. */
   surplusReplicas: number;
+}
+/** The change that a plan makes to one partition. */
+export interface PartitionMove {
+  /** The topic. */
+  topic: string;
+  /** The partition id. */
+  partition: number;
+  /** The replicas before the plan, preferred leader first. */
+  before: number[];
+  /** The replicas after the plan. */
+  after: number[];
+  /** The brokers that receive a replica. */
+  added: number[];
+  /** The brokers that lose their replica. */
+  removed: number[];
+  /** The bytes that the new replicas copy together, or `null` if the size is unknown. */
+  bytes: string | null;
 }
 /** A plan split into batches that run one after another. */
 export interface Batches {
@@ -1290,6 +1330,8 @@ export interface Preflight {
   notChecked: NotChecked[];
   /** Notes about the input. */
   notes: Note[];
+  /** The data that each pod holds under the rules. Empty without rules, current topics or replica sizes. */
+  disks: PodDisk[];
 }
 /** One choice of interval and pod size. */
 export interface WhatIf {
@@ -1309,6 +1351,19 @@ export interface WhatIf {
   fits: boolean;
   /** Whether this row loads brokers inside and outside the pod most evenly, among those that fit and have a canary. */
   mostEven: boolean;
+}
+/** The data that a pod holds once every partition follows the rules. */
+export interface PodDisk {
+  /** The pod, or `null` for the brokers that hold the partitions without a rule. */
+  pod: string | null;
+  /** The brokers that can accept its replicas, ascending. */
+  brokers: number[];
+  /** The size of all replicas of its partitions, in bytes. Partitions of unknown size are not counted. */
+  bytes: string;
+  /** The size of the brokers' volumes in bytes, or `null` if that of any broker is unknown. */
+  capacity: string | null;
+  /** The disk use in percent if the data is spread evenly, including other files, or `null` if unknown. */
+  percent: string | null;
 }
 /** A cluster summary and the outcome of each choice. */
 export interface Comparison {
@@ -1335,7 +1390,7 @@ export interface ComparedChoice {
   interval: number;
   /** Number of brokers in the pod, or `null` if no size is given and no broker declares the pod. */
   podSize: number | null;
-  /** Whether the cluster has enough brokers for the pod, or `null` if another error prevented the check. */
+  /** Whether the cluster has enough brokers and disk space for the choice, or `null` if another error prevented the check. */
   fits: boolean | null;
   /** The error that prevented an outcome, or `null` on success. */
   error?: ErrorDetails;
@@ -1382,6 +1437,8 @@ export interface ChoiceOutcome {
   mostReplicasInPod: number;
   /** The highest replica count of any broker outside the pod after the plan. */
   mostReplicasOutside: number;
+  /** The data and disk use of the pod and of the other brokers after the plan. Empty without replica sizes. */
+  disks: PodDisk[];
 }
 /** The restart order for a deployment. */
 export interface Rollout {

@@ -4,6 +4,7 @@ import { createRequire } from "node:module";
 
 import { bind } from "./api.js";
 import { argumentsText } from "./arguments.js";
+import { withClusters } from "./cluster.js";
 import { PlacementError as NativeError } from "./error.js";
 import { platform } from "./platform.js";
 
@@ -63,7 +64,7 @@ function load() {
     return wasm(reason);
   }
   return {
-    ...bind(() => addon, CONVERT),
+    ...withClusters(bind(() => addon, CONVERT)),
     PlacementError: NativeError,
     engine: () => ({ name: "native", reason: null }),
   };

@@ -7,6 +7,7 @@
     reason = "Node-API hands arguments over; texts are freed when they are read"
 )]
 
+mod model;
 mod partitioner;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -178,10 +178,10 @@ impl Layout {
 
 /// Lets Ctrl-C and other threads have their turn, now and then: making objects holds the interpreter's lock.
 #[derive(Default)]
-pub(crate) struct Breath(u32);
+pub(crate) struct Yielder(u32);
 
-impl Breath {
-    /// How many values are made in one breath: a millisecond's work.
+impl Yielder {
+    /// How many values are made in one yielder: a millisecond's work.
     const LENGTH: u32 = 4096;
 
     /// Before each value.
@@ -202,18 +202,18 @@ struct Builder<'py, 't> {
     at: usize,
     /// The items of the lists, and the arguments of the records, that are being made: the innermost on top.
     stack: Vec<Bound<'py, PyAny>>,
-    breath: Breath,
+    yielder: Yielder,
 }
 
 impl<'py, 't> Builder<'py, 't> {
     fn new(py: Python<'py>, recorded: &'t Arc<Recorded>, at: usize) -> Self {
-        Self { py, recorded, at, stack: Vec::new(), breath: Breath::default() }
+        Self { py, recorded, at, stack: Vec::new(), yielder: Yielder::default() }
     }
 
     /// The next value. With `lazy`, a list stays [`Rows`].
     fn value(&mut self, lazy: bool) -> PyResult<Bound<'py, PyAny>> {
         let py = self.py;
-        self.breath.take(py)?;
+        self.yielder.take(py)?;
         Ok(match self.recorded.tape.read(&mut self.at) {
             Token::Null => py.None().into_bound(py),
             Token::Bool(flag) => flag.into_pyobject(py)?.to_owned().into_any(),

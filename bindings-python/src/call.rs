@@ -2,7 +2,7 @@
 
 use podstripe::{
     Error,
-    api::{self, Receive, call_with},
+    api::{self, ClusterModel, Receive},
     value::{ToJson, Value},
 };
 use pyo3::{
@@ -30,10 +30,23 @@ pub(crate) fn call<'py>(
     name: &str,
     arguments: Vec<Bound<'py, PyAny>>,
 ) -> PyResult<Bound<'py, PyAny>> {
+    call_on(py, None, name, &arguments)
+}
+
+/// Like [`call`], on a loaded cluster if there is one.
+pub(crate) fn call_on<'py>(
+    py: Python<'py>,
+    cluster: Option<&ClusterModel<'_>>,
+    name: &str,
+    arguments: &[Bound<'py, PyAny>],
+) -> PyResult<Bound<'py, PyAny>> {
     let arguments = arguments.iter().map(value_of).collect::<PyResult<Vec<_>>>()?;
     // The arguments go in, so that they too are dropped without the lock.
     let received = guarded(py, move || {
-        let received = call_with(name, &arguments, Taken)?;
+        let received = match cluster {
+            Some(cluster) => cluster.call_with(name, &arguments, Taken)?,
+            None => api::call_with(name, &arguments, Taken)?,
+        };
         drop(arguments);
         received
     })?;

@@ -15,8 +15,9 @@ use pyo3::{
 use std::{collections::HashMap, rc::Rc};
 
 use crate::{
-    answer::{Breath, Rows},
+    answer::{Rows, Yielder},
     errors::raised,
+    files::text_of,
     names::snake_case,
     placement::Placement,
 };
@@ -24,8 +25,8 @@ use crate::{
 /// A request as the core reads it. What Python cannot say exactly stays what it is, and the core refuses it by name.
 pub(crate) fn value_of(object: &Bound<'_, PyAny>) -> PyResult<Value> {
     let unknown = object.py().import("podstripe._types")?.getattr("UNKNOWN")?;
-    let (budget, breath) = (Budget::default(), Breath::default());
-    Converter { budget, breath, unknown, classes: HashMap::new() }.value(object, 0)
+    let (budget, yielder) = (Budget::default(), Yielder::default());
+    Converter { budget, yielder, unknown, classes: HashMap::new() }.value(object, 0)
 }
 
 /// From how many bytes on a text is copied without the interpreter's lock.
@@ -33,7 +34,7 @@ const LONG: usize = 1 << 16;
 
 struct Converter<'py> {
     budget: Budget,
-    breath: Breath,
+    yielder: Yielder,
     /// What says that a field is not there. Looked up once: a request may have a hundred thousand brokers.
     unknown: Bound<'py, PyAny>,
     /// The classes of the objects so far that are none of Python's own, by their addresses.
@@ -61,7 +62,7 @@ struct Class<'py> {
 impl<'py> Converter<'py> {
     fn value(&mut self, object: &Bound<'py, PyAny>, depth: u32) -> PyResult<Value> {
         self.budget.take(depth).map_err(|error: Error| raised(object.py(), &error))?;
-        self.breath.take(object.py())?;
+        self.yielder.take(object.py())?;
         if object.is_none() {
             return Ok(Value::Null);
         }
@@ -102,9 +103,8 @@ impl<'py> Converter<'py> {
         if let Ok(placement) = object.cast::<Placement>() {
             return Ok(Value::Text(placement.get().to_json(object.py())?));
         }
-        if object.hasattr("__fspath__")? || object.hasattr("read")? {
-            let text = object.py().import("podstripe._files")?.getattr("text_of")?.call1((object,))?;
-            return Ok(Value::Text(text.extract()?));
+        if let Some(text) = text_of(object)? {
+            return Ok(Value::Text(text));
         }
         // After the dataclasses: asking Python whether something is a mapping is slow.
         if let Ok(mapping) = object.cast::<PyMapping>() {

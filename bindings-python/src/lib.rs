@@ -6,6 +6,8 @@ mod answer;
 mod call;
 mod convert;
 mod errors;
+mod files;
+mod model;
 mod names;
 mod partitioner;
 mod placed;
@@ -22,6 +24,8 @@ mod _native {
     use crate::answer::Rows;
     #[pymodule_export]
     use crate::call::{AnswerJson, call, place, place_json, plan_json};
+    #[pymodule_export]
+    use crate::model::Model;
     #[pymodule_export]
     use crate::partitioner::Partitioner;
     #[pymodule_export]

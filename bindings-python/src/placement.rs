@@ -10,7 +10,7 @@ use pyo3::{
 use std::sync::Arc;
 
 use crate::{
-    answer::{Breath, object_of},
+    answer::{Yielder, object_of},
     errors::{exception, guarded},
     placed::Placed,
     replicas::Replicas,
@@ -149,12 +149,12 @@ impl Placement {
     fn to_columns<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyDict>> {
         let columns = ["topic", "partition", "position", "broker"].map(|name| (name, PyList::empty(py)));
         let [(_, topics), (_, partitions), (_, positions), (_, brokers)] = &columns;
-        let mut breath = Breath::default();
+        let mut yielder = Yielder::default();
         for topic in &self.answer().topics {
             let Ok(placed) = &topic.outcome else { continue };
             let name = PyString::new(py, &topic.name);
             for (partition, replicas) in placed.assignment.partitions() {
-                breath.take(py)?;
+                yielder.take(py)?;
                 let partition = partition.into_pyobject(py)?;
                 for (position, broker) in replicas.iter().enumerate() {
                     topics.append(&name)?;
@@ -260,9 +260,9 @@ impl TopicPlacement {
     #[getter]
     fn replicas<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         self.replicas.get(py, || {
-            let (rows, mut breath) = (PyList::empty(py), Breath::default());
+            let (rows, mut yielder) = (PyList::empty(py), Yielder::default());
             for (_, replicas) in self.topic()?.1.assignment.partitions() {
-                breath.take(py)?;
+                yielder.take(py)?;
                 rows.append(PyList::new(py, replicas)?)?;
             }
             Ok(rows)
@@ -283,11 +283,11 @@ impl TopicPlacement {
     #[getter]
     fn specs<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         self.specs.get(py, || {
-            let (class, mut breath) = (py.import("podstripe")?.getattr("Spec")?, Breath::default());
+            let (class, mut yielder) = (py.import("podstripe")?.getattr("Spec")?, Yielder::default());
             let sets = self.placed.answer.eligible.iter().map(|set| PyTuple::new(py, &set.brokers));
             let sets = sets.collect::<PyResult<Vec<_>>>()?;
             let specs = self.placed.answer.specs(self.topic()?.1).map(|spec| {
-                breath.take(py)?;
+                yielder.take(py)?;
                 class.call1((spec.start, spec.count, spec.pod, sets.get(spec.eligible)))
             });
             PyTuple::new(py, specs.collect::<PyResult<Vec<_>>>()?)

@@ -35,6 +35,7 @@ export function bind(engine, convert) {
   ]);
   return {
     ...Object.fromEntries(plain),
+    enter,
     // These take a seed or several arguments.
     place: (request) => JSON.parse(placeJson(request)),
     placeJson,

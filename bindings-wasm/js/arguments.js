@@ -22,7 +22,7 @@ const [LEAST_INTEGER, BEYOND_INTEGERS] = [-(2n ** 63n), 2n ** 64n];
  */
 export function argumentsText(values) {
   const writer = new Writer(TEXT);
-  return [`[${values.map((value) => writer.value(value, 0)).join()}]`, writer.texts];
+  return [`[${values.map((value) => writer.value(decoded(value), 0)).join()}]`, writer.texts];
 }
 
 /** Returns a copy that consists of Maps, arrays and JSON primitives, and so runs no code when it is read. */
@@ -56,6 +56,18 @@ function number(value, form) {
 }
 
 const bigint = (value) => (value >= LEAST_INTEGER && value < BEYOND_INTEGERS ? `${value}` : "1e99");
+
+/** The fields that take the contents of a file. Elsewhere, bytes are a record's key or a list of numbers. */
+const TEXT_FIELDS =
+  /^(brokers|current|logDirs|groups|plan|text|before|after|snapshot|cluster|inputs|racks|pods|members|journal|topicsToMove)$/;
+
+/** Returns the text in a Buffer or other bytes, in UTF-8 or marked UTF-16. */
+function decoded(value) {
+  if (Array.isArray(value) && value.some((item) => item instanceof Uint8Array)) return value.map(decoded);
+  if (!(value instanceof Uint8Array)) return value;
+  const encoding = value[0] === 0xff ? "utf-16le" : value[0] === 0xfe ? "utf-16be" : "utf-8";
+  return new TextDecoder(encoding, { ignoreBOM: true }).decode(value);
+}
 
 /** Whether a key is a broker's or a partition's id. */
 const isId = (key) => /^\d+$/.test(key);
@@ -142,7 +154,8 @@ class Writer {
   /** A property that is undefined is not there; an entry that is called by an id is, and has nothing. */
   #entry(entries, key, value, depth) {
     if ((value === undefined && !isId(key)) || this.#left <= 0) return;
-    const written = isIterableRanges(key, value) ? this.#list(value, depth + 1) : this.value(value, depth + 1);
+    const given = TEXT_FIELDS.test(key) ? decoded(value) : value;
+    const written = isIterableRanges(key, given) ? this.#list(given, depth + 1) : this.value(given, depth + 1);
     entries.push(this.#form.entry(key.toWellFormed(), written));
   }
 }

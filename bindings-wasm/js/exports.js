@@ -48,6 +48,7 @@ export const {
   deployStep,
   probeStep,
   probeVerdict,
+  load,
   placeJson,
   placeFlat,
   partitioner,

@@ -1,4 +1,7 @@
+import { withClusters } from "./cluster.js";
 import { instance } from "./instance.js";
 import * as glue from "./podstripe.js";
 
-export const { initSync, once, api } = instance(glue);
+const whole = instance(glue);
+export const { initSync, once } = whole;
+export const api = withClusters(whole.api);

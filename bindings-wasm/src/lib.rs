@@ -12,6 +12,8 @@
 #[cfg(feature = "place")]
 pub mod flat;
 #[cfg(feature = "whole")]
+mod model;
+#[cfg(feature = "whole")]
 mod partitioner;
 #[cfg(not(feature = "whole"))]
 mod subset;

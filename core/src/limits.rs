@@ -30,9 +30,9 @@ pub const MAX_RULE_ITEMS: usize = 1_000_000;
 /// Maximum number of elementary steps per call (random draws, racks visited, replicas placed): about ten seconds on one
 /// core. A request that needs more, such as an interval of 2 over thousands of racks, is rejected up front.
 pub const MAX_STEPS: u64 = 4_000_000_000;
-/// Maximum size in bytes of an input that is read line by line.
-pub const MAX_TEXT_BYTES: usize = 256 << 20;
-/// Maximum size in bytes of a JSON input. Parsing takes up to eleven times as much memory.
+/// Maximum size in bytes of a snapshot, of the output of `kafka-log-dirs`, and of an input that is read line by line.
+pub const MAX_TEXT_BYTES: usize = 500 << 20;
+/// Maximum size in bytes of any other JSON input. Parsing takes up to eleven times as much memory.
 pub const MAX_JSON_BYTES: usize = 64 << 20;
 /// Maximum number of values (numbers, strings, lists, maps) per request.
 pub const MAX_VALUES: u32 = 20_000_000;

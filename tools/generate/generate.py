@@ -7,6 +7,7 @@ import sys
 
 import python
 import schemas
+import signatures
 import typescript
 from schemas import ROOT, Core
 
@@ -32,7 +33,8 @@ def codes_page(core: Core) -> str:
 def main(check: bool) -> None:
     """Writes the files that have changed, or with `check`, fails if there are any."""
     core = schemas.load()
-    texts = schemas.published(core) | typescript.files(core) | python.files(core) | {"docs/codes.md": codes_page(core)}
+    texts = schemas.published(core) | typescript.files(core) | python.files(core)
+    texts |= signatures.files(core) | {"docs/codes.md": codes_page(core)}
     files = {ROOT / path: text.encode() for path, text in texts.items()}
     stale = [path for path, data in files.items() if not path.exists() or path.read_bytes() != data]
     stale += [path for path in (ROOT / python.PACKAGE / "_results").glob("*.py") if path not in files]

@@ -41,6 +41,7 @@ BASES = {
 # Public names other than results, calls, errors and inputs.
 OTHER_NAMES = {
     "_clients": ["TopicPartition"],
+    "_cluster": ["Cluster"],
     "_native": ["Placement", "Replicas", "TopicPlacement", "place_json"],
     "_partitioner": ["Partitioner", "partitioner"],
     "_place": ["place_request"],
@@ -60,7 +61,7 @@ from .._types import UNKNOWN, Broker, Counts, Group, Unknown
 
 def files(core: Core) -> dict[str, str]:
     """Returns the generated files, by path."""
-    homes = _homes(core)
+    homes = homes_of(core)
     modules: dict[str, str] = {}
     for name, home in homes.items():
         if home not in modules:
@@ -75,25 +76,26 @@ def files(core: Core) -> dict[str, str]:
         "__all__: list[str]\n__version__: str\n\n# Deprecated names.\n"
         "PartitionMetadata = PartitionState\nTopicMetadata = TopicState\nWarning = PlacementWarning\n"
     )
-    return {f"{PACKAGE}/{path}": _formatted(f"{PACKAGE}/{path}", text) for path, text in texts.items()}
+    return {f"{PACKAGE}/{path}": formatted(f"{PACKAGE}/{path}", text) for path, text in texts.items()}
 
 
-def _homes(core: Core) -> dict[str, str]:
+def homes_of(core: Core) -> dict[str, str]:
     """Assigns each type to the module of the only result that uses it, or to `common`."""
     # `Placement` is a native class, which uses three of the generated ones.
     roots = [name for name in dict.fromkeys(map(target, core.calls.values())) if name not in ("", "Placement")]
+    roots.append("ClusterSummary")
     users = defaultdict(list, {name: ["common"] for name in ("Exposure", "PlacementWarning", "BrokerLoad")})
     for root in roots:
         for name in core.reachable(root):
-            users[name].append(_snake_case(root))
+            users[name].append(snake_case(root))
     homes = {name: by[0] if len(by) == 1 else "common" for name, by in users.items() if name not in MAPPED}
     return homes | {name: "enums" for name, node in core.types.items() if literals(node)}
 
 
 def _exports(core: Core) -> dict[str, str]:
-    """Returns the module of each hand-written public name."""
-    calls = set(map(_snake_case, core.calls))
-    homes = {}
+    """Returns the module of each public name but the results."""
+    calls = set(map(snake_case, core.calls.keys() - core.requests.keys()))
+    homes = dict.fromkeys(map(snake_case, core.requests), "_calls")
     for path in sorted((ROOT / PACKAGE).glob("_[a-z]*.py")):
         for node in ast.parse(path.read_bytes()).body:
             if isinstance(node, ast.FunctionDef) and node.name in calls:
@@ -104,7 +106,7 @@ def _exports(core: Core) -> dict[str, str]:
 
 
 def _alias(core: Core, name: str) -> str:
-    values = [_snake_case(each) if name == "RemedyCall" else each for each in literals(core.types[name])]
+    values = [snake_case(each) if name == "RemedyCall" else each for each in literals(core.types[name])]
     return f"{name} = Literal{values}\n{_docstring(core.types[name], '')}\n"
 
 
@@ -116,7 +118,7 @@ def _class(core: Core, name: str) -> str:
     inherited = core.types.get(BASES.get(name, ""), {}).get("properties", {})
     fields = []
     for key, schema in properties.items():
-        own = _snake_case(key) + "_" * keyword.iskeyword(key)
+        own = snake_case(key) + "_" * keyword.iskeyword(key)
         kind, default = _type(core, schema), defaults.get(own, "")
         if own not in positions and key not in node.get("required", ()):
             default = "()" if "items" in schema else "None"
@@ -132,9 +134,10 @@ def _class(core: Core, name: str) -> str:
             line = f"    {own}: {kind}{default and ' = '}{default}\n{_docstring(schema, '    ')}"
             fields.append((positions.get(own, len(positions) + bool(default)), line))
     body = "".join(line for _, line in sorted(fields, key=lambda each: each[0]))
-    is_result = name in map(target, core.calls.values())
+    is_result = name in (*map(target, core.calls.values()), "ClusterSummary")
     bases = ", ".join(filter(None, (BASES.get(name), "Answer" * is_result)))
-    decorators = "@with_rows\n" * (": Rows[" in body) + f"@dataclass(frozen=True{', slots=True' * (not is_result)})\n"
+    decorators = "@with_rows\n" * (": Rows[" in body)
+    decorators += f"@dataclass(frozen=True{', repr=False' if is_result else ', slots=True'})\n"
     return f"{decorators}class {name}({bases}):\n{_docstring(node, '    ')}\n{body}\n"
 
 
@@ -154,15 +157,17 @@ def _type(core: Core, node: Schema) -> str:
 
 
 def _docstring(node: Schema, indent: str) -> str:
-    text = re.sub(r"`[a-z]\w+`", lambda name: _snake_case(name[0]), node["description"]).replace("`null`", "`None`")
+    text = re.sub(r"`[a-z]\w+`", lambda name: snake_case(name[0]), node["description"]).replace("`null`", "`None`")
     text = '"""' + text.replace("\\", "\\\\") + '"""'
     return textwrap.fill(text, 120, initial_indent=indent, subsequent_indent=indent, break_on_hyphens=False) + "\n"
 
 
-def _snake_case(name: str) -> str:
+def snake_case(name: str) -> str:
+    """Returns a name as Python spells it."""
     return re.sub("(?<!^)(?=[A-Z])", "_", name).lower()
 
 
-def _formatted(path: str, text: str) -> str:
+def formatted(path: str, text: str) -> str:
+    """Returns a generated module without unused imports, formatted."""
     ruff, stdin = Path(sys.executable).with_name("ruff"), f"--stdin-filename={path}"
     return run(ruff, "format", stdin, text=run(ruff, "check", "-q", "--fix-only", stdin, text=f"# {MARK}\n{text}"))

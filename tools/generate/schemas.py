@@ -25,6 +25,7 @@ class Core:
     types: dict[str, Schema]
     severities: dict[str, list[str]]
     kafka_codes: dict[str, int | None]
+    requests: dict[str, list[tuple[str, str, str, bool]]]
 
     def reachable(self, *roots: str) -> list[str]:
         """Returns these types and all that they refer to."""

@@ -1,24 +1,32 @@
-"""Generates the TypeScript result types and the export lists of the npm packages."""
+"""Generates the TypeScript request and result types, and the export lists of the npm packages."""
 
 from __future__ import annotations
 
 import json
 import re
+import textwrap
 import tomllib
 from pathlib import Path
 
+from declared import SETTINGS, Field, methods, requests
 from schemas import MARK, ROOT, Core, Schema, literals, map_values, run, target, variants
 
 BIN = ROOT / "tools/npm/node_modules/.bin"
 RELEASED = tomllib.loads(Path(__file__).with_name("typescript.toml").read_text(encoding="utf-8"))
-NOT_CALLS = ["placeJson", "placeFlat", "partitioner", "createPartitioner", "canaryPartitioner"]
+NOT_CALLS = ["load", "placeJson", "placeFlat", "partitioner", "createPartitioner", "canaryPartitioner"]
 
 
 def files(core: Core) -> dict[str, str]:
     """Returns the generated files, by path."""
     kinds = {name: "data" if target(result) else "text" for name, result in core.calls.items()}
     exports = f"export const {{ {', '.join([*core.calls, *NOT_CALLS])} }} = api;"
+    positional = {
+        call: [each.name for each in fields if each.is_required or each.name == "plan"]
+        for call, fields in methods(core).items()
+    }
     texts = {
+        "bindings-wasm/requests.d.ts": _requests(core),
+        "bindings-wasm/js/methods.js": f"/** The methods of a cluster, with the fields that each takes by position. */\nexport const METHODS = {json.dumps(positional)};",
         "bindings-wasm/results.d.ts": _declarations(core),
         "bindings-wasm/js/calls.js": f"export const CALLS = {json.dumps(kinds)};",
         "bindings-wasm/js/exports.js": f'import {{ api }} from "./whole.js";\n\n{exports}',
@@ -26,6 +34,27 @@ def files(core: Core) -> dict[str, str]:
     }
     prettier = (BIN / "prettier", "--config", "tools/npm/prettier.json", "--stdin-filepath")
     return {path: run(*prettier, path, text=f"// {MARK}\n\n{text}") for path, text in texts.items()}
+
+
+def _requests(core: Core) -> str:
+    """Returns the interfaces of the requests, and imports the types that they use."""
+
+    def member(field: Field) -> str:
+        doc = field.doc.replace("Deprecated: use", "@deprecated Use")
+        kind = f": {field.typescript}" if field.is_required else f"?: {field.typescript} | null"
+        lines = textwrap.wrap(doc, 111)
+        return (
+            f"/** {doc} */" if len(lines) == 1 else "\n * ".join(["/**", *lines]) + "\n */"
+        ) + f"\n{field.name}{kind};\n"
+
+    calls, text = requests(core), ""
+    for name, interface in SETTINGS["interfaces"].items():
+        fields = [each for each in calls[interface["call"]] if each.name in interface.get("only", [each.name])]
+        members = "".join(member(each) for each in fields if each.name not in interface.get("omit", ()))
+        text += f"\nexport interface {name} {{\n{members}}}\n"
+    types = " ".join(re.sub(r"/\*.*?\*/", "", kinds[0]) for kinds in SETTINGS["kinds"].values())
+    used = {name for name in re.findall(r"\b[A-Z]\w+", types) if re.search(rf"[ <(]{name}\b", text)}
+    return f'import type {{ {", ".join(sorted(used - {"Omit", "Readonly", "Record"}))} }} from "./index.js";\n{text}'
 
 
 def _declarations(core: Core) -> str:

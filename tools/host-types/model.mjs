@@ -26,7 +26,7 @@ const LISTS = new Set(["Int32Array", "Uint32Array", "Iterable"]);
 const MAPS = new Set(["Record", "ReadonlyMap", "Map"]);
 // What only JavaScript has, and the calls with several arguments or a binary result, which each host writes by hand.
 const OF_JAVASCRIPT = new Set([
-  ...["init", "initSync", "engine", "placeJson"],
+  ...["init", "initSync", "engine", "load", "placeJson"],
   ...["partitioner", "createPartitioner", "canaryPartitioner"],
 ]);
 const BY_HAND = new Set([

@@ -1,6 +1,6 @@
 """Kafka replica placement with broker pods and canary partitions (KIP-1095).
 
-Start with `place`; `read_brokers` reads the cluster from Kafka tool output.
+Start with `load` for an existing cluster, or with `place` for new topics.
 """
 
 from collections.abc import Sequence

@@ -28,6 +28,16 @@ class Answer:
         # A copy, or one that came from another process, has the text itself.
         return self._json if isinstance(self._json, str) else self._json.text()
 
+    def __repr__(self) -> str:
+        from ._display import short_repr
+
+        return short_repr(self)
+
+    def _repr_html_(self) -> str:
+        from ._display import html
+
+        return html(self)
+
 
 def with_rows(cls: AnyClass) -> AnyClass:
     """Make the fields of a frozen dataclass that are declared as `Rows` hold what `_native` has not made yet."""

@@ -10,6 +10,7 @@ from collections.abc import Mapping, Sequence
 from os import PathLike
 from typing import Any, Literal, Protocol, TypeAlias
 
+from ._dispatch import Loaded
 from ._files import Readable
 from ._ids import IdsLike
 from ._results.document import Document, LogDirs
@@ -117,8 +118,8 @@ class HasProposed(Protocol):
     def proposed(self) -> Any: ...
 
 
-TextLike: TypeAlias = str | PathLike[str] | Readable
-"""Text, a path or an open file. A `str` is never the name of a file."""
+TextLike: TypeAlias = str | PathLike[str] | Readable | Loaded
+"""Text, a path, an open file, or a `Cluster`, which stands for its snapshot. A `str` is never the name of a file."""
 
 BrokersLike: TypeAlias = (
     TextLike

@@ -2,7 +2,7 @@
 
 mod audit;
 mod balance;
-mod blast_radius;
+pub(crate) mod blast_radius;
 mod brokers;
 mod bytes;
 mod causes;
@@ -14,15 +14,18 @@ mod kafka_version;
 mod other_changes;
 mod partitions;
 mod plan_checks;
-mod preflight;
+pub(crate) mod preflight;
 mod replication;
-mod rollout;
+pub(crate) mod rollout;
 mod share;
 mod storage;
 mod strays;
 mod what_if;
 
 pub use crate::deprecated::analysis::*;
+#[allow(deprecated)]
+pub use crate::deprecated::reports::{BlastOptions, blast_radius, preflight, rollout};
+pub(crate) use crate::state::Sizes;
 pub use crate::state::{DiskLog, Disks, IdOnDisk, MovedState, UnscannedDir};
 pub use crate::state::{Group, GroupType};
 pub use audit::health::Health;
@@ -32,8 +35,7 @@ pub(crate) use balance::{set_words, times};
 pub use blast_radius::counts::{Radius, SetRadius, TouchedTopic};
 pub use blast_radius::group_coordinators::{GroupCoordinator, group_coordinators};
 pub use blast_radius::indirect::{CoordinatorReach, GroupReach, IndirectReach, QuorumReach};
-pub(crate) use blast_radius::report::blast_radius_under;
-pub use blast_radius::report::{BlastOptions, BlastRadius, FailingSet, SetKind, blast_radius};
+pub use blast_radius::report::{BlastRadius, FailingSet, SetKind};
 pub use blast_radius::topic_conditions::{TopicConditions, topic_conditions};
 pub(crate) use brokers::by_label::{NamedBrokers, brokers_by_pod, brokers_by_rack, unknown_name};
 pub use brokers::load::{BrokerIndex, BrokerLoad};
@@ -76,22 +78,23 @@ pub(crate) use plan_checks::review::Review;
 pub(crate) use plan_checks::unfinishable::unfinishable;
 pub(crate) use plan_checks::validate::leaders_left_skewed;
 pub use plan_checks::validate::{PlanOptions, check_plan};
-pub(crate) use preflight::preflight_requiring;
 pub use preflight::{
     Even, FactorFit, IntervalLoad, Outcome, PlannedTopic, PodLoad, PodReadiness, PodState, Preflight, Range,
-    Scenario, TopicExposure, preflight,
+    Scenario, TopicExposure,
 };
 pub use replication::copy_time::{BrokerTime, CopyMove, CopyRates, CopyTime, Direction, copy_time};
 pub use replication::follower::{
     FollowerCase, FollowerStart, KnownLog, LeaderLog, Segment, Start, StartRule, follower_start,
 };
-pub use rollout::{BlockedCreation, GroupRule, Rollout, RolloutOptions, RolloutStep, WaitingBroker, rollout};
-pub(crate) use rollout::{Safeguards, canary_brokers, guarded_rollout};
+pub use rollout::{BlockedCreation, GroupRule, Rollout, RolloutOptions, RolloutStep, WaitingBroker};
+pub(crate) use rollout::{Safeguards, canary_brokers};
 pub use share::Share;
-pub use storage::{capacity::DiskLimits, ledger::BrokerDisk};
+pub use storage::{capacity::DiskLimits, ledger::BrokerDisk, pods::PodDisk};
 pub(crate) use storage::{
     ledger::{Ledger, Transfer},
-    sizes::Sizes,
+    pods::PodDisks,
+    projection::sizes_after,
+    sizes::TopicSizes,
 };
 pub use strays::missing::MissingReplica;
 pub use strays::report::{Completeness, FoundLog, StrayReason, Strays, find_strays};

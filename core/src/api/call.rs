@@ -1,27 +1,61 @@
 //! Every call by its name: what a binding calls that has plain data and wants plain data.
 
+use alloc::vec::Vec;
 use core::marker::PhantomData;
 #[cfg(feature = "schema")]
 use schemars::{JsonSchema, Schema, SchemaGenerator};
 
-use super::{Receive, Reply, reply::AsReply, request::object::text_from};
+use super::{
+    Receive, Reply,
+    audit::{current, preflight},
+    blast_radius::{compare, request as radius, rollout},
+    documents::snapshot::snapshot_from_value,
+    hashes::cluster as hashes,
+    impact::report::{self, GivenPlan},
+    model::{cluster::ClusterModel, options::Options},
+    placement::generate,
+    plan_checks::validate,
+    reassign::{
+        batches, elect,
+        planners::{self, Purpose},
+        rollback,
+    },
+    reply::AsReply,
+    request::{declared::Signature, inputs::plan_or_nothing, object::text_from},
+    strays,
+};
+#[cfg(feature = "schema")]
+use super::{
+    execute::{apply, deploy, probe, save_plan},
+    model::load,
+};
 use crate::{
     api,
     error::{Error, ErrorCode},
-    value::Value,
+    formats::Half,
+    value::{Top, Value},
 };
 
 /// What a call was given. Missing arguments are null.
-struct Arguments<'a>(&'a [Value]);
+struct Arguments<'a> {
+    values: &'a [Value],
+    /// The cluster that the call is a method of. It is empty for a plain call.
+    cluster: &'a ClusterModel<'a>,
+}
 
 impl<'a> Arguments<'a> {
     fn at(&self, place: usize) -> &'a Value {
-        self.0.get(place).unwrap_or(&Value::Null)
+        self.values.get(place).unwrap_or(&Value::Null)
     }
 
     /// Returns the request of a call that takes nothing else.
     fn request(&self) -> &'a Value {
         self.at(0)
+    }
+
+    /// Returns the cluster with the facts that the request gives, and the request's other arguments.
+    fn read<O: Options>(&self, signature: &Signature) -> Result<(ClusterModel<'a>, O), Error> {
+        self.cluster.with_request(signature, self.request())
     }
 }
 
@@ -30,25 +64,36 @@ type Call<R> = fn(&Arguments<'_>, R) -> Result<<R as Receive>::Received, Error>;
 /// The calls, for what takes their answers: one line each.
 struct Calls<R>(PhantomData<R>);
 
-/// Defines the dispatch table and the result schemas from one list. Each call returns `data` or `text`.
+/// Defines the dispatch table and the result schemas from one list. Each call returns `data` or `text`, and may have
+/// a signature from which the bindings' request types are generated.
 macro_rules! calls {
-    ($it:ident: $($name:literal => $kind:ident($result:expr),)+) => {
+    ($it:ident: $($name:literal $([$signature:expr])? => $kind:ident($result:expr),)+) => {
         impl<R: Receive> Calls<R> {
             const TABLE: &'static [(&'static str, Call<R>)] = &[$(($name, |$it, to| Ok(to.$kind($result)))),+];
+        }
+
+        /// Returns the declared fields of requests, by call, as `(name, type, documentation, is required)`.
+        #[cfg(feature = "schema")]
+        #[must_use]
+        pub fn request_fields() -> Vec<(&'static str, Vec<(&'static str, &'static str, &'static str, bool)>)> {
+            let fields = |signature: Signature| {
+                signature.fields().map(|it| (it.name, it.kind, it.doc, signature.required.contains(&it.name))).collect()
+            };
+            alloc::vec![("load", fields(load::SIGNATURE)), $($(($name, fields($signature)),)?)+]
         }
 
         /// Returns the schema of each call's result. Also adds errors, snapshots and format names to the generator's
         /// definitions.
         #[cfg(feature = "schema")]
         #[allow(clippy::needless_question_mark, reason = "only some calls can fail")]
-        pub fn result_schemas(generator: &mut SchemaGenerator) -> alloc::vec::Vec<(&'static str, Schema)> {
+        pub fn result_schemas(generator: &mut SchemaGenerator) -> Vec<(&'static str, Schema)> {
             use crate::{api::documents::convert::WritableFormat, formats::SnapshotData};
 
             /// Infers the result type of a call without running it.
             fn of<T: JsonSchema>(generator: &mut SchemaGenerator, _: fn(&Arguments<'_>) -> Result<T, Error>) -> Schema {
                 generator.subschema_for::<T>()
             }
-            generator.subschema_for::<(ErrorCode, SnapshotData<'_>, WritableFormat)>();
+            generator.subschema_for::<(ErrorCode, SnapshotData<'_>, WritableFormat, load::ClusterSummary)>();
             alloc::vec![$(($name, of(generator, |$it| Ok($result)))),+]
         }
     };
@@ -63,47 +108,48 @@ calls! { it:
     "toClientCall" => text(api::client_call(it.at(0), it.at(1), it.at(2))?),
     "parse" => data(api::parse(&api::ParseRequest::from_value(it.request())?)?),
     "convert" => text(api::convert(&api::ConvertRequest::from_value(it.request())?)?),
-    "snapshot" => text(api::snapshot(&api::SnapshotRequest::from_value(it.request())?)),
+    "snapshot" => text(snapshot_from_value(it.request())?),
     "merge" => data(api::merge(it.request())?),
-    "generate" => data(api::generate(api::GenerateRequest::from_value(it.request())?)?),
-    "generateText" => text(api::generate(api::GenerateRequest::from_value(it.request())?)?.to_text()),
-    "isolate" => data(plan(api::Purpose::Isolate, it)?),
-    "drain" => data(plan(api::Purpose::Drain, it)?),
-    "fill" => data(plan(api::Purpose::Fill, it)?),
-    "fix" => data(plan(api::Purpose::Fix, it)?),
-    "changeReplicationFactor" => data(plan(api::Purpose::ChangeReplicationFactor, it)?),
-    "balanceLeaders" => data(plan(api::Purpose::BalanceLeaders, it)?),
-    "rebalance" => data(api::rebalance(&api::RebalanceRequest::from_value(it.request())?)?),
-    "batches" => data(api::batches(&api::BatchesRequest::from_value(it.request())?)?),
-    "rollback" => data(api::rollback(&api::RollbackRequest::from_value(it.request())?)?),
-    "elect" => data(api::elect(&api::ElectRequest::from_value(it.request())?)),
+    "generate" [generate::SIGNATURE] => data(generated(it)?),
+    "generateText" [generate::SIGNATURE] => text(generated(it)?.to_text()),
+    "isolate" [planners::ISOLATE] => data(it.cluster.plan(Purpose::Isolate, it.request())?),
+    "drain" [planners::DRAIN] => data(it.cluster.plan(Purpose::Drain, it.request())?),
+    "fill" [planners::FILL] => data(it.cluster.plan(Purpose::Fill, it.request())?),
+    "fix" [planners::FIX] => data(it.cluster.plan(Purpose::Fix, it.request())?),
+    "changeReplicationFactor" [planners::CHANGE_FACTOR] => data(it.cluster.plan(Purpose::ChangeReplicationFactor, it.request())?),
+    "balanceLeaders" [planners::BALANCE_LEADERS] => data(it.cluster.plan(Purpose::BalanceLeaders, it.request())?),
+    "rebalance" [planners::REBALANCE] => data(it.read(&planners::REBALANCE).and_then(|(it, options)| it.rebalance(&options))?),
+    "batches" [batches::SIGNATURE] => data(it.read(&batches::SIGNATURE).and_then(|(it, (plan, options))| it.batches(&plan, &options))?),
+    "rollback" [rollback::SIGNATURE] => data(it.read(&rollback::SIGNATURE).and_then(|(it, plan)| it.rollback(&plan))?),
+    "elect" [elect::SIGNATURE] => data(it.read(&elect::SIGNATURE).and_then(|(it, plan)| it.elect(Option::as_ref(&plan)))?),
     "diff" => data(api::diff(&api::DiffRequest::from_value(it.request())?)?),
-    "validate" => data(api::validate(&api::ValidateRequest::from_value(it.request())?)?),
-    "audit" => data(api::audit(&api::AuditRequest::from_value(it.request())?)?),
-    "preflight" => data(api::preflight(&api::PreflightRequest::from_value(it.request())?)?),
-    "compare" => data(api::compare(&api::CompareRequest::from_value(it.request())?)?),
-    "rollout" => data(api::rollout(&api::RolloutRequest::from_value(it.request())?)?),
-    "blastRadius" => data(api::blast_radius(&api::BlastRadiusRequest::from_value(it.request())?)?),
+    "validate" [validate::SIGNATURE] => data(validate::read(it.cluster, it.request()).and_then(|(it, (plan, options))| it.validate(&plan, &options))?),
+    "audit" [current::SIGNATURE] => data(it.read(&current::SIGNATURE).and_then(|(it, options)| it.audit(&options))?),
+    "preflight" [preflight::SIGNATURE] => data(it.read(&preflight::SIGNATURE).and_then(|(it, options)| it.preflight(&options))?),
+    "compare" [compare::SIGNATURE] => data(compare::read(it.cluster, it.request()).and_then(|(it, options)| it.compare(&options))?),
+    "rollout" [rollout::SIGNATURE] => data(it.read(&rollout::SIGNATURE).and_then(|(it, options)| it.rollout(&options))?),
+    "blastRadius" [radius::SIGNATURE] => data(it.read(&radius::SIGNATURE).and_then(|(it, (set, options))| it.blast_radius(Option::as_ref(&set), &options))?),
     "explain" => data(api::explain(&api::ExplainRequest::from_value(it.request())?)?),
-    "impact" => data(api::impact(&api::ImpactRequest::from_value(it.request())?)?),
-    "findStrays" => data(api::find_strays(&api::FindStraysRequest::from_value(it.request())?)?),
+    "impact" [report::SIGNATURE] => data(it.read(&report::SIGNATURE).and_then(|(it, (GivenPlan { plan, has_rows }, options))| it.estimate(&plan, has_rows, &options))?),
+    "findStrays" [strays::SIGNATURE] => data(strays::read(it.cluster, it.request()).and_then(|(it, options)| it.find_strays(&options))?),
     "topicHash" => data(api::topic_hash(&api::TopicHashRequest::from_value(it.request())?)),
-    "topicHashes" => data(api::topic_hashes(&api::TopicHashesRequest::from_value(it.request())?)?),
+    "topicHashes" [hashes::SIGNATURE] => data(it.read(&hashes::SIGNATURE).and_then(|(it, ())| it.topic_hashes())?),
     "groupHash" => data(api::group_hash(&api::GroupHashRequest::from_value(it.request())?)),
     "followerStart" => data(api::follower_start(&api::FollowerStartRequest::from_value(it.request())?)?),
     "partitionFor" => data(api::partition_for(api::PartitionForRequest::from_value(it.request())?)),
     "assignPartitions" => data(api::assign_partitions(&api::AssignPartitionsRequest::from_value(it.request())?)),
     "keyGrowth" => data(api::key_growth(&api::KeyGrowthRequest::from_value(it.request())?)),
     "copyTime" => data(api::copy_time(&api::CopyTimeRequest::from_value(it.request())?)),
-    "savePlan" => text(api::save_plan(it.request())?),
-    "applyStep" => data(api::apply_step(&api::ApplyRequest::from_value(it.request())?)?),
-    "deployStep" => data(api::deploy_step(&api::DeployRequest::from_value(it.request())?)?),
-    "probeStep" => data(api::probe_step(&api::ProbeRequest::from_value(it.request())?)?),
-    "probeVerdict" => data(api::probe_verdict(&api::ProbeVerdictRequest::from_value(it.request())?)),
+    "savePlan" [save_plan::SIGNATURE] => text(it.cluster.save_plan_from(it.request())?),
+    "applyStep" [apply::SIGNATURE] => data(api::apply_step(&api::ApplyRequest::from_value(it.request())?)?),
+    "deployStep" [deploy::SIGNATURE] => data(api::deploy_step(&api::DeployRequest::from_value(it.request())?)?),
+    "probeStep" [probe::STEP] => data(api::probe_step(&api::ProbeRequest::from_value(it.request())?)?),
+    "probeVerdict" [probe::VERDICT] => data(api::probe_verdict(&api::ProbeVerdictRequest::from_value(it.request())?)),
 }
 
-fn plan(purpose: api::Purpose, arguments: &Arguments<'_>) -> Result<crate::reassign::Reassigned, Error> {
-    api::reassign(&api::ReassignRequest::from_value(purpose, arguments.request())?)
+fn generated(arguments: &Arguments<'_>) -> Result<api::Generated, Error> {
+    let (model, options) = generate::read(arguments.cluster, arguments.request())?;
+    model.generate(&options)
 }
 
 /// Calls an API function by name. Missing arguments are null.
@@ -129,9 +175,54 @@ pub fn call(name: &str, arguments: &[Value]) -> Result<Reply, Error> {
 /// # Errors
 /// Returns the errors of [`call`].
 pub fn call_with<R: Receive>(name: &str, arguments: &[Value], receiver: R) -> Result<R::Received, Error> {
-    match Calls::TABLE.iter().find(|(own, _)| *own == name) {
-        Some((_, call)) => call(&Arguments(arguments), receiver),
-        None => Err(Error::new(ErrorCode::InvalidRequest, format_args!("there is no call {name}"))),
+    ClusterModel::default().dispatch(name, arguments, receiver)
+}
+
+impl ClusterModel<'_> {
+    /// Like [`call`], with this cluster's facts as the defaults of the request. A call that takes no cluster ignores
+    /// them. Two more names are known: `summary`, and `toJson` with the argument `redact`.
+    ///
+    /// # Errors
+    /// Returns the errors of [`call`].
+    pub fn call(&self, name: &str, arguments: &[Value]) -> Result<Reply, Error> {
+        self.call_with(name, arguments, AsReply)
+    }
+
+    /// Like [`call`](Self::call), but passes the result to a runtime's own serializer.
+    ///
+    /// # Errors
+    /// Returns the errors of [`call`].
+    pub fn call_with<R: Receive>(
+        &self,
+        name: &str,
+        arguments: &[Value],
+        receiver: R,
+    ) -> Result<R::Received, Error> {
+        match (name, arguments) {
+            ("summary", _) => Ok(receiver.data(self.summary())),
+            ("toJson", [] | [Value::Null]) => Ok(receiver.text(self.to_json(false))),
+            ("toJson", [redact, ..]) => {
+                Ok(receiver.text(self.to_json(Top::new("redact", redact).field().flag()?)))
+            }
+            _ => self.dispatch(name, arguments, receiver),
+        }
+    }
+
+    /// Like [`after`](Self::after), for a plan as text in any format, as plain data, or in the result of a planner.
+    ///
+    /// # Errors
+    /// Returns the errors of [`after`](Self::after), or a format error.
+    pub fn after_value(&self, plan: &Value) -> Result<ClusterModel<'static>, Error> {
+        let top = Top::new("plan", plan);
+        let half = matches!(plan, Value::Text(_)).then_some(Half::Proposed);
+        self.after(&plan_or_nothing(&top.field(), half, &mut Vec::new())?)
+    }
+
+    fn dispatch<R: Receive>(&self, name: &str, values: &[Value], receiver: R) -> Result<R::Received, Error> {
+        match Calls::TABLE.iter().find(|(own, _)| *own == name) {
+            Some((_, call)) => call(&Arguments { values, cluster: self }, receiver),
+            None => Err(Error::new(ErrorCode::InvalidRequest, format_args!("there is no call {name}"))),
+        }
     }
 }
 

@@ -1,4 +1,7 @@
-//! The API that every binding calls. Each function takes a request and returns a result.
+//! The API that every binding calls.
+//!
+//! To work with an existing cluster, load a [`ClusterModel`] and call its methods, with [`options`]. Each function below
+//! takes a request with all its inputs instead, and returns the same result.
 //!
 //! | call | request | result |
 //! |---|---|---|
@@ -57,6 +60,7 @@ mod documents;
 mod execute;
 mod hashes;
 mod impact;
+mod model;
 mod placement;
 mod plan_checks;
 mod reassign;
@@ -91,16 +95,16 @@ pub use audit::current::{AuditRequest, audit};
 pub use audit::preflight::{PreflightRequest, preflight};
 pub use blast_radius::request::{BlastRadiusRequest, blast_radius};
 pub use blast_radius::rollout::{RolloutRequest, rollout};
-#[cfg(feature = "schema")]
-pub use call::result_schemas;
 pub use call::{call, call_with, calls};
+#[cfg(feature = "schema")]
+pub use call::{request_fields, result_schemas};
 pub use clients::assign_partitions::{AssignPartitionsRequest, assign_partitions};
 pub use clients::key_growth::{KeyGrowthRequest, key_growth};
 pub use clients::partition_for::{KeyPartitions, PartitionForRequest, partition_for};
 pub use clients::partitioner::{next_partition, partitioner};
 pub use documents::brokers::{BrokersRequest, read_brokers};
 pub use documents::convert::{ConvertRequest, ParseRequest, convert, parse};
-pub use documents::merge::{Merged, MergedInput, merge};
+pub use documents::merge::{Merged, merge};
 pub use documents::metadata::{Metadata, read_metadata};
 pub use documents::snapshot::{SnapshotRequest, snapshot};
 pub use execute::save_plan::save_plan;
@@ -109,6 +113,7 @@ pub use hashes::single::{GroupHashRequest, HashAnswer, TopicHashRequest, group_h
 pub use impact::copy_time::{CopyTimeRequest, copy_time};
 pub use impact::follower_start::{FollowerStartRequest, follower_start};
 pub use impact::request::{ImpactRequest, impact};
+pub use model::{cluster::ClusterModel, load::ClusterSummary, merger::MergedInput};
 pub use placement::existing::place_input;
 pub use placement::export::{client_call, plan_json, reassignment_json, replica_assignment};
 pub use placement::flat::{FlatPlacement, FlatTopic, place_flat};
@@ -116,10 +121,24 @@ pub use plan_checks::diff::{DiffRequest, diff};
 pub use plan_checks::validate::{ValidateRequest, Validation, validate};
 pub use reassign::batches::{Batches, BatchesRequest, batches};
 pub use reassign::elect::{ElectRequest, elect};
-pub use reassign::planners::{Purpose, ReassignRequest, reassign};
+pub use reassign::planners::Purpose;
 pub use reassign::rebalance::{RebalanceRequest, rebalance};
+pub use reassign::request::{ReassignRequest, reassign};
 pub use reassign::rollback::{RollbackRequest, rollback};
 pub use reply::{Receive, Reply};
 pub use request::broker_set::Failing;
 pub use request::inputs::StateOrPlan;
 pub use strays::{FindStraysRequest, find_strays};
+
+/// The options of the methods of [`ClusterModel`]. Start with `default()`, and chain the setters.
+pub mod options {
+    pub use super::{
+        audit::{current::AuditOptions, preflight::PreflightOptions},
+        blast_radius::{compare::CompareOptions, request::BlastRadiusOptions, rollout::RolloutOptions},
+        impact::report::ImpactOptions,
+        placement::generate::GenerateOptions,
+        plan_checks::validate::ValidateOptions,
+        reassign::{batches::BatchesOptions, planners::PlanOptions},
+        strays::StraysOptions,
+    };
+}

@@ -14,3 +14,4 @@ macro_rules! renamed {
 pub(crate) mod analysis;
 pub(crate) mod api;
 pub(crate) mod formats;
+pub(crate) mod reports;

@@ -13,18 +13,21 @@
 //! A size is never negative. An offset lag is -1 where the broker does not know it, and a copy made for a move between
 //! directories may for a moment be ahead: so any lag is taken.
 
-use alloc::{borrow::ToOwned as _, collections::BTreeSet, format, string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 
 use super::{
-    records::{Ignored, ToolLogDirs, capacities_from, topic_partition, versioned},
-    text::{Format, Joined, Piece, Wanted, error_at, listed_twice, read_as, unexpected},
+    records::{CompactLogDirs, Ignored, ToolLogDirs, capacities_from, topic_partition, versioned},
+    text::{
+        Format, Joined, Piece, Wanted, as_printed, error_at, json_pieces, listed_twice, note_skipped,
+        read_as, unexpected,
+    },
 };
 use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
-    limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_PARTITIONS},
-    state::{DiskCapacity, FailedLogDir, LogDir, LogDirs, ReplicaSize},
-    value::{Field, Note, ToJson as _, quoted},
+    limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES},
+    state::{DiskCapacity, Log, LogDirs, Sizes, SizesBuilder},
+    value::{Field, Note, ToJson as _, checked_text, quoted},
 };
 
 const HEADINGS: [&str; 2] =
@@ -38,25 +41,33 @@ const NAME: &str = "the output of kafka-log-dirs --describe";
 /// `INVALID_REQUEST` for an invalid field, and for a broker, a directory or a replica that is listed twice. A broker
 /// may have a replica twice in two directories if one of them is the copy being made.
 pub fn parse_log_dirs(source: &str, text: &str, notes: &mut Vec<Note>) -> Result<LogDirs, Error> {
-    Ok(parse_with_capacities(source, text, notes)?.0)
+    Ok(parse_sizes(source, text, notes)?.0.to_log_dirs())
 }
 
 /// Also returns the capacities, which `kafka-log-dirs` does not print but other tools add.
-pub(crate) fn parse_with_capacities(
+pub(crate) fn parse_sizes(
     source: &str,
     text: &str,
     notes: &mut Vec<Note>,
-) -> Result<(LogDirs, Vec<DiskCapacity>), Error> {
+) -> Result<(Sizes, Vec<DiskCapacity>), Error> {
     check_failed(source, text)?;
+    let printed = as_printed(checked_text(source, text, MAX_TEXT_BYTES)?);
+    let (pieces, others) = json_pieces(Piece { line: 1, text: &printed });
+    if let [piece] = pieces.as_slice()
+        && let Ok(CompactLogDirs { sizes, capacities }) = serde_json::from_str(piece.text)
+    {
+        note_skipped(&others, &HEADINGS, notes);
+        return Ok((sizes, capacities));
+    }
     read_as(source, text, &WANTED, notes, |field, notes| {
-        Ok((log_dirs_from(field, notes)?, capacities_from(field)?))
+        Ok((sizes_from(field, notes)?, capacities_from(field)?))
     })
 }
 
-pub(crate) const WANTED: Wanted<'_> = Wanted { key: "brokers", name: NAME, known_lines: &HEADINGS };
+const WANTED: Wanted<'_> = Wanted { key: "brokers", name: NAME, known_lines: &HEADINGS };
 
 /// Refuses what the tool prints instead of sizes.
-pub(crate) fn check_failed(source: &str, text: &str) -> Result<(), Error> {
+fn check_failed(source: &str, text: &str) -> Result<(), Error> {
     let failed = (1_i64..).zip(text.lines()).find(|(_, line)| line.starts_with("ERROR: The given brokers"));
     let Some((line, text)) = failed else { return Ok(()) };
     Err(error_at(
@@ -66,7 +77,7 @@ pub(crate) fn check_failed(source: &str, text: &str) -> Result<(), Error> {
     ))
 }
 
-pub(crate) fn log_dirs_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<LogDirs, Error> {
+pub(crate) fn sizes_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Sizes, Error> {
     // Both have brokers, and a kcat listing may be given where sizes are asked for.
     if Format::of_value(field.value()) == Some(Format::KcatJson) {
         return Err(unexpected(&field.path(), Format::KcatJson.what(), NAME));
@@ -74,19 +85,20 @@ pub(crate) fn log_dirs_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<
     let mut ignored = Ignored::default();
     let what = "an object {version, brokers}";
     let brokers = versioned(field, what, "brokers", "a list of brokers", &mut ignored)?;
-    let mut read = LogDirs::default();
+    let mut read = SizesBuilder::default();
     for entry in brokers.list("brokers", MAX_BROKERS)? {
         let object = entry.open_object("a broker {broker, logDirs}")?;
         ignored.all_but(&object, &["broker", "logDirs"]);
         let broker = object.id("broker", "the broker's id")?;
-        read.brokers.push(broker);
+        read.add_broker(broker);
         for dir in
             object.required("logDirs", "a list of log directories")?.list("directories", MAX_BROKERS)?
         {
             dir_from(&dir, broker, &mut read, &mut ignored)?;
         }
     }
-    if let Some(twice) = twice(&read) {
+    let read = read.finish();
+    if let Some(twice) = read.duplicate() {
         return Err(listed_twice(&brokers.path(), &twice));
     }
     ignored.note(notes);
@@ -96,18 +108,15 @@ pub(crate) fn log_dirs_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<
 fn dir_from(
     field: &Field<'_>,
     broker: BrokerId,
-    read: &mut LogDirs,
+    read: &mut SizesBuilder,
     ignored: &mut Ignored,
 ) -> Result<(), Error> {
     let known = ["logDir", "error", "partitions", "totalBytes", "usableBytes"];
     let dir = field.open_object("a log directory {logDir, error, partitions}")?;
     ignored.all_but(&dir, &known);
     let log_dir = dir.required("logDir", "the directory's path")?.text("the path", MAX_NAME_BYTES)?;
-    if let Some(error) = dir.get("error")? {
-        let class = error.text("the error's class", MAX_NAME_BYTES)?;
-        read.failed.push(FailedLogDir { broker, log_dir: log_dir.to_owned(), error: class.to_owned() });
-    }
-    read.dirs.push(LogDir { broker, log_dir: log_dir.to_owned() });
+    let index =
+        read.add_dir(broker, log_dir, dir.optional_text("error", "the error's class", MAX_NAME_BYTES)?);
     let most = usize::try_from(MAX_PARTITIONS).unwrap_or(usize::MAX);
     for entry in dir.required("partitions", "a list of replicas")?.list("replicas", most)? {
         let known = ["partition", "size", "offsetLag", "isFuture"];
@@ -119,51 +128,17 @@ fn dir_from(
             let field = replica.required(name, "an integer")?;
             field.integer(least, i64::MAX, ErrorCode::InvalidRequest)
         };
-        // All that may be refused comes before what would have to be thrown away then.
         let (size, offset_lag) = (number("size", 0)?, number("offsetLag", i64::MIN)?);
         let is_future = replica.required("isFuture", "true or false")?.flag()?;
-        read.sizes.push(ReplicaSize {
-            topic: topic.to_owned(),
-            partition,
-            broker,
-            log_dir: log_dir.to_owned(),
-            size,
-            offset_lag,
-            is_future,
-        });
+        read.add_log(topic, Log::new(partition, index, size, offset_lag, is_future));
     }
     Ok(())
-}
-
-/// What is there twice: a broker, a directory, or a replica.
-fn twice(read: &LogDirs) -> Option<String> {
-    let (mut brokers, mut dirs) = (BTreeSet::new(), BTreeSet::new());
-    if let Some(broker) = read.brokers.iter().find(|broker| !brokers.insert(**broker)) {
-        return Some(format!("broker {broker}"));
-    }
-    if let Some(LogDir { broker, log_dir }) = read.dirs.iter().find(|dir| !dirs.insert(*dir)) {
-        return Some(format!("the directory {} of broker {broker}", quoted(log_dir)));
-    }
-    // With the same flag anywhere on a broker, or with either flag in one directory.
-    let mut replicas: Vec<&ReplicaSize> = read.sizes.iter().collect();
-    replicas.sort_by_key(|replica| (replica.broker, replica.partition, &replica.topic, replica.is_future));
-    let twice = replicas.windows(2).find_map(|pair| match pair {
-        [left, right]
-            if (left.broker, left.partition, &left.topic)
-                == (right.broker, right.partition, &right.topic)
-                && (left.is_future == right.is_future || left.log_dir == right.log_dir) =>
-        {
-            Some(right)
-        }
-        _ => None,
-    })?;
-    Some(format!("the replica {}-{} of broker {}", twice.topic, twice.partition, twice.broker))
 }
 
 /// Returns the output as the tool prints it: two lines of text, and the JSON in one line with its keys as documented.
 #[must_use]
 pub fn log_dirs_text(log_dirs: &LogDirs) -> String {
     let [querying, received] = HEADINGS;
-    let (brokers, json) = (Joined(&log_dirs.brokers, ","), ToolLogDirs::new(log_dirs).to_json());
+    let (brokers, json) = (Joined(&log_dirs.brokers, ","), ToolLogDirs::new(&log_dirs.into()).to_json());
     format!("{querying}\n{received} {brokers}\n{json}\n")
 }

@@ -68,7 +68,7 @@ pub use crate::value::{Note, NoteCode};
 #[cfg(feature = "schema")]
 pub(crate) use any::SnapshotData;
 pub use any::{BrokersText, Content, Document, parse_brokers, parse_name_map, read_document, snapshot_json};
-pub(crate) use any::{SnapshotText, unknown_from};
+pub(crate) use any::{facts_json, is_snapshot, missing_part, read_snapshot, unknown_from};
 pub use api_versions::parse_api_versions;
 pub use broker_list::{broker_list_text, parse_broker_list};
 pub use client_calls::client_call;
@@ -81,7 +81,7 @@ pub use in_flight::parse_in_flight;
 pub use kcat::json::parse_kcat_json;
 pub use kcat::text::parse_kcat_text;
 pub use list_endpoints::parse_list_endpoints;
-pub(crate) use log_dirs::parse_with_capacities;
+pub(crate) use log_dirs::parse_sizes;
 pub use log_dirs::{log_dirs_text, parse_log_dirs};
 pub use move_commands::{kafkactl_text, kcl_text, rpk_text};
 pub use reassignment::{GenerateOutput, Half, generate_text, parse_generate, parse_reassignment};

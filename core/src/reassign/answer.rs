@@ -1,10 +1,11 @@
-//! A plan, the way back, and what could not be done.
+//! The result of a planner.
 
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use crate::{
     analysis::{BrokerChange, BrokerDisk, Cause, Counts, DiffSummary, Finding, NotChecked, Verdict},
+    cluster::BrokerId,
     state::Plan,
     value::{Decimal, Note},
 };
@@ -69,6 +70,29 @@ pub struct Reassigned {
     /// For `rebalance`, the balance before the plan and after each tenth of its moves, most useful first.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub progress: Vec<BalanceStep>,
+    /// One row per partition of the plan, for tables and data frames.
+    pub moves: Vec<PartitionMove>,
+}
+
+/// The change that a plan makes to one partition.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[non_exhaustive]
+pub struct PartitionMove {
+    /// The topic.
+    pub topic: String,
+    /// The partition id.
+    pub partition: i32,
+    /// The replicas before the plan, preferred leader first.
+    pub before: Vec<BrokerId>,
+    /// The replicas after the plan.
+    pub after: Vec<BrokerId>,
+    /// The brokers that receive a replica.
+    pub added: Vec<BrokerId>,
+    /// The brokers that lose their replica.
+    pub removed: Vec<BrokerId>,
+    /// The bytes that the new replicas copy together, or `None` if the size is unknown.
+    pub bytes: Option<Decimal>,
 }
 
 /// The balance that part of a rebalance achieves.

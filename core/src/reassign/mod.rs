@@ -63,7 +63,10 @@ mod run;
 mod search;
 mod urgency;
 
-pub use answer::{BalanceStep, Reassigned, Unreachable};
+pub use crate::deprecated::reports::PlanFor;
+#[allow(deprecated)]
+pub use crate::deprecated::reports::reassign;
+pub use answer::{BalanceStep, PartitionMove, Reassigned, Unreachable};
 pub(crate) use batches::split::Splitter;
 pub use batches::{
     limits::{BatchLimits, Turn},
@@ -72,6 +75,5 @@ pub use batches::{
 pub use election::{Elected, Election, election};
 pub use goal::{Goal, Limits};
 pub use rollback::{Rollback, rollback};
-pub(crate) use run::{Extras, broker_changes, execution_notes, plan};
-pub use run::{PlanFor, reassign};
+pub(crate) use run::{PlanInput, broker_changes, execution_notes, plan};
 pub(crate) use urgency::Urgency;

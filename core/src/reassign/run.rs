@@ -3,7 +3,7 @@
 use alloc::{collections::BTreeSet, format, vec::Vec};
 
 use super::{
-    answer::Reassigned,
+    answer::{PartitionMove, Reassigned},
     budget::Budget,
     change::Change,
     fullness::Fullness,
@@ -21,58 +21,62 @@ use crate::{
     },
     cluster::BrokerId,
     error::{Error, are, count_of, named},
-    state::{ClusterState, LogDirs, Plan, Row},
+    state::{ClusterState, NO_SIZES, Plan, Row, missing},
     value::{Note, NoteCode},
 };
 
-/// The input for planning a reassignment.
+/// The inputs of a planner, besides the brokers and rules.
 #[derive(Clone, Copy, Debug)]
-pub struct PlanFor<'a> {
-    /// The current topics.
-    pub current: &'a ClusterState,
-    /// The cluster and its rules.
-    pub judge: &'a Judge<'a>,
-    /// The goal of a plan.
-    pub goal: &'a Goal,
-    /// Limits on the size and scope of a plan.
-    pub limits: &'a Limits,
-    /// The replica sizes, by which brokers are balanced.
-    pub log_dirs: Option<&'a LogDirs>,
-    /// The Kafka version that executes the plan.
-    pub kafka_version: KafkaVersion,
-}
-
-/// Returns the plan with the fewest moves.
-///
-/// # Errors
-/// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
-pub fn reassign(asked: &PlanFor<'_>) -> Result<Reassigned, Error> {
-    plan(asked, &Extras::default())
-}
-
-/// The inputs that the exhaustive [`PlanFor`] and [`Goal`] cannot gain.
-#[derive(Debug, Default)]
-pub(crate) struct Extras {
-    pub(crate) disks: DiskLimits,
+pub(crate) struct PlanInput<'a> {
+    pub(crate) current: &'a ClusterState,
+    pub(crate) goal: &'a Goal,
+    pub(crate) limits: &'a Limits,
+    pub(crate) sizes: &'a Sizes,
+    pub(crate) disks: &'a DiskLimits,
+    pub(crate) kafka_version: KafkaVersion,
     pub(crate) min_isr: Option<u32>,
-    /// The brokers that lose their preferred leadership when leaders are balanced, sorted.
-    pub(crate) demote: Vec<BrokerId>,
-    /// Whether to rebalance instead of pursuing the goal.
+    /// With [`Goal::BalanceLeaders`], the brokers to put last in every replica list, sorted.
+    pub(crate) demote: &'a [BrokerId],
+    /// Whether to even out bytes and topics instead of reaching the goal.
     pub(crate) rebalances: bool,
-    /// Whether only the counts are wanted. The local search and the validation, which take most of the time, are skipped.
+    /// Whether to skip the search for better balance and the review of the plan, neither of which changes its size.
     pub(crate) counts_only: bool,
 }
 
-pub(crate) fn plan(asked: &PlanFor<'_>, extras: &Extras) -> Result<Reassigned, Error> {
-    let PlanFor { current, judge, goal, limits, log_dirs, kafka_version } = *asked;
-    let options = PlanOptions { min_isr: extras.min_isr, kafka_version };
-    let (excluded, log_dirs, positions) = match goal {
-        Goal::Drain(brokers) => (brokers.as_slice(), log_dirs, usize::MAX),
-        Goal::BalanceLeaders => (extras.demote.as_slice(), None, 1),
-        _ => (&[][..], log_dirs, usize::MAX),
+impl<'a> PlanInput<'a> {
+    pub(crate) const fn new(
+        current: &'a ClusterState,
+        goal: &'a Goal,
+        limits: &'a Limits,
+        sizes: &'a Sizes,
+        disks: &'a DiskLimits,
+    ) -> Self {
+        let kafka_version = KafkaVersion::NEWEST;
+        Self {
+            current,
+            goal,
+            limits,
+            sizes,
+            disks,
+            kafka_version,
+            min_isr: None,
+            demote: &[],
+            rebalances: false,
+            counts_only: false,
+        }
+    }
+}
+
+/// Returns the plan with the fewest moves that reaches a goal.
+pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigned, Error> {
+    let PlanInput { current, goal, limits, sizes, kafka_version, min_isr, .. } = *input;
+    let options = PlanOptions { min_isr, kafka_version };
+    let (excluded, sizes, positions) = match goal {
+        Goal::Drain(brokers) => (brokers.as_slice(), sizes, usize::MAX),
+        Goal::BalanceLeaders => (input.demote, &NO_SIZES, 1),
+        _ => (&[][..], sizes, usize::MAX),
     };
-    let sizes = Sizes::new(log_dirs);
-    let ledger = Ledger::new(current, log_dirs, &sizes, &extras.disks);
+    let ledger = Ledger::new(current, sizes, input.disks);
     let mut loads = Loads::new(judge.index());
     for partition in current.topics.iter().flat_map(|topic| &topic.partitions) {
         loads.add(&partition.target());
@@ -80,35 +84,35 @@ pub(crate) fn plan(asked: &PlanFor<'_>, extras: &Extras) -> Result<Reassigned, E
     let mut planner = Planner {
         judge,
         topics: by_name(&current.topics),
-        sizes: &sizes,
+        sizes,
         limits,
         options,
         pools: Pools::new(judge, loads, excluded, limits.max_moves_per_broker),
-        fullness: Fullness::new(judge.index(), current, &sizes, &ledger, positions),
+        fullness: Fullness::new(judge.index(), current, sizes, &ledger, positions),
         budget: Budget::new(limits),
         changes: Vec::new(),
         obstacles: Obstacles::default(),
     };
     let mut progress = Vec::new();
     match goal {
-        _ if extras.rebalances => progress = planner.rebalance()?,
+        _ if input.rebalances => progress = planner.rebalance()?,
         Goal::Fill(brokers) => planner.fill(brokers)?,
         Goal::BalanceLeaders => planner.balance_leaders(excluded)?,
         _ => {
             planner.replace(goal)?;
-            if !extras.counts_only {
+            if !input.counts_only {
                 planner.search(Scope::Replacements, polish);
             }
         }
     }
     let mut result = unchecked(planner);
     let Diff { summary, brokers, .. } = compare(current, &result.plan);
-    if extras.counts_only {
+    if input.counts_only {
         return Ok(Reassigned { summary, brokers, ..result });
     }
     let rows = result.plan.rows();
     let mut review = Review::new(&rows, Some(judge), Some(current), options)?;
-    review.check_disks(&rows, current, &sizes, ledger);
+    review.check_disks(&rows, current, sizes, ledger);
     if *goal == Goal::BalanceLeaders && excluded.is_empty() {
         result.findings.extend(leaders_left_skewed(&rows, judge, current)?);
     }
@@ -155,9 +159,25 @@ fn unchecked(planner: Planner<'_>) -> Reassigned {
     changes.sort_unstable_by_key(|change| (change.topic_index, change.now.partition));
     let rollback =
         Plan { entries: changes.iter().map(|change| change.now.planned(&change.topic.name)).collect() };
+    let moves = changes.iter().map(move_of).collect();
     let plan = Plan { entries: changes.into_iter().map(Change::into_entry).collect() };
     let notes = execution_notes(judge, [&rollback]);
-    Reassigned { findings, plan, rollback, remaining, unreachable, notes, ..Reassigned::default() }
+    Reassigned { findings, plan, rollback, remaining, unreachable, notes, moves, ..Reassigned::default() }
+}
+
+fn move_of(change: &Change<'_>) -> PartitionMove {
+    let (before, after) = (change.now.target().into_owned(), change.brokers());
+    let added = missing(&after, &change.now.replicas);
+    let copies = added.len() as i128;
+    PartitionMove {
+        topic: change.topic.name.clone(),
+        partition: change.now.partition,
+        bytes: change.size.or((copies == 0).then_some(0)).map(|size| (i128::from(size) * copies).into()),
+        removed: missing(&change.now.replicas, &after),
+        added,
+        before,
+        after,
+    }
 }
 
 /// Returns notes on what Kafka would reject or time out on, because of the brokers in these rollbacks.

@@ -3,7 +3,6 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{ClusterState, Plan, TopicState};
 use crate::{cluster::BrokerId, value::as_decimal};
 
 /// The log directories reported by brokers, and the replicas in them.
@@ -81,38 +80,5 @@ impl LogDirs {
         self.brokers.sort_unstable();
         self.failed.sort_unstable();
         self.sizes.sort_by(|left, right| place(left).cmp(&place(right)));
-    }
-
-    /// Returns the state with each replica's directory if a plan names directories, and otherwise `None`.
-    pub(crate) fn shown_for(&self, plan: &Plan, state: &ClusterState) -> Option<ClusterState> {
-        let names_dirs =
-            plan.entries.iter().filter_map(|entry| entry.log_dirs.as_ref()).flatten().any(|dir| dir != "any");
-        (names_dirs && !self.sizes.is_empty()).then(|| {
-            let mut state = state.clone();
-            self.show_in(&mut state);
-            state
-        })
-    }
-
-    /// Records the log directory of each replica in `state`, where known.
-    pub fn show_in(&self, state: &mut ClusterState) {
-        let mut sizes: Vec<&ReplicaSize> = self.sizes.iter().filter(|size| !size.is_future).collect();
-        sizes.sort_by_key(|size| size.key());
-        for TopicState { name, partitions, .. } in &mut state.topics {
-            for partition in partitions {
-                let dir = |broker: &BrokerId| {
-                    let key = (name.as_str(), partition.partition, *broker);
-                    let found = sizes.binary_search_by_key(&key, |size| size.key()).ok();
-                    found.and_then(|at| sizes.get(at)).map_or("any", |size| &size.log_dir).into()
-                };
-                partition.log_dirs = Some(partition.replicas.iter().map(dir).collect());
-            }
-        }
-    }
-}
-
-impl ReplicaSize {
-    fn key(&self) -> (&str, i32, BrokerId) {
-        (&self.topic, self.partition, self.broker)
     }
 }

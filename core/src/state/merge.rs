@@ -16,14 +16,15 @@ use crate::cluster::{Broker, BrokerId, Rack};
 
 impl Snapshot {
     /// Adds a later description. Returns the names of the brokers, topics and partitions on which the two disagree.
-    pub(crate) fn merge(&mut self, later: Self) -> Vec<String> {
+    pub(super) fn merge(&mut self, later: Self) -> Vec<String> {
         // Lists every field, so that a new one does not compile until it is considered here.
         let Self {
             cluster_id,
             kafka_version,
             brokers,
             topics,
-            log_dirs,
+            // `ClusterFacts` holds them.
+            log_dirs: _,
             groups,
             unknown,
             quorum,
@@ -40,9 +41,6 @@ impl Snapshot {
         }
         if let Some(state) = topics {
             self.topics.get_or_insert_default().merge(state, &mut conflicts);
-        }
-        if let Some(log_dirs) = log_dirs {
-            merge_log_dirs(self.log_dirs.get_or_insert_default(), log_dirs);
         }
         if let Some(groups) = groups {
             merge_by(self.groups.get_or_insert_default(), groups, |group| group.id.clone(), replace);
@@ -228,19 +226,22 @@ fn merge_partition(known: &mut PartitionState, later: PartitionState) -> bool {
     differs
 }
 
-/// `kafka-log-dirs` can be limited to some brokers and topics. A later listing replaces only what it covers.
-fn merge_log_dirs(known: &mut LogDirs, later: LogDirs) {
-    let LogDirs { brokers, dirs, failed, sizes } = later;
-    let responded: BTreeSet<BrokerId> = brokers.iter().copied().collect();
-    let topics: BTreeSet<&str> = sizes.iter().map(|size| size.topic.as_str()).collect();
-    known.sizes.retain(|size| !responded.contains(&size.broker) || !topics.contains(size.topic.as_str()));
-    known.failed.retain(|dir| !responded.contains(&dir.broker));
-    known.brokers.extend(brokers);
-    known.dirs.extend(dirs);
-    known.failed.extend(failed);
-    known.sizes.extend(sizes);
-    known.sort();
-    known.brokers.dedup();
-    known.dirs.sort_unstable();
-    known.dirs.dedup();
+impl LogDirs {
+    /// `kafka-log-dirs` can be limited to some brokers and topics. A later listing replaces only what it covers.
+    pub(super) fn merged(mut self, later: Self) -> Self {
+        let Self { brokers, dirs, failed, sizes } = later;
+        let responded: BTreeSet<BrokerId> = brokers.iter().copied().collect();
+        let topics: BTreeSet<&str> = sizes.iter().map(|size| size.topic.as_str()).collect();
+        self.sizes.retain(|size| !responded.contains(&size.broker) || !topics.contains(size.topic.as_str()));
+        self.failed.retain(|dir| !responded.contains(&dir.broker));
+        self.brokers.extend(brokers);
+        self.dirs.extend(dirs);
+        self.failed.extend(failed);
+        self.sizes.extend(sizes);
+        self.sort();
+        self.brokers.dedup();
+        self.dirs.sort_unstable();
+        self.dirs.dedup();
+        self
+    }
 }

@@ -55,6 +55,16 @@ impl DiskCapacity {
             usable_bytes: usable_bytes.into(),
         }
     }
+
+    /// Returns the capacity that a broker reported. Kafka sends -1 if it does not know.
+    pub(crate) fn reported(
+        broker: BrokerId,
+        log_dir: &str,
+        total: Option<i64>,
+        usable: Option<i64>,
+    ) -> Option<Self> {
+        Some(Self::new(broker, log_dir, total?.try_into().ok()?, usable?.try_into().ok()?))
+    }
 }
 
 /// A broker's replication throttles, in bytes per second. `None` means that the throttle is not set.

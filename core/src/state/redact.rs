@@ -1,13 +1,12 @@
 //! A snapshot that can be shown to others: the same cluster under other names.
 
 use alloc::{
-    collections::BTreeMap,
+    collections::{BTreeMap, BTreeSet},
     format,
     string::{String, ToString as _},
-    vec::Vec,
 };
 
-use super::{PROBE_TOPIC, Snapshot, TopicId, is_internal};
+use super::{ClusterFacts, PROBE_TOPIC, Sizes, Snapshot, TopicId, is_internal};
 
 /// The topic configs that are kept, unless their value has a word that is not in [`WORDS`].
 const CONFIGS: [&str; 5] = [
@@ -26,19 +25,15 @@ fn is_anonymous(value: &str) -> bool {
 }
 
 /// New names, each given once and numbered in the order of the old ones.
-struct Names<'a>(BTreeMap<&'a str, String>);
+struct Names(BTreeMap<String, String>);
 
-impl<'a> Names<'a> {
-    fn new(start: &str, names: impl Iterator<Item = &'a String>) -> Self {
-        let mut map: BTreeMap<&str, String> = names.map(|name| (name.as_str(), String::new())).collect();
-        for (number, (old, new)) in (1..).zip(&mut map) {
-            *new = if is_internal(old) || *old == PROBE_TOPIC {
-                (*old).into()
-            } else {
-                format!("{start}{number}")
-            };
-        }
-        Self(map)
+impl Names {
+    fn new<'a>(start: &str, names: impl Iterator<Item = &'a str>) -> Self {
+        let pair = |(number, old): (u64, &str)| {
+            let is_kept = is_internal(old) || old == PROBE_TOPIC;
+            (old.into(), if is_kept { old.into() } else { format!("{start}{number}") })
+        };
+        Self((1..).zip(names.collect::<BTreeSet<_>>()).map(pair).collect())
     }
 
     fn of(&self, name: &str) -> String {
@@ -52,40 +47,50 @@ impl Snapshot {
     /// and internal topic names are unchanged. Error text and configs that no report uses are dropped.
     #[must_use]
     pub fn redacted(&self) -> Self {
-        let state = self.topics.iter().flat_map(|state| &state.topics);
-        let sizes = self.log_dirs.iter().flat_map(|dirs| &dirs.sizes);
-        let groups = self.groups.iter().flatten();
-        let all = state.map(|topic| &topic.name).chain(sizes.map(|size| &size.topic));
-        let topics = Names::new("topic-", all.chain(groups.clone().flat_map(|group| &group.topics)));
-        let ids = Names::new("group-", groups.map(|group| &group.id));
-        let dirs = self.log_dirs.iter().flat_map(|dirs| &dirs.dirs);
-        let partitions =
-            self.topics.iter().flat_map(|state| &state.topics).flat_map(|topic| &topic.partitions);
+        let mut facts = ClusterFacts::from(self.clone());
+        facts.redact();
+        facts.into_snapshot()
+    }
+}
+
+impl ClusterFacts {
+    /// Replaces the names as [`Snapshot::redacted`] describes.
+    pub(crate) fn redact(&mut self) {
+        // Lists every field, so that a new one does not compile until it is considered here.
+        let Snapshot {
+            cluster_id,
+            kafka_version,
+            brokers: _,
+            topics: state,
+            log_dirs: _,
+            groups,
+            unknown,
+            quorum: _,
+            disks,
+            throttles: _,
+        } = &mut self.snapshot;
+        let (listed, sizes) = (state.iter().flat_map(|state| &state.topics), self.sizes.iter());
+        let logged = sizes.clone().flat_map(Sizes::topics).map(|(topic, _)| topic);
+        let read = groups.iter().flatten().flat_map(|group| &group.topics);
+        let names = listed.clone().map(|topic| &topic.name).chain(read).map(String::as_str);
+        let topics = Names::new("topic-", names.chain(logged));
+        let ids = Names::new("group-", groups.iter().flatten().map(|group| group.id.as_str()));
+        let partitions = listed.flat_map(|topic| &topic.partitions);
         let assigned =
             partitions.flat_map(|partition| partition.log_dirs.iter().flatten()).filter(|dir| *dir != "any");
-        let disks = self.disks.iter().map(|disk| &disk.log_dir);
-        let dirs = Names::new("/log-dir-", dirs.map(|dir| &dir.log_dir).chain(disks).chain(assigned));
+        let reported = sizes.flat_map(|sizes| &sizes.dirs).map(|dir| &dir.log_dir);
+        let paths = reported.chain(disks.iter().map(|disk| &disk.log_dir)).chain(assigned);
+        let dirs = Names::new("/log-dir-", paths.map(String::as_str));
 
-        // Lists every field, so that a new one does not compile until it is considered here.
-        let mut read = Self {
-            cluster_id: None,
-            kafka_version: self.kafka_version.clone().filter(|version| is_anonymous(version)),
-            brokers: self.brokers.clone(),
-            topics: self.topics.clone(),
-            log_dirs: self.log_dirs.clone(),
-            groups: self.groups.clone(),
-            unknown: self.unknown.clone(),
-            quorum: self.quorum.clone(),
-            disks: self.disks.clone(),
-            throttles: self.throttles.clone(),
-        };
-        for disk in &mut read.disks {
+        *cluster_id = None;
+        kafka_version.take_if(|version| !is_anonymous(version));
+        for disk in disks {
             disk.log_dir = dirs.of(&disk.log_dir);
         }
-        for unknown in &mut read.unknown {
+        for unknown in unknown {
             unknown.why = "the reason is left out".into();
         }
-        for (number, topic) in (1..).zip(read.topics.iter_mut().flat_map(|state| &mut state.topics)) {
+        for (number, topic) in (1..).zip(state.iter_mut().flat_map(|state| &mut state.topics)) {
             topic.name = topics.of(&topic.name);
             topic.id = topic.id.as_ref().map(|_| TopicId { most: 1, least: number }.to_string());
             if let Some(configs) = &mut topic.configs {
@@ -97,23 +102,19 @@ impl Snapshot {
                 *dir = dirs.of(dir);
             }
         }
-        if let Some(log_dirs) = &mut read.log_dirs {
-            for dir in &mut log_dirs.dirs {
+        if let Some(sizes) = &mut self.sizes {
+            for dir in &mut sizes.dirs {
                 dir.log_dir = dirs.of(&dir.log_dir);
             }
-            for failed in &mut log_dirs.failed {
+            for failed in &mut sizes.failed {
                 failed.log_dir = dirs.of(&failed.log_dir);
                 failed.error = "redacted".into();
             }
-            for size in &mut log_dirs.sizes {
-                size.topic = topics.of(&size.topic);
-                size.log_dir = dirs.of(&size.log_dir);
-            }
+            sizes.rename_topics(|topic| topics.of(topic));
         }
-        for group in read.groups.iter_mut().flatten() {
+        for group in groups.iter_mut().flatten() {
             group.id = ids.of(&group.id);
-            group.topics = group.topics.iter().map(|topic| topics.of(topic)).collect::<Vec<_>>();
+            group.topics = group.topics.iter().map(|topic| topics.of(topic)).collect();
         }
-        read
     }
 }

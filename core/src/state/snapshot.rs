@@ -32,6 +32,18 @@ pub struct Snapshot {
     pub throttles: Vec<BrokerThrottle>,
 }
 
+impl Snapshot {
+    /// Returns whether a fact could not be read completely.
+    pub(crate) fn lacks(&self, fact: Fact) -> bool {
+        self.unknown.iter().any(|unknown| unknown.what == fact)
+    }
+
+    /// Returns whether the topics are all that the cluster has.
+    pub(crate) fn has_all_topics(&self) -> bool {
+        !self.lacks(Fact::Topics) && !self.lacks(Fact::HiddenTopics)
+    }
+}
+
 /// A fact that could not be read from the cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -85,6 +97,8 @@ pub enum Fact {
 }
 
 impl Part {
+    pub(crate) const ALL: [Self; 4] = [Self::Brokers, Self::Topics, Self::LogDirs, Self::Groups];
+
     /// Returns the part's key in the document.
     #[must_use]
     pub const fn name(self) -> &'static str {

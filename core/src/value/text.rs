@@ -1,14 +1,22 @@
 //! A text that is about to be read.
 
-use crate::error::{Error, ErrorCode};
+use crate::{
+    error::{Error, ErrorCode},
+    limits::MAX_JSON_BYTES,
+};
 
 /// Refuses a text that is too long, has nothing in it or is saved in a way that hides its lines, and takes a byte order mark
 /// off the rest.
 pub(crate) fn checked_text<'t>(source: &str, text: &'t str, limit: usize) -> Result<&'t str, Error> {
     if text.len() > limit {
+        let advice = if limit == MAX_JSON_BYTES {
+            "only a snapshot or the output of kafka-log-dirs may be larger"
+        } else {
+            "list fewer topics, or pass topics and log directories separately"
+        };
         return Err(Error::new(
             ErrorCode::LimitExceeded,
-            format_args!("{source}: the input has {} bytes, the limit is {limit}", text.len()),
+            format_args!("{source}: the input has {} bytes, the limit is {limit}; {advice}", text.len()),
         )
         .with_field(source)
         .with_value(&format_args!("{} bytes", text.len()))

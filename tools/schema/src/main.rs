@@ -1,4 +1,4 @@
-//! Prints the schemas of all results and of the snapshot, and the code tables, as JSON for `tools/generate`.
+//! Prints the schemas of all results and of the snapshot, the code tables and the fields of requests, as JSON for `tools/generate`.
 
 use podstripe::{ErrorCode, analysis::FindingCode, api};
 use schemars::generate::SchemaSettings;
@@ -11,5 +11,8 @@ fn main() {
         FindingCode::ALL.iter().map(|code| (code.name(), json!(code.severities()))).collect();
     let numbers: Value = ErrorCode::ALL.iter().map(|code| (code.name(), code.kafka_number())).collect();
     let types = generator.take_definitions(true);
-    println!("{}", json!({"calls": calls, "types": types, "severities": severities, "kafkaCodes": numbers}));
+    let requests: Value =
+        api::request_fields().into_iter().map(|(call, fields)| (call, json!(fields))).collect();
+    let all = json!({"calls": calls, "types": types, "severities": severities, "kafkaCodes": numbers, "requests": requests});
+    println!("{all}");
 }

@@ -20,7 +20,7 @@ from .enums import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class ApplyStep(Answer):
     """The next step of applying a plan."""
 

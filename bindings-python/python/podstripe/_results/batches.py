@@ -20,7 +20,7 @@ from .enums import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Batches(Answer):
     """A plan split into batches that run one after another."""
 

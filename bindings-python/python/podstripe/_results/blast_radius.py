@@ -16,7 +16,7 @@ from .enums import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class BlastRadius(Answer):
     """The blast radius of the selected brokers, and of every pod and rack."""
 

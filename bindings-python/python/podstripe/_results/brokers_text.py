@@ -11,7 +11,7 @@ from .common import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class BrokersText(Answer):
     """The brokers parsed from an input."""
 

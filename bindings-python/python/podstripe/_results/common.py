@@ -324,6 +324,22 @@ class WhatIf:
     """Whether this row loads brokers inside and outside the pod most evenly, among those that fit and have a canary."""
 
 
+@dataclass(frozen=True, slots=True)
+class PodDisk:
+    """The data that a pod holds once every partition follows the rules."""
+
+    pod: str | None
+    """The pod, or `None` for the brokers that hold the partitions without a rule."""
+    brokers: tuple[int, ...]
+    """The brokers that can accept its replicas, ascending."""
+    bytes: int
+    """The size of all replicas of its partitions, in bytes. Partitions of unknown size are not counted."""
+    capacity: int | None
+    """The size of the brokers' volumes in bytes, or `None` if that of any broker is unknown."""
+    percent: str | None
+    """The disk use in percent if the data is spread evenly, including other files, or `None` if unknown."""
+
+
 @with_rows
 @dataclass(frozen=True, slots=True)
 class RolloutStep:
@@ -432,7 +448,7 @@ class ProbeWork:
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class ProbeVerdict(Answer):
     """The verdict on a build."""
 

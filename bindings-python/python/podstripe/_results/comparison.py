@@ -4,9 +4,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 from typing import Any
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .common import (
     Note,
+    PodDisk,
 )
 from .enums import (
     FindingCode,
@@ -15,7 +16,7 @@ from .enums import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Comparison(Answer):
     """A cluster summary and the outcome of each choice."""
 
@@ -46,7 +47,8 @@ class ComparedChoice:
     pod_size: int | None
     """Number of brokers in the pod, or `None` if no size is given and no broker declares the pod."""
     fits: bool | None
-    """Whether the cluster has enough brokers for the pod, or `None` if another error prevented the check."""
+    """Whether the cluster has enough brokers and disk space for the choice, or `None` if another error prevented the
+    check."""
     pod_brokers: tuple[int, ...]
     """The brokers in the pod, sorted by id."""
     pod_racks: int | None
@@ -59,6 +61,7 @@ class ComparedChoice:
     """The error that prevented an outcome, or `None` on success."""
 
 
+@with_rows
 @dataclass(frozen=True, slots=True)
 class ChoiceOutcome:
     """The blast radius of a canary deployment after a choice's plan, and the cost of that plan."""
@@ -95,3 +98,5 @@ class ChoiceOutcome:
     """The highest replica count of any broker in the pod after the plan."""
     most_replicas_outside: int
     """The highest replica count of any broker outside the pod after the plan."""
+    disks: Rows[PodDisk] = NOT_SET
+    """The data and disk use of the pod and of the other brokers after the plan. Empty without replica sizes."""

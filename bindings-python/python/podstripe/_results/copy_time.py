@@ -10,7 +10,7 @@ from .common import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class CopyTime(Answer):
     """The minimum time needed to copy replicas."""
 

@@ -16,7 +16,7 @@ from .enums import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Diff(Answer):
     """The differences between two assignments."""
 

@@ -17,7 +17,7 @@ from .enums import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Document(Answer):
     """The parsed content of an input. Only the fields that its format provides are set."""
 
@@ -53,6 +53,8 @@ class Document(Answer):
     """Cruise Control's proposals."""
     notes: Rows[Note] = ()
     """Notes about the input."""
+    disks: Rows[DiskCapacity] = ()
+    """The capacities of the log directories."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,6 +109,20 @@ class Proposal:
     """The current replicas."""
     new_replicas: tuple[int, ...]
     """The proposed replicas, preferred leader first."""
+
+
+@dataclass(frozen=True, slots=True)
+class DiskCapacity:
+    """The capacity of the volume that holds a log directory. Directories on the same volume report the same figures."""
+
+    broker: int
+    """The broker."""
+    log_dir: str
+    """The log directory."""
+    total_bytes: int
+    """The size of the volume, in bytes."""
+    usable_bytes: int
+    """The free space on the volume, in bytes."""
 
 
 @dataclass(frozen=True, slots=True)

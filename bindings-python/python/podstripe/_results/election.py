@@ -10,7 +10,7 @@ from .common import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Election(Answer):
     """The input for `kafka-leader-election --path-to-json-file`."""
 

@@ -15,7 +15,7 @@ from .enums import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Explanation(Answer):
     """A placement with the reason for each replica."""
 

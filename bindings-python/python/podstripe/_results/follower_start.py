@@ -9,7 +9,7 @@ from .enums import (
 )
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class FollowerStart(Answer):
     """A follower's start position with and without fetching from the last tiered offset."""
 

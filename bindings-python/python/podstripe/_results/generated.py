@@ -19,7 +19,7 @@ from .enums import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Generated(_WithProposed, Answer):
     """The current and the proposed assignment."""
 

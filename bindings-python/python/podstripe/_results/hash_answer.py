@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from .._answer import Answer
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class HashAnswer(Answer):
     """A topic hash or group hash."""
 

@@ -21,7 +21,7 @@ from .enums import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Impact(Answer):
     """The cost of executing a plan. Unknown sizes are `None` and are excluded from totals."""
 

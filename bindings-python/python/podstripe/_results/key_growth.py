@@ -11,7 +11,7 @@ from .common import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class KeyGrowth(Answer):
     """The effect of adding partitions on the mapping of keys to partitions."""
 

@@ -11,7 +11,7 @@ from .common import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class KeyPartitions(Answer):
     """The partition of each record, with and without the canary rule."""
 

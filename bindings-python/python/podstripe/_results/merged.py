@@ -12,7 +12,7 @@ from .common import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Merged(Answer):
     """The cluster that several inputs describe together."""
 

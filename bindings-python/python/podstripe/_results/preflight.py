@@ -9,6 +9,7 @@ from .common import (
     Finding,
     NotChecked,
     Note,
+    PodDisk,
     Share,
     WhatIf,
 )
@@ -20,7 +21,7 @@ from .enums import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Preflight(Answer):
     """The result of a preflight check."""
 
@@ -49,6 +50,8 @@ class Preflight(Answer):
     """Checks that were skipped because of missing input."""
     notes: Rows[Note] = ()
     """Notes about the input."""
+    disks: Rows[PodDisk] = NOT_SET
+    """The data that each pod holds under the rules. Empty without rules, current topics or replica sizes."""
 
 
 @dataclass(frozen=True, slots=True)

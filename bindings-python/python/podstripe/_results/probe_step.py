@@ -13,7 +13,7 @@ from .enums import (
 )
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class ProbeStep(Answer):
     """The next step of a probe."""
 

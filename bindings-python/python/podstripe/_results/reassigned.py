@@ -22,7 +22,7 @@ from .enums import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Reassigned(WithPlan, Answer):
     """A plan with the fewest moves."""
 
@@ -54,6 +54,8 @@ class Reassigned(WithPlan, Answer):
     """The data and disk use of each broker that reported its log directories."""
     progress: Rows[BalanceStep] = ()
     """For `rebalance`, the balance before the plan and after each tenth of its moves, most useful first."""
+    moves: Rows[PartitionMove] = NOT_SET
+    """One row per partition of the plan, for tables and data frames."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,3 +84,23 @@ class BalanceStep:
     """How far the fullest broker is above the mean of its pod, in percent. Without sizes, this counts replicas."""
     surplus_replicas: int
     """The replicas that exceed an even share of their topic within their pod."""
+
+
+@dataclass(frozen=True, slots=True)
+class PartitionMove:
+    """The change that a plan makes to one partition."""
+
+    topic: str
+    """The topic."""
+    partition: int
+    """The partition id."""
+    before: tuple[int, ...]
+    """The replicas before the plan, preferred leader first."""
+    after: tuple[int, ...]
+    """The replicas after the plan."""
+    added: tuple[int, ...]
+    """The brokers that receive a replica."""
+    removed: tuple[int, ...]
+    """The brokers that lose their replica."""
+    bytes: int | None
+    """The bytes that the new replicas copy together, or `None` if the size is unknown."""

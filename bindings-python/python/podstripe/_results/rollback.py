@@ -12,7 +12,7 @@ from .common import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Rollback(WithPlan, Answer):
     """The rollback of a plan."""
 

@@ -19,7 +19,7 @@ from .enums import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Rollout(Answer):
     """The restart order for a deployment."""
 

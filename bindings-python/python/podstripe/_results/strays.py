@@ -14,7 +14,7 @@ from .enums import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class Strays(Answer):
     """Logs on disk that are absent from the metadata. Logs are sorted by broker, directory, topic and partition, with
     current logs before future logs."""

@@ -10,7 +10,7 @@ from .common import (
 
 
 @with_rows
-@dataclass(frozen=True)
+@dataclass(frozen=True, repr=False)
 class TopicHashes(Answer):
     """The hashes of topics and of groups."""
 

@@ -1,13 +1,12 @@
 """Reads and changes a live cluster through your application's admin client.
 
     from kafka.admin import KafkaAdminClient
-    from podstripe import audit
-    from podstripe.kafka import read
+    from podstripe.kafka import load
 
-    cluster = read(KafkaAdminClient(bootstrap_servers="localhost:9092"))
-    print(audit(cluster, cluster).verdict)
+    cluster = load(KafkaAdminClient(bootstrap_servers="localhost:9092"))
+    print(cluster.audit().verdict)
 
-`read` never modifies the cluster. docs/kafka.md lists the data that each client provides.
+`load` and `read` never modify the cluster. docs/kafka.md lists the data that each client provides.
 
 `apply` executes a plan, `deploy` runs a canary deployment, and `probe` tests the canary brokers as a client; see
 docs/apply.md, docs/deploy.md and docs/probe.md.
@@ -27,6 +26,7 @@ from ._execute.error import ExecutionError
 from ._reader import Reader
 
 if TYPE_CHECKING:
+    from .._cluster import Cluster
     from ._assignor import CanaryAssignor
     from ._execute.apply import apply
     from ._execute.deploy import deploy
@@ -48,6 +48,7 @@ __all__ = [
     "Snapshot",
     "apply",
     "deploy",
+    "load",
     "probe",
     "read",
 ]
@@ -116,6 +117,13 @@ def read(
             if not (reader.is_transient(error) and has_time()):
                 raise
         time.sleep(_RETRY_SECONDS)
+
+
+def load(admin: Any, parts: Collection[Part] = PARTS, *, retry_for: float = 0, **options: Any) -> Cluster:
+    """Reads a cluster as `read` does, and loads it with the `options` of `podstripe.load`, such as `pods` and `canary`."""
+    from .._calls import load as load_snapshot
+
+    return load_snapshot(read(admin, parts, retry_for=retry_for), **options)
 
 
 def _reader_of(admin: Any) -> Reader:

@@ -4,5 +4,5 @@ pub(super) mod counts;
 pub(super) mod disjoint_sets;
 pub(super) mod group_coordinators;
 pub(super) mod indirect;
-pub(super) mod report;
+pub(crate) mod report;
 pub(super) mod topic_conditions;

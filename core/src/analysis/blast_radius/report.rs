@@ -34,7 +34,7 @@ use crate::{
     cluster::{Broker, BrokerId},
     error::{are, named},
     placement::IsolationRule,
-    state::{ClusterState, LogDirs, TopicState},
+    state::{ClusterState, Sizes, TopicState},
     value::{Note, NoteCode},
 };
 
@@ -71,17 +71,6 @@ impl FailingSet {
     pub const fn new(kind: SetKind, name: Option<String>, brokers: Vec<BrokerId>) -> Self {
         Self { kind, name, brokers }
     }
-}
-
-/// Options for a blast radius report.
-#[derive(Clone, Copy, Debug)]
-pub struct BlastOptions<'a> {
-    /// The `min.insync.replicas` for topics without their own setting. `None` means 1.
-    pub min_isr: Option<u32>,
-    /// The contents of the brokers' log directories.
-    pub log_dirs: Option<&'a LogDirs>,
-    /// Alternative intervals and pod sizes to evaluate.
-    pub what_if: &'a WhatIfChoices,
 }
 
 /// The blast radius of the selected brokers, and of every pod and rack.
@@ -128,24 +117,17 @@ pub struct BlastRadius {
     pub indirect: Option<IndirectReach>,
 }
 
-/// Computes the blast radius of a set of brokers. Only the call in `api` sets [`BlastRadius::indirect`].
-#[must_use]
-pub fn blast_radius(
+/// Computes the blast radius of a set of brokers, except [`BlastRadius::indirect`].
+///
+/// The exemptions of `rules` apply to the what-if rows.
+pub(crate) fn blast_radius(
     current: &ClusterState,
     brokers: &[Broker],
-    failing: Option<FailingSet>,
-    options: BlastOptions<'_>,
-) -> BlastRadius {
-    blast_radius_under(&[], current, brokers, failing, options)
-}
-
-/// Like [`blast_radius`], with rules whose exemptions apply to the what-if rows.
-pub(crate) fn blast_radius_under(
     rules: &[IsolationRule],
-    current: &ClusterState,
-    brokers: &[Broker],
+    sizes: Option<&Sizes>,
     failing: Option<FailingSet>,
-    options: BlastOptions<'_>,
+    min_isr: Option<u32>,
+    choices: &WhatIfChoices,
 ) -> BlastRadius {
     let (pods, racks) = (brokers_by_pod(brokers), brokers_by_rack(brokers));
     let asked = failing.as_ref().map_or(&[][..], |set| &set.brokers);
@@ -166,9 +148,9 @@ pub(crate) fn blast_radius_under(
         strangers: (!brokers.is_empty()).then(strangers),
     };
     let topics = by_name(&current.topics);
-    walk.partitions(&topics, options.min_isr, rules);
-    if let Some(dirs) = options.log_dirs {
-        walk.bytes(dirs, &topics);
+    walk.partitions(&topics, min_isr, rules);
+    if let Some(sizes) = sizes {
+        walk.bytes(sizes, &topics);
     }
     let Walk { asked, pods: of_pods, racks: of_racks, totals, kinds, topics, strangers, .. } = walk;
     let radii = |groups: &[NamedBrokers<'_>], sets: &DisjointSets| {
@@ -184,11 +166,7 @@ pub(crate) fn blast_radius_under(
         pods: radii(&pods, &of_pods),
         racks: radii(&racks, &of_racks),
         podless: pods.last().filter(|group| group.name.is_none()).map(NamedBrokers::ids).unwrap_or_default(),
-        what_if: if brokers.is_empty() {
-            Vec::new()
-        } else {
-            what_if(&kinds, brokers.len() as u64, options.what_if)
-        },
+        what_if: if brokers.is_empty() { Vec::new() } else { what_if(&kinds, brokers.len() as u64, choices) },
         topics,
         partitions: Vec::new(),
         groups: Vec::new(),
@@ -291,24 +269,25 @@ impl Walk<'_> {
     }
 
     /// Adds the sizes to the sets that have the replicas, and to the sum of all.
-    fn bytes(&mut self, dirs: &LogDirs, topics: &[&TopicState]) {
+    fn bytes(&mut self, sizes: &Sizes, topics: &[&TopicState]) {
         let mut sum = Bytes::ZERO;
-        let mut topic: Option<&TopicState> = None;
-        for size in dirs.sizes.iter().filter(|size| !size.is_future) {
-            sum.add(size.size);
-            // Neighbours are often of one topic.
-            if topic.is_none_or(|topic| topic.name != size.topic) {
-                let found = topics.binary_search_by(|topic| topic.name.cmp(&size.topic));
-                topic = found.ok().and_then(|at| topics.get(at)).copied();
-            }
-            let partition = topic.and_then(|topic| topic.partitions.get(place_of(topic, size.partition)?));
-            let leader = partition.and_then(|partition| leader_of(partition, &partition.replicas));
-            let Some(place) = self.index.place(size.broker) else { continue };
-            for sets in [&mut self.asked, &mut self.pods, &mut self.racks] {
-                if let Some(tally) = sets.tally_of(place) {
-                    tally.bytes_hosted.add(size.size);
-                    if leader == Some(size.broker) {
-                        tally.bytes_led.add(size.size);
+        for (name, logs) in sizes.topics() {
+            let topic = topics
+                .binary_search_by(|topic| topic.name.as_str().cmp(name))
+                .ok()
+                .and_then(|at| topics.get(at));
+            for log in logs.iter().filter(|log| !log.is_future) {
+                sum.add(log.size);
+                let broker = sizes.broker_of(log);
+                let partition = topic.and_then(|topic| topic.partitions.get(place_of(topic, log.partition)?));
+                let leader = partition.and_then(|partition| leader_of(partition, &partition.replicas));
+                let Some(place) = self.index.place(broker) else { continue };
+                for sets in [&mut self.asked, &mut self.pods, &mut self.racks] {
+                    if let Some(tally) = sets.tally_of(place) {
+                        tally.bytes_hosted.add(log.size);
+                        if leader == Some(broker) {
+                            tally.bytes_led.add(log.size);
+                        }
                     }
                 }
             }

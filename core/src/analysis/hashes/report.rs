@@ -13,7 +13,7 @@ use crate::{
     analysis::{Group, GroupType, Racks, by_name, check_whole, group_hash},
     cluster::Cluster,
     error::{Error, ErrorCode},
-    limits::{MAX_STEPS, MAX_TEXT_BYTES},
+    limits::MAX_STEPS,
     state::{ClusterState, TopicId, TopicState},
     value::{Decimal, Note},
 };
@@ -123,13 +123,14 @@ fn check_bytes(topic: &TopicState, racks: &Racks<'_>, hashed: &mut u64) -> Resul
         bytes = bytes.saturating_add(racks.bytes_of(&partition.replicas));
     }
     *hashed = hashed.saturating_add(bytes as u64);
-    if bytes <= MAX_TEXT_BYTES && *hashed <= MAX_STEPS {
+    const MAX_TOPIC_BYTES: usize = 256 << 20;
+    if bytes <= MAX_TOPIC_BYTES && *hashed <= MAX_STEPS {
         return Ok(());
     }
     Err(Error::new(
         ErrorCode::LimitExceeded,
         format_args!(
-            "the rack names of its replicas total {bytes} bytes; the limit is {MAX_TEXT_BYTES} per topic and \
+            "the rack names of its replicas total {bytes} bytes; the limit is {MAX_TOPIC_BYTES} per topic and \
              {MAX_STEPS} for all topics"
         ),
     )

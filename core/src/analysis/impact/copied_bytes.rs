@@ -3,7 +3,7 @@
 use alloc::{sync::Arc, vec::Vec};
 use serde::Serialize;
 
-use super::{copied::Copied, course::Course, disk_change::left_to_copy, partition_at::PartitionAt};
+use super::{copied::Copied, disk_change::left_to_copy, partition_at::PartitionAt, transition::Transition};
 use crate::{analysis::CopyMove, cluster::BrokerId, value::Decimal};
 
 /// A replica.
@@ -79,18 +79,18 @@ pub(super) struct Copies {
 impl Copies {
     pub(super) fn add(
         &mut self,
-        course: &Course<'_>,
+        transition: &Transition<'_>,
         copied: &Copied,
         last_tiered: bool,
         size_on: impl Fn(BrokerId) -> Option<i64>,
     ) {
         let (full, tiered) = (copied.full_local.bytes, copied.last_tiered.bytes);
         let chosen = copied.chosen(last_tiered);
-        let (topic, partition) = (course.topic, course.partition);
+        let (topic, partition) = (transition.topic, transition.partition);
         // Of a partition without a leader, the preferred one will send, if any.
-        let leader = course.leader.or_else(|| course.now.first().copied());
+        let leader = transition.leader.or_else(|| transition.now.first().copied());
         let mut lacks = false;
-        for broker in &course.continues {
+        for broker in &transition.continues {
             self.adds += 1;
             let Some(left) = left_to_copy(full, size_on(*broker)) else {
                 lacks = true;
@@ -105,7 +105,7 @@ impl Copies {
                 self.sent.push(CopyMove { leader, dest: *broker, bytes, write_rate: copied.write_rate });
             }
         }
-        for broker in &course.adds {
+        for broker in &transition.adds {
             self.adds += 1;
             self.known += u64::from(full.is_some());
             self.wholly_known += u64::from(full.is_some() && tiered.is_some());
@@ -116,7 +116,7 @@ impl Copies {
                 self.bytes.retry_first.push(replica);
             }
             if let Some(local_from) = chosen.thin_from {
-                let preferred_leader = course.target.first() == Some(broker);
+                let preferred_leader = transition.target.first() == Some(broker);
                 self.bytes.thin_preferred_leaders += u64::from(preferred_leader);
                 self.bytes.thin_replicas.push(ThinReplica {
                     topic: topic.clone(),
@@ -131,9 +131,9 @@ impl Copies {
                 self.sent.push(CopyMove { leader, dest: *broker, bytes, write_rate: copied.write_rate });
             }
         }
-        lacks |= !course.adds.is_empty() && (full.is_none() || tiered.is_none() && !copied.retry);
-        if lacks || !course.removes.is_empty() && copied.local.is_none() {
-            self.bytes.unknown.push(course.name());
+        lacks |= !transition.adds.is_empty() && (full.is_none() || tiered.is_none() && !copied.retry);
+        if lacks || !transition.removes.is_empty() && copied.local.is_none() {
+            self.bytes.unknown.push(transition.name());
         }
     }
 

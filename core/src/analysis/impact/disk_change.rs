@@ -7,7 +7,7 @@
 use alloc::{collections::BTreeMap, sync::Arc, vec, vec::Vec};
 use serde::Serialize;
 
-use super::{copied::Copied, course::Course, facts::Facts};
+use super::{copied::Copied, facts::Facts, transition::Transition};
 use crate::{cluster::BrokerId, value::Decimal};
 
 /// A broker without enough free space for its incoming replicas.
@@ -74,31 +74,31 @@ impl Disk {
     /// Adds a partition. `size_on` gives the bytes of a broker's replica.
     pub(super) fn add(
         &mut self,
-        course: &Course<'_>,
+        transition: &Transition<'_>,
         copied: &Copied,
         chosen: Option<i64>,
         facts: &Facts<'_>,
         size_on: impl Fn(BrokerId) -> Option<i64>,
     ) {
-        for broker in &course.adds {
+        for broker in &transition.adds {
             add(&mut self.arriving, facts.place(*broker), chosen);
         }
-        for broker in &course.continues {
+        for broker in &transition.continues {
             add(&mut self.arriving, facts.place(*broker), left_to_copy(chosen, size_on(*broker)));
         }
         // Nothing is deleted before the reassignment has finished.
-        if !course.finishes {
+        if !transition.finishes {
             return;
         }
-        for broker in &course.removes {
+        for broker in &transition.removes {
             let own = size_on(*broker);
-            let size = if course.partial.contains(broker) { own } else { own.or(copied.local) };
+            let size = if transition.partial.contains(broker) { own } else { own.or(copied.local) };
             let stays =
                 facts.get(*broker).is_none_or(|fact| fact.offline || fact.dir_failed && own.is_none());
             if stays {
                 self.strays.push(StrayLeft {
-                    topic: course.topic.clone(),
-                    partition: course.partition,
+                    topic: transition.topic.clone(),
+                    partition: transition.partition,
                     broker: *broker,
                     size: size.map(Decimal::from),
                 });

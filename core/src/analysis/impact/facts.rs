@@ -57,7 +57,7 @@ impl<'a> Facts<'a> {
                 };
             });
         }
-        for dir in &input.log_dirs.failed {
+        for dir in &input.sizes.failed {
             fact(dir.broker, &|fact| fact.dir_failed = true);
         }
         for id in input.exposed.unwrap_or_default() {

@@ -7,7 +7,7 @@ use super::partition_log::PartitionLog;
 use crate::{
     analysis::{Group, Judge, KafkaVersion},
     cluster::{BrokerId, Cluster},
-    state::{ClusterState, LogDirs, Plan},
+    state::{ClusterState, Plan, Sizes},
 };
 
 /// What an impact is computed from.
@@ -18,7 +18,7 @@ pub(crate) struct Input<'a> {
     pub(crate) plan: &'a Plan,
     /// Whether an error names the row of the plan: a text has no rows that a caller could look at.
     pub(crate) names_rows: bool,
-    pub(crate) log_dirs: &'a LogDirs,
+    pub(crate) sizes: &'a Sizes,
     pub(crate) logs: &'a [PartitionLog],
     pub(crate) groups: &'a [Group],
     /// The cluster under its rules.

@@ -6,13 +6,12 @@ use super::{
     copied::Copied,
     partition_log::PartitionLog,
     places::{Found, Places, RowTable},
-    sizes::Sizes,
 };
 use crate::{
-    analysis::{FollowerCase, LeaderLog, follower_start, leader_of},
+    analysis::{FollowerCase, LeaderLog, follower_start},
     error::{Error, ErrorCode},
     spelling::Name,
-    state::TopicState,
+    state::{Sizes, TopicState},
 };
 
 /// What new replicas copy of the partitions whose logs are given.
@@ -28,7 +27,7 @@ impl Logs {
     /// # Errors
     /// Naming the field: `UNKNOWN_TOPIC_OR_PARTITION`; `INVALID_REQUEST` for a partition that is given twice; those of
     /// [`follower_start`].
-    pub(super) fn new(logs: &[PartitionLog], places: &Places<'_>, sizes: &Sizes<'_>) -> Result<Self, Error> {
+    pub(super) fn new(logs: &[PartitionLog], places: &Places<'_>, sizes: &Sizes) -> Result<Self, Error> {
         if logs.is_empty() {
             return Ok(Self::default());
         }
@@ -46,8 +45,7 @@ impl Logs {
             let Some(found) = places.find(&mut last, &log.topic, log.partition) else {
                 return Err(fault(ErrorCode::UnknownTopicOrPartition, "is not in the current assignment"));
             };
-            let now = found.partition.settled();
-            let shown = sizes.local(found.place, leader_of(found.partition, &now), &now);
+            let shown = sizes.of(found.topic).partition(found.partition).map(u64::cast_signed);
             let copied =
                 copied_of(log, shown, &found).map_err(|error| error.within(format_args!("logs[{at}]")))?;
             if of.replace(found.place, at).is_some() {

@@ -3,7 +3,7 @@
 use alloc::{sync::Arc, vec::Vec};
 use serde::Serialize;
 
-use super::{copied::Copied, course::Course, facts::Facts};
+use super::{copied::Copied, facts::Facts, transition::Transition};
 use crate::{analysis::Coordinates, cluster::BrokerId, value::Decimal};
 
 /// A replica that the plan adds, and how much it copies.
@@ -79,15 +79,15 @@ pub(super) struct RackChange<'r> {
 impl Moves {
     pub(super) fn add(
         &mut self,
-        course: &Course<'_>,
+        transition: &Transition<'_>,
         bytes: &Copied,
         racks: &RackChange<'_>,
         facts: &Facts<'_>,
     ) {
-        let Course { now, target, adds, removes, continues, .. } = course;
+        let Transition { now, target, adds, removes, continues, .. } = transition;
         self.replica_adds += adds.len() as u64;
         self.replica_continues += continues.len() as u64;
-        if course.finishes {
+        if transition.finishes {
             self.replica_removes += removes.len() as u64;
         }
         self.order_only += u64::from(adds.is_empty() && removes.is_empty() && *now != target.as_slice());
@@ -98,8 +98,8 @@ impl Moves {
             let new_rack = rack != 0 && !racks.before.contains(&rack);
             self.new_rack_adds += u64::from(new_rack);
             self.detail.push(ReplicaCopy {
-                topic: course.topic.clone(),
-                partition: course.partition,
+                topic: transition.topic.clone(),
+                partition: transition.partition,
                 to: *broker,
                 new_rack,
                 bytes_full_local: bytes.full_local.bytes.map(Decimal::from),
@@ -110,13 +110,13 @@ impl Moves {
 }
 
 impl LeaderChanges {
-    pub(super) fn add(&mut self, course: &Course<'_>) {
-        self.preferred_changed += u64::from(course.now.first() != course.target.first());
-        if course.leader.is_none_or(|leader| course.after().contains(&leader)) {
+    pub(super) fn add(&mut self, transition: &Transition<'_>) {
+        self.preferred_changed += u64::from(transition.now.first() != transition.target.first());
+        if transition.leader.is_none_or(|leader| transition.after().contains(&leader)) {
             return;
         }
         self.forced_changes += 1;
-        match Coordinates::of(course.topic) {
+        match Coordinates::of(transition.topic) {
             None => {}
             Some(Coordinates::Groups) => self.group_coordinators += 1,
             Some(Coordinates::Transactions) => self.transaction_coordinators += 1,

@@ -85,11 +85,6 @@ impl RowTable {
         Self(vec![NO_ROW; places.len()])
     }
 
-    /// Adds a place, which may have a row.
-    pub(super) fn push(&mut self, row: Option<usize>) {
-        self.0.push(row.map_or(NO_ROW, entry_of));
-    }
-
     /// Puts a row in its place; gives the one that was there.
     pub(super) fn replace(&mut self, place: usize, row: usize) -> Option<usize> {
         self.0.get_mut(place).and_then(|entry| row_of(core::mem::replace(entry, entry_of(row))))

@@ -9,11 +9,11 @@ use core::ops::BitOrAssign;
 use serde::Serialize;
 
 use super::{
-    course::{Course, Mode},
     facts::Facts,
     moves::RackChange,
     places::{PlacedTopic, Places},
     targets::Targets,
+    transition::{Mode, Transition},
 };
 use crate::{
     analysis::{TopicHasher, check_whole},
@@ -116,9 +116,9 @@ impl<'f> Epochs<'f> {
     }
 
     /// A partition of the plan; gives what becomes of its racks.
-    pub(super) fn add(&mut self, number: usize, course: &Course<'_>) -> RackChange<'_> {
+    pub(super) fn add(&mut self, number: usize, transition: &Transition<'_>) -> RackChange<'_> {
         let racks = &self.facts.racks;
-        let lists = [course.now, &course.during, course.after()];
+        let lists = [transition.now, &transition.during, transition.after()];
         let by_hash = self.racks.steps(lists, |ids, to| racks.sorted(ids, to));
         let changed = by_hash.net;
         let by_set = self.racks.steps(lists, |ids, to| racks.set(ids, to));
@@ -130,7 +130,7 @@ impl<'f> Epochs<'f> {
             topic.set |= by_set;
             topic.completions += u64::from(by_hash.finish);
         }
-        racks.sorted(course.now, &mut self.racks.before);
+        racks.sorted(transition.now, &mut self.racks.before);
         RackChange { before: &self.racks.before, changed }
     }
 
@@ -199,11 +199,11 @@ impl<'f> Epochs<'f> {
                 written(now, &mut [&mut before, &mut during, &mut after]);
                 continue;
             };
-            let course =
-                Course::new(&name, partition, None, &target.replicas, mode, |id| self.facts.status(id));
+            let transition =
+                Transition::new(&name, partition, None, &target.replicas, mode, |id| self.facts.status(id));
             written(now, &mut [&mut before]);
-            written(&course.during, &mut [&mut during]);
-            written(course.after(), &mut [&mut after]);
+            written(&transition.during, &mut [&mut during]);
+            written(transition.after(), &mut [&mut after]);
         }
         change.before = Some(before.hash().into());
         change.during = Some(during.hash().into());

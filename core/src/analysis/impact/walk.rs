@@ -8,7 +8,6 @@ use super::{
     canary_check::{CanaryChange, CanaryCheck},
     copied::Copied,
     copied_bytes::Copies,
-    course::{Course, Mode},
     disk_change::Disk,
     facts::Facts,
     group_impact::GroupImpact,
@@ -18,15 +17,15 @@ use super::{
     partition_at::PartitionAt,
     places::{PlacedTopic, Places},
     plan_time::PlanTime,
-    sizes::Sizes,
     targets::{Targets, leader_after},
     topic_epochs::Epochs,
+    transition::{Mode, Transition},
 };
 use crate::{
     analysis::with_advice,
     analysis::{
         Condition, CopyRates, Counts, DirectoryCost, DirectoryMove, DirectoryMoves, Finding, FindingCode,
-        NotChecked, Severity, VACUOUS, copy_time, ignored_rules, leader_of, min_isr,
+        NotChecked, Severity, TopicSizes, VACUOUS, copy_time, ignored_rules, leader_of, min_isr,
         partitions::{
             checks::{About, marked_for_deletion},
             condition::in_sync,
@@ -34,7 +33,7 @@ use crate::{
     },
     cluster::BrokerId,
     error::{Error, count_of, listed},
-    state::{ClusterState, LogDirs, PartitionState, Row},
+    state::{PartitionState, Row},
     value::{Note, NoteCode},
 };
 
@@ -48,31 +47,10 @@ const FIRST_FETCH: u64 = 1_000_000;
 /// `PARTITION_IDS_NOT_CONTIGUOUS` for a topic of the plan that cannot be hashed, `INVALID_REQUEST` for a broker twice in
 /// a replica list, `CONFLICTING_POD_RULES`, and those of logs.
 pub(crate) fn impact(input: &Input<'_>) -> Result<Impact, Error> {
-    impact_on(input, &Located::new(input.current, input.log_dirs))
-}
-
-/// Where each partition stands, and the sizes of its replicas: the same for every plan of a cluster.
-pub(crate) struct Located<'a> {
-    places: Places<'a>,
-    sizes: Sizes<'a>,
-}
-
-impl<'a> Located<'a> {
-    pub(crate) fn new(current: &'a ClusterState, log_dirs: &'a LogDirs) -> Self {
-        let places = Places::new(current);
-        Self { sizes: Sizes::new(&places, &log_dirs.sizes), places }
-    }
-}
-
-/// The same for one of several plans. The topics and sizes of the input are those that were located.
-///
-/// # Errors
-/// As [`impact`].
-pub(crate) fn impact_on(input: &Input<'_>, located: &Located<'_>) -> Result<Impact, Error> {
-    let Located { places, sizes } = located;
+    let places = &Places::new(input.current);
     let facts = Facts::new(input)?;
     let targets = Targets::new(input, places, &facts)?;
-    let logs = Logs::new(input.logs, places, sizes)?;
+    let logs = Logs::new(input.logs, places, input.sizes)?;
     let mut findings = Vec::new();
     ignored_rules(input.judge, &mut findings);
     if input.judge.eligibility().is_vacuous() {
@@ -82,7 +60,6 @@ pub(crate) fn impact_on(input: &Input<'_>, located: &Located<'_>) -> Result<Impa
         input,
         facts: &facts,
         targets: &targets,
-        sizes,
         logs: &logs,
         mode: Mode { version: input.kafka_version, cancels: input.cancels },
         findings,
@@ -112,7 +89,8 @@ struct Side {
 }
 
 /// What is the same for all partitions of a topic.
-struct OfTopic {
+struct OfTopic<'w> {
+    sizes: TopicSizes<'w>,
     number: usize,
     name: Arc<str>,
     min_isr: u32,
@@ -124,7 +102,6 @@ struct Walk<'w> {
     input: &'w Input<'w>,
     facts: &'w Facts<'w>,
     targets: &'w Targets<'w>,
-    sizes: &'w Sizes<'w>,
     logs: &'w Logs,
     mode: Mode,
     findings: Vec<Finding>,
@@ -147,6 +124,7 @@ impl Walk<'_> {
     fn topic(&mut self, number: usize, placed: &PlacedTopic<'_>) -> Result<(), Error> {
         let PlacedTopic { topic, start } = *placed;
         let of = OfTopic {
+            sizes: self.input.sizes.of(topic),
             number,
             name: topic.name.as_str().into(),
             min_isr: min_isr(topic, self.input.min_isr),
@@ -162,7 +140,7 @@ impl Walk<'_> {
         Ok(())
     }
 
-    fn partition(&mut self, of: &OfTopic, place: usize, partition: &PartitionState) -> Result<(), Error> {
+    fn partition(&mut self, of: &OfTopic<'_>, place: usize, partition: &PartitionState) -> Result<(), Error> {
         let judge = self.input.judge;
         let settled = partition.settled();
         let name = || PartitionAt { topic: of.name.clone(), partition: partition.partition };
@@ -170,7 +148,7 @@ impl Walk<'_> {
             self.in_flight.push(name());
         }
         let leader = leader_of(partition, &settled);
-        let size = self.sizes.local(place, leader, &settled);
+        let size = of.sizes.partition(partition).map(u64::cast_signed);
         let log = self.logs.get(place);
         let bytes = log.and_then(|log| log.local).or(size);
         let set = judge.set_for(&of.name, partition.partition)?;
@@ -183,9 +161,10 @@ impl Walk<'_> {
         if let Some(target) = self.targets.get(place) {
             let copied = log.copied().unwrap_or_else(|| Copied::of(size, of.may_skip));
             let status = |id| self.facts.status(id);
-            let course = Course::new(&of.name, partition, leader, &target.replicas, self.mode, status);
-            if course.finishes {
-                let target = &course.target;
+            let transition =
+                Transition::new(&of.name, partition, leader, &target.replicas, self.mode, status);
+            if transition.finishes {
+                let target = &transition.target;
                 let then = Condition::of_replicas(target, of.min_isr, is_live);
                 after = self.hold(target, leader_after(leader, target), target, &then);
                 is_misplaced = !judge.misplaced(set, target).is_empty();
@@ -194,11 +173,11 @@ impl Walk<'_> {
             if !self.mode.cancels {
                 about.observers(&partition.observers);
             }
-            if let Some(completed) = &course.completed {
+            if let Some(completed) = &transition.completed {
                 about.completed(partition, completed, of.min_isr);
             }
-            self.directory_moves(partition, place, target.row());
-            self.course(of.number, place, &course, &copied);
+            self.directory_moves(partition, of.sizes, target.row());
+            self.add_costs(of, partition, &transition, &copied);
         }
         for (side, hold, is_misplaced) in
             [(&mut self.before, before, was_misplaced), (&mut self.after, after, is_misplaced)]
@@ -210,9 +189,15 @@ impl Walk<'_> {
     }
 
     /// A partition of the plan.
-    fn course(&mut self, number: usize, place: usize, course: &Course<'_>, copied: &Copied) {
-        for block in &course.blocks {
-            let at = course.name();
+    fn add_costs(
+        &mut self,
+        of: &OfTopic<'_>,
+        now: &PartitionState,
+        transition: &Transition<'_>,
+        copied: &Copied,
+    ) {
+        for block in &transition.blocks {
+            let at = transition.name();
             let message = format!("{at}: {}", block.message(self.mode.version));
             self.findings.push(
                 Finding::new(block.code(), Severity::Error, message)
@@ -221,28 +206,28 @@ impl Walk<'_> {
                     .with_brokers(block.brokers.clone()),
             );
         }
-        self.unfinished += u64::from(!course.finishes);
-        let racks = self.epochs.add(number, course);
-        self.moves.add(course, copied, &racks, self.facts);
-        self.leaders.add(course);
-        let size_on = |broker| self.sizes.of(place, broker);
-        self.copies.add(course, copied, self.input.last_tiered, size_on);
+        self.unfinished += u64::from(!transition.finishes);
+        let racks = self.epochs.add(of.number, transition);
+        self.moves.add(transition, copied, &racks, self.facts);
+        self.leaders.add(transition);
+        let size_on = |broker| of.sizes.replica(now, broker).map(u64::cast_signed);
+        self.copies.add(transition, copied, self.input.last_tiered, size_on);
         let chosen = copied.chosen(self.input.last_tiered).bytes;
-        self.disk.add(course, copied, chosen, self.facts, size_on);
+        self.disk.add(transition, copied, chosen, self.facts, size_on);
     }
 
     /// The replicas that change their log directory, by the directories that the listing or the brokers show.
-    fn directory_moves(&mut self, partition: &PartitionState, place: usize, row: Row<'_>) {
+    fn directory_moves(&mut self, partition: &PartitionState, sizes: TopicSizes<'_>, row: Row<'_>) {
         let shown = partition.log_dirs.as_deref().unwrap_or_default();
         let dir_of = |broker| -> Option<String> {
             let at = partition.replicas.iter().position(|id| *id == broker)?;
             let shown = shown.get(at).cloned();
-            shown.or_else(|| self.sizes.row(place, broker).map(|row| row.log_dir.as_str().into()))
+            shown.or_else(|| sizes.directory(partition, broker).map(Into::into))
         };
         let moves = DirectoryMoves::new(&row, |broker| partition.replicas.contains(&broker), dir_of);
         self.directories_unknown |= !moves.unknown.is_empty();
         for mut change in moves.known {
-            change.bytes = self.sizes.of(place, change.broker).map(Into::into);
+            change.bytes = sizes.replica(partition, change.broker).map(Into::into);
             self.directories.push(change);
         }
     }

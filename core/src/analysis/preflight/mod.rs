@@ -41,7 +41,7 @@ use self::{
     scenario::PodScenarios,
 };
 use super::{
-    Counts, Finding, FindingCode, NotChecked, Severity, VACUOUS, Verdict, WhatIf, WhatIfChoices,
+    Counts, Finding, FindingCode, NotChecked, PodDisk, Severity, VACUOUS, Verdict, WhatIf, WhatIfChoices,
     brokers_by_pod,
     partitions::checks::pod_racks_narrow,
     unknown_name,
@@ -105,24 +105,15 @@ pub struct Preflight {
     pub not_checked: Vec<NotChecked>,
     /// Notes about the input.
     pub notes: Vec<Note>,
+    /// The data that each pod holds under the rules. Empty without rules, current topics or replica sizes.
+    pub disks: Vec<PodDisk>,
 }
 
 /// Predicts problems with existing or planned `topics`. `factors` lists the replication factors to check in ascending
 /// order, and scenarios use the largest. `what_if` lists alternative intervals and pod sizes.
-#[must_use]
-pub fn preflight(
-    cluster: &Cluster,
-    rules: &IsolationRules,
-    rack_aware: bool,
-    topics: &[PlannedTopic],
-    factors: &[u32],
-    what_if: Option<&WhatIfChoices>,
-) -> Preflight {
-    preflight_requiring(cluster, rules, rack_aware, topics, factors, factors, what_if)
-}
-
-/// Like [`preflight`], but a pod need not support a factor that only exempt topics have, unless it is `required`.
-pub(crate) fn preflight_requiring(
+///
+/// `required` are the replication factors that must fit even if no topic has them.
+pub(crate) fn preflight(
     cluster: &Cluster,
     rules: &IsolationRules,
     rack_aware: bool,
@@ -208,6 +199,7 @@ pub(crate) fn preflight_requiring(
         what_if: what_if.map(|choices| other_choices(cluster, rules, topics, choices)).unwrap_or_default(),
         not_checked,
         notes: Vec::new(),
+        disks: Vec::new(),
     }
 }
 

@@ -124,16 +124,7 @@ pub struct Rollout {
 ///
 /// # Errors
 /// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
-pub fn rollout(
-    current: &ClusterState,
-    judge: &Judge<'_>,
-    options: &RolloutOptions,
-) -> Result<Rollout, Error> {
-    guarded_rollout(current, judge, options, Safeguards::default())
-}
-
-/// Like [`rollout`], with the quorum and other safeguards.
-pub(crate) fn guarded_rollout(
+pub(crate) fn rollout(
     current: &ClusterState,
     judge: &Judge<'_>,
     options: &RolloutOptions,

@@ -8,7 +8,7 @@ use alloc::{
 use crate::{
     cluster::BrokerId,
     setter::setter,
-    state::{DiskCapacity, LogDirs},
+    state::{DiskCapacity, Sizes},
 };
 
 /// Disk capacities, and the limit on their use.
@@ -43,25 +43,17 @@ pub(crate) struct Volumes {
 
 /// Returns the replica bytes of each broker that reported its directories, and its volumes if they are known.
 pub(crate) fn broker_volumes(
-    dirs: &LogDirs,
+    sizes: &Sizes,
     capacities: &[DiskCapacity],
 ) -> BTreeMap<BrokerId, (i128, Option<Volumes>)> {
-    let mut logs: BTreeMap<_, i128> =
-        dirs.dirs.iter().map(|dir| ((dir.broker, dir.log_dir.as_str()), 0)).collect();
-    for run in
-        dirs.sizes.chunk_by(|left, right| (left.broker, &left.log_dir) == (right.broker, &right.log_dir))
-    {
-        let Some(first) = run.first() else { continue };
-        *logs.entry((first.broker, &first.log_dir)).or_default() +=
-            run.iter().map(|log| i128::from(log.size)).sum::<i128>();
-    }
-    let failed: BTreeSet<_> = dirs.failed.iter().map(|dir| (dir.broker, dir.log_dir.as_str())).collect();
+    let logs = sizes.dir_bytes().map(|(dir, bytes)| ((dir.broker, dir.log_dir.as_str()), bytes));
+    let failed: BTreeSet<_> = sizes.failed.iter().map(|dir| (dir.broker, dir.log_dir.as_str())).collect();
     let capacities: BTreeMap<_, _> = capacities
         .iter()
         .map(|dir| ((dir.broker, dir.log_dir.as_str()), (dir.total_bytes.get(), dir.usable_bytes.get())))
         .collect();
     let mut alike: BTreeMap<_, Vec<i128>> = BTreeMap::new();
-    for (key, bytes) in logs.into_iter().filter(|(key, _)| !failed.contains(key)) {
+    for (key, bytes) in logs.filter(|(key, _)| !failed.contains(key)) {
         alike.entry((key.0, capacities.get(&key).filter(|(total, _)| *total > 0))).or_default().push(bytes);
     }
     let mut brokers = BTreeMap::new();
@@ -70,9 +62,7 @@ pub(crate) fn broker_volumes(
         let logs: i128 = dirs.iter().sum();
         *bytes += logs;
         *volumes = volumes.zip(capacity).map(|(sum, &(total, free))| {
-            // Kafka reports a volume once per directory. Equal free space despite different contents means one volume.
-            let is_shared = dirs.iter().min() != dirs.iter().max();
-            let count = if is_shared { 1 } else { dirs.len() as i128 };
+            let count = if is_one_volume(dirs.iter().copied()) { 1 } else { dirs.len() as i128 };
             Volumes {
                 total: sum.total + count * total,
                 other: sum.other + count * (total - free).max(0) - logs,
@@ -81,4 +71,11 @@ pub(crate) fn broker_volumes(
         });
     }
     brokers
+}
+
+/// Returns whether directories that report the same capacity and free space share a volume, given the bytes in each.
+///
+/// Kafka reports a volume once per directory. Equal free space despite different contents means one volume.
+pub(super) fn is_one_volume(bytes: impl Iterator<Item = i128> + Clone) -> bool {
+    bytes.clone().min() != bytes.max()
 }

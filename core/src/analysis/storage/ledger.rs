@@ -4,14 +4,11 @@
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{
-    capacity::{DiskLimits, Volumes, broker_volumes},
-    sizes::Sizes,
-};
+use super::capacity::{DiskLimits, Volumes, broker_volumes};
 use crate::{
     analysis::{Finding, FindingCode, NotChecked, Severity, Share},
     cluster::BrokerId,
-    state::{ClusterState, LogDirs, PartitionState, TopicState, missing},
+    state::{ClusterState, PartitionState, Sizes, TopicState, missing},
     value::Decimal,
 };
 
@@ -52,8 +49,9 @@ pub(crate) struct Transfer {
 impl Transfer {
     pub(crate) fn new(sizes: &Sizes, topic: &TopicState, now: &PartitionState, target: &[BrokerId]) -> Self {
         let sizes = sizes.of(topic);
-        let frees =
-            missing(&now.replicas, target).into_iter().filter_map(|id| Some((id, sizes.replica(now, id)?)));
+        // The ledger has reserved the backlog too.
+        let freed = |id| (id, sizes.replica(now, id).unwrap_or(0).saturating_add(sizes.backlog(now, id)));
+        let frees = missing(&now.replicas, target).into_iter().map(freed).filter(|(_, bytes)| *bytes > 0);
         Self { size: sizes.partition(now), adds: missing(target, &now.replicas), frees: frees.collect() }
     }
 }
@@ -81,24 +79,21 @@ pub(crate) struct Ledger {
 }
 
 impl Ledger {
-    /// Starts from the current use, plus what reassignments in progress have yet to copy.
-    pub(crate) fn new(
-        current: &ClusterState,
-        dirs: Option<&LogDirs>,
-        sizes: &Sizes,
-        limits: &DiskLimits,
-    ) -> Self {
-        let brokers = dirs.map(|dirs| broker_volumes(dirs, &limits.capacities)).unwrap_or_default();
+    /// Starts from the current use, plus what new and lagging replicas have yet to copy.
+    pub(crate) fn new(current: &ClusterState, sizes: &Sizes, limits: &DiskLimits) -> Self {
+        let brokers = broker_volumes(sizes, &limits.capacities);
         let account = |(bytes, volumes)| Account { volumes, before: bytes, now: bytes, ..Account::default() };
         let mut accounts: BTreeMap<_, _> =
             brokers.into_iter().map(|(id, disk)| (id, account(disk))).collect();
-        for topic in &current.topics {
-            for (now, id) in
-                topic.partitions.iter().flat_map(|now| now.adding.iter().map(move |id| (now, *id)))
-            {
-                let sizes = sizes.of(topic);
-                if let Some((account, size)) = accounts.get_mut(&id).zip(sizes.partition(now)) {
-                    account.now += i128::from(size.saturating_sub(sizes.replica(now, id).unwrap_or(0)));
+        for topic in current.topics.iter().take(if accounts.is_empty() { 0 } else { usize::MAX }) {
+            let sizes = sizes.of(topic);
+            for now in &topic.partitions {
+                for id in &now.replicas {
+                    if let backlog @ 1.. = sizes.backlog(now, *id)
+                        && let Some(account) = accounts.get_mut(id)
+                    {
+                        account.now += i128::from(backlog);
+                    }
                 }
             }
         }
@@ -125,6 +120,11 @@ impl Ledger {
     /// Returns the disk use above which a plan has an error, in percent.
     pub(crate) fn allowed_percent(&self) -> u32 {
         self.max_percent.unwrap_or(100)
+    }
+
+    /// Returns the volumes of a broker, if they are known.
+    pub(super) fn volumes(&self, broker: BrokerId) -> Option<Volumes> {
+        self.accounts.get(&broker)?.volumes
     }
 
     /// Returns the bytes in use on a broker, and its capacity if that is known.

@@ -2,4 +2,6 @@
 
 pub(super) mod capacity;
 pub(super) mod ledger;
+pub(super) mod pods;
+pub(super) mod projection;
 pub(super) mod sizes;

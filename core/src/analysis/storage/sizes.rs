@@ -1,67 +1,78 @@
-//! Looks up the sizes of partitions and replicas.
-
-use alloc::{boxed::Box, collections::BTreeMap, vec::Vec};
+//! The size of a partition and of its replicas.
 
 use crate::{
     analysis::leader_of,
     cluster::BrokerId,
-    state::{LogDirs, PartitionState, TopicState},
+    state::{Log, PartitionState, Sizes, TopicState, current_logs},
 };
 
-/// The replica sizes of each topic, sorted by partition and broker. Owned names lie close together in memory.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Sizes(BTreeMap<Box<str>, Vec<(i32, BrokerId, u64)>>);
-
 impl Sizes {
-    /// Indexes the replicas, except copies that are moving between the directories of one broker.
-    pub(crate) fn new(dirs: Option<&LogDirs>) -> Self {
-        let mut topics: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for run in dirs.iter().flat_map(|dirs| dirs.sizes.chunk_by(|left, right| left.topic == right.topic)) {
-            let Some(first) = run.first() else { continue };
-            let logs = run.iter().filter(|log| !log.is_future);
-            topics
-                .entry(first.topic.as_str().into())
-                .or_default()
-                .extend(logs.map(|log| (log.partition, log.broker, log.size.unsigned_abs())));
-        }
-        for logs in topics.values_mut() {
-            logs.sort_unstable();
-            logs.shrink_to_fit();
-        }
-        Self(topics)
-    }
-
     /// Returns the sizes of one topic.
     pub(crate) fn of(&self, topic: &TopicState) -> TopicSizes<'_> {
-        TopicSizes(self.0.get(topic.name.as_str()).map_or(&[], Vec::as_slice))
+        TopicSizes { all: self, logs: self.logs_of(&topic.name) }
     }
 
     /// Returns the mean size of a replica, or `None` if no replica is known to hold data.
     pub(crate) fn mean(&self) -> Option<u64> {
-        let logs = self.0.values().flatten();
-        let (total, count) = logs.fold((0, 0), |(total, count), log| (total + u128::from(log.2), count + 1));
+        let logs = self.topics().flat_map(|(_, logs)| logs).filter(|log| !log.is_future);
+        let (total, count) =
+            logs.fold((0, 0), |(total, count), log| (total + u128::from(log.size.unsigned_abs()), count + 1));
         u64::try_from(total.div_ceil(count.max(1))).ok().filter(|mean| *mean > 0)
     }
 }
 
 /// The replica sizes of one topic.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct TopicSizes<'s>(&'s [(i32, BrokerId, u64)]);
+pub(crate) struct TopicSizes<'s> {
+    all: &'s Sizes,
+    logs: &'s [Log],
+}
 
-impl TopicSizes<'_> {
-    fn logs(self, now: &PartitionState) -> impl Iterator<Item = (BrokerId, u64)> {
-        let first = self.0.partition_point(|log| log.0 < now.partition);
-        self.0.iter().skip(first).take_while(|log| log.0 == now.partition).map(|log| (log.1, log.2))
-    }
-
-    /// Returns the bytes that a new replica copies: the size of the leader's replica, or else of the largest known one.
+impl<'s> TopicSizes<'s> {
+    /// Returns the bytes that a new replica copies: the size of the leader's replica, or else of the largest one that is
+    /// in sync. A replica that is behind says nothing about the size of its partition.
     pub(crate) fn partition(self, now: &PartitionState) -> Option<u64> {
-        let leader = leader_of(now, &now.replicas);
-        self.logs(now).max_by_key(|(broker, size)| (Some(*broker) == leader, *size)).map(|(_, size)| size)
+        let logs = current_logs(self.logs, now.partition).map(|log| (self.all.broker_of(log), log));
+        let mut complete = logs.filter(|(broker, log)| !is_behind(now, *broker, Some(log)));
+        let leader = leader_of(now, &now.settled());
+        let largest = complete.clone().map(|(_, log)| log.size).max();
+        let size = complete.find(|(broker, _)| Some(*broker) == leader).map(|(_, log)| log.size).or(largest);
+        size.map(i64::unsigned_abs)
     }
 
     /// Returns the size of the replica on a broker.
     pub(crate) fn replica(self, now: &PartitionState, broker: BrokerId) -> Option<u64> {
-        self.logs(now).find(|(id, _)| *id == broker).map(|(_, size)| size)
+        self.log(now, broker).map(|log| log.size.unsigned_abs())
+    }
+
+    /// Returns the directory of the replica on a broker.
+    pub(crate) fn directory(self, now: &PartitionState, broker: BrokerId) -> Option<&'s str> {
+        self.log(now, broker).map(|log| self.all.dir_of(log))
+    }
+
+    /// Returns the bytes that the replica on a broker has yet to copy before it is in sync.
+    pub(crate) fn backlog(self, now: &PartitionState, broker: BrokerId) -> u64 {
+        if now.isr.is_some() && !is_behind(now, broker, None) {
+            return 0;
+        }
+        let log = self.log(now, broker);
+        // Kafka does not recreate a replica while one of its broker's directories has failed.
+        let is_offline = log.is_none() && self.all.failed.iter().any(|dir| dir.broker == broker);
+        if is_offline || !is_behind(now, broker, log) {
+            return 0;
+        }
+        self.partition(now).unwrap_or(0).saturating_sub(log.map_or(0, |log| log.size.unsigned_abs()))
+    }
+
+    fn log(self, now: &PartitionState, broker: BrokerId) -> Option<&'s Log> {
+        current_logs(self.logs, now.partition).find(|log| self.all.broker_of(log) == broker)
+    }
+}
+
+/// Returns whether a replica is known to lack records. Without an ISR, its log's offset lag decides.
+fn is_behind(now: &PartitionState, broker: BrokerId, log: Option<&Log>) -> bool {
+    match &now.isr {
+        Some(isr) => !isr.contains(&broker),
+        None => now.adding.contains(&broker) || log.is_some_and(|log| log.offset_lag > 0),
     }
 }

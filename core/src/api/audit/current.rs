@@ -1,21 +1,75 @@
-//! `audit`: a cluster as it stands, against its rules.
+//! `audit`: checks the current topics against the brokers and rules.
 
 use alloc::vec::Vec;
 
 use crate::{
-    analysis::{self, Audit, AuditOptions, InputFindings, KafkaVersion},
-    api::request::{
-        inputs::{state_from_input, version_from},
-        object::requested,
-        place::RULES,
+    analysis::{self, Audit, InputFindings, KafkaVersion},
+    api::{
+        model::{
+            cluster::ClusterModel,
+            options::{FACTOR, FLAG, options},
+        },
+        request::{declared::Signature, parts},
     },
-    error::{Error, ErrorCode},
-    formats::nothing,
+    error::Error,
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::ClusterState,
+    state::{ClusterState, Part},
     value::{Note, NoteCode, Value},
 };
+
+options! {
+    /// Options for [`ClusterModel::audit`].
+    pub struct AuditOptions {
+        /// The expected replication factor of every partition. Not checked by default.
+        replication_factor: Option<u32> = FACTOR,
+        /// Whether to accept a listing without partitions, such as when a filter matched none.
+        allow_empty: bool = FLAG,
+    }
+}
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "an audit request",
+    groups: &[
+        parts::BROKERS,
+        parts::CURRENT,
+        parts::MIN_ISR,
+        parts::KAFKA_VERSION,
+        AuditOptions::FIELDS,
+        parts::RULES,
+        parts::RACK_AWARE,
+    ],
+    required: &["brokers", "current"],
+};
+
+const PARTS: [Part; 2] = [Part::Topics, Part::Brokers];
+
+impl ClusterModel<'_> {
+    /// Audits the cluster's isolation, health, racks and balance.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
+    pub fn audit(&self, options: &AuditOptions) -> Result<Audit, Error> {
+        let (current, cluster) = (self.current()?, self.ruled_brokers()?);
+        let mut notes = self.notes_on(&PARTS);
+        if let Err(error) = self.partitions() {
+            if !options.allow_empty {
+                return Err(error);
+            }
+            notes.push(Note::new(NoteCode::EmptyListing, "no partitions matched, so nothing was checked"));
+        }
+        let options = analysis::AuditOptions {
+            min_isr: self.min_isr,
+            replication_factor: options.replication_factor.map(|factor| factor as usize),
+            kafka_version: self.kafka_version(),
+        };
+        let mut audit = cluster.judged(|judge| analysis::audit(current, judge, options))?;
+        (audit.verdict, audit.counts) = InputFindings::take(&mut notes, &cluster.cluster)
+            .explained_in(&mut audit.causes)
+            .add_to(&mut audit.findings);
+        Ok(Audit { notes, ..audit })
+    }
+}
 
 /// Request for [`audit()`].
 ///
@@ -83,34 +137,16 @@ impl AuditRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let own =
-            ["brokers", "current", "minInsyncReplicas", "replicationFactor", "kafkaVersion", "allowEmpty"];
-        requested(request, "an audit request", &[&own, &RULES], |object| {
-            let invalid = ErrorCode::InvalidRequest;
-            let min_insync_replicas = object.optional_number("minInsyncReplicas", i32::MAX, invalid)?;
-            let outside = ErrorCode::InvalidReplicationFactor;
-            let factor = object.optional_number("replicationFactor", i16::MAX.into(), outside)?;
-            let mut notes = Vec::new();
-            let allow_empty = object.flag_or("allowEmpty", false)?;
-            let current = object.required("current", "the current topics")?;
-            let is_blank = matches!(current.value(), Value::Text(text) if text.trim().is_empty());
-            let current = if allow_empty && is_blank {
-                ClusterState::default()
-            } else {
-                state_from_input(&current, &mut notes)?
-            };
-            let cluster = RuledCluster::required(&object, &mut notes)?;
-            let replication_factor = factor.and_then(|number| number.try_into().ok());
-            let kafka_version = version_from(&object)?;
-            Ok(Self {
-                cluster,
-                current,
-                min_insync_replicas,
-                replication_factor,
-                kafka_version,
-                allow_empty,
-                notes,
-            })
+        let base = ClusterModel::default();
+        let (mut model, options): (_, AuditOptions) = base.with_request(&SIGNATURE, request)?;
+        Ok(Self {
+            current: model.take_topics()?,
+            cluster: model.listed_brokers()?.clone(),
+            min_insync_replicas: model.min_isr,
+            replication_factor: options.replication_factor.map(|factor| factor as usize),
+            kafka_version: model.kafka_version(),
+            allow_empty: options.allow_empty,
+            notes: model.notes_on(&PARTS),
         })
     }
 }
@@ -120,29 +156,9 @@ impl AuditRequest {
 /// # Errors
 /// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
 pub fn audit(request: &AuditRequest) -> Result<Audit, Error> {
-    let AuditRequest { cluster, current, .. } = request;
-    if cluster.cluster.brokers().is_empty() {
-        return Err(nothing("brokers", "broker"));
-    }
-    let is_empty = current.topics.iter().all(|topic| topic.partitions.is_empty());
-    if is_empty && !request.allow_empty {
-        return Err(nothing("current", "partition"));
-    }
-    let options = AuditOptions {
-        min_isr: request.min_insync_replicas,
-        replication_factor: request.replication_factor,
-        kafka_version: request.kafka_version,
-    };
-    cluster.judged(|judge| {
-        let mut audit = analysis::audit(current, judge, options)?;
-        audit.notes.clone_from(&request.notes);
-        (audit.verdict, audit.counts) = InputFindings::take(&mut audit.notes, &cluster.cluster)
-            .explained_in(&mut audit.causes)
-            .add_to(&mut audit.findings);
-        if is_empty {
-            let message = "no partitions matched, so nothing was checked";
-            audit.notes.push(Note::new(NoteCode::EmptyListing, message));
-        }
-        Ok(audit)
-    })
+    let replication_factor = request.replication_factor.map(|factor| factor.try_into().unwrap_or(u32::MAX));
+    ClusterModel::of(Some(&request.cluster), Some(&request.current), &request.notes)
+        .with_min_insync_replicas(request.min_insync_replicas)
+        .with_kafka_version(request.kafka_version)
+        .audit(&AuditOptions { replication_factor, allow_empty: request.allow_empty })
 }

@@ -3,16 +3,91 @@
 use alloc::{collections::BTreeSet, vec::Vec};
 
 use crate::{
-    analysis::{self, InputFindings, PlannedTopic, Preflight, WhatIfChoices, largest_factor},
-    api::request::{inputs::state_from_input, object::requested, place::RULES, what_if::what_if_from},
+    analysis::{
+        self, DiskLimits, InputFindings, PlannedTopic, PodDisks, Preflight, WhatIfChoices, largest_factor,
+    },
+    api::{
+        model::{
+            cluster::ClusterModel,
+            options::{DISK_PERCENT, FLAG, Kind, WHAT_IF, options},
+        },
+        request::{declared::Signature, parts},
+    },
     error::{Error, ErrorCode},
     formats::topic_name,
     limits::MAX_TOPICS,
     planning::{place::checks::check_unique, ruled_cluster::RuledCluster},
     setter::setter,
-    state::ClusterState,
-    value::{Note, Object, Value},
+    state::{ClusterState, LogDirs, NO_SIZES, Part},
+    value::{Field, Note, Value},
 };
+
+options! {
+    /// Options for [`ClusterModel::preflight`].
+    pub struct PreflightOptions {
+        /// Topics to create. One replaces a current topic of the same name.
+        topics: Vec<PlannedTopic> = Kind::new("plannedTopics", |field, _| topics_from(field)),
+        /// The replication factors to check. Defaults to those of the topics, or to 3 if there are none.
+        replication_factors: Vec<u32> = Kind::new("integers", |field, _| factors_from(field)),
+        /// Whether to check `__consumer_offsets` and `__transaction_state` if the input lacks them. Defaults to true.
+        internal_topics: Option<bool> = FLAG,
+        /// Other intervals and pod sizes to compare.
+        what_if: Option<WhatIfChoices> = WHAT_IF,
+    /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
+    /// error.
+    max_disk_percent: Option<u32> = DISK_PERCENT,
+    }
+}
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a preflight request",
+    groups: &[
+        parts::BROKERS,
+        parts::CURRENT,
+        parts::LOG_DIRS,
+        PreflightOptions::FIELDS,
+        parts::RULES,
+        parts::RACK_AWARE,
+    ],
+    required: &["brokers"],
+};
+
+const PARTS: [Part; 3] = [Part::Brokers, Part::Topics, Part::LogDirs];
+
+impl ClusterModel<'_> {
+    /// Checks pods and rules for fit, failures, exposure and disk space before they are enabled.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` without a list of brokers.
+    pub fn preflight(&self, options: &PreflightOptions) -> Result<Preflight, Error> {
+        let ruled @ RuledCluster { cluster, rules, rack_aware } = self.listed_brokers()?;
+        let (mut topics, required) = (options.topics.clone(), &options.replication_factors);
+        if let Some(current) = self.topics() {
+            add_current(&mut topics, current);
+        }
+        let factors = factors_of(required, &topics);
+        if options.internal_topics.unwrap_or(true) {
+            add_internal(&mut topics);
+        }
+        let what_if = options.what_if.as_ref();
+        let mut found =
+            analysis::preflight::preflight(cluster, rules, *rack_aware, &topics, &factors, required, what_if);
+        if let Some(current) = self.topics().filter(|_| !rules.as_slice().is_empty()) {
+            let (sizes, limits) =
+                (self.sizes().unwrap_or(&NO_SIZES), self.disk_limits(options.max_disk_percent));
+            // Conflicting rules are already a finding.
+            if let Ok(disks) = ruled.judged(|judge| PodDisks::new(judge, current, sizes, &limits, None)) {
+                found.findings.extend(disks.findings);
+                found.not_checked.extend(disks.not_checked);
+                found.disks = disks.pods;
+            }
+        }
+        found.notes = self.notes_on(&PARTS);
+        (found.verdict, found.counts) =
+            InputFindings::take(&mut found.notes, cluster).add_to(&mut found.findings);
+        Ok(found)
+    }
+}
 
 /// Request for [`preflight`].
 ///
@@ -50,6 +125,10 @@ pub struct PreflightRequest {
     pub what_if: Option<WhatIfChoices>,
     /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
+    /// The replica sizes. With them and the capacities, the disks of each pod are checked.
+    pub log_dirs: Option<LogDirs>,
+    /// The disk capacities, and the limit on their use.
+    pub disks: DiskLimits,
 }
 
 impl PreflightRequest {
@@ -64,6 +143,8 @@ impl PreflightRequest {
             internal_topics: true,
             what_if: None,
             notes: Vec::new(),
+            log_dirs: None,
+            disks: DiskLimits::new(Vec::new()),
         }
     }
 
@@ -83,26 +164,24 @@ impl PreflightRequest {
     /// Returns `INVALID_REQUEST` or a format error, with the field path; `INVALID_PARTITIONS` and
     /// `INVALID_REPLICATION_FACTOR` for an invalid count; `INVALID_CONFIG` for a negative interval.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let own = ["brokers", "topics", "current", "replicationFactors", "internalTopics", "whatIf"];
-        requested(request, "a preflight request", &[&own, &RULES], |object| {
-            let mut notes = Vec::new();
-            let cluster = RuledCluster::required(&object, &mut notes)?;
-            let topics = topics_from(&object)?;
-            let current = match object.get("current")? {
-                Some(current) => Some(state_from_input(&current, &mut notes)?),
-                None => None,
-            };
-            let replication_factors = factors_from(&object)?;
-            let internal_topics = object.flag_or("internalTopics", true)?;
-            let what_if = what_if_from(&object, &cluster.cluster)?;
-            Ok(Self { cluster, topics, current, replication_factors, internal_topics, what_if, notes })
+        let base = ClusterModel::default();
+        let (mut model, options): (_, PreflightOptions) = base.with_request(&SIGNATURE, request)?;
+        Ok(Self {
+            cluster: model.listed_brokers()?.clone(),
+            topics: options.topics,
+            current: model.take_topics().ok(),
+            replication_factors: options.replication_factors,
+            internal_topics: options.internal_topics.unwrap_or(true),
+            what_if: options.what_if,
+            notes: model.notes_on(&PARTS),
+            log_dirs: model.log_dirs(),
+            disks: model.disk_limits(options.max_disk_percent),
         })
     }
 }
 
-fn topics_from(object: &Object<'_>) -> Result<Vec<PlannedTopic>, Error> {
+fn topics_from(field: &Field<'_>) -> Result<Vec<PlannedTopic>, Error> {
     let mut topics = Vec::new();
-    let Some(field) = object.get("topics")? else { return Ok(topics) };
     for topic in field.list("topics", MAX_TOPICS)? {
         let object = topic.object("a topic", &["name", "partitions", "replicationFactor"])?;
         let name = topic_name(&object.required("name", "the topic's name")?)?;
@@ -121,8 +200,7 @@ fn topics_from(object: &Object<'_>) -> Result<Vec<PlannedTopic>, Error> {
 /// How many replication factors are checked at most.
 const MOST_FACTORS: usize = 100;
 
-fn factors_from(object: &Object<'_>) -> Result<Vec<u32>, Error> {
-    let Some(field) = object.get("replicationFactors")? else { return Ok(Vec::new()) };
+fn factors_from(field: &Field<'_>) -> Result<Vec<u32>, Error> {
     let mut factors = Vec::new();
     for factor in field.list("replication factors", MOST_FACTORS)? {
         let factor = factor.integer(1, i16::MAX.into(), ErrorCode::InvalidReplicationFactor)?;
@@ -139,28 +217,16 @@ fn factors_from(object: &Object<'_>) -> Result<Vec<u32>, Error> {
 /// # Errors
 /// Currently never fails. Returns a `Result` for consistency with other calls.
 pub fn preflight(request: &PreflightRequest) -> Result<Preflight, Error> {
-    let RuledCluster { cluster, rules, rack_aware } = &request.cluster;
-    let mut topics = request.topics.clone();
-    if let Some(current) = &request.current {
-        add_current(&mut topics, current);
-    }
-    let factors = factors_of(&request.replication_factors, &topics);
-    if request.internal_topics {
-        add_internal(&mut topics);
-    }
-    let mut found = analysis::preflight_requiring(
-        cluster,
-        rules,
-        *rack_aware,
-        &topics,
-        &factors,
-        &request.replication_factors,
-        request.what_if.as_ref(),
-    );
-    found.notes.clone_from(&request.notes);
-    (found.verdict, found.counts) =
-        InputFindings::take(&mut found.notes, cluster).add_to(&mut found.findings);
-    Ok(found)
+    let options = PreflightOptions {
+        topics: request.topics.clone(),
+        replication_factors: request.replication_factors.clone(),
+        internal_topics: Some(request.internal_topics),
+        what_if: request.what_if.clone(),
+        max_disk_percent: request.disks.max_percent,
+    };
+    ClusterModel::of(Some(&request.cluster), request.current.as_ref(), &request.notes)
+        .with_storage(request.log_dirs.as_ref(), &request.disks)
+        .preflight(&options)
 }
 
 /// The topics as they stand, but for those that are given as they will be.

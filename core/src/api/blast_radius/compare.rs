@@ -1,44 +1,117 @@
 //! Reads a compare request.
 
-use alloc::{borrow::ToOwned, vec::Vec};
+use alloc::{string::String, vec::Vec};
 
 use crate::{
-    api::request::{
-        inputs::{
-            brokers_from_input, has_all_topics, log_dirs_from_input, plan_from_input, state_from_input,
-            version_from,
+    api::{
+        model::{
+            cluster::ClusterModel,
+            options::{DISK_PERCENT, FLAG, Kind, options},
         },
-        object::requested,
-        place::exemptions_in,
+        request::{
+            declared::Signature,
+            inputs::{brokers_from_input, plan_from_input},
+            object::missing,
+            parts,
+            place::exemptions_in,
+        },
     },
-    cluster::Cluster,
     error::{Error, ErrorCode},
     formats::Half,
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
-    placement::Spread,
+    placement::{Exemptions, Spread},
     planning::{
-        compare::request::{Choice, CompareRequest},
+        compare::{
+            request::{Choice, CompareRequest},
+            result::Comparison,
+            run::compare_on,
+        },
         place::run::MOST_SEEDS,
     },
     spelling::Name,
-    value::{Field, Note, Value},
+    state::{NO_SIZES, Part},
+    value::{Field, Note, Top, Value},
 };
-
-const KNOWN: [&str; 10] = [
-    "current",
-    "choices",
-    "brokers",
-    "pod",
-    "rackAware",
-    "internalTopics",
-    "minInsyncReplicas",
-    "logDirs",
-    "kafkaVersion",
-    "exempt",
-];
 
 /// The most choices of one call.
 const MOST_CHOICES: usize = 1_000;
+
+options! {
+    /// Options for [`ClusterModel::compare`].
+    pub struct CompareOptions {
+        /// The canary intervals, pod sizes and plans to compare.
+        choices: Option<Vec<Choice>> = CHOICES,
+        /// The name of the canary pod. Defaults to that of the cluster's only rule, or else to `canary-broker`.
+        pod: Option<String> = Kind::new("text", |field, _| field.text("the pod", MAX_NAME_BYTES).map(String::from)),
+        /// Whether Kafka's internal topics may move.
+        internal_topics: bool = FLAG,
+        /// The topics that stay out of the pod in every choice. Defaults to those of the cluster's rule for the pod.
+        exempt: Option<Exemptions> = Kind::new("exemptions", |_, reading| exemptions_in(&reading.object)),
+    /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
+    /// error.
+    max_disk_percent: Option<u32> = DISK_PERCENT,
+    }
+}
+
+const CHOICES: Kind<Vec<Choice>> = Kind::new("choices", |field, reading| {
+    field
+        .list("choices", MOST_CHOICES)?
+        .map(|choice| Choice::from_field(&choice, &mut reading.notes))
+        .collect()
+});
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a compare request",
+    groups: &[
+        parts::CURRENT,
+        CompareOptions::FIELDS,
+        parts::BROKERS,
+        parts::RACK_AWARE,
+        parts::MIN_ISR,
+        parts::LOG_DIRS,
+        parts::KAFKA_VERSION,
+    ],
+    required: &["current", "choices"],
+};
+
+/// Reads a request. Its brokers default to those in `current`, in any format that lists both.
+pub(crate) fn read<'a>(
+    base: &'a ClusterModel<'_>,
+    request: &Value,
+) -> Result<(ClusterModel<'a>, CompareOptions), Error> {
+    let (mut model, options) = base.with_request(&SIGNATURE, request)?;
+    if let Some(current) = request.at("current").filter(|_| !model.has_brokers && model.topics().is_some()) {
+        model.set_brokers(brokers_from_input(&Top::new("current", current).field(), &mut Vec::new())?)?;
+    }
+    Ok((model, options))
+}
+
+impl ClusterModel<'_> {
+    /// Compares the exposure and cost of canary intervals, pod sizes and plans.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` without brokers, partitions or choices. The error of one choice is in its row.
+    pub fn compare(&self, options: &CompareOptions) -> Result<Comparison, Error> {
+        compare_on(&self.compare_request(options.clone())?, self.sizes().unwrap_or(&NO_SIZES))
+    }
+
+    /// Returns the typed request, without the sizes.
+    fn compare_request(&self, options: CompareOptions) -> Result<CompareRequest, Error> {
+        let (current, ruled) = (self.current()?.clone(), self.listed_brokers()?);
+        let choices = options.choices.ok_or_else(|| missing("choices", "a list of choices"))?;
+        let mut request = CompareRequest::new(ruled.cluster.clone(), current, choices);
+        let only_rule = if let [rule] = ruled.rules.as_slice() { Some(rule) } else { None };
+        request.pod = options.pod.or_else(|| only_rule.map(|rule| rule.pod.clone())).unwrap_or(request.pod);
+        let of_rule =
+            only_rule.filter(|rule| rule.pod == request.pod).map(|rule| rule.matcher.exemptions().clone());
+        request.exempt = options.exempt.or(of_rule).unwrap_or(request.exempt);
+        (request.rack_aware, request.internal_topics) = (ruled.rack_aware, options.internal_topics);
+        (request.min_insync_replicas, request.kafka_version) = (self.min_isr, self.kafka_version());
+        request.disks = self.disk_limits(options.max_disk_percent);
+        request.notes = self.notes_on(&[Part::Topics, Part::Brokers, Part::LogDirs]);
+        Ok(request)
+    }
+}
 
 impl CompareRequest {
     /// Reads a request from plain data.
@@ -51,35 +124,9 @@ impl CompareRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        requested(request, "a compare request", &[&KNOWN], |object| {
-            let mut notes = Vec::new();
-            let field = object.required("current", "the current topics")?;
-            let current = state_from_input(&field, &mut notes)?;
-            let brokers = match object.get("brokers")? {
-                Some(brokers) => brokers_from_input(&brokers, &mut notes)?,
-                // What there is to remark on the text was said once.
-                None => brokers_from_input(&field, &mut Vec::new())?,
-            };
-            let choices = object.required("choices", "a list of choices")?.list("choices", MOST_CHOICES)?;
-            let choices = choices.map(|choice| Choice::from_field(&choice, &mut notes));
-            let choices = choices.collect::<Result<Vec<_>, Error>>()?;
-            let mut request = Self::new(Cluster::new(brokers)?, current, choices);
-            if let Some(pod) = object.optional_text("pod", "the pod", MAX_NAME_BYTES)? {
-                pod.clone_into(&mut request.pod);
-            }
-            request.rack_aware = object.flag_or("rackAware", true)?;
-            request.internal_topics = object.flag_or("internalTopics", false)?;
-            let invalid = ErrorCode::InvalidRequest;
-            request.min_insync_replicas = object.optional_number("minInsyncReplicas", i32::MAX, invalid)?;
-            let is_snapshot = has_all_topics(&field)?.is_some();
-            if let Some(dirs) = object.get("logDirs")?.or(is_snapshot.then_some(field)) {
-                request.log_dirs = log_dirs_from_input(&dirs, &mut notes)?;
-            }
-            request.kafka_version = version_from(&object)?;
-            request.exempt = exemptions_in(&object)?;
-            request.notes = notes;
-            Ok(request)
-        })
+        let base = ClusterModel::default();
+        let (model, options) = read(&base, request)?;
+        Ok(Self { log_dirs: model.log_dirs().unwrap_or_default(), ..model.compare_request(options)? })
     }
 }
 

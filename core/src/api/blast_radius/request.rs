@@ -3,26 +3,103 @@
 use alloc::{string::String, vec::Vec};
 
 use crate::{
-    analysis::{self, BlastOptions, BlastRadius, IndirectReach, WhatIfChoices},
-    api::request::{
-        broker_set::Failing,
-        inputs::{
-            brokers_from_objects, groups_from_input, has_all_topics, log_dirs_from_input, quorum_from_input,
-            state_from_input, state_from_objects,
+    analysis::{
+        self, BlastRadius, DiskLimits, IndirectReach, Judge, WhatIfChoices,
+        blast_radius::report::blast_radius as blast_radius_of,
+    },
+    api::{
+        model::{
+            cluster::ClusterModel,
+            options::{FLAG, Kind, Options, Reading, WHAT_IF, options},
         },
-        object::requested,
-        place::RULES,
-        what_if::what_if_from,
+        request::{
+            broker_set::Failing,
+            declared::Signature,
+            inputs::{brokers_from_objects, state_from_objects},
+            parts,
+        },
     },
     cluster::Cluster,
-    error::{Error, ErrorCode},
-    formats::{SnapshotText, nothing},
+    error::Error,
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, Group, LogDirs, Quorum},
-    value::{Field, Note, Object, Value},
+    state::{ClusterState, Group, LogDirs, Part, Quorum, Sizes},
+    value::{Note, Value},
 };
+
+options! {
+    /// Options for [`ClusterModel::blast_radius`].
+    pub struct BlastRadiusOptions {
+        /// The alternatives to compare. Defaults to intervals 2 to 100 and multiples of the replication factor.
+        what_if: Option<WhatIfChoices> = WHAT_IF,
+        /// Whether to list every partition's condition with and without the selected brokers.
+        list_partitions: bool = FLAG,
+        /// Groups whose coordinators to look up. Needs `__consumer_offsets` among the topics.
+        group_ids: Vec<String> = GROUP_IDS,
+    }
+}
+
+const GROUP_IDS: Kind<Vec<String>> = Kind::new("names", |field, _| {
+    field
+        .list("group ids", MAX_TOPICS)?
+        .map(|id| id.text("the group's id", MAX_NAME_BYTES).map(Into::into))
+        .collect()
+});
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a blast radius request",
+    groups: &[
+        parts::CURRENT,
+        parts::BROKERS,
+        parts::SELECTION,
+        parts::MIN_ISR,
+        parts::LOG_DIRS,
+        BlastRadiusOptions::FIELDS,
+        parts::GROUPS,
+        parts::VOTERS,
+        parts::RULES,
+        parts::RACK_AWARE,
+    ],
+    required: &["current"],
+};
+
+const PARTS: [Part; 4] = [Part::Topics, Part::Brokers, Part::LogDirs, Part::Groups];
+
+impl ClusterModel<'_> {
+    /// Counts the partitions that are exposed to the selected brokers, and to every pod and rack.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` without partitions, or for an unknown pod or rack; `BROKER_ID_NOT_REGISTERED`;
+    /// `CONFLICTING_POD_RULES`.
+    pub fn blast_radius(
+        &self,
+        failing: Option<&Failing>,
+        options: &BlastRadiusOptions,
+    ) -> Result<BlastRadius, Error> {
+        let (current, ruled, brokers) = (self.partitions()?, &self.cluster, self.brokers());
+        let failing = failing.map(|failing| failing.resolve(&ruled.cluster, current)).transpose()?;
+        let selected = failing.as_ref().map_or_else(Vec::new, |set| set.brokers.clone());
+        let (rules, what_if) = (ruled.rules.as_slice(), options.what_if.clone().unwrap_or_default());
+        let mut found =
+            blast_radius_of(current, brokers, rules, self.read_sizes(), failing, self.min_isr, &what_if);
+        if found.set.is_some() {
+            let ids = self.groups().iter().map(|group| &group.id).chain(&options.group_ids);
+            let (ids, quorum) = (ids.map(String::as_str).collect(), self.details.quorum.as_ref());
+            let reach = |judge: &Judge<'_>| {
+                Ok(IndirectReach::new(judge, current, &selected, self.min_isr, &ids, quorum))
+            };
+            found.indirect = Some(ruled.judged(reach)?);
+        }
+        if options.list_partitions {
+            found.partitions =
+                ruled.judged(|judge| analysis::topic_conditions(current, judge, &selected, self.min_isr))?;
+        }
+        found.groups = analysis::group_coordinators(current, brokers, &options.group_ids)?;
+        found.notes.splice(..0, self.notes_on(&PARTS).into_iter().chain(ruled.ignored_rules()?));
+        Ok(found)
+    }
+}
 
 /// Request for [`blast_radius`].
 ///
@@ -112,18 +189,9 @@ impl BlastRadiusRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        requested(request, "a blast radius request", &[&KNOWN, &RULES], |object| {
-            let mut notes = Vec::new();
-            let current = object.required("current", "the current topics")?;
-            let current = state_from_input(&current, &mut notes)?;
-            let cluster = RuledCluster::from_object(&object, &mut notes)?;
-            let mut request = Self::with_options(&object, current, cluster)?;
-            if let Some(dirs) = object.get("logDirs")? {
-                request.log_dirs = Some(log_dirs_from_input(&dirs, &mut notes)?);
-            }
-            request.groups = groups_in(&object, &mut notes)?;
-            Ok(Self { notes, quorum: quorum_from_input(&object)?, ..request })
-        })
+        let base = ClusterModel::default();
+        let (model, arguments) = base.with_request(&SIGNATURE, request)?;
+        Self::from_model(model, arguments)
     }
 
     /// Like [`from_value`](Self::from_value), but does not link the readers of text formats, for small binaries.
@@ -133,73 +201,46 @@ impl BlastRadiusRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_objects(request: &Value) -> Result<Self, Error> {
-        let known: Vec<_> =
-            KNOWN.into_iter().filter(|name| !["logDirs", "groups", "voters"].contains(name)).collect();
-        requested(request, "a blast radius request", &[&known, &RULES], |object| {
+        let groups = &[
+            parts::CURRENT,
+            parts::BROKERS,
+            parts::SELECTION,
+            parts::MIN_ISR,
+            BlastRadiusOptions::FIELDS,
+            parts::RULES,
+            parts::RACK_AWARE,
+        ];
+        Signature { groups, ..SIGNATURE }.open(request, |object| {
             let mut notes = Vec::new();
-            let current = object.required("current", "the current topics")?;
-            let current = state_from_objects(&current, &mut notes)?;
-            let cluster = RuledCluster::from_object_with(&object, brokers_from_objects)?;
-            Ok(Self { notes, ..Self::with_options(&object, current, cluster)? })
+            let current = state_from_objects(&object.required("current", "the current topics")?, &mut notes)?;
+            let mut model = ClusterModel::of(None, Some(&current), &notes);
+            if let Some(brokers) = object.get("brokers")? {
+                model.set_brokers(brokers_from_objects(&brokers)?)?;
+            }
+            model.read_settings(&object)?;
+            let arguments = Options::read(&mut Reading { object, model: &model, notes })?;
+            Self::from_model(model, arguments)
         })
     }
 
-    /// Creates a request, and reads the fields that never hold a tool's output.
-    fn with_options(
-        object: &Object<'_>,
-        current: ClusterState,
-        cluster: RuledCluster,
+    fn from_model(
+        mut model: ClusterModel<'_>,
+        (failing, options): (Option<Failing>, BlastRadiusOptions),
     ) -> Result<Self, Error> {
         Ok(Self {
-            failing: Failing::from_object(object, &cluster.cluster)?,
-            min_insync_replicas: object.optional_number(
-                "minInsyncReplicas",
-                i32::MAX,
-                ErrorCode::InvalidRequest,
-            )?,
-            what_if: what_if_from(object, &cluster.cluster)?.unwrap_or_default(),
-            group_ids: match object.get("groupIds")? {
-                Some(field) => {
-                    field.list("group ids", MAX_TOPICS)?.map(group_id).collect::<Result<_, Error>>()?
-                }
-                None => Vec::new(),
-            },
-            list_partitions: object.flag_or("listPartitions", false)?,
-            cluster,
-            ..Self::new(current)
+            current: model.take_topics()?,
+            failing,
+            min_insync_replicas: model.min_isr,
+            log_dirs: model.read_sizes().map(Sizes::to_log_dirs),
+            what_if: options.what_if.unwrap_or_default(),
+            list_partitions: options.list_partitions,
+            group_ids: options.group_ids,
+            notes: model.notes_on(&PARTS),
+            groups: model.groups().to_vec(),
+            quorum: model.details.quorum.clone(),
+            cluster: model.cluster,
         })
     }
-}
-
-const KNOWN: [&str; 12] = [
-    "current",
-    "brokers",
-    "pod",
-    "rack",
-    "brokerIds",
-    "minInsyncReplicas",
-    "logDirs",
-    "whatIf",
-    "listPartitions",
-    "groupIds",
-    "groups",
-    "voters",
-];
-
-/// Reads `groups`, or else the groups of a snapshot in `current`.
-fn groups_in(object: &Object<'_>, notes: &mut Vec<Note>) -> Result<Vec<Group>, Error> {
-    if !object.has("groups")?
-        && let Some(field) = object.get("current")?
-        && let Value::Text(text) = field.value()
-        && has_all_topics(&field)?.is_some()
-    {
-        return Ok(SnapshotText::open(&field.path(), text)?.groups_if_read(notes)?.unwrap_or_default());
-    }
-    groups_from_input(object, notes)
-}
-
-fn group_id(field: Field<'_>) -> Result<String, Error> {
-    field.text("the group's id", MAX_NAME_BYTES).map(Into::into)
 }
 
 /// Counts the partitions that a set of brokers can affect.
@@ -209,34 +250,15 @@ fn group_id(field: Field<'_>) -> Result<String, Error> {
 /// `BROKER_ID_NOT_REGISTERED` for an id that is not in the cluster and has no replicas; `CONFLICTING_POD_RULES` for
 /// listed partitions; for groups, those of [`group_coordinators`](analysis::group_coordinators).
 pub fn blast_radius(request: &BlastRadiusRequest) -> Result<BlastRadius, Error> {
-    let BlastRadiusRequest { current, cluster: ruled, failing, .. } = request;
-    let cluster = &ruled.cluster;
-    if current.topics.iter().all(|topic| topic.partitions.is_empty()) {
-        return Err(nothing("current", "partition"));
-    }
-    let brokers = cluster.brokers();
-    let failing = failing.as_ref().map(|failing| failing.resolve(cluster, current)).transpose()?;
-    let options = BlastOptions {
-        min_isr: request.min_insync_replicas,
-        log_dirs: request.log_dirs.as_ref(),
-        what_if: &request.what_if,
+    let mut model = ClusterModel::of(Some(&request.cluster), Some(&request.current), &request.notes)
+        .with_min_insync_replicas(request.min_insync_replicas)
+        .with_storage(request.log_dirs.as_ref(), &DiskLimits::default());
+    let details = model.details.to_mut();
+    (details.groups, details.quorum) = (Some(request.groups.clone()), request.quorum.clone());
+    let options = BlastRadiusOptions {
+        what_if: Some(request.what_if.clone()),
+        list_partitions: request.list_partitions,
+        group_ids: request.group_ids.clone(),
     };
-    let asked = failing.as_ref().map_or_else(Vec::new, |set| set.brokers.clone());
-    let mut found = analysis::blast_radius_under(ruled.rules.as_slice(), current, brokers, failing, options);
-    if found.set.is_some() {
-        let ids = request.groups.iter().map(|group| &group.id).chain(&request.group_ids);
-        let (ids, quorum) = (ids.map(String::as_str).collect(), request.quorum.as_ref());
-        found.indirect =
-            Some(ruled.judged(|judge| {
-                Ok(IndirectReach::new(judge, current, &asked, options.min_isr, &ids, quorum))
-            })?);
-    }
-    if request.list_partitions {
-        found.partitions = ruled.judged(|judge| {
-            analysis::topic_conditions(current, judge, &asked, request.min_insync_replicas)
-        })?;
-    }
-    found.groups = analysis::group_coordinators(current, brokers, &request.group_ids)?;
-    found.notes.splice(0..0, request.notes.iter().cloned().chain(ruled.ignored_rules()?));
-    Ok(found)
+    model.blast_radius(request.failing.as_ref(), &options)
 }

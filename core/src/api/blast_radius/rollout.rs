@@ -3,22 +3,102 @@
 use alloc::{string::String, vec::Vec};
 
 use crate::{
-    analysis::{
-        self, GroupRule, InputFindings, Rollout, RolloutOptions, Safeguards, brokers_by_pod, unknown_name,
+    analysis::{self, GroupRule, InputFindings, Rollout, Safeguards, brokers_by_pod, unknown_name},
+    api::{
+        model::{
+            cluster::ClusterModel,
+            options::{COUNT, FLAG, Kind, NATURAL, PERCENT, Reading, options},
+        },
+        request::{declared::Signature, parts},
     },
-    api::request::{
-        inputs::{quorum_from_input, state_from_input},
-        object::requested,
-        place::RULES,
-    },
+    cluster::BrokerId,
     error::{Error, ErrorCode},
-    formats::nothing,
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, Quorum},
-    value::{Note, NoteCode, Object, Value, quoted},
+    state::{ClusterState, Part, Quorum},
+    value::{Field, Note, NoteCode, Value, quoted},
 };
+
+options! {
+    /// Options for [`ClusterModel::rollout`].
+    pub struct RolloutOptions {
+        /// With "exact", the default, every partition keeps its minimum ISR. With "strict", no two brokers in a step
+        /// share a partition.
+        rule: GroupRule = GROUP_RULE,
+        /// The number of in-sync replicas to keep above the minimum.
+        margin: u32 = NATURAL,
+        /// The maximum number of brokers that are down at once.
+        at_once: Option<u32> = COUNT,
+        /// The pods to deploy first, in order.
+        pod_order: Option<Vec<String>> = Kind::new("names", pods_from),
+        /// The active controller's broker, which comes last.
+        controller: Option<BrokerId> = Kind::new("integer", |field, _| field.id()),
+        /// Whether to schedule restarts that are unsafe even on a healthy cluster, as with a replication factor of 1.
+        allow_downtime: bool = FLAG,
+        /// The highest acceptable share of partitions with a replica in the canary pod. More is an error.
+        max_exposure_percent: Option<u32> = PERCENT,
+    }
+}
+
+impl RolloutOptions {
+    fn order(&self, min_isr: Option<u32>) -> analysis::RolloutOptions {
+        let Self { rule, margin, at_once, controller, .. } = *self;
+        analysis::RolloutOptions { min_isr, rule, margin, at_once, pods: self.pod_order.clone(), controller }
+    }
+}
+
+const GROUP_RULE: Kind<GroupRule> = Kind::new("groupRule", |field, _| {
+    field.choice(&[("exact", GroupRule::Exact), ("strict", GroupRule::Strict)])
+});
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a rollout request",
+    groups: &[
+        parts::BROKERS,
+        parts::CURRENT,
+        parts::MIN_ISR,
+        parts::VOTERS,
+        RolloutOptions::FIELDS,
+        parts::RULES,
+        parts::RACK_AWARE,
+    ],
+    required: &["brokers", "current"],
+};
+
+const PARTS: [Part; 2] = [Part::Topics, Part::Brokers];
+
+impl ClusterModel<'_> {
+    /// Orders the brokers for a deployment: canary pod first, in groups that can restart together.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
+    pub fn rollout(&self, options: &RolloutOptions) -> Result<Rollout, Error> {
+        let (_, cluster, current) = (self.current()?, self.ruled_brokers()?, self.partitions()?);
+        let mut notes = [self.notes_on(&PARTS), cluster.ignored_rules()?].concat();
+        if current.topics.iter().any(|topic| topic.partial)
+            || notes.iter().any(|note| note.code == NoteCode::PartitionsMissing)
+        {
+            let message = "the listing is filtered or truncated, so a step may interrupt partitions that it does not \
+         show; describe all topics";
+            notes.push(Note::new(NoteCode::PartialView, message));
+        }
+        let is_partial = notes.iter().any(|note| note.code == NoteCode::PartialView);
+        let RolloutOptions { allow_downtime, max_exposure_percent, .. } = *options;
+        let safeguards = Safeguards {
+            quorum: self.details.quorum.as_ref(),
+            allow_downtime,
+            is_partial,
+            max_exposure_percent,
+        };
+        let options = options.order(self.min_isr);
+        let mut order =
+            cluster.judged(|judge| analysis::rollout::rollout(current, judge, &options, safeguards))?;
+        (order.verdict, order.counts) =
+            InputFindings::take(&mut notes, &cluster.cluster).add_to(&mut order.findings);
+        Ok(Rollout { notes, ..order })
+    }
+}
 
 /// Request for [`rollout()`].
 ///
@@ -46,7 +126,7 @@ pub struct RolloutRequest {
     /// The current topics.
     pub current: ClusterState,
     /// Constraints on the restart order.
-    pub options: RolloutOptions,
+    pub options: analysis::RolloutOptions,
     /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
     /// The controller quorum. It is not checked if this is `None`.
@@ -64,7 +144,7 @@ impl RolloutRequest {
         Self {
             cluster,
             current,
-            options: RolloutOptions::default(),
+            options: analysis::RolloutOptions::default(),
             notes: Vec::new(),
             quorum: None,
             allow_downtime: false,
@@ -79,7 +159,7 @@ impl RolloutRequest {
         self
     }
 
-    setter!(fn with_options, options: RolloutOptions);
+    setter!(fn with_options, options: analysis::RolloutOptions);
 
     /// Reads a request from plain data.
     ///
@@ -90,55 +170,23 @@ impl RolloutRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let own = [
-            "brokers",
-            "current",
-            "minInsyncReplicas",
-            "rule",
-            "margin",
-            "atOnce",
-            "podOrder",
-            "controller",
-            "voters",
-            "allowDowntime",
-            "maxExposurePercent",
-        ];
-        requested(request, "a rollout request", &[&own, &RULES], |object| {
-            let mut notes = Vec::new();
-            let current = state_from_input(&object.required("current", "the current topics")?, &mut notes)?;
-            let cluster = RuledCluster::required(&object, &mut notes)?;
-            let number = |name| object.optional_number(name, i32::MAX, ErrorCode::InvalidRequest);
-            let rules = [("exact", GroupRule::Exact), ("strict", GroupRule::Strict)];
-            let options = RolloutOptions {
-                min_isr: number("minInsyncReplicas")?,
-                rule: object.optional_choice("rule", &rules)?.unwrap_or_default(),
-                margin: object.optional_id("margin")?.map_or(0, i32::unsigned_abs),
-                at_once: number("atOnce")?,
-                pods: pods_from(&object, &cluster)?,
-                controller: object.optional_id("controller")?,
-            };
-            let quorum = quorum_from_input(&object)?;
-            Ok(Self {
-                cluster,
-                current,
-                options,
-                notes,
-                quorum,
-                allow_downtime: object.flag_or("allowDowntime", false)?,
-                max_exposure_percent: object.optional_number(
-                    "maxExposurePercent",
-                    100,
-                    ErrorCode::InvalidRequest,
-                )?,
-            })
+        let base = ClusterModel::default();
+        let (mut model, options): (_, RolloutOptions) = base.with_request(&SIGNATURE, request)?;
+        Ok(Self {
+            current: model.take_topics()?,
+            cluster: model.listed_brokers()?.clone(),
+            options: options.order(model.min_isr),
+            notes: model.notes_on(&PARTS),
+            quorum: model.details.quorum.clone(),
+            allow_downtime: options.allow_downtime,
+            max_exposure_percent: options.max_exposure_percent,
         })
     }
 }
 
-fn pods_from(object: &Object<'_>, cluster: &RuledCluster) -> Result<Option<Vec<String>>, Error> {
-    let Some(field) = object.get("podOrder")? else { return Ok(None) };
-    let pods = brokers_by_pod(cluster.cluster.brokers());
-    let name = |field: crate::value::Field<'_>| -> Result<String, Error> {
+fn pods_from(field: &Field<'_>, reading: &mut Reading<'_>) -> Result<Vec<String>, Error> {
+    let pods = brokers_by_pod(reading.model.brokers());
+    let name = |field: Field<'_>| -> Result<String, Error> {
         let name = field.text("a pod's name", MAX_NAME_BYTES)?;
         if pods.iter().any(|pod| pod.name == Some(name)) {
             return Ok(name.into());
@@ -146,7 +194,7 @@ fn pods_from(object: &Object<'_>, cluster: &RuledCluster) -> Result<Option<Vec<S
         let message = alloc::format!("{}: {}", field.path(), unknown_name("pod", name, &pods));
         Err(Error::new(ErrorCode::InvalidRequest, message).with_field(field.path()).with_value(&quoted(name)))
     };
-    field.list("pods", MAX_BROKERS)?.map(name).collect::<Result<_, Error>>().map(Some)
+    field.list("pods", MAX_BROKERS)?.map(name).collect()
 }
 
 /// Computes a restart order for the brokers of a cluster.
@@ -154,32 +202,12 @@ fn pods_from(object: &Object<'_>, cluster: &RuledCluster) -> Result<Option<Vec<S
 /// # Errors
 /// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
 pub fn rollout(request: &RolloutRequest) -> Result<Rollout, Error> {
-    let RolloutRequest { cluster, current, options, notes, quorum, allow_downtime, max_exposure_percent } =
-        request;
-    if cluster.cluster.brokers().is_empty() {
-        return Err(nothing("brokers", "broker"));
-    }
-    if current.topics.iter().all(|topic| topic.partitions.is_empty()) {
-        return Err(nothing("current", "partition"));
-    }
-    let mut notes: Vec<Note> = notes.iter().cloned().chain(cluster.ignored_rules()?).collect();
-    if current.topics.iter().any(|topic| topic.partial)
-        || notes.iter().any(|note| note.code == NoteCode::PartitionsMissing)
-    {
-        let message = "the listing is filtered or truncated, so a step may interrupt partitions that it does not \
-         show; describe all topics";
-        notes.push(Note::new(NoteCode::PartialView, message));
-    }
-    let is_partial = notes.iter().any(|note| note.code == NoteCode::PartialView);
-    let safeguards = Safeguards {
-        quorum: quorum.as_ref(),
-        allow_downtime: *allow_downtime,
-        is_partial,
-        max_exposure_percent: *max_exposure_percent,
-    };
-    let mut order = cluster.judged(|judge| analysis::guarded_rollout(current, judge, options, safeguards))?;
-    order.notes = notes;
-    (order.verdict, order.counts) =
-        InputFindings::take(&mut order.notes, &cluster.cluster).add_to(&mut order.findings);
-    Ok(order)
+    let analysis::RolloutOptions { min_isr, rule, margin, at_once, ref pods, controller } = request.options;
+    let RolloutRequest { allow_downtime, max_exposure_percent, .. } = *request;
+    let mut model = ClusterModel::of(Some(&request.cluster), Some(&request.current), &request.notes);
+    model.details.to_mut().quorum.clone_from(&request.quorum);
+    let pod_order = pods.clone();
+    let options =
+        RolloutOptions { rule, margin, at_once, pod_order, controller, allow_downtime, max_exposure_percent };
+    model.with_min_insync_replicas(min_isr).rollout(&options)
 }

@@ -4,12 +4,12 @@ use alloc::{borrow::Cow, collections::BTreeMap, string::String, vec::Vec};
 
 use crate::{
     analysis::similar_labels,
-    api::request::object::{requested, text_from},
+    api::request::object::{requested, text_or_json},
     cluster::{Broker, BrokerId, Rack},
     error::{Error, ErrorCode, listed, named},
     formats::{BrokersText, Note, NoteCode, parse_brokers, parse_name_map, refused},
     setter::setter,
-    value::{ToJson as _, Value, quoted},
+    value::{Value, quoted},
 };
 
 /// Request for [`read_brokers`].
@@ -55,14 +55,6 @@ impl<'a> BrokersRequest<'a> {
     }
 }
 
-/// An argument's text, or the JSON of what it holds.
-fn text_or_json<'a>(name: &str, what: &str, argument: &'a Value) -> Result<Cow<'a, str>, Error> {
-    match argument {
-        Value::List(_) | Value::Map(_) => Ok(Cow::Owned(argument.to_json())),
-        _ => text_from(name, what, argument).map(Cow::Borrowed),
-    }
-}
-
 /// Reads brokers, their racks and their pods.
 ///
 /// ```
@@ -83,35 +75,10 @@ pub fn read_brokers(request: &BrokersRequest<'_>) -> Result<BrokersText, Error> 
     let mut read = parse_brokers("brokers", &request.brokers)?;
     let BrokersText { brokers, notes } = &mut read;
     if let Some(racks) = &request.racks {
-        let racks = parse_name_map("racks", racks)?;
-        check_known("racks", &racks, brokers, notes)?;
-        for broker in &mut *brokers {
-            // A rack map speaks of all brokers: one that it leaves out has no rack.
-            let rack = racks.get(&broker.id).cloned().flatten();
-            broker.rack = match (&broker.rack, rack) {
-                (Rack::Named(known), Some(rack)) if *known != rack => {
-                    return Err(contradiction("racks", broker.id, known, &rack));
-                }
-                (Rack::Named(known), _) => Rack::Named(known.clone()),
-                (_, Some(rack)) => Rack::Named(rack),
-                (Rack::Unknown, None) if broker.fenced => Rack::Unknown,
-                (_, None) => Rack::None,
-            };
-        }
-        notes.retain(|note| note.code != NoteCode::RacksUnknown);
+        apply_racks(brokers, &parse_name_map("racks", racks)?, notes)?;
     }
     if let Some(pods) = &request.pods {
-        let pods = parse_name_map("pods", pods)?;
-        check_known("pods", &pods, brokers, notes)?;
-        for broker in &mut *brokers {
-            match (&broker.pod, pods.get(&broker.id).cloned().flatten()) {
-                (Some(known), Some(pod)) if *known != pod => {
-                    return Err(contradiction("pods", broker.id, known, &pod));
-                }
-                (_, Some(pod)) => broker.pod = Some(pod),
-                (_, None) => {}
-            }
-        }
+        apply_pods(brokers, &parse_name_map("pods", pods)?, notes)?;
     }
     notes.extend(similar_labels(brokers).iter().map(|message| Note::new(NoteCode::SimilarLabels, message)));
     Ok(read)
@@ -150,4 +117,47 @@ fn contradiction(source: &str, id: BrokerId, known: &str, given: &str) -> Error 
     let (given, known) = (quoted(given), quoted(known));
     let what = format_args!("broker {id} is in {given} here and in {known} in the broker input");
     refused(source, ErrorCode::InvalidRequest, what, &given).with_number("broker", id)
+}
+
+/// Sets the racks of the brokers.
+pub(crate) fn apply_racks(
+    brokers: &mut [Broker],
+    racks: &BTreeMap<BrokerId, Option<String>>,
+    notes: &mut Vec<Note>,
+) -> Result<(), Error> {
+    check_known("racks", racks, brokers, notes)?;
+    for broker in &mut *brokers {
+        // A rack map speaks of all brokers: one that it leaves out has no rack.
+        let rack = racks.get(&broker.id).cloned().flatten();
+        broker.rack = match (&broker.rack, rack) {
+            (Rack::Named(known), Some(rack)) if *known != rack => {
+                return Err(contradiction("racks", broker.id, known, &rack));
+            }
+            (Rack::Named(known), _) => Rack::Named(known.clone()),
+            (_, Some(rack)) => Rack::Named(rack),
+            (Rack::Unknown, None) if broker.fenced => Rack::Unknown,
+            (_, None) => Rack::None,
+        };
+    }
+    notes.retain(|note| note.code != NoteCode::RacksUnknown);
+    Ok(())
+}
+
+/// Sets the pods of the brokers.
+pub(crate) fn apply_pods(
+    brokers: &mut [Broker],
+    pods: &BTreeMap<BrokerId, Option<String>>,
+    notes: &mut Vec<Note>,
+) -> Result<(), Error> {
+    check_known("pods", pods, brokers, notes)?;
+    for broker in brokers {
+        match (&broker.pod, pods.get(&broker.id).cloned().flatten()) {
+            (Some(known), Some(pod)) if *known != pod => {
+                return Err(contradiction("pods", broker.id, known, &pod));
+            }
+            (_, Some(pod)) => broker.pod = Some(pod),
+            (_, None) => {}
+        }
+    }
+    Ok(())
 }

@@ -17,7 +17,7 @@ use crate::{
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES},
     setter::setter,
     spelling::Name,
-    state::{BrokerList, Group, LogDirs, Plan, TopicFilter, TopicState},
+    state::{BrokerList, DiskCapacity, Group, LogDirs, Plan, TopicFilter, TopicState},
     value::{Note, Object, Value},
 };
 
@@ -210,6 +210,9 @@ struct DocumentData<'a> {
     proposals: Option<&'a [Proposal]>,
     /// Notes about the input.
     notes: &'a [Note],
+    /// The capacities of the log directories.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    disks: Option<&'a [DiskCapacity]>,
 }
 
 impl<'a> From<&'a Document> for DocumentData<'a> {
@@ -227,7 +230,10 @@ impl<'a> From<&'a Document> for DocumentData<'a> {
             ..Self::default()
         };
         match content {
-            Content::Snapshot(snapshot) => data.groups = snapshot.groups.as_deref(),
+            Content::Snapshot(snapshot) => {
+                data.groups = snapshot.groups.as_deref();
+                data.disks = Some(snapshot.disks.as_slice()).filter(|disks| !disks.is_empty());
+            }
             Content::Brokers(_) | Content::Cluster(..) | Content::State(_) | Content::LogDirs(_) => {}
             Content::Plan(plan) => data.plan = Some(plan),
             Content::Plans(GenerateOutput { current, proposed }) => {

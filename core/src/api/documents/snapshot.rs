@@ -3,18 +3,18 @@
 use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
 
 use crate::{
-    analysis::KafkaVersion,
+    analysis::{KafkaVersion, sizes_after},
     api::request::{inputs::plan_from_input, object::requested},
     cluster::BrokerId,
     error::{Error, count_of, listed},
     formats::{
-        DiskReader, SnapshotText, brokers_from, described_quorum_from, disks_from, groups_from, names_from,
-        snapshot_json, state_from, throttles_from, topic_name, unknown_from,
+        DiskReader, brokers_from, described_quorum_from, disks_from, facts_json, groups_from, names_from,
+        read_snapshot, snapshot_json, state_from, throttles_from, topic_name, unknown_from,
     },
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_TOPICS},
     setter::setter,
-    state::{ClusterState, Fact, Plan, Snapshot, TopicState, Unknown, add_stopped_brokers},
-    value::{Field, Object, Value},
+    state::{ClusterFacts, ClusterState, Fact, Plan, Snapshot, TopicState, Unknown, add_stopped_brokers},
+    value::{Object, Value},
 };
 
 /// Request for [`snapshot()`].
@@ -56,63 +56,69 @@ impl SnapshotRequest {
     /// | `unknown` | what could not be read: `{what, why}` |
     ///
     /// With `duringPlan` or `afterPlan`, the topics are those that the cluster would have just after that plan starts, or
-    /// once it completes. Replica sizes stay as they were read.
+    /// once it completes. Replica sizes and free space move with a completed plan.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` with the field path, or an error from parsing the snapshot.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let known = [
-            "snapshot",
-            "redact",
-            "clusterId",
-            "brokers",
-            "metadataVersion",
-            "topics",
-            "topicNames",
-            "configs",
-            "reassignments",
-            "logDirs",
-            "emptyLogDirs",
-            "groups",
-            "unknown",
-            "kafkaVersion",
-            "quorum",
-            "disks",
-            "throttles",
-            "duringPlan",
-            "afterPlan",
-        ];
-        requested(request, "a snapshot request", &[&known], |object| {
-            let redact = object.flag_or("redact", false)?;
-            let mut read = match object.get("snapshot")? {
-                Some(field) => {
-                    let text = field.text("a snapshot", MAX_TEXT_BYTES)?;
-                    SnapshotText::open(&field.path(), text)?.whole(&mut Vec::new())?
-                }
-                None => read_from(&object)?,
-            };
-            if let Some(field) = object.get("duringPlan")? {
-                project(&mut read, &field, ClusterState::during)?;
-            }
-            if let Some(field) = object.get("afterPlan")? {
-                project(&mut read, &field, ClusterState::after)?;
-            }
-            Ok(Self { read, redact })
-        })
+        let (facts, redact) = facts_from(request)?;
+        Ok(Self { read: facts.into_snapshot(), redact })
     }
 }
 
-/// Replaces the topics with their state in a phase of a plan. Partitions that only the plan names are added.
-fn project(
-    read: &mut Snapshot,
-    plan: &Field<'_>,
-    phase: fn(&ClusterState, &Plan) -> ClusterState,
-) -> Result<(), Error> {
-    let plan = plan_from_input(plan, None, &mut Vec::new())?;
-    let state = read.topics.get_or_insert_default();
-    state.add_missing(ClusterState::from_plan(&plan));
-    *state = phase(state, &plan);
-    Ok(())
+fn facts_from(request: &Value) -> Result<(ClusterFacts, bool), Error> {
+    let known = [
+        "snapshot",
+        "redact",
+        "clusterId",
+        "brokers",
+        "metadataVersion",
+        "topics",
+        "topicNames",
+        "configs",
+        "reassignments",
+        "logDirs",
+        "emptyLogDirs",
+        "groups",
+        "unknown",
+        "kafkaVersion",
+        "quorum",
+        "disks",
+        "throttles",
+        "duringPlan",
+        "afterPlan",
+    ];
+    requested(request, "a snapshot request", &[&known], |object| {
+        let mut facts = match object.get("snapshot")? {
+            Some(field) => read_snapshot(&field.path(), field.text("a snapshot", MAX_TEXT_BYTES)?)?,
+            None => read_from(&object)?.into(),
+        };
+        for (name, completes) in [("duringPlan", false), ("afterPlan", true)] {
+            if let Some(field) = object.get(name)? {
+                project(&mut facts, &plan_from_input(&field, None, &mut Vec::new())?, completes);
+            }
+        }
+        Ok((facts, object.flag_or("redact", false)?))
+    })
+}
+
+/// Runs [`snapshot()`] on plain data, without building the public form of the log directories.
+pub(crate) fn snapshot_from_value(request: &Value) -> Result<String, Error> {
+    let (mut facts, redact) = facts_from(request)?;
+    if redact {
+        facts.redact();
+    }
+    Ok(facts_json(&facts))
+}
+
+/// Moves the cluster to the start or the end of a plan. Partitions that only the plan names are added.
+fn project(ClusterFacts { snapshot, sizes, .. }: &mut ClusterFacts, plan: &Plan, completes: bool) {
+    let state = snapshot.topics.get_or_insert_default();
+    state.add_missing(ClusterState::from_plan(plan));
+    if let Some(sizes) = sizes.as_mut().filter(|_| completes) {
+        *sizes = sizes_after(state, plan, sizes, &mut snapshot.disks);
+    }
+    *state = if completes { state.after(plan) } else { state.during(plan) };
 }
 
 /// What clients say, in one order whoever says it.

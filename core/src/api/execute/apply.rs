@@ -2,11 +2,12 @@
 
 use alloc::vec::Vec;
 
-use super::inputs::{cluster_from, now_from, rules_from, saved_plan_from};
+use super::inputs::{OBSERVATION, RUN, cluster_from, now_from, rules_from, saved_plan_from};
 use crate::{
-    api::{
-        impact::request::positive,
-        request::{object::requested, place::RULES},
+    api::request::{
+        declared::{Declared, Signature, fields},
+        inputs::positive,
+        parts,
     },
     error::{Error, ErrorCode},
     execute::{ActionFailure, ApplyJournal, ApplyRequest},
@@ -14,23 +15,30 @@ use crate::{
     value::{Object, Value},
 };
 
-const FIELDS: [&str; 15] = [
-    "cluster",
-    "now",
-    "plan",
-    "journal",
-    "first",
-    "failures",
-    "brokers",
-    "cancel",
-    "throttle",
-    "maxMovesPerBroker",
-    "maxDiskPercent",
-    "maxWaitSeconds",
-    "allowReplicationFactorChange",
-    "allowIsolationViolations",
-    "kafkaVersion",
-];
+const FIELDS: &[Declared] = fields! {
+    /// In a driver's first call: a saved plan, a result of `place`, or any other plan.
+    plan: "savedPlan",
+    /// The actions of the previous step that Kafka rejected.
+    failures: "failures",
+    /// The replication throttle in bytes per second.
+    throttle: "wide",
+    /// The most replicas that a broker sends, and receives, at a time. Defaults to 5.
+    max_moves_per_broker: "integer",
+    /// The highest allowed disk use. Defaults to 90.
+    max_disk_percent: "integer",
+    /// How long to wait while nothing can progress. Defaults to 900.
+    max_wait_seconds: "integer",
+    /// Whether a plan without a starting state may change replication factors.
+    allow_replication_factor_change: "flag",
+    /// Whether the plan may add replicas that break the rules.
+    allow_isolation_violations: "flag",
+};
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "an applyStep request",
+    groups: &[OBSERVATION, RUN, FIELDS, parts::RULES, parts::RACK_AWARE],
+    required: &["cluster", "now"],
+};
 
 impl ApplyRequest {
     /// Reads a request from plain data, with the names of its fields in camelCase.
@@ -40,7 +48,7 @@ impl ApplyRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        requested(request, "an applyStep request", &[&FIELDS, &RULES], |object| {
+        SIGNATURE.open(request, |object| {
             let number = |name, most| object.optional_number(name, most, ErrorCode::InvalidRequest);
             let journal = object.optional_text("journal", "a journal", MAX_TEXT_BYTES)?;
             let throttle =

@@ -3,11 +3,15 @@
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
-    inputs::{cluster_from, now_from, rules_from},
+    inputs::{OBSERVATION, RUN, cluster_from, now_from, rules_from},
     probe::{samples_from, thresholds_from},
 };
 use crate::{
-    api::request::{inputs::ids_from_input, object::requested, place::RULES},
+    api::request::{
+        declared::{Declared, Signature, fields},
+        inputs::ids_from_input,
+        parts,
+    },
     cluster::BrokerId,
     error::{Error, ErrorCode},
     execute::{CommandState, DeployJournal, DeployRequest},
@@ -15,40 +19,64 @@ use crate::{
     value::{Field, Object, Value},
 };
 
-const FIELDS: [&str; 32] = [
-    "cluster",
-    "now",
-    "build",
-    "journal",
-    "first",
-    "commands",
-    "brokers",
-    "podOrder",
-    "atOnce",
-    "margin",
-    "allowDowntime",
-    "voters",
-    "soakSeconds",
-    "deadlineSeconds",
-    "hasCheck",
-    "hasUndo",
-    "promote",
-    "retry",
-    "cancel",
-    "kafkaVersion",
-    "hasProbe",
-    "samples",
-    "thresholds",
-    "probeProblem",
-    "hasVerify",
-    "pauseSeconds",
-    "canaryOnly",
-    "allowUncontained",
-    "maxExposurePercent",
-    "hosts",
-    "unreachable",
-    "leaderEpochs",
-];
+const FIELDS: &[Declared] = fields! {
+    /// Identifies the build. Only the same build resumes a journal.
+    build: "text",
+    /// The commands that this driver started most recently.
+    commands: "commands",
+    /// The pods to deploy first, in order.
+    pod_order: "names",
+    /// The maximum number of brokers down at once. Defaults to 1.
+    at_once: "integer",
+    /// The number of in-sync replicas to keep above the minimum.
+    margin: "integer",
+    /// Whether to restart brokers that interrupt service even on a healthy cluster.
+    allow_downtime: "flag",
+    /// The quorum's voters, if the snapshot lacks them.
+    voters: "integers",
+    /// How long to watch the canary pod. Defaults to 600.
+    soak_seconds: "integer",
+    /// The time limit of each restart and each wait. Defaults to 900.
+    deadline_seconds: "integer",
+    /// Whether the driver has a check command.
+    has_check: "flag",
+    /// Whether the driver has an undo command.
+    has_undo: "flag",
+    /// Whether the user agrees to go on after the soak.
+    promote: "flag",
+    /// Whether to repeat the step that failed or was interrupted.
+    retry: "flag",
+    /// Whether the driver runs the probe.
+    has_probe: "flag",
+    /// The probe's recent samples.
+    samples: "samples",
+    /// The limits of the probe's verdict.
+    thresholds: "thresholds",
+    /// Why the driver cannot run the probe. This becomes a warning.
+    probe_problem: "text",
+    /// Whether the driver has a command that confirms a broker's build.
+    has_verify: "flag",
+    /// How long to wait between two restarts.
+    pause_seconds: "integer",
+    /// Whether brokers outside the canary pod must not be restarted.
+    canary_only: "flag",
+    /// Whether to deploy although the canary pod cannot contain a bad build.
+    allow_uncontained: "flag",
+    /// The highest acceptable share of partitions with a replica in the canary pod.
+    max_exposure_percent: "integer",
+    /// The brokers' hosts, for the commands.
+    hosts: "hosts",
+    /// The brokers that did not answer while the snapshot was taken.
+    unreachable: "integers",
+    /// Each topic's leader epochs, in partition order. They show restarts that fall between two snapshots.
+    leader_epochs: "leaderEpochs",
+};
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a deployStep request",
+    groups: &[OBSERVATION, RUN, FIELDS, parts::RULES, parts::RACK_AWARE],
+    required: &["cluster", "now", "build"],
+};
 
 impl DeployRequest {
     /// Reads a request from plain data, with the names of its fields in camelCase.
@@ -58,7 +86,7 @@ impl DeployRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        requested(request, "a deployStep request", &[&FIELDS, &RULES], |object| {
+        SIGNATURE.open(request, |object| {
             let number = |name| object.optional_number(name, i32::MAX, ErrorCode::InvalidRequest);
             let journal = object.optional_text("journal", "a journal", MAX_TEXT_BYTES)?;
             let pod = |field: Field<'_>| field.text("a pod's name", MAX_NAME_BYTES).map(String::from);

@@ -3,10 +3,16 @@
 use alloc::{string::ToString as _, vec::Vec};
 
 use crate::{
-    api::request::inputs::{plan_from_input, state_from_input, version_from},
+    api::{
+        model::cluster::ClusterModel,
+        request::{
+            declared::{Declared, fields},
+            inputs::{brokers_from_input, plan_from_input, state_from_input, version_from_text},
+        },
+    },
     error::Error,
     execute::SavedPlan,
-    formats::{Format, Half, SAVED_PLAN, SnapshotText},
+    formats::{Format, Half, SAVED_PLAN, is_snapshot, read_snapshot},
     limits::MAX_TEXT_BYTES,
     planning::ruled_cluster::RuledCluster,
     state::{Snapshot, missing},
@@ -17,14 +23,19 @@ use crate::{
 pub(super) fn cluster_from(object: &Object<'_>) -> Result<Snapshot, Error> {
     let field = object.required("cluster", "a snapshot")?;
     let text = field.text("a snapshot", MAX_TEXT_BYTES)?;
-    let mut snapshot = SnapshotText::open(&field.path(), text)?.whole(&mut Vec::new())?;
+    let mut snapshot = read_snapshot(&field.path(), text)?.into_snapshot();
     let topics = snapshot.topics.iter_mut().flat_map(|state| &mut state.topics);
     for now in topics.flat_map(|topic| &mut topic.partitions).filter(|now| !now.adding.is_empty()) {
         // The controller lists a reassignment before a broker's metadata shows its new replicas.
         now.replicas.extend(missing(&now.adding, &now.replicas));
     }
-    if object.has("kafkaVersion")? {
-        snapshot.kafka_version = Some(version_from(object)?.to_string());
+    if let Some(field) = object.get("kafkaVersion")? {
+        snapshot.kafka_version = match field.value() {
+            Value::Text(text) if is_snapshot(text) => {
+                read_snapshot(&field.path(), text)?.snapshot.kafka_version
+            }
+            _ => Some(version_from_text(&field)?.to_string()),
+        };
     }
     Ok(snapshot)
 }
@@ -41,7 +52,12 @@ pub(super) fn time_from(field: &Field<'_>, unit: &str) -> Result<u64, Error> {
 
 /// Reads `brokers` with the rules, if there are any.
 pub(super) fn rules_from(object: &Object<'_>) -> Result<Option<RuledCluster>, Error> {
-    RuledCluster::from_object(object, &mut Vec::new()).map(Some)
+    let mut model = ClusterModel::default();
+    if let Some(brokers) = object.get("brokers")? {
+        model.set_brokers(brokers_from_input(&brokers, &mut Vec::new())?)?;
+    }
+    model.read_settings(object)?;
+    Ok(Some(model.cluster))
 }
 
 /// Reads a saved plan, a result of `place` or of a planner, the output of `--generate`, or any other plan.
@@ -61,3 +77,23 @@ pub(super) fn saved_plan_from(field: &Field<'_>) -> Result<SavedPlan, Error> {
     };
     own.map_or_else(|| SavedPlan::new(plan_from_input(field, None, &mut Vec::new())?), Ok)
 }
+
+pub(super) const OBSERVATION: &[Declared] = fields! {
+    /// A snapshot of the cluster as it is now.
+    cluster: "snapshot",
+    /// The current time in seconds, on a clock that continues across restarts of the driver.
+    now: "wide",
+    /// The brokers with their pods, for the rules.
+    brokers: "brokers",
+};
+
+pub(super) const RUN: &[Declared] = fields! {
+    /// The stored journal of the previous step.
+    journal: "text",
+    /// Whether this is a driver's first call.
+    first: "flag",
+    /// Whether to cancel the run.
+    cancel: "flag",
+    /// The controller's release, if that differs from the snapshot's.
+    kafka_version: "text",
+};

@@ -1,7 +1,7 @@
 //! Reads the requests of the calls that execute plans, deployments and probes.
 
-mod apply;
-mod deploy;
+pub(super) mod apply;
+pub(super) mod deploy;
 mod inputs;
-mod probe;
+pub(super) mod probe;
 pub(super) mod save_plan;

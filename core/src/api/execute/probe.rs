@@ -2,9 +2,13 @@
 
 use alloc::vec::Vec;
 
-use super::inputs::{cluster_from, now_from, rules_from, time_from};
+use super::inputs::{OBSERVATION, cluster_from, now_from, rules_from, time_from};
 use crate::{
-    api::request::{inputs::ids_from_input, object::requested, place::RULES},
+    api::request::{
+        declared::{Declared, Signature, fields},
+        inputs::ids_from_input,
+        parts,
+    },
     error::{Error, ErrorCode},
     execute::{ProbeOutcome, ProbeRequest, ProbeSample, ProbeThresholds, ProbeVerdictRequest},
     limits::{MAX_NAME_BYTES, MAX_SAMPLES},
@@ -19,14 +23,51 @@ const OUTCOMES: [(&str, ProbeOutcome); 5] = [
     ("altered", ProbeOutcome::Altered),
 ];
 
+const VERDICT_FIELDS: &[Declared] = fields! {
+    /// The samples of all brokers, in any order. Each is one attempt to write a record and read it back.
+    samples: "samples",
+    /// The brokers with the new build.
+    canaries: "integers",
+    /// The brokers with the old build. Defaults to all others. If empty, the canaries are compared with each other.
+    stable: "integers",
+    /// The current time, against which samples are stale. Defaults to that of the latest sample.
+    now_millis: "wide",
+    /// The limits of the verdict.
+    thresholds: "thresholds",
+};
+
+const STEP_FIELDS: &[Declared] = fields! {
+    /// When the run began, in seconds. Defaults to `now`.
+    started: "wide",
+    /// The recent samples.
+    samples: "samples",
+    /// The brokers with the new build. Defaults to the pods that have a rule.
+    canaries: "integers",
+    /// The shortest time to probe a good build. Defaults to 60.
+    duration_seconds: "integer",
+    /// The limits of the verdict.
+    thresholds: "thresholds",
+};
+
+pub(crate) const VERDICT: Signature = Signature {
+    what: "a probeVerdict request",
+    groups: &[VERDICT_FIELDS],
+    required: &["samples", "canaries"],
+};
+
+pub(crate) const STEP: Signature = Signature {
+    what: "a probeStep request",
+    groups: &[OBSERVATION, STEP_FIELDS, parts::RULES, parts::RACK_AWARE],
+    required: &["cluster", "now"],
+};
+
 impl ProbeVerdictRequest {
     /// Reads a request from plain data, with the names of its fields in camelCase.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` or `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let known = ["samples", "canaries", "stable", "nowMillis", "thresholds"];
-        requested(request, "a probeVerdict request", &[&known], |object| {
+        VERDICT.open(request, |object| {
             object.required("samples", "a list of samples")?;
             Ok(Self {
                 samples: samples_from(&object)?,
@@ -47,9 +88,7 @@ impl ProbeRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST`, `LIMIT_EXCEEDED` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let known =
-            ["cluster", "now", "started", "samples", "brokers", "canaries", "durationSeconds", "thresholds"];
-        requested(request, "a probeStep request", &[&known, &RULES], |object| {
+        STEP.open(request, |object| {
             let now = now_from(&object)?;
             Ok(Self {
                 cluster: cluster_from(&object)?,

@@ -1,14 +1,23 @@
 //! `savePlan`: a plan with the state that it starts from.
 
-use alloc::{string::String, vec::Vec};
+use alloc::string::String;
 
 use super::inputs::saved_plan_from;
 use crate::{
-    api::request::{
-        inputs::{cluster_id_from, state_from_input},
-        object::requested,
+    api::{
+        model::{
+            cluster::ClusterModel,
+            options::{Options, Reading},
+        },
+        request::{
+            declared::{Declared, Signature, fields},
+            object::missing,
+            parts,
+        },
     },
     error::Error,
+    execute::SavedPlan,
+    state::{ClusterState, Plan},
     value::{ToJson as _, Value},
 };
 
@@ -19,15 +28,44 @@ use crate::{
 /// # Errors
 /// Returns `INVALID_REQUEST` or a format error, with the field path; `UNKNOWN_TOPIC_OR_PARTITION`.
 pub fn save_plan(request: &Value) -> Result<String, Error> {
-    requested(request, "a savePlan request", &[&["plan", "current"]], |object| {
-        let plan = saved_plan_from(&object.required("plan", "a plan")?)?;
-        let current = object.get("current")?;
-        let cluster_id = current.as_ref().map(cluster_id_from).transpose()?.flatten();
-        let state = match current {
-            _ if plan.has_starting_state() => crate::state::ClusterState::default(),
-            Some(current) => state_from_input(&current, &mut Vec::new())?,
-            None => return Err(object.missing("current", "the topics that the plan was made for")),
+    ClusterModel::default().save_plan_from(request)
+}
+
+const FIELDS: &[Declared] = fields! {
+    /// A plan, or a result of `place`, which needs no current topics.
+    plan: "savedPlan",
+};
+
+pub(crate) const SIGNATURE: Signature =
+    Signature { what: "a savePlan request", groups: &[FIELDS, parts::CURRENT], required: &["plan"] };
+
+impl Options for SavedPlan {
+    fn read(reading: &mut Reading<'_>) -> Result<Self, Error> {
+        saved_plan_from(&reading.object.required("plan", "a plan")?)
+    }
+}
+
+impl ClusterModel<'_> {
+    /// Returns a plan with its starting state as JSON, so that `apply` can detect that it is stale.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` without topics or for an invalid plan; `UNKNOWN_TOPIC_OR_PARTITION`.
+    pub fn save_plan(&self, plan: &Plan) -> Result<String, Error> {
+        self.save(SavedPlan::new(plan.clone())?)
+    }
+
+    pub(crate) fn save_plan_from(&self, request: &Value) -> Result<String, Error> {
+        let (model, plan) = self.with_request(&SIGNATURE, request)?;
+        model.save(plan)
+    }
+
+    fn save(&self, plan: SavedPlan) -> Result<String, Error> {
+        let none = ClusterState::default();
+        let state = match self.topics() {
+            _ if plan.has_starting_state() => &none,
+            Some(state) => state,
+            None => return Err(missing("current", "the topics that the plan was made for")),
         };
-        Ok(plan.starting_from(&state, cluster_id.as_deref())?.to_json())
-    })
+        Ok(plan.starting_from(state, self.details.cluster_id.as_deref())?.to_json())
+    }
 }

@@ -4,16 +4,50 @@ use alloc::vec::Vec;
 
 use crate::{
     analysis::{self, Group, TopicHashes},
-    api::request::{
-        inputs::{brokers_from_input, groups_from_input, state_from_input},
-        object::requested,
+    api::{
+        model::cluster::ClusterModel,
+        request::{declared::Signature, parts},
     },
     cluster::{Cluster, Rack},
     error::Error,
+    planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::ClusterState,
+    state::{ClusterState, Part},
     value::{Note, NoteCode, Value},
 };
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a topic hashes request",
+    groups: &[parts::BROKERS, parts::CURRENT, parts::GROUPS],
+    required: &["brokers", "current"],
+};
+
+const PARTS: [Part; 3] = [Part::Brokers, Part::Topics, Part::Groups];
+
+impl ClusterModel<'_> {
+    /// Computes the current hash of each topic and each group (KIP-1101).
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` without brokers or topics, and the errors of [`topic_hashes()`].
+    pub fn topic_hashes(&self) -> Result<TopicHashes, Error> {
+        let (cluster, current, groups) = (&self.listed_brokers()?.cluster, self.current()?, self.groups());
+        let mut found =
+            analysis::topic_hashes(cluster, current, groups).map_err(|error| error.with_field("current"))?;
+        found.notes = self.notes_on(&PARTS);
+        let mut without = found.topics.iter().filter(|topic| topic.hash.is_none());
+        if let Some(first) = without.next() {
+            let count = without.count() + 1;
+            let message =
+                format_args!("topics without a 22-character id have no hash: {count}, first {}", first.topic);
+            found.notes.push(Note::new(NoteCode::TopicIdUnknown, message));
+        }
+        if cluster.brokers().iter().all(|broker| broker.rack == Rack::Unknown) {
+            let message = "no racks are given, so the hashes assume brokers without racks";
+            found.notes.push(Note::new(NoteCode::RacksUnknown, message));
+        }
+        Ok(found)
+    }
+}
 
 /// Request for [`topic_hashes()`].
 #[derive(Clone, Debug)]
@@ -46,15 +80,10 @@ impl TopicHashesRequest {
     /// # Errors
     /// Returns a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        requested(request, "a topic hashes request", &[&["brokers", "current", "groups"]], |object| {
-            let mut notes = Vec::new();
-            let brokers = object.required("brokers", "the brokers with their racks")?;
-            let cluster = Cluster::new(brokers_from_input(&brokers, &mut notes)?)?;
-            let current = object.required("current", "the current topics, with their ids")?;
-            let current = state_from_input(&current, &mut notes)?;
-            let groups = groups_from_input(&object, &mut notes)?;
-            Ok(Self { cluster, current, groups, notes })
-        })
+        let base = ClusterModel::default();
+        let (mut model, ()) = base.with_request(&SIGNATURE, request)?;
+        let (cluster, current) = (model.listed_brokers()?.cluster.clone(), model.take_topics()?);
+        Ok(Self { cluster, current, groups: model.groups().to_vec(), notes: model.notes_on(&PARTS) })
     }
 }
 
@@ -66,20 +95,8 @@ impl TopicHashesRequest {
 /// Returns `PARTITION_IDS_NOT_CONTIGUOUS` for a topic with missing partitions; `LIMIT_EXCEEDED` if racks are too long
 /// to be hashed for each replica.
 pub fn topic_hashes(request: &TopicHashesRequest) -> Result<TopicHashes, Error> {
-    let TopicHashesRequest { cluster, current, groups, notes } = request;
-    let mut answer =
-        analysis::topic_hashes(cluster, current, groups).map_err(|error| error.with_field("current"))?;
-    answer.notes.clone_from(notes);
-    let mut without = answer.topics.iter().filter(|topic| topic.hash.is_none());
-    if let Some(first) = without.next() {
-        let count = without.count() + 1;
-        let message =
-            format_args!("topics without a 22-character id have no hash: {count}, first {}", first.topic);
-        answer.notes.push(Note::new(NoteCode::TopicIdUnknown, message));
-    }
-    if cluster.brokers().iter().all(|broker| broker.rack == Rack::Unknown) {
-        let message = "no racks are given, so the hashes assume brokers without racks";
-        answer.notes.push(Note::new(NoteCode::RacksUnknown, message));
-    }
-    Ok(answer)
+    let cluster = RuledCluster::new(request.cluster.clone());
+    let mut model = ClusterModel::of(Some(&cluster), Some(&request.current), &request.notes);
+    model.details.to_mut().groups = Some(request.groups.clone());
+    model.topic_hashes()
 }

@@ -1,56 +1,22 @@
-//! `impact`: what a plan costs once it runs.
+//! The typed request of `impact`.
 
-use alloc::{
-    collections::{BTreeMap, BTreeSet},
-    format,
-    vec::Vec,
-};
+use alloc::{collections::BTreeMap, vec::Vec};
 use core::num::NonZeroU64;
 
-use super::{copy_time::amount, other_changes::other_changes_from, partition_logs::logs_from};
+use super::report::{GivenPlan, ImpactOptions, SIGNATURE};
 use crate::{
     analysis::{
-        self, DiskLimits, Finding, FindingCode, Group, InputFindings, Judge, KafkaVersion, Ledger,
-        NotChecked, OtherChanges, PlanOptions, Review, Severity, Sizes,
-        impact::{Impact, Input, PartitionLog},
+        DiskLimits, Group, KafkaVersion, OtherChanges,
+        impact::{Impact, PartitionLog},
     },
-    api::request::{
-        inputs::{
-            groups_from_input, half_from, ids_from_input, plan_from_input, state_from_input, storage_from,
-            version_from,
-        },
-        object::requested,
-        place::RULES,
-    },
+    api::model::cluster::ClusterModel,
     cluster::BrokerId,
-    error::{Error, ErrorCode},
-    limits::MAX_BROKERS,
-    placement::Eligibility,
+    error::Error,
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, LogDirs, Plan},
-    value::{Field, Note, Object, Value},
+    state::{ClusterState, LogDirs, Part, Plan},
+    value::{Note, Value},
 };
-
-const KNOWN: &[&str] = &[
-    "brokers",
-    "current",
-    "plan",
-    "half",
-    "logs",
-    "logDirs",
-    "groups",
-    "otherChanges",
-    "exposedBrokers",
-    "minInsyncReplicas",
-    "throttle",
-    "directoryThrottle",
-    "lastTieredEnabled",
-    "usableBytes",
-    "kafkaVersion",
-    "cancel",
-    "maxDiskPercent",
-];
 
 /// Request for [`impact()`].
 ///
@@ -165,66 +131,30 @@ impl ImpactRequest {
     /// # Errors
     /// Returns a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        requested(request, "an impact request", &[KNOWN, &RULES], |object| {
-            let mut notes = Vec::new();
-            let cluster = RuledCluster::required(&object, &mut notes)?;
-            let current = state_from_input(&object.required("current", "the current topics")?, &mut notes)?;
-            let field = object.required("plan", "a plan")?;
-            let half = half_from(&object)?;
-            let plan = if half.is_none() && is_empty(&field)? {
-                Plan::default()
-            } else {
-                plan_from_input(&field, half, &mut notes)?
-            };
-            let mut request = Self::new(cluster, current, plan);
-            request.has_rows = matches!(field.value(), Value::Map(_));
-            let (log_dirs, disks) = storage_from(&object, &mut notes)?;
-            (request.log_dirs, request.disks) = (log_dirs.unwrap_or_default(), disks);
-            request.logs = logs_from(&object)?;
-            request.groups = groups_from_input(&object, &mut notes)?;
-            request.other_changes = other_changes_from(&object)?;
-            request.usable_bytes = usable_from(&object)?;
-            let exposed = object.get("exposedBrokers")?;
-            request.exposed_brokers = exposed.map(|field| ids_from_input(&field)).transpose()?;
-            let invalid = ErrorCode::InvalidRequest;
-            request.min_insync_replicas = object.optional_number("minInsyncReplicas", i32::MAX, invalid)?;
-            request.throttle =
-                object.get("throttle")?.map(|field| positive(&field, "bytes per second")).transpose()?;
-            let between = object.get("directoryThrottle")?;
-            request.directory_throttle =
-                between.map(|field| positive(&field, "bytes per second")).transpose()?;
-            request.kafka_version = version_from(&object)?;
-            request.cancel = object.flag_or("cancel", false)?;
-            request.last_tiered_enabled = object.flag_or("lastTieredEnabled", false)?;
-            request.notes = notes;
-            Ok(request)
+        let base = ClusterModel::default();
+        let (mut model, (GivenPlan { plan, has_rows }, options)): (_, (_, ImpactOptions)) =
+            base.with_request(&SIGNATURE, request)?;
+        Ok(Self {
+            cluster: model.listed_brokers()?.clone(),
+            current: model.take_topics()?,
+            plan,
+            log_dirs: model.log_dirs().unwrap_or_default(),
+            logs: options.logs,
+            groups: model.groups().to_vec(),
+            other_changes: options.other_changes,
+            exposed_brokers: options.exposed_brokers,
+            min_insync_replicas: model.min_isr,
+            throttle: options.throttle,
+            directory_throttle: options.directory_throttle,
+            kafka_version: model.kafka_version(),
+            cancel: options.cancel,
+            last_tiered_enabled: options.last_tiered_enabled,
+            usable_bytes: options.usable_bytes,
+            notes: model.notes_on(&Part::ALL),
+            disks: model.disk_limits(options.max_disk_percent),
+            has_rows,
         })
     }
-}
-
-/// Whether it is a plan for no partition, which costs nothing and is refused elsewhere.
-fn is_empty(plan: &Field<'_>) -> Result<bool, Error> {
-    let Value::Map(_) = plan.value() else { return Ok(false) };
-    let partitions = plan.open_object("a plan")?.get("partitions")?;
-    Ok(partitions.is_some_and(|list| matches!(list.value(), Value::List(items) if items.is_empty())))
-}
-
-/// `what` it is, at least 1.
-pub(crate) fn positive(field: &Field<'_>, what: &str) -> Result<NonZeroU64, Error> {
-    let number = u64::try_from(field.wide_integer()?).ok().and_then(NonZeroU64::new);
-    number.ok_or_else(|| field.expected(format_args!("{what}, at least 1")))
-}
-
-fn usable_from(object: &Object<'_>) -> Result<BTreeMap<BrokerId, u64>, Error> {
-    let Some(field) = object.get("usableBytes")? else { return Ok(BTreeMap::new()) };
-    let mut usable = BTreeMap::new();
-    for (key, bytes) in field.entries("bytes by broker {id: bytes}", MAX_BROKERS)? {
-        let Some(id) = key.parse::<BrokerId>().ok().filter(|id| format!("{id}") == key) else {
-            return Err(bytes.error(ErrorCode::InvalidRequest, format_args!("the key is not a broker id")));
-        };
-        *usable.entry(id).or_default() += amount(&bytes)?;
-    }
-    Ok(usable)
 }
 
 /// Estimates the cost of running a plan. The time is a lower bound.
@@ -234,71 +164,21 @@ fn usable_from(object: &Object<'_>) -> Result<BTreeMap<BrokerId, u64>, Error> {
 /// `BROKER_ID_NOT_REGISTERED`, `REASSIGNMENT_IN_PROGRESS` and `PARTITION_IDS_NOT_CONTIGUOUS` for a plan whose cost
 /// cannot be computed; `INVALID_REQUEST` for a duplicate broker in a replica list; `CONFLICTING_POD_RULES`.
 pub fn impact(request: &ImpactRequest) -> Result<Impact, Error> {
-    let view = request.cluster.view();
-    let rules = &request.cluster.rules;
-    let (eligibility, _) = Eligibility::new(&view, rules);
-    let judge = Judge::new(&request.cluster.cluster, &eligibility, request.cluster.rack_aware);
-    let input = Input {
-        cluster: &request.cluster.cluster,
-        current: &request.current,
-        plan: &request.plan,
-        names_rows: request.has_rows,
-        log_dirs: &request.log_dirs,
-        logs: &request.logs,
-        groups: &request.groups,
-        judge: &judge,
-        exposed: request.exposed_brokers.as_deref(),
-        usable: &request.usable_bytes,
-        min_isr: request.min_insync_replicas,
+    let mut model = ClusterModel::of(Some(&request.cluster), Some(&request.current), &request.notes)
+        .with_min_insync_replicas(request.min_insync_replicas)
+        .with_kafka_version(request.kafka_version)
+        .with_storage(Some(&request.log_dirs), &request.disks);
+    model.details.to_mut().groups = Some(request.groups.clone());
+    let options = ImpactOptions {
+        logs: request.logs.clone(),
+        other_changes: request.other_changes.clone(),
+        exposed_brokers: request.exposed_brokers.clone(),
         throttle: request.throttle,
         directory_throttle: request.directory_throttle,
-        kafka_version: request.kafka_version,
-        cancels: request.cancel,
-        last_tiered: request.last_tiered_enabled,
+        last_tiered_enabled: request.last_tiered_enabled,
+        usable_bytes: request.usable_bytes.clone(),
+        cancel: request.cancel,
+        max_disk_percent: request.disks.max_percent,
     };
-    let mut found = analysis::impact::impact(&input).map_err(|error| match error.code() {
-        ErrorCode::ConflictingPodRules => error.with_field("rules"),
-        _ => error,
-    })?;
-    if let Some(changes) = &request.other_changes {
-        for (impact, group) in found.groups.iter_mut().zip(&request.groups) {
-            impact.other_bumps = changes.most_bumps(group);
-        }
-    }
-    if !request.cancel {
-        add_review(request, &judge, &mut found)?;
-    }
-    found.notes.splice(..0, request.notes.iter().cloned());
-    (found.verdict, found.counts) =
-        InputFindings::take(&mut found.notes, &request.cluster.cluster).add_to(&mut found.findings);
-    Ok(found)
-}
-
-/// Adds the findings of `validate`. They replace the report's own findings about the same problem.
-fn add_review(request: &ImpactRequest, judge: &Judge<'_>, found: &mut Impact) -> Result<(), Error> {
-    let ImpactRequest { current, log_dirs, disks, .. } = request;
-    let options = PlanOptions { min_isr: request.min_insync_replicas, kafka_version: request.kafka_version };
-    let (rows, sizes) = (request.plan.rows(), Sizes::new(Some(log_dirs)));
-    let shown = log_dirs.shown_for(&request.plan, current);
-    let mut review = Review::new(&rows, Some(judge), shown.as_ref().or(Some(current)), options)?;
-    review.check_disks(&rows, current, &sizes, Ledger::new(current, Some(log_dirs), &sizes, disks));
-    found.causes = review.causes(Some(judge));
-    let known: BTreeSet<_> =
-        review.findings.iter().map(|each| (each.code, each.topic.as_deref(), each.partition)).collect();
-    found.findings.retain(|each| !known.contains(&(each.code, each.topic.as_deref(), each.partition)));
-    found.findings.append(&mut review.findings);
-    for over in &found.disk.over {
-        let message = format!(
-            "broker {} receives {} bytes but has only {} free. Free disk space first",
-            over.broker, over.extra, over.usable
-        );
-        found.findings.push(
-            Finding::new(FindingCode::DiskFull, Severity::Error, message).with_brokers([over.broker].into()),
-        );
-    }
-    if request.usable_bytes.is_empty() && review.not_checked.contains(&NotChecked::CAPACITY) {
-        found.not_checked.push(NotChecked::CAPACITY);
-    }
-    found.disks = review.disks;
-    Ok(())
+    model.estimate(&request.plan, request.has_rows, &options)
 }

@@ -3,11 +3,9 @@
 use alloc::{collections::BTreeSet, vec::Vec};
 
 use crate::{
-    api::request::{
-        inputs::{has_all_topics, state_from_input},
-        place::brokers_of_any_kind,
-    },
+    api::request::{inputs::state_from_input, place::brokers_of_any_kind},
     error::{Error, listed, plural},
+    formats::is_snapshot,
     planning::place::{request::PlaceRequest, result::Placement, run::place},
     state::ClusterState,
     value::{Note, NoteCode, Object, Top, Value},
@@ -43,7 +41,7 @@ fn current_in(object: &Object<'_>) -> Result<Option<ClusterState>, Error> {
     let current = object.get("current")?;
     match current.or(object.get("brokers")?) {
         // A snapshot without readable topics is still enough to place on.
-        Some(field) if has_all_topics(&field)?.is_some() => {
+        Some(field) if matches!(field.value(), Value::Text(text) if is_snapshot(text)) => {
             Ok(state_from_input(&field, &mut Vec::new()).ok())
         }
         _ => current.map(|field| state_from_input(&field, &mut Vec::new())).transpose(),

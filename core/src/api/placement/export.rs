@@ -61,11 +61,13 @@ pub fn client_call(placement: &Value, client: &Value, call: &Value) -> Result<St
     formats::client_call(client, call, &plan.rows())
 }
 
-/// Rows of one topic stand together, in the order of the source.
+/// Reads a placement, a plan, or a planner's result. The rows of one topic are adjacent, in the order of the source.
 fn planned(value: &Value) -> Result<Plan, Error> {
     let top = Top::new("placement", value);
-    let root = top.field();
-    let object = root.open_object("a placement {topics} or a plan {partitions}")?;
+    let what = "a placement {topics} or a plan {partitions}";
+    let result = top.field().open_object(what)?;
+    let root = result.get("plan")?.or(result.get("proposed")?).unwrap_or(top.field());
+    let object = root.open_object(what)?;
     if let Some(rows) = object.get("partitions")? {
         if matches!(rows.value(), Value::List(rows) if rows.is_empty()) {
             // A plan of ours that has nothing to do. Kafka's tool would refuse it, and so do the readers of its files.

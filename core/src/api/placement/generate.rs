@@ -1,24 +1,158 @@
 //! Reads a generate request.
 
-use alloc::vec::Vec;
+use alloc::{string::String, vec::Vec};
 
 use crate::{
     api::{
-        PlaceRequest,
+        model::{
+            cluster::ClusterModel,
+            options::{DISK_PERCENT, FLAG, Kind, NATURAL, Options, Reading, options},
+        },
         request::{
-            inputs::{
-                brokers_from_input, ids_from_input, state_from_input, storage_from, topics_from_input,
-                version_from,
-            },
-            object::requested,
-            place::OPTIONS,
+            declared::{Declared, Signature, fields},
+            inputs::{ids_from_input, topics_from_input},
+            object::missing,
+            parts,
+            place::BROKER_ORDERS,
         },
     },
-    cluster::BrokerOrder,
+    cluster::{BrokerId, BrokerOrder},
     error::{Error, ErrorCode},
-    planning::generate::request::GenerateRequest,
-    value::{Value, same_name},
+    placement::Spread,
+    planning::{
+        generate::{
+            request::GenerateRequest,
+            run::{Generated, generate_on},
+        },
+        place::request::{Algorithm, PlaceRequest},
+    },
+    state::Part,
+    value::Value,
 };
+
+options! {
+    /// Options for [`ClusterModel::generate`].
+    pub struct GenerateOptions {
+        /// Topic names, or the contents of a topics-to-move file. Defaults to all topics.
+        topics_to_move: Option<Vec<String>> = Kind::new("topicsToMove", |field, reading| topics_from_input(field, &mut reading.notes)),
+        /// The brokers to place on, as ids or a `--broker-list` string. Defaults to all available brokers.
+        broker_ids: Option<Vec<BrokerId>> = ORDERED_IDS,
+        /// Overrides each topic's replication factor.
+        replication_factor: Option<i16> = Kind::new("integer", |field, _| field.count::<i16>(i16::MAX.into(), ErrorCode::InvalidReplicationFactor)),
+    /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
+    /// error.
+    max_disk_percent: Option<u32> = DISK_PERCENT,
+        /// The seed, which the result includes. Python and JavaScript draw one by default.
+        seed: Option<i64> = Kind::new("seed", |field, _| field.wide_integer()),
+        /// "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
+        algorithm: Option<Algorithm> = Kind::new("algorithm", |field, _| field.choice(&Algorithm::NAMES)),
+        /// Whether each run of partitions is placed alone, as the controller does, or each pod's partitions together.
+        spread: Option<Spread> = Kind::new("spread", |field, _| field.choice(&Spread::NAMES)),
+        /// Whether brokers are taken in the controller's order, which is the default, or as given.
+        broker_order: Option<BrokerOrder> = Kind::new("brokerOrder", |field, _| field.choice(&BROKER_ORDERS)),
+        /// Whether unknown racks are an error.
+        require_racks: Option<bool> = FLAG,
+        /// The start index of the classic algorithm, in place of a random one.
+        fixed_start_index: Option<u32> = NATURAL,
+    }
+}
+
+const ORDERED_IDS: Kind<Vec<BrokerId>> = Kind::new("ids", |field, reading| {
+    let order = reading.object.optional_choice("brokerOrder", &BROKER_ORDERS)?;
+    if order == Some(BrokerOrder::Given) && matches!(field.value(), Value::Set(_)) {
+        return Err(field.expected(format_args!("a list of broker ids, because their order matters")));
+    }
+    ids_from_input(field)
+});
+
+const FORMER_NAMES: &[Declared] = fields! {
+    /// Deprecated: use `brokerIds`.
+    broker_list: "ids",
+};
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a generate request",
+    groups: &[
+        parts::BROKERS,
+        parts::CURRENT,
+        parts::LOG_DIRS,
+        parts::KAFKA_VERSION,
+        GenerateOptions::FIELDS,
+        parts::RULES,
+        parts::RACK_AWARE,
+        FORMER_NAMES,
+    ],
+    required: &["brokers", "current"],
+};
+
+/// The options, with the broker ids under either name.
+struct Arguments(GenerateOptions);
+
+impl Options for Arguments {
+    fn read(reading: &mut Reading<'_>) -> Result<Self, Error> {
+        let mut options = GenerateOptions::read(reading)?;
+        if let Some(former) = reading.object.get("brokerList")?
+            && options.broker_ids.replace((ORDERED_IDS.read)(&former, reading)?).is_some()
+        {
+            let message = format_args!("the broker ids are given twice; remove this deprecated field");
+            return Err(former.error(ErrorCode::InvalidRequest, message));
+        }
+        Ok(Self(options))
+    }
+}
+
+/// Reads a request.
+pub(crate) fn read<'a>(
+    base: &'a ClusterModel<'_>,
+    request: &Value,
+) -> Result<(ClusterModel<'a>, GenerateOptions), Error> {
+    let mut signature = SIGNATURE;
+    // The former name is known only where it is used, so that error messages do not suggest it.
+    if let ([current @ .., _], None) = (signature.groups, request.at("brokerList")) {
+        signature.groups = current;
+    }
+    base.with_request(&signature, request).map(|(model, Arguments(options))| (model, options))
+}
+
+impl ClusterModel<'_> {
+    /// Proposes a plan like `kafka-reassign-partitions --generate`, with pods and canary partitions.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` without a seed, and the errors of [`generate`](crate::api::generate()).
+    pub fn generate(&self, options: &GenerateOptions) -> Result<Generated, Error> {
+        generate_on(self.generate_request(options)?, self.sizes(), self.min_isr)
+    }
+
+    /// Returns the typed request, without the sizes.
+    fn generate_request(&self, options: &GenerateOptions) -> Result<GenerateRequest, Error> {
+        let (cluster, mut current) = (self.listed_brokers()?, self.current()?.clone());
+        // Kafka's tool prints "any" unless it is asked for directories, and `apply` does not move between them.
+        if let Some(sizes) = self.sizes().filter(|_| self.sizes_are_explicit) {
+            sizes.show_in(&mut current);
+        }
+        let seed = options.seed.ok_or_else(|| missing("seed", "a 64-bit integer"))?;
+        let defaults = PlaceRequest::new(self.brokers().to_vec(), Vec::new(), seed);
+        let place = PlaceRequest {
+            rules: cluster.rules.as_slice().to_vec(),
+            rack_aware: cluster.rack_aware,
+            algorithm: options.algorithm.unwrap_or(defaults.algorithm),
+            spread: options.spread.unwrap_or(defaults.spread),
+            broker_order: options.broker_order.unwrap_or(defaults.broker_order),
+            require_racks: options.require_racks.unwrap_or(defaults.require_racks),
+            fixed_start_index: options.fixed_start_index,
+            ..defaults
+        };
+        Ok(GenerateRequest {
+            topics: options.topics_to_move.clone(),
+            broker_ids: options.broker_ids.clone(),
+            replication_factor: options.replication_factor,
+            kafka_version: self.kafka_version(),
+            notes: self.notes_on(&[Part::Brokers, Part::Topics, Part::LogDirs]),
+            disks: self.disk_limits(options.max_disk_percent),
+            ..GenerateRequest::new(place, current)
+        })
+    }
+}
 
 impl GenerateRequest {
     /// Reads a request from plain data.
@@ -31,55 +165,8 @@ impl GenerateRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let own = [
-            "brokers",
-            "current",
-            "topicsToMove",
-            "brokerIds",
-            "replicationFactor",
-            "logDirs",
-            "kafkaVersion",
-            "maxDiskPercent",
-        ];
-        // Known only where it is used, so that error messages do not suggest it.
-        let alias =
-            request.entries().iter().any(|(key, _)| same_name("brokerList", key)).then_some("brokerList");
-        requested(request, "a generate request", &[&own, &OPTIONS, alias.as_slice()], |object| {
-            let mut notes = Vec::new();
-            let brokers = object.required("brokers", "the brokers, as a list or text")?;
-            let brokers = brokers_from_input(&brokers, &mut notes)?;
-            let current = object.required("current", "the current topics, as data or text")?;
-            let mut current = state_from_input(&current, &mut notes)?;
-            let (log_dirs, disks) = storage_from(&object, &mut notes)?;
-            if let Some(log_dirs) = &log_dirs {
-                log_dirs.show_in(&mut current);
-            }
-            let mut place = PlaceRequest::new(brokers, Vec::new(), 0);
-            place.read_options(&object)?;
-            let mut request = Self::new(place, current);
-            if let Some(topics) = object.get("topicsToMove")? {
-                request.topics = Some(topics_from_input(&topics, &mut notes)?);
-            }
-            let (ids, former) = (object.get("brokerIds")?, object.get("brokerList")?);
-            if let (Some(_), Some(former)) = (ids, former) {
-                let message = format_args!("the broker ids are given twice; remove this deprecated field");
-                return Err(former.error(ErrorCode::InvalidRequest, message));
-            }
-            if let Some(ids) = ids.or(former) {
-                if request.place.broker_order == BrokerOrder::Given && matches!(ids.value(), Value::Set(_)) {
-                    return Err(
-                        ids.expected(format_args!("a list of broker ids, because their order matters"))
-                    );
-                }
-                request.broker_ids = Some(ids_from_input(&ids)?);
-            }
-            if let Some(factor) = object.get("replicationFactor")? {
-                let outside = ErrorCode::InvalidReplicationFactor;
-                request.replication_factor = Some(factor.count(i16::MAX.into(), outside)?);
-            }
-            request.kafka_version = version_from(&object)?;
-            (request.notes, request.log_dirs, request.disks) = (notes, log_dirs, disks);
-            Ok(request)
-        })
+        let base = ClusterModel::default();
+        let (model, options) = read(&base, request)?;
+        Ok(Self { log_dirs: model.log_dirs(), ..model.generate_request(&options)? })
     }
 }

@@ -4,4 +4,4 @@ pub(super) mod existing;
 mod explain;
 pub(super) mod export;
 pub(super) mod flat;
-mod generate;
+pub(super) mod generate;

@@ -4,15 +4,18 @@ use alloc::{collections::BTreeMap, format, vec::Vec};
 
 use crate::{
     analysis::{self, Diff, KafkaVersion, unfinishable, with_advice},
-    api::request::{
-        inputs::{StateOrPlan, brokers_from_input, half_from, state_or_plan_from, version_from},
-        object::requested,
+    api::{
+        model::cluster::ClusterModel,
+        request::{
+            inputs::{StateOrPlan, half_from, state_or_plan_from},
+            object::requested,
+        },
     },
     cluster::Broker,
     error::{Error, count_of, listed},
     formats::Half,
     setter::setter,
-    state::TopicId,
+    state::{Part, TopicId},
     value::{Note, NoteCode, Value},
 };
 
@@ -77,11 +80,15 @@ impl DiffRequest {
                 let half = half_from(&object)?;
                 let after = object.required("after", "an assignment or a plan")?;
                 let after = state_or_plan_from(&after, half, &mut notes)?;
-                let brokers = match object.get("brokers")? {
-                    Some(brokers) => brokers_from_input(&brokers, &mut notes)?,
-                    None => Vec::new(),
-                };
-                Ok(Self { before, after, brokers, kafka_version: version_from(&object)?, notes })
+                let model = ClusterModel::default().read(&object)?;
+                notes.extend(model.notes_on(&[Part::Brokers]));
+                Ok(Self {
+                    before,
+                    after,
+                    brokers: model.brokers().to_vec(),
+                    kafka_version: model.kafka_version(),
+                    notes,
+                })
             },
         )
     }

@@ -6,21 +6,111 @@ use serde::Serialize;
 use crate::{
     analysis::{
         BrokerDisk, BrokerLoad, Cause, Counts, DiskLimits, Finding, InputFindings, Judge, KafkaVersion,
-        Ledger, NotChecked, PlanOptions, Review, Sizes, Verdict,
+        Ledger, NotChecked, PlanOptions, Review, Verdict,
     },
-    api::request::{
-        inputs::{half_from, parsed_note, plan_from_input, state_from_input, storage_from, version_from},
-        object::requested,
-        place::RULES,
+    api::{
+        model::{
+            cluster::ClusterModel,
+            options::{DISK_PERCENT, options},
+        },
+        request::{declared::Signature, inputs::parsed_note, parts},
     },
-    cluster::Cluster,
-    error::{Error, ErrorCode},
+    error::Error,
     formats::{Format, nothing, read_document},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, LogDirs, Plan},
-    value::{Note, NoteCode, Object, Value},
+    state::{ClusterState, LogDirs, Part, Plan},
+    value::{Note, NoteCode, Value},
 };
+
+options! {
+    /// Options for [`ClusterModel::validate`].
+    pub struct ValidateOptions {
+    /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
+    /// error.
+    max_disk_percent: Option<u32> = DISK_PERCENT,
+    }
+}
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a validate request",
+    groups: &[
+        parts::PLAN,
+        parts::BROKERS,
+        parts::CURRENT,
+        parts::MIN_ISR,
+        parts::KAFKA_VERSION,
+        parts::LOG_DIRS,
+        ValidateOptions::FIELDS,
+        parts::RULES,
+        parts::RACK_AWARE,
+    ],
+    required: &["plan"],
+};
+
+const PARTS: [Part; 3] = [Part::Topics, Part::Brokers, Part::LogDirs];
+
+/// Reads a request, and notes if Kafka's tool would reject the plan's file.
+pub(crate) fn read<'a>(
+    base: &'a ClusterModel<'_>,
+    request: &Value,
+) -> Result<(ClusterModel<'a>, (Plan, ValidateOptions)), Error> {
+    let (mut model, arguments) = base.with_request(&SIGNATURE, request)?;
+    if request.at("plan").is_some_and(has_text_before_json) {
+        let message = "the plan file has a comment, a byte order mark or other text before its JSON, so \
+                       kafka-reassign-partitions rejects it; save only the JSON, as UTF-8";
+        model.other_notes.push(Note::new(NoteCode::PlanNotJson, message));
+    }
+    Ok((model, arguments))
+}
+
+impl ClusterModel<'_> {
+    /// Checks a plan against the brokers, rules, topics and disks. Checks that need an unknown fact are skipped.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` for an empty plan; `CONFLICTING_POD_RULES`.
+    pub fn validate(&self, plan: &Plan, options: &ValidateOptions) -> Result<Validation, Error> {
+        self.review(plan, |review, _| {
+            if let Some((current, sizes)) = self.topics().zip(self.sizes()) {
+                let ledger = Ledger::new(current, sizes, &self.disk_limits(options.max_disk_percent));
+                review.check_disks(&plan.rows(), current, sizes, ledger);
+            } else {
+                review.not_checked.push(NotChecked::DISKS);
+            }
+            Ok(())
+        })
+    }
+
+    /// Checks a plan, and leaves its disks to `check_disks`.
+    pub(crate) fn review(
+        &self,
+        plan: &Plan,
+        check_disks: impl FnOnce(&mut Review, Option<&Judge<'_>>) -> Result<(), Error>,
+    ) -> Result<Validation, Error> {
+        let rows = plan.rows();
+        if rows.is_empty() {
+            return Err(nothing("plan", "partition"));
+        }
+        let options = PlanOptions { min_isr: self.min_isr, kafka_version: self.kafka_version() };
+        let shown =
+            self.sizes().zip(self.topics()).and_then(|(sizes, current)| sizes.shown_for(plan, current));
+        let check = |judge: Option<&Judge<'_>>| {
+            let mut review = Review::new(&rows, judge, shown.as_ref().or(self.topics()), options)?;
+            check_disks(&mut review, judge)?;
+            Ok((review.causes(judge), review))
+        };
+        let (mut causes, Review { mut findings, not_checked, disks }) = if self.brokers().is_empty() {
+            check(None)?
+        } else {
+            self.cluster.judged(|judge| check(Some(judge)))?
+        };
+        let (brokers, mut notes) = (&self.cluster.cluster, self.notes_on(&PARTS));
+        let (verdict, counts) =
+            InputFindings::take(&mut notes, brokers).explained_in(&mut causes).add_to(&mut findings);
+        let load = BrokerLoad::of_plan(plan, brokers);
+        Ok(Validation { verdict, counts, findings, causes, load, not_checked, notes, disks })
+    }
+}
 
 /// Request for [`validate`]. Checks that need a missing input are skipped.
 ///
@@ -92,44 +182,30 @@ impl ValidateRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        requested(request, "a validate request", &[&Self::FIELDS, &RULES], |object| {
-            let mut read = Self::from_object(&object)?;
-            if has_text_before_json(object.required("plan", "a plan")?.value()) {
-                let message = "the plan file has a comment, a byte order mark or other text before its JSON, so \
-                               kafka-reassign-partitions rejects it; save only the JSON, as UTF-8";
-                read.notes.push(Note::new(NoteCode::PlanNotJson, message));
-            }
-            Ok(read)
-        })
+        let base = ClusterModel::default();
+        let (model, (plan, options)) = read(&base, request)?;
+        Ok(Self::from_model(model, plan, options.max_disk_percent))
     }
 
-    /// The fields of a request, but for those of the rules.
-    pub(crate) const FIELDS: [&'static str; 8] = [
-        "plan",
-        "half",
-        "brokers",
-        "current",
-        "minInsyncReplicas",
-        "kafkaVersion",
-        "logDirs",
-        "maxDiskPercent",
-    ];
+    pub(crate) fn from_model(mut model: ClusterModel<'_>, plan: Plan, max_disk_percent: Option<u32>) -> Self {
+        Self {
+            plan,
+            current: model.take_topics().ok(),
+            min_insync_replicas: model.min_isr,
+            kafka_version: model.kafka_version(),
+            notes: model.notes_on(&PARTS),
+            log_dirs: model.log_dirs(),
+            disks: model.disk_limits(max_disk_percent),
+            cluster: Some(model.cluster),
+        }
+    }
 
-    /// Reads the fields of an object that may have others.
-    pub(crate) fn from_object(object: &Object<'_>) -> Result<Self, Error> {
-        let mut notes = Vec::new();
-        let half = half_from(object)?;
-        let plan = plan_from_input(&object.required("plan", "a plan")?, half, &mut notes)?;
-        let current = match object.get("current")? {
-            Some(current) => Some(state_from_input(&current, &mut notes)?),
-            None => None,
-        };
-        let cluster = Some(RuledCluster::from_object(object, &mut notes)?);
-        let invalid = ErrorCode::InvalidRequest;
-        let min_insync_replicas = object.optional_number("minInsyncReplicas", i32::MAX, invalid)?;
-        let kafka_version = version_from(object)?;
-        let (log_dirs, disks) = storage_from(object, &mut notes)?;
-        Ok(Self { plan, cluster, current, min_insync_replicas, kafka_version, notes, log_dirs, disks })
+    /// Returns the request's facts with these sizes.
+    pub(crate) fn model(&self, log_dirs: Option<&LogDirs>) -> ClusterModel<'_> {
+        ClusterModel::of(self.cluster.as_ref(), self.current.as_ref(), &self.notes)
+            .with_min_insync_replicas(self.min_insync_replicas)
+            .with_kafka_version(self.kafka_version)
+            .with_storage(log_dirs, &self.disks)
     }
 }
 
@@ -171,61 +247,8 @@ pub struct Validation {
 /// # Errors
 /// Returns `INVALID_REQUEST` for a plan without partitions; `CONFLICTING_POD_RULES`.
 pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
-    validate_with(request, request.log_dirs.as_ref(), |review, _| {
-        if let Some((current, dirs)) = request.current.as_ref().zip(request.log_dirs.as_ref()) {
-            let sizes = Sizes::new(Some(dirs));
-            review.check_disks(
-                &request.plan.rows(),
-                current,
-                &sizes,
-                Ledger::new(current, Some(dirs), &sizes, &request.disks),
-            );
-        } else {
-            review.not_checked.push(NotChecked::DISKS);
-        }
-        Ok(())
-    })
-}
-
-/// Like [`validate`], with the caller's check of the disks.
-pub(crate) fn validate_with(
-    request: &ValidateRequest,
-    log_dirs: Option<&LogDirs>,
-    check_disks: impl FnOnce(&mut Review, Option<&Judge<'_>>) -> Result<(), Error>,
-) -> Result<Validation, Error> {
-    let ValidateRequest { plan, cluster, current, notes, .. } = request;
-    let options = PlanOptions { min_isr: request.min_insync_replicas, kafka_version: request.kafka_version };
-    let rows = plan.rows();
-    if rows.is_empty() {
-        return Err(nothing("plan", "partition"));
-    }
-    let shown = log_dirs.zip(current.as_ref()).and_then(|(dirs, current)| dirs.shown_for(plan, current));
-    let check = |judge: Option<&Judge<'_>>| {
-        let mut review = Review::new(&rows, judge, shown.as_ref().or(current.as_ref()), options)?;
-        check_disks(&mut review, judge)?;
-        Ok((review.causes(judge), review))
-    };
-    let (mut causes, Review { mut findings, not_checked, disks }) = match cluster {
-        Some(cluster) if !cluster.cluster.brokers().is_empty() => {
-            cluster.judged(|judge| check(Some(judge)))?
-        }
-        _ => check(None)?,
-    };
-    let no_brokers = Cluster::default();
-    let brokers = cluster.as_ref().map_or(&no_brokers, |cluster| &cluster.cluster);
-    let mut notes = notes.clone();
-    let (verdict, counts) =
-        InputFindings::take(&mut notes, brokers).explained_in(&mut causes).add_to(&mut findings);
-    Ok(Validation {
-        verdict,
-        counts,
-        findings,
-        causes,
-        load: BrokerLoad::of_plan(plan, brokers),
-        not_checked,
-        notes,
-        disks,
-    })
+    let options = ValidateOptions { max_disk_percent: request.disks.max_percent };
+    request.model(request.log_dirs.as_ref()).validate(&request.plan, &options)
 }
 
 /// Returns whether the input is a plan file that Kafka's JSON parser rejects. That parser ignores trailing text.

@@ -7,18 +7,110 @@ use serde::Serialize;
 use crate::{
     analysis::{BrokerDisk, Cause, Counts, Finding, NotChecked, Verdict},
     api::{
-        ValidateRequest,
-        impact::request::positive,
-        plan_checks::validate::validate_with,
-        request::{object::requested, place::RULES},
+        ValidateRequest, Validation,
+        model::{
+            cluster::ClusterModel,
+            options::{BYTES, COUNT, DISK_PERCENT, Kind, RATE, options},
+        },
+        request::{declared::Signature, parts},
     },
-    error::{Error, ErrorCode},
+    error::Error,
     reassign::{Batch, BatchLimits, Splitter, Turn, execution_notes},
     setter::setter,
-    spelling::Name,
-    state::{ClusterState, LogDirs},
+    state::{ClusterState, LogDirs, NO_SIZES, Plan},
     value::{Note, Value},
 };
+
+options! {
+    /// Options for [`ClusterModel::batches`].
+    pub struct BatchesOptions {
+    /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
+    /// error.
+    max_disk_percent: Option<u32> = DISK_PERCENT,
+        /// The replication throttle in bytes per second. With replica sizes, it gives each batch a duration.
+        throttle: Option<NonZeroU64> = RATE,
+        /// The maximum number of partitions in a batch.
+        max_partitions: Option<u32> = COUNT,
+        /// The maximum number of replicas that a broker receives in a batch, and that it sends.
+        max_moves_per_broker: Option<u32> = COUNT,
+        /// The maximum number of bytes that a batch copies. Needs replica sizes.
+        max_bytes: Option<u64> = BYTES,
+        /// Whether the partitions that a rule confines to a pod come first or last.
+        isolated: Option<Turn> = Kind::new("turn", |field, _| field.choice(&[("first", Turn::First), ("last", Turn::Last)])),
+    }
+}
+
+impl BatchesOptions {
+    fn limits(&self, model: &ClusterModel<'_>) -> Result<BatchLimits, Error> {
+        let Self { max_partitions, max_moves_per_broker, max_bytes, isolated, .. } = *self;
+        model.current()?;
+        model.check_byte_limit(max_bytes)?;
+        let throttle = self.throttle.map(NonZeroU64::get);
+        Ok(BatchLimits { max_partitions, max_moves_per_broker, max_bytes, throttle, isolated })
+    }
+}
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a batches request",
+    groups: &[
+        parts::PLAN,
+        parts::BROKERS,
+        parts::CURRENT,
+        parts::MIN_ISR,
+        parts::KAFKA_VERSION,
+        parts::LOG_DIRS,
+        BatchesOptions::FIELDS,
+        parts::RULES,
+        parts::RACK_AWARE,
+    ],
+    required: &["plan", "current"],
+};
+
+impl ClusterModel<'_> {
+    /// Validates a plan and splits it into sequential batches, each with its rollback.
+    ///
+    /// # Errors
+    /// Returns the errors of [`validate`](Self::validate), and `UNKNOWN_TOPIC_OR_PARTITION`.
+    pub fn batches(&self, plan: &Plan, options: &BatchesOptions) -> Result<Batches, Error> {
+        self.split(plan, options.limits(self)?, options.max_disk_percent)
+    }
+
+    fn split(
+        &self,
+        plan: &Plan,
+        limits: BatchLimits,
+        max_disk_percent: Option<u32>,
+    ) -> Result<Batches, Error> {
+        let (mut batches, mut more, none) = (Vec::new(), Vec::new(), ClusterState::default());
+        let found = self.review(plan, |review, judge| {
+            let (current, sizes) = (self.topics().unwrap_or(&none), self.sizes().unwrap_or(&NO_SIZES));
+            let disks = &self.disk_limits(max_disk_percent);
+            let splitter = Splitter { current, plan, sizes, disks, limits, judge, min_isr: self.min_isr };
+            let ledger;
+            (batches, more, ledger) = splitter.split(&|entry| {
+                judge.is_some_and(|judge| {
+                    judge.set_for(&entry.topic, entry.partition).is_ok_and(|set| judge.confines(set))
+                })
+            })?;
+            review.add_disks(&ledger, true);
+            if let Some(judge) = judge {
+                more.extend(execution_notes(judge, batches.iter().map(|batch| &batch.rollback)));
+            }
+            Ok(())
+        })?;
+        let Validation { verdict, counts, findings, causes, not_checked, notes, disks, .. } = found;
+        Ok(Batches {
+            verdict,
+            counts,
+            findings,
+            causes,
+            batches,
+            not_checked,
+            notes: [notes, more].concat(),
+            disks,
+        })
+    }
+}
 
 /// Request for [`batches()`].
 #[derive(Clone, Debug)]
@@ -50,32 +142,11 @@ impl BatchesRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let own = ["throttle", "maxPartitions", "maxMovesPerBroker", "maxBytes", "isolated"];
-        requested(request, "a batches request", &[&ValidateRequest::FIELDS, &own, &RULES], |object| {
-            object.required("current", "the current topics")?;
-            let mut checked = ValidateRequest::from_object(&object)?;
-            let log_dirs = checked.log_dirs.take();
-            let number = |name| object.optional_number(name, i32::MAX, ErrorCode::InvalidRequest);
-            let wide = |name, what| object.get(name)?.map(|field| positive(&field, what)).transpose();
-            if log_dirs.is_none() && object.has("maxBytes")? {
-                return Err(object.missing(
-                    "logDirs",
-                    format_args!(
-                        "the output of kafka-log-dirs, because {} needs replica sizes",
-                        Name("maxBytes")
-                    ),
-                ));
-            }
-            let limits = BatchLimits {
-                max_partitions: number("maxPartitions")?,
-                max_moves_per_broker: number("maxMovesPerBroker")?,
-                max_bytes: wide("maxBytes", "bytes")?.map(NonZeroU64::get),
-                throttle: wide("throttle", "bytes per second")?.map(NonZeroU64::get),
-                isolated: object
-                    .optional_choice("isolated", &[("first", Turn::First), ("last", Turn::Last)])?,
-            };
-            Ok(Self { checked, log_dirs, limits })
-        })
+        let base = ClusterModel::default();
+        let (model, (plan, options)): (_, (Plan, BatchesOptions)) = base.with_request(&SIGNATURE, request)?;
+        let limits = options.limits(&model)?;
+        let mut checked = ValidateRequest::from_model(model, plan, options.max_disk_percent);
+        Ok(Self { log_dirs: checked.log_dirs.take(), checked, limits })
     }
 }
 
@@ -116,43 +187,6 @@ pub struct Batches {
 /// Returns the errors of [`validate()`](crate::api::validate()); `UNKNOWN_TOPIC_OR_PARTITION` for a partition that the listing does not show.
 pub fn batches(request: &BatchesRequest) -> Result<Batches, Error> {
     let BatchesRequest { checked, log_dirs, limits } = request;
-    let none = ClusterState::default();
-    let (mut batches, mut more) = (Vec::new(), Vec::new());
-    let log_dirs = log_dirs.as_ref().or(checked.log_dirs.as_ref());
-    let found = validate_with(checked, log_dirs, |review, judge| {
-        let splitter = Splitter {
-            current: checked.current.as_ref().unwrap_or(&none),
-            plan: &checked.plan,
-            log_dirs,
-            disks: &checked.disks,
-            limits: *limits,
-            judge,
-            min_isr: checked.min_insync_replicas,
-        };
-        let ledger;
-        (batches, more, ledger) = splitter.split(&|entry| {
-            judge.is_some_and(|judge| {
-                judge.set_for(&entry.topic, entry.partition).is_ok_and(|set| judge.confines(set))
-            })
-        })?;
-        review.add_disks(&ledger, true);
-        more.extend(
-            judge
-                .into_iter()
-                .flat_map(|judge| execution_notes(judge, batches.iter().map(|batch| &batch.rollback))),
-        );
-        Ok(())
-    })?;
-    let mut notes = found.notes;
-    notes.extend(more);
-    Ok(Batches {
-        verdict: found.verdict,
-        counts: found.counts,
-        findings: found.findings,
-        causes: found.causes,
-        batches,
-        not_checked: found.not_checked,
-        notes,
-        disks: found.disks,
-    })
+    let model = checked.model(log_dirs.as_ref().or(checked.log_dirs.as_ref()));
+    model.split(&checked.plan, *limits, checked.disks.max_percent)
 }

@@ -4,19 +4,46 @@ use alloc::vec::Vec;
 
 use crate::{
     analysis::{BrokerStatus, KafkaVersion},
-    api::request::{
-        inputs::{half_from, plan_from_input, state_from_input, version_from},
-        object::requested,
-        place::RULES,
+    api::{
+        model::cluster::ClusterModel,
+        request::{declared::Signature, parts},
     },
     cluster::Cluster,
     error::Error,
     planning::ruled_cluster::RuledCluster,
     reassign::{Election, election},
     setter::setter,
-    state::{ClusterState, Plan},
+    state::{ClusterState, Part, Plan},
     value::{Note, Value},
 };
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "an elect request",
+    groups: &[
+        parts::CURRENT,
+        parts::PLAN,
+        parts::BROKERS,
+        parts::KAFKA_VERSION,
+        parts::RULES,
+        parts::RACK_AWARE,
+    ],
+    required: &["current"],
+};
+
+const PARTS: [Part; 2] = [Part::Topics, Part::Brokers];
+
+impl ClusterModel<'_> {
+    /// Lists the partitions that are not led by their preferred leader, now or after a plan.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` without topics.
+    pub fn elect(&self, plan: Option<&Plan>) -> Result<Election, Error> {
+        let mut found =
+            election(self.current()?, plan, self.kafka_version(), &BrokerStatus::among(self.brokers()));
+        found.notes.splice(..0, self.notes_on(&PARTS));
+        Ok(found)
+    }
+}
 
 /// Request for [`elect()`].
 ///
@@ -63,24 +90,19 @@ impl ElectRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let own = ["current", "plan", "half", "brokers", "kafkaVersion"];
-        requested(request, "an elect request", &[&own, &RULES], |object| {
-            let mut notes = Vec::new();
-            let current = state_from_input(&object.required("current", "the current topics")?, &mut notes)?;
-            let half = half_from(&object)?;
-            let plan =
-                object.get("plan")?.map(|plan| plan_from_input(&plan, half, &mut notes)).transpose()?;
-            let cluster = RuledCluster::from_object(&object, &mut notes)?.cluster;
-            Ok(Self { current, plan, cluster, kafka_version: version_from(&object)?, notes })
-        })
+        let base = ClusterModel::default();
+        let (mut model, plan) = base.with_request(&SIGNATURE, request)?;
+        let (current, kafka_version, notes) =
+            (model.take_topics()?, model.kafka_version(), model.notes_on(&PARTS));
+        Ok(Self { current, plan, cluster: model.cluster.cluster, kafka_version, notes })
     }
 }
 
 /// Finds the partitions that are not led by their preferred leader, now or after a plan.
 #[must_use]
 pub fn elect(request: &ElectRequest) -> Election {
-    let status = BrokerStatus::among(request.cluster.brokers());
-    let mut found = election(&request.current, request.plan.as_ref(), request.kafka_version, &status);
-    found.notes.splice(0..0, request.notes.iter().cloned());
-    found
+    let cluster = RuledCluster::new(request.cluster.clone());
+    let model = ClusterModel::of(Some(&cluster), Some(&request.current), &request.notes);
+    // It only fails without topics.
+    model.with_kafka_version(request.kafka_version).elect(request.plan.as_ref()).unwrap_or_default()
 }

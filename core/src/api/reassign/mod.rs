@@ -4,4 +4,5 @@ pub(super) mod batches;
 pub(super) mod elect;
 pub(super) mod planners;
 pub(super) mod rebalance;
+pub(super) mod request;
 pub(super) mod rollback;

@@ -1,27 +1,29 @@
-//! `isolate`, `drain`, `fill`, `fix`, `changeReplicationFactor`, `balanceLeaders`: plans with the fewest moves.
+//! The planners, which reach a goal with the fewest moves.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
+use core::num::NonZeroU16;
 
 use crate::{
-    analysis::{DiskLimits, InputFindings, KafkaVersion},
+    analysis::InputFindings,
     api::{
-        impact::request::positive,
+        model::{
+            cluster::ClusterModel,
+            options::{BYTES, COUNT, DISK_PERCENT, FACTOR, FLAG, NAMES, Options, Reading, options},
+        },
         request::{
             broker_set::Failing,
-            inputs::{state_from_input, storage_from, version_from},
-            object::requested,
-            place::RULES,
+            declared::{Declared, Signature, fields},
+            object::missing,
+            parts,
         },
     },
     cluster::BrokerId,
     error::{Error, ErrorCode, listed},
-    formats::{names_from, nothing},
-    planning::{place::checks::check_racks, ruled_cluster::RuledCluster},
-    reassign::{self, Extras, Goal, Limits, PlanFor, Reassigned},
-    setter::setter,
+    planning::place::checks::check_racks,
+    reassign::{self, Goal, Limits, PlanInput, Reassigned},
     spelling::Name,
-    state::{ClusterState, LogDirs},
-    value::{Note, Object, Value, quoted},
+    state::{NO_SIZES, Part},
+    value::{Value, quoted},
 };
 
 /// The planner to call. Planners differ only in their goal.
@@ -41,262 +43,273 @@ pub enum Purpose {
     BalanceLeaders,
 }
 
-/// Request for [`reassign()`].
-///
-/// ```
-/// use podstripe::{
-///     api::{ReassignRequest, RuledCluster, reassign},
-///     cluster::{Broker, Cluster},
-///     reassign::Goal,
-///     state::{ClusterState, PartitionState, TopicState},
-/// };
-///
-/// let row = |partition, replicas| PartitionState { partition, replicas, ..PartitionState::default() };
-/// let partitions = vec![row(0, vec![1, 2]), row(1, vec![2, 3])];
-/// let current = ClusterState { topics: vec![TopicState { name: "t".into(), partitions, ..TopicState::default() }] };
-/// let cluster = RuledCluster::new(Cluster::new((1..=4).map(Broker::new).collect())?);
-/// let planned = reassign(&ReassignRequest::new(cluster, current, Goal::Drain(vec![3])))?;
-/// assert_eq!(planned.plan.entries[0].replicas, [2, 4]);
-/// assert_eq!(planned.summary.replicas_added, 1);
-/// # Ok::<(), podstripe::Error>(())
-/// ```
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub struct ReassignRequest {
-    /// The brokers and isolation rules.
-    pub cluster: RuledCluster,
-    /// The current topics.
-    pub current: ClusterState,
-    /// The goal of the plan.
-    pub goal: Goal,
-    /// Limits on replica moves.
-    pub limits: Limits,
-    /// The replica sizes, by which brokers are balanced. `max_bytes` needs them.
-    pub log_dirs: Option<LogDirs>,
-    /// The Kafka release that runs the plan. Defaults to the newest known release.
-    pub kafka_version: KafkaVersion,
-    /// Notes from parsing the inputs, copied to the result.
-    pub notes: Vec<Note>,
-    /// The disk capacities, and the limit on their use.
-    pub disks: DiskLimits,
-    /// The cluster's `min.insync.replicas`, for topics that do not show their own. Defaults to 1.
-    pub min_insync_replicas: Option<u32>,
-    /// With [`Goal::BalanceLeaders`], the brokers to put last in every replica list.
-    pub demote: Vec<BrokerId>,
+options! {
+    /// Options for the planners of [`ClusterModel`]. Only the first three apply to balancing leaders.
+    pub struct PlanOptions {
+        /// The topics to change. Defaults to all that are not internal.
+        topics: Option<Vec<String>> = NAMES,
+        /// The topics to leave unchanged.
+        exclude_topics: Vec<String> = NAMES,
+        /// Whether to change Kafka's internal topics too.
+        internal_topics: bool = FLAG,
+        /// The maximum number of replica moves.
+        max_moves: Option<u32> = COUNT,
+        /// The maximum number of replicas that a broker receives.
+        max_moves_per_broker: Option<u32> = COUNT,
+        /// The maximum number of bytes to copy. Needs replica sizes.
+        max_bytes: Option<u64> = BYTES,
+        /// Whether to plan for the partitions that can reach the goal if others cannot. Otherwise no plan is returned.
+        partial: bool = FLAG,
+        /// Whether unknown racks are an error.
+        require_racks: bool = FLAG,
+    /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
+    /// error.
+    max_disk_percent: Option<u32> = DISK_PERCENT,
+    }
 }
 
-impl ReassignRequest {
-    /// Creates a request without limits.
-    #[must_use]
-    pub fn new(cluster: RuledCluster, current: ClusterState, goal: Goal) -> Self {
-        let (limits, kafka_version) = (Limits::default(), KafkaVersion::NEWEST);
-        Self {
-            cluster,
-            current,
-            goal,
-            limits,
-            log_dirs: None,
-            kafka_version,
-            notes: Vec::new(),
-            disks: DiskLimits::default(),
-            min_insync_replicas: None,
-            demote: Vec::new(),
+const NEW_FACTOR: &[Declared] = fields! {
+    /// The number of replicas per partition.
+    replication_factor: "integer",
+};
+
+/// The argument of `changeReplicationFactor`.
+struct NewFactor(Option<u32>);
+
+impl Options for NewFactor {
+    fn read(reading: &mut Reading<'_>) -> Result<Self, Error> {
+        reading
+            .object
+            .get("replicationFactor")?
+            .map(|field| (FACTOR.read)(&field, reading))
+            .transpose()
+            .map(Self)
+    }
+}
+
+macro_rules! planner {
+    ($what:literal $(, $own:expr)?) => {
+        Signature {
+            what: $what,
+            groups: &[
+                parts::BROKERS, parts::CURRENT, $($own,)? parts::KAFKA_VERSION, parts::MIN_ISR, parts::LOG_DIRS,
+                PlanOptions::FIELDS, parts::RULES, parts::RACK_AWARE,
+            ],
+            required: &["brokers", "current", "replicationFactor"],
         }
-    }
-
-    setter!(fn with_limits, limits: Limits);
-    setter!(fn with_log_dirs, log_dirs: Some(LogDirs));
-    setter!(fn with_disks, disks: DiskLimits);
-    setter!(const fn with_min_insync_replicas, min_insync_replicas: Some(u32));
-    setter!(fn with_demote, demote: Vec<BrokerId>);
-    setter!(const fn with_kafka_version, kafka_version: KafkaVersion);
-
-    /// Reads a request from plain data.
-    ///
-    /// Requires `brokers` and `current`, which may be text or plain data, and optionally `canary`, `rules`,
-    /// `rackAware`, `kafkaVersion`, `topics`, `excludeTopics` and `internalTopics`. Where replicas may move, it takes
-    /// `maxMoves`, `maxMovesPerBroker`, `maxBytes`, `logDirs`, `partial` and `requireRacks` too. Draining and filling
-    /// require one of `pod`, `rack` and `brokerIds`; changing the replication factor requires `replicationFactor`.
-    /// All accept `minInsyncReplicas`, and with `logDirs` also `maxDiskPercent`. Leader balancing demotes the brokers
-    /// that `pod`, `rack` or `brokerIds` selects.
-    ///
-    /// # Errors
-    /// Returns `INVALID_REQUEST` or a format error, with the field path.
-    pub fn from_value(purpose: Purpose, request: &Value) -> Result<Self, Error> {
-        let (what, own): (_, &[&str]) = match purpose {
-            Purpose::Isolate => ("an isolate request", &[]),
-            Purpose::Fix => ("a fix request", &[]),
-            Purpose::Drain => ("a drain request", &BROKERS),
-            Purpose::Fill => ("a fill request", &BROKERS),
-            Purpose::ChangeReplicationFactor => ("a changeReplicationFactor request", &["replicationFactor"]),
-            Purpose::BalanceLeaders => ("a balanceLeaders request", &BROKERS),
-        };
-        Self::read(purpose, what, own, request)
-    }
-
-    pub(super) fn read(
-        purpose: Purpose,
-        what: &str,
-        own: &[&'static str],
-        request: &Value,
-    ) -> Result<Self, Error> {
-        let moves: &[&str] = if purpose == Purpose::BalanceLeaders { &[] } else { &MOVES };
-        requested(request, what, &[&KNOWN, moves, own, &RULES], |object| {
-            let mut notes = Vec::new();
-            let current = state_from_input(&object.required("current", "the current topics")?, &mut notes)?;
-            let cluster = RuledCluster::required(&object, &mut notes)?;
-            let goal = match purpose {
-                Purpose::Isolate => Goal::Isolate,
-                Purpose::Fix => Goal::Fix,
-                Purpose::BalanceLeaders => Goal::BalanceLeaders,
-                Purpose::Drain => Goal::Drain(brokers_from(&object, &cluster, &current)?),
-                Purpose::Fill => Goal::Fill(brokers_from(&object, &cluster, &current)?),
-                Purpose::ChangeReplicationFactor => {
-                    let outside = ErrorCode::InvalidReplicationFactor;
-                    let factor = object.optional_number("replicationFactor", i16::MAX.into(), outside)?;
-                    let factor = factor.and_then(|factor| usize::try_from(factor).ok());
-                    let missing = || object.missing("replicationFactor", "the replication factor");
-                    Goal::ReplicationFactor(factor.ok_or_else(missing)?)
-                }
-            };
-            if object.flag_or("requireRacks", false)? && cluster.rack_aware {
-                check_racks(&cluster.cluster)?;
-            }
-            let limits = limits_from(&object, &current)?;
-            let (log_dirs, disks) = storage_from(&object, &mut notes)?;
-            if log_dirs.is_none() && limits.max_bytes.is_some() {
-                return Err(object.missing(
-                    "logDirs",
-                    format_args!(
-                        "the output of kafka-log-dirs, because {} needs replica sizes",
-                        Name("maxBytes")
-                    ),
-                ));
-            }
-            let demotes = purpose == Purpose::BalanceLeaders
-                && Failing::from_object(&object, &cluster.cluster)?.is_some();
-            let demote = if demotes { brokers_from(&object, &cluster, &current)? } else { Vec::new() };
-            Ok(Self {
-                cluster,
-                current,
-                goal,
-                limits,
-                log_dirs,
-                kafka_version: version_from(&object)?,
-                notes,
-                disks,
-                min_insync_replicas: object.optional_number(
-                    "minInsyncReplicas",
-                    i32::MAX,
-                    ErrorCode::InvalidRequest,
-                )?,
-                demote,
-            })
-        })
-    }
-}
-
-const BROKERS: [&str; 3] = ["pod", "rack", "brokerIds"];
-const KNOWN: [&str; 7] =
-    ["brokers", "current", "kafkaVersion", "topics", "excludeTopics", "internalTopics", "minInsyncReplicas"];
-/// What is of use where replicas may move.
-const MOVES: [&str; 7] =
-    ["maxMoves", "maxMovesPerBroker", "maxBytes", "logDirs", "partial", "requireRacks", "maxDiskPercent"];
-
-/// The brokers that are to be drained or filled, ascending.
-fn brokers_from(
-    object: &Object<'_>,
-    cluster: &RuledCluster,
-    current: &ClusterState,
-) -> Result<Vec<i32>, Error> {
-    match Failing::from_object(object, &cluster.cluster)? {
-        Some(named) => Ok(named.resolve(&cluster.cluster, current)?.brokers),
-        None => Err(object.missing("brokerIds", format_args!("one of pod, rack and {}", Name("brokerIds")))),
-    }
-}
-
-fn limits_from(object: &Object<'_>, current: &ClusterState) -> Result<Limits, Error> {
-    let invalid = ErrorCode::InvalidRequest;
-    let topics = |name: &'static str| -> Result<Option<Vec<String>>, Error> {
-        let Some(field) = object.get(name)? else { return Ok(None) };
-        let mut names = names_from(&field)?;
-        if let Some(unknown) = names.iter().find(|name| current.topic(name).is_none()) {
-            let name = Name(name);
-            let message = format!("{name}: the listing has no topic {}", quoted(unknown));
-            return Err(Error::new(ErrorCode::UnknownTopicOrPartition, message)
-                .with_field(name)
-                .with_value(&quoted(unknown)));
-        }
-        names.sort_unstable();
-        Ok(Some(names))
     };
-    Ok(Limits {
-        max_moves: object.optional_number("maxMoves", i32::MAX, invalid)?.map(u64::from),
-        max_moves_per_broker: object.optional_number("maxMovesPerBroker", i32::MAX, invalid)?,
-        max_bytes: object.get("maxBytes")?.map(|field| positive(&field, "bytes")).transpose()?.map(u64::from),
-        topics: topics("topics")?,
-        exclude_topics: topics("excludeTopics")?.unwrap_or_default(),
-        internal_topics: object.flag_or("internalTopics", false)?,
-        partial: object.flag_or("partial", false)?,
-    })
 }
 
-/// Returns the plan with the fewest moves that reaches a goal.
+pub(crate) const ISOLATE: Signature = planner!("an isolate request");
+pub(crate) const DRAIN: Signature = planner!("a drain request", parts::SELECTION);
+pub(crate) const FILL: Signature = planner!("a fill request", parts::SELECTION);
+pub(crate) const FIX: Signature = planner!("a fix request");
+pub(crate) const CHANGE_FACTOR: Signature = planner!("a changeReplicationFactor request", NEW_FACTOR);
+pub(crate) const REBALANCE: Signature = planner!("a rebalance request");
+pub(crate) const BALANCE_LEADERS: Signature = Signature {
+    what: "a balanceLeaders request",
+    groups: &[
+        parts::BROKERS,
+        parts::CURRENT,
+        parts::SELECTION,
+        parts::KAFKA_VERSION,
+        parts::MIN_ISR,
+        PlanOptions::FIELDS.split_at(3).0,
+        parts::RULES,
+        parts::RACK_AWARE,
+    ],
+    required: &["brokers", "current"],
+};
+
+pub(super) const fn signature(purpose: Purpose) -> &'static Signature {
+    match purpose {
+        Purpose::Isolate => &ISOLATE,
+        Purpose::Drain => &DRAIN,
+        Purpose::Fill => &FILL,
+        Purpose::Fix => &FIX,
+        Purpose::ChangeReplicationFactor => &CHANGE_FACTOR,
+        Purpose::BalanceLeaders => &BALANCE_LEADERS,
+    }
+}
+
+pub(super) const PARTS: [Part; 3] = [Part::Topics, Part::Brokers, Part::LogDirs];
+
+/// A goal and its limits, checked against the cluster.
+pub(super) struct Task {
+    pub(super) goal: Goal,
+    pub(super) limits: Limits,
+    /// The brokers to put last in every replica list, sorted.
+    pub(super) demote: Vec<BrokerId>,
+    pub(super) rebalances: bool,
+    pub(super) max_disk_percent: Option<u32>,
+}
+
+/// The planners. Each returns the plan with its rollback, its costs and the findings of [`validate`](Self::validate).
 ///
 /// # Errors
-/// Returns `INVALID_REQUEST` without brokers or partitions, and without rules where the goal is to follow them;
-/// `BROKER_ID_NOT_REGISTERED` for an unregistered broker to fill; `CONFLICTING_POD_RULES`.
-pub fn reassign(request: &ReassignRequest) -> Result<Reassigned, Error> {
-    plan(request, false)
+/// Each returns `INVALID_REQUEST` without brokers or partitions, `UNKNOWN_TOPIC_OR_PARTITION` for an unknown topic in
+/// the options, `BROKER_ID_NOT_REGISTERED` for an unknown broker, and `CONFLICTING_POD_RULES`.
+#[expect(clippy::missing_errors_doc, reason = "the block lists them")]
+impl ClusterModel<'_> {
+    /// Makes every partition satisfy the rules, of which there must be one. Compliant replicas stay, in order.
+    pub fn isolate(&self, options: &PlanOptions) -> Result<Reassigned, Error> {
+        self.run(&self.task(Goal::Isolate, options)?)
+    }
+
+    /// Moves all replicas off the selected brokers.
+    pub fn drain(&self, brokers: &Failing, options: &PlanOptions) -> Result<Reassigned, Error> {
+        self.run(&self.task(Goal::Drain(self.select(brokers)?), options)?)
+    }
+
+    /// Moves replicas onto the selected brokers, such as new ones, until they match the others.
+    pub fn fill(&self, brokers: &Failing, options: &PlanOptions) -> Result<Reassigned, Error> {
+        self.run(&self.task(Goal::Fill(self.select(brokers)?), options)?)
+    }
+
+    /// Replaces duplicate replicas and those on unregistered brokers, and maximizes rack spread.
+    pub fn fix(&self, options: &PlanOptions) -> Result<Reassigned, Error> {
+        self.run(&self.task(Goal::Fix, options)?)
+    }
+
+    /// Adds or removes replicas without moving the rest.
+    pub fn change_replication_factor(
+        &self,
+        factor: NonZeroU16,
+        options: &PlanOptions,
+    ) -> Result<Reassigned, Error> {
+        self.run(&self.task(Goal::ReplicationFactor(factor.get().into()), options)?)
+    }
+
+    /// Evens out bytes and topics within each pod. Without sizes, it balances replica counts.
+    pub fn rebalance(&self, options: &PlanOptions) -> Result<Reassigned, Error> {
+        self.run(&Task { rebalances: true, ..self.task(Goal::Fix, options)? })
+    }
+
+    /// Balances preferred leaders by reordering replicas, and puts the brokers of `demote` last in every list.
+    pub fn balance_leaders(
+        &self,
+        demote: Option<&Failing>,
+        options: &PlanOptions,
+    ) -> Result<Reassigned, Error> {
+        let demote = demote.map_or(Ok(Vec::new()), |brokers| self.select(brokers))?;
+        self.run(&Task { demote, ..self.task(Goal::BalanceLeaders, options)? })
+    }
 }
 
-pub(super) fn plan(request: &ReassignRequest, rebalances: bool) -> Result<Reassigned, Error> {
-    let ReassignRequest { cluster, current, goal, limits, log_dirs, kafka_version, notes, .. } = request;
-    let mut extras = Extras {
-        disks: request.disks.clone(),
-        min_isr: request.min_insync_replicas,
-        demote: request.demote.clone(),
-        rebalances,
-        counts_only: false,
-    };
-    extras.demote.sort_unstable();
-    if cluster.cluster.brokers().is_empty() {
-        return Err(nothing("brokers", "broker"));
+impl ClusterModel<'_> {
+    /// Runs a planner on plain data.
+    pub(crate) fn plan(&self, purpose: Purpose, request: &Value) -> Result<Reassigned, Error> {
+        let (model, task) = self.read_task(purpose, signature(purpose), request)?;
+        model.run(&task)
     }
-    if current.topics.iter().all(|topic| topic.partitions.is_empty()) {
-        return Err(nothing("current", "partition"));
-    }
-    if *goal == Goal::Isolate && cluster.rules.as_slice().is_empty() {
-        let message = "canary: missing; expected the canary pod and interval, or other rules to follow";
-        return Err(Error::new(ErrorCode::InvalidRequest, message).with_field("canary").with_value(&"null"));
-    }
-    cluster.judged(|judge| {
-        if let Goal::Fill(brokers) = goal {
-            let strangers = || brokers.iter().filter(|id| judge.broker(**id).is_none());
-            if let Some(id) = strangers().next() {
-                let field = Name("brokerIds");
-                let message =
-                    format!("{field}: cannot fill brokers that are not registered: {}", listed(strangers()));
-                return Err(Error::new(ErrorCode::BrokerIdNotRegistered, message)
-                    .with_field(field)
-                    .with_value(id));
+
+    pub(super) fn read_task(
+        &self,
+        purpose: Purpose,
+        signature: &Signature,
+        request: &Value,
+    ) -> Result<(ClusterModel<'_>, Task), Error> {
+        let (model, ((selection, NewFactor(factor)), options)): (_, ((Option<Failing>, _), PlanOptions)) =
+            self.with_request(signature, request)?;
+        let selected = selection.map(|brokers| model.select(&brokers)).transpose()?;
+        let no_selection =
+            || missing("brokerIds", format_args!("one of pod, rack and {}", Name("brokerIds")));
+        let no_factor = || missing("replicationFactor", "the replication factor");
+        let mut task = model.task(Goal::Fix, &options)?;
+        task.goal = match purpose {
+            Purpose::Isolate => Goal::Isolate,
+            Purpose::Fix => Goal::Fix,
+            Purpose::Drain => Goal::Drain(selected.ok_or_else(no_selection)?),
+            Purpose::Fill => Goal::Fill(selected.ok_or_else(no_selection)?),
+            Purpose::ChangeReplicationFactor => {
+                Goal::ReplicationFactor(factor.ok_or_else(no_factor)? as usize)
             }
+            Purpose::BalanceLeaders => {
+                task.demote = selected.unwrap_or_default();
+                Goal::BalanceLeaders
+            }
+        };
+        Ok((model, task))
+    }
+
+    fn select(&self, brokers: &Failing) -> Result<Vec<BrokerId>, Error> {
+        let current = self.current()?;
+        Ok(brokers.resolve(&self.listed_brokers()?.cluster, current)?.brokers)
+    }
+
+    fn task(&self, goal: Goal, options: &PlanOptions) -> Result<Task, Error> {
+        let (current, cluster) = (self.current()?, self.listed_brokers()?);
+        if options.require_racks && cluster.rack_aware {
+            check_racks(&cluster.cluster)?;
         }
-        let mut planned = reassign::plan(
-            &PlanFor {
-                current,
-                judge,
-                goal,
-                limits,
-                log_dirs: log_dirs.as_ref(),
-                kafka_version: *kafka_version,
-            },
-            &extras,
-        )?;
-        planned.notes.splice(..0, notes.iter().cloned());
+        let known: BTreeSet<&String> = current.topics.iter().map(|topic| &topic.name).collect();
+        let sorted = |field, names: &[String]| {
+            if let Some(unknown) = names.iter().find(|name| !known.contains(name)) {
+                let message = format!("{}: the listing has no topic {}", Name(field), quoted(unknown));
+                let error = Error::new(ErrorCode::UnknownTopicOrPartition, message);
+                return Err(error.with_field(Name(field)).with_value(&quoted(unknown)));
+            }
+            let mut names = names.to_vec();
+            names.sort_unstable();
+            Ok(names)
+        };
+        let limits = Limits {
+            max_moves: options.max_moves.map(u64::from),
+            max_moves_per_broker: options.max_moves_per_broker,
+            max_bytes: options.max_bytes,
+            topics: options.topics.as_deref().map(|names| sorted("topics", names)).transpose()?,
+            exclude_topics: sorted("excludeTopics", &options.exclude_topics)?,
+            internal_topics: options.internal_topics,
+            partial: options.partial,
+        };
+        self.check_byte_limit(options.max_bytes)?;
+        Ok(Task {
+            goal,
+            limits,
+            demote: Vec::new(),
+            rebalances: false,
+            max_disk_percent: options.max_disk_percent,
+        })
+    }
+
+    pub(super) fn run(
+        &self,
+        Task { goal, limits, demote, rebalances, max_disk_percent }: &Task,
+    ) -> Result<Reassigned, Error> {
+        let (cluster, current) = (self.ruled_brokers()?, self.partitions()?);
+        if *goal == Goal::Isolate && cluster.rules.as_slice().is_empty() {
+            return Err(missing("canary", "the canary pod and interval, or other rules to follow"));
+        }
+        let disks = self.disk_limits(*max_disk_percent);
+        let input = PlanInput {
+            kafka_version: self.kafka_version(),
+            min_isr: self.min_isr,
+            demote,
+            rebalances: *rebalances,
+            ..PlanInput::new(current, goal, limits, self.sizes().unwrap_or(&NO_SIZES), &disks)
+        };
+        let mut planned = cluster.judged(|judge| {
+            if let Goal::Fill(brokers) = goal {
+                let strangers = || brokers.iter().filter(|id| judge.broker(**id).is_none());
+                if let Some(id) = strangers().next() {
+                    let field = Name("brokerIds");
+                    let message = format!(
+                        "{field}: cannot fill brokers that are not registered: {}",
+                        listed(strangers())
+                    );
+                    return Err(Error::new(ErrorCode::BrokerIdNotRegistered, message)
+                        .with_field(field)
+                        .with_value(id));
+                }
+            }
+            reassign::plan(judge, &input)
+        })?;
+        // Leader balancing does not use sizes.
+        let parts = if *goal == Goal::BalanceLeaders { &[Part::Topics, Part::Brokers][..] } else { &PARTS };
+        planned.notes.splice(..0, self.notes_on(parts));
         (planned.verdict, planned.counts) = InputFindings::take(&mut planned.notes, &cluster.cluster)
             .explained_in(&mut planned.causes)
             .add_to(&mut planned.findings);
         Ok(planned)
-    })
+    }
 }

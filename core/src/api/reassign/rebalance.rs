@@ -1,6 +1,9 @@
 //! `rebalance`: evens out bytes and topics within each pod.
 
-use super::planners::{Purpose, ReassignRequest, plan};
+use super::{
+    planners::{Purpose, REBALANCE},
+    request::ReassignRequest,
+};
 use crate::{
     analysis::DiskLimits,
     error::Error,
@@ -33,7 +36,7 @@ impl RebalanceRequest {
     /// # Errors
     /// As [`ReassignRequest::from_value`].
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        ReassignRequest::read(Purpose::Fix, "a rebalance request", &[], request).map(Self)
+        ReassignRequest::read(Purpose::Fix, &REBALANCE, request).map(Self)
     }
 }
 
@@ -49,5 +52,5 @@ impl From<ReassignRequest> for RebalanceRequest {
 /// # Errors
 /// As [`reassign`](crate::api::reassign()).
 pub fn rebalance(request: &RebalanceRequest) -> Result<Reassigned, Error> {
-    plan(&request.0, true)
+    request.0.plan(true)
 }

@@ -3,15 +3,33 @@
 use alloc::vec::Vec;
 
 use crate::{
-    api::request::{
-        inputs::{half_from, plan_from_input, state_from_input},
-        object::requested,
+    api::{
+        model::cluster::ClusterModel,
+        request::{declared::Signature, parts},
     },
     error::Error,
     reassign::{self, Rollback},
-    state::{ClusterState, Plan},
+    state::{ClusterState, Part, Plan},
     value::{Note, Value},
 };
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a rollback request",
+    groups: &[parts::CURRENT, parts::PLAN],
+    required: &["current", "plan"],
+};
+
+impl ClusterModel<'_> {
+    /// Returns the plan that restores the current assignment after `plan` has run.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` without topics; `UNKNOWN_TOPIC_OR_PARTITION`.
+    pub fn rollback(&self, plan: &Plan) -> Result<Rollback, Error> {
+        let mut rollback = reassign::rollback(self.current()?, plan)?;
+        rollback.notes.splice(..0, self.notes_on(&[Part::Topics]));
+        Ok(rollback)
+    }
+}
 
 /// Request for [`rollback()`].
 ///
@@ -51,12 +69,9 @@ impl RollbackRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        requested(request, "a rollback request", &[&["current", "plan", "half"]], |object| {
-            let mut notes = Vec::new();
-            let current = state_from_input(&object.required("current", "the current topics")?, &mut notes)?;
-            let plan = plan_from_input(&object.required("plan", "a plan")?, half_from(&object)?, &mut notes)?;
-            Ok(Self { current, plan, notes })
-        })
+        let base = ClusterModel::default();
+        let (mut model, plan) = base.with_request(&SIGNATURE, request)?;
+        Ok(Self { current: model.take_topics()?, plan, notes: model.notes_on(&[Part::Topics]) })
     }
 }
 
@@ -65,7 +80,5 @@ impl RollbackRequest {
 /// # Errors
 /// Returns `UNKNOWN_TOPIC_OR_PARTITION` for a partition that the listing does not show.
 pub fn rollback(request: &RollbackRequest) -> Result<Rollback, Error> {
-    let mut back = reassign::rollback(&request.current, &request.plan)?;
-    back.notes.splice(0..0, request.notes.iter().cloned());
-    Ok(back)
+    ClusterModel::of(None, Some(&request.current), &request.notes).rollback(&request.plan)
 }

@@ -1,22 +1,22 @@
-//! What a request may hold as text or as plain data: brokers, topics as they stand, plans.
+//! Reads brokers, topics and plans, as text in any format or as plain data.
 //!
-//! A person has a paste, a program has objects. Every call but `place` takes either, in any format that holds what is
-//! needed; what does not is named for what it is.
+//! An input that holds something else is rejected with an error that says what it holds.
 
 use alloc::{string::String, vec::Vec};
+use core::num::NonZeroU64;
 
 use crate::{
-    analysis::{DiskLimits, Group, KafkaVersion},
+    analysis::{Group, KafkaVersion},
     cluster::{Broker, BrokerId},
     error::{Error, ErrorCode},
     formats::{
-        Content, DiskReader, Format, Half, Note, NoteCode, SnapshotText, brokers_from, capacities_from,
-        groups_from, parse_broker_list, parse_topics_to_move, parse_with_capacities, plan_from,
-        read_document, refused, state_from, topic_name, topics_to_move_from,
+        Content, Document, Half, Note, NoteCode, brokers_from, groups_from, is_snapshot, missing_part,
+        parse_broker_list, parse_brokers, parse_topics_to_move, plan_from, read_document, read_snapshot,
+        state_from, topic_name, topics_to_move_from,
     },
-    limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_REPLICAS, MAX_TEXT_BYTES, MAX_TOPICS},
-    state::{ClusterState, DiskCapacity, FailedLogDir, LogDir, LogDirs, Plan, Quorum, ReplicaSize, Row},
-    value::{Field, Object, Top, Value, opens_json},
+    limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
+    state::{ClusterState, Part, Plan, Row, Snapshot},
+    value::{Field, Object, Value},
 };
 
 /// A current or planned assignment.
@@ -37,50 +37,17 @@ impl StateOrPlan {
     }
 }
 
-/// Which half of an output of `--generate` is meant: the field `half`.
+/// Reads `half`, which selects a plan in the output of `--generate`.
 pub(crate) fn half_from(object: &Object<'_>) -> Result<Option<Half>, Error> {
     object.optional_choice("half", &[("current", Half::Current), ("proposed", Half::Proposed)])
 }
 
-fn content_of(field: &Field<'_>, half: Option<Half>, notes: &mut Vec<Note>) -> Result<Content, Error> {
-    let text = field.text("the text", MAX_TEXT_BYTES)?;
-    let mut read = read_document(&field.path(), text, None, half)?;
-    notes.append(&mut read.notes);
-    Ok(read.content)
-}
-
-/// Reads a part of the snapshot that a field may hold as text. `None` for everything else.
-fn of_snapshot<T>(
-    field: &Field<'_>,
-    read: impl FnOnce(&SnapshotText<'_>) -> Result<T, Error>,
-) -> Result<Option<T>, Error> {
-    let Value::Text(text) = field.value() else { return Ok(None) };
-    if !opens_json(text) || Format::of(text) != Some(Format::Snapshot) {
-        return Ok(None);
-    }
-    read(&SnapshotText::open(&field.path(), text)?).map(Some)
-}
-
-/// Whether a field's topics are all that the cluster has, if it is a snapshot.
-pub(crate) fn has_all_topics(field: &Field<'_>) -> Result<Option<bool>, Error> {
-    of_snapshot(field, |snapshot| Ok(snapshot.has_all_topics()))
-}
-
-/// Returns the cluster's id if the field is a snapshot that has one.
-pub(crate) fn cluster_id_from(field: &Field<'_>) -> Result<Option<String>, Error> {
-    #[expect(
-        clippy::redundant_closure_for_method_calls,
-        reason = "the method is not generic over the lifetime"
-    )]
-    Ok(of_snapshot(field, |snapshot| snapshot.cluster_id())?.flatten())
-}
-
-/// The fields that an answer of a call has, by which it is known where it is given as an input.
+/// The fields that identify a result of another call when it is given as an input.
 const ANSWERS: [[&str; 2]; 4] =
     [["format", "what"], ["current", "proposed"], ["plan", "rollback"], ["plan", "notes"]];
 
-/// The first of these parts of an answer of `parse`, of `generate` or of a call that plans. `None` for everything else.
-fn part_of_answer<'f>(
+/// Returns the first of these fields of a result of `parse`, `generate` or a planner, or `None` for any other value.
+pub(super) fn part_of_answer<'f>(
     field: &Field<'f>,
     what: &str,
     parts: &[&'static str],
@@ -107,38 +74,12 @@ pub(crate) fn parsed_note(parsed: &Value, code: NoteCode) -> Option<Note> {
     Some(Note::new(code, note.text_at("message")?))
 }
 
-/// Reads the controller quorum from `voters` (ids or a snapshot), or else from a snapshot among the other inputs.
-pub(crate) fn quorum_from_input(object: &Object<'_>) -> Result<Option<Quorum>, Error> {
-    for name in ["voters", "brokers", "current"] {
-        let Some(field) = object.get(name)? else { continue };
-        #[expect(
-            clippy::redundant_closure_for_method_calls,
-            reason = "the method is not generic over the lifetime"
-        )]
-        match of_snapshot(&field, |snapshot| snapshot.quorum())? {
-            Some(Some(quorum)) => return Ok(Some(quorum)),
-            None if name == "voters" => return Ok(Some(Quorum::new(ids_from_input(&field)?))),
-            _ => {}
-        }
-    }
-    Ok(None)
-}
-
-/// Brokers.
+/// Reads brokers.
 pub(crate) fn brokers_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Vec<Broker>, Error> {
-    if !matches!(field.value(), Value::Text(_)) {
-        return brokers_from_objects(field);
-    }
-    if let Some(brokers) = of_snapshot(field, |snapshot| snapshot.brokers(notes))? {
-        return Ok(brokers);
-    }
-    let mut content = content_of(field, None, notes)?;
-    content.take_brokers().ok_or_else(|| {
-        field.error(
-            ErrorCode::UnexpectedFormat,
-            format_args!("the input contains {}; expected brokers", content.what()),
-        )
-    })
+    let Value::Text(_) = field.value() else { return brokers_from_objects(field) };
+    let mut read = parse_brokers(&field.path(), field.text("the text", MAX_TEXT_BYTES)?)?;
+    notes.append(&mut read.notes);
+    Ok(read.brokers)
 }
 
 /// Like [`brokers_from_input`], but does not accept text.
@@ -146,22 +87,46 @@ pub(crate) fn brokers_from_objects(field: &Field<'_>) -> Result<Vec<Broker>, Err
     brokers_from(&part_of_answer(field, "brokers", &["brokers"])?.unwrap_or(*field))
 }
 
-/// Topics as they stand. A plan says what they are to be, and can stand for it.
+/// Reads the current topics, or a plan that stands for them.
 pub(crate) fn state_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
-    into_state(field, state_or_plan_from(field, Some(Half::Current), notes)?)
-}
-
-/// Like [`state_from_input`], but keeps the topic of a running probe.
-pub(crate) fn whole_state_from_input(
-    field: &Field<'_>,
-    notes: &mut Vec<Note>,
-) -> Result<ClusterState, Error> {
-    into_state(field, whole_state_or_plan_from(field, Some(Half::Current), notes)?)
+    let (mut state, _) = cluster_from_input(field, notes)?;
+    state.remove_probe_topic();
+    Ok(state)
 }
 
 /// Like [`state_from_input`], but does not accept text.
 pub(crate) fn state_from_objects(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
     into_state(field, without_probe(state_or_plan_from_objects(field, Some(Half::Current), notes)?))
+}
+
+/// Reads a plan, or topics that stand for one.
+pub(crate) fn plan_from_input(
+    field: &Field<'_>,
+    half: Option<Half>,
+    notes: &mut Vec<Note>,
+) -> Result<Plan, Error> {
+    Ok(match state_or_plan_from(field, half, notes)? {
+        StateOrPlan::Plan(plan) => plan,
+        StateOrPlan::State(state) => state.to_plan(),
+    })
+}
+
+/// Reads topics or a plan, without the topic of a running probe.
+pub(crate) fn state_or_plan_from(
+    field: &Field<'_>,
+    half: Option<Half>,
+    notes: &mut Vec<Note>,
+) -> Result<StateOrPlan, Error> {
+    assignment_from(field, half, notes).map(|(read, _)| without_probe(read))
+}
+
+/// Reads topics, and the other parts of an input that describes a whole cluster. Keeps the topic of a running probe.
+pub(crate) fn cluster_from_input(
+    field: &Field<'_>,
+    notes: &mut Vec<Note>,
+) -> Result<(ClusterState, Option<Snapshot>), Error> {
+    let (read, rest) = assignment_from(field, Some(Half::Current), notes)?;
+    Ok((into_state(field, read)?, rest))
 }
 
 fn into_state(field: &Field<'_>, read: StateOrPlan) -> Result<ClusterState, Error> {
@@ -174,25 +139,44 @@ fn into_state(field: &Field<'_>, read: StateOrPlan) -> Result<ClusterState, Erro
     Ok(state)
 }
 
-/// A plan.
-pub(crate) fn plan_from_input(
+fn assignment_from(
+    field: &Field<'_>,
+    half: Option<Half>,
+    notes: &mut Vec<Note>,
+) -> Result<(StateOrPlan, Option<Snapshot>), Error> {
+    let Value::Text(_) = field.value() else {
+        return Ok((state_or_plan_from_objects(field, half, notes)?, None));
+    };
+    let (path, text) = (field.path(), field.text("the text", MAX_TEXT_BYTES)?);
+    if is_snapshot(text) {
+        let mut facts = read_snapshot(&path, text)?;
+        notes.append(facts.notes.of(Part::Topics));
+        let state = facts.snapshot.topics.take();
+        return Ok((
+            StateOrPlan::State(state.ok_or_else(|| missing_part(&path, &facts.snapshot, Part::Topics))?),
+            None,
+        ));
+    }
+    let Document { mut content, notes: mut found, .. } = read_document(&path, text, None, half)?;
+    notes.append(&mut found);
+    Ok(match (content.take_topics(), content) {
+        (Some(state), Content::Snapshot(rest)) => (StateOrPlan::State(state), Some(*rest)),
+        (Some(state), _) => (StateOrPlan::State(state), None),
+        (None, content) => (StateOrPlan::Plan(content.plan(&path, None)?.into_owned()), None),
+    })
+}
+
+/// Reads a plan. Unlike [`plan_from_input`], this accepts the empty plan of a planner that has nothing to do.
+pub(crate) fn plan_or_nothing(
     field: &Field<'_>,
     half: Option<Half>,
     notes: &mut Vec<Note>,
 ) -> Result<Plan, Error> {
-    Ok(match state_or_plan_from(field, half, notes)? {
-        StateOrPlan::Plan(plan) => plan,
-        StateOrPlan::State(state) => state.to_plan(),
-    })
-}
-
-/// Either, without the topic of a running probe.
-pub(crate) fn state_or_plan_from(
-    field: &Field<'_>,
-    half: Option<Half>,
-    notes: &mut Vec<Note>,
-) -> Result<StateOrPlan, Error> {
-    whole_state_or_plan_from(field, half, notes).map(without_probe)
+    let plan = field.value().at("plan").unwrap_or(field.value());
+    if half.is_none() && matches!(plan.at("partitions"), Some(Value::List(rows)) if rows.is_empty()) {
+        return Ok(Plan::default());
+    }
+    plan_from_input(field, half, notes)
 }
 
 fn without_probe(mut read: StateOrPlan) -> StateOrPlan {
@@ -200,28 +184,6 @@ fn without_probe(mut read: StateOrPlan) -> StateOrPlan {
         state.remove_probe_topic();
     }
     read
-}
-
-fn whole_state_or_plan_from(
-    field: &Field<'_>,
-    half: Option<Half>,
-    notes: &mut Vec<Note>,
-) -> Result<StateOrPlan, Error> {
-    if !matches!(field.value(), Value::Text(_)) {
-        return state_or_plan_from_objects(field, half, notes);
-    }
-    if let Some(state) = of_snapshot(field, |snapshot| snapshot.topics(notes))? {
-        if state.topics.is_empty() && has_all_topics(field)? == Some(false) {
-            let what = "not authorized to describe any topic; grant the Describe permission on all topics";
-            return Err(refused(&field.path(), ErrorCode::InvalidRequest, what, &"0 topics"));
-        }
-        return Ok(StateOrPlan::State(state));
-    }
-    let mut content = content_of(field, half, notes)?;
-    match content.take_topics() {
-        Some(state) => Ok(StateOrPlan::State(state)),
-        None => content.plan(&field.path(), None).map(|plan| StateOrPlan::Plan(plan.into_owned())),
-    }
 }
 
 fn state_or_plan_from_objects(
@@ -246,7 +208,7 @@ fn state_or_plan_from_objects(
     }
 }
 
-/// Names of topics: a list, or the text of a topics-to-move file.
+/// Reads topic names: a list, or a topics-to-move file.
 pub(crate) fn topics_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Vec<String>, Error> {
     if let Value::Text(text) = field.value() {
         return parse_topics_to_move(&field.path(), text, notes);
@@ -261,132 +223,27 @@ pub(crate) fn topics_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Res
     Ok(names)
 }
 
-/// Sizes of replicas and where they lie: text, what a client gives, or a listing of directories; none if a snapshot has
-/// none.
-pub(crate) fn log_dirs_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<LogDirs, Error> {
-    Ok(with_capacities(field, notes)?.0)
-}
-
-/// Reads the optional fields `logDirs` and `maxDiskPercent`.
-pub(crate) fn storage_from(
-    object: &Object<'_>,
-    notes: &mut Vec<Note>,
-) -> Result<(Option<LogDirs>, DiskLimits), Error> {
-    let (dirs, capacities) =
-        object.get("logDirs")?.map(|field| with_capacities(&field, notes)).transpose()?.unzip();
-    let capacities = capacities.unwrap_or_default();
-    let max_percent = object.optional_number("maxDiskPercent", 100, ErrorCode::InvalidRequest)?;
-    if let Some(limit) = object.get("maxDiskPercent")?.filter(|_| capacities.is_empty()) {
-        let what = format_args!(
-            "no disk capacity is known, so the limit cannot be checked; use a snapshot or live cluster of Kafka 3.3 or later"
-        );
-        return Err(limit.error(ErrorCode::InvalidRequest, what));
-    }
-    Ok((dirs, DiskLimits { capacities, max_percent }))
-}
-
-fn with_capacities(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<(LogDirs, Vec<DiskCapacity>), Error> {
-    let stored = |snapshot: &SnapshotText<'_>| {
-        Ok((snapshot.log_dirs_if_read(notes)?.unwrap_or_default(), snapshot.disks()?))
-    };
-    if let Some(found) = of_snapshot(field, stored)? {
-        return Ok(found);
-    }
-    let mut listed =
-        |field: &Field<'_>| Ok((DiskReader::read_log_dirs(field, notes)?.0, capacities_from(field)?));
-    let Value::Text(text) = field.value() else {
-        return log_dirs_of_answer(field)?.map_or_else(|| listed(field), |dirs| Ok((dirs, Vec::new())));
-    };
-    let path = field.path();
-    if is_json_list(text) {
-        return listed(&Top::of_text(&path, &Value::from_json(&path, text)?).field());
-    }
-    parse_with_capacities(&path, field.text("the output of kafka-log-dirs", MAX_TEXT_BYTES)?, notes)
-}
-
-/// Log directories that `parse` answered: the answer, or its part. `None` for everything else.
-pub(crate) fn log_dirs_of_answer(field: &Field<'_>) -> Result<Option<LogDirs>, Error> {
-    let field = part_of_answer(field, "log directories", &["logDirs"])?.unwrap_or(*field);
-    if !matches!(field.value(), Value::Map(_)) || !field.open_object("log directories")?.has("sizes")? {
-        return Ok(None);
-    }
-    let object = field.object("log directories", &["brokers", "dirs", "failed", "sizes"])?;
-    let most = usize::try_from(MAX_REPLICAS).unwrap_or(usize::MAX);
-    let mut found = LogDirs {
-        brokers: object.required("brokers", "broker ids")?.ids("broker ids", MAX_BROKERS)?,
-        ..LogDirs::default()
-    };
-    let broker_of = |row: &Object<'_>| row.id("broker", "the broker's id");
-    let dir_of =
-        |row: &Object<'_>| row.text("logDir", "the directory's path", MAX_NAME_BYTES).map(Into::into);
-    for row in object.required("dirs", "a list of directories")?.list("directories", most)? {
-        let row = row.object("a log directory", &["broker", "logDir"])?;
-        found.dirs.push(LogDir { broker: broker_of(&row)?, log_dir: dir_of(&row)? });
-    }
-    for row in object.required("failed", "a list of directories")?.list("directories", most)? {
-        let row = row.object("a log directory that failed", &["broker", "logDir", "error"])?;
-        let error = row.text("error", "the error", MAX_NAME_BYTES)?.into();
-        found.failed.push(FailedLogDir { broker: broker_of(&row)?, log_dir: dir_of(&row)?, error });
-    }
-    for row in object.required("sizes", "a list of replicas")?.list("replicas", most)? {
-        let known = ["topic", "partition", "broker", "logDir", "size", "offsetLag", "isFuture"];
-        let row = row.object("a replica", &known)?;
-        let size = row.required("size", "bytes")?;
-        let bytes = size.wide_integer()?;
-        if bytes < 0 {
-            let what = format_args!("expected bytes, at least 0, got {bytes}");
-            return Err(size.error(ErrorCode::NegativeSize, what));
-        }
-        found.sizes.push(ReplicaSize {
-            topic: topic_name(&row.required("topic", "the topic's name")?)?.into(),
-            partition: row.id("partition", "the partition's id")?,
-            broker: broker_of(&row)?,
-            log_dir: dir_of(&row)?,
-            size: bytes,
-            offset_lag: row.optional_wide("offsetLag")?.unwrap_or(-1),
-            is_future: row.flag_or("isFuture", false)?,
-        });
-    }
-    Ok(Some(found))
-}
-
-/// The same for a report that is about them: a snapshot without any is refused.
-pub(crate) fn needed_log_dirs_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<LogDirs, Error> {
-    match of_snapshot(field, |snapshot| snapshot.log_dirs(notes))? {
-        Some(log_dirs) => Ok(log_dirs),
-        None => log_dirs_from_input(field, notes),
-    }
-}
-
-/// Whether a text with log directories is what a client gave, or a listing, saved as JSON: the tool prints an object.
-pub(crate) fn is_json_list(text: &str) -> bool {
-    text.trim_start().strip_prefix('[').is_some_and(|rest| rest.trim_start().starts_with('{'))
-}
-
-/// The field `groups`, if it is there: `[{id, topics, type, clientRack}]`, or a snapshot.
-pub(crate) fn groups_from_input(object: &Object<'_>, notes: &mut Vec<Note>) -> Result<Vec<Group>, Error> {
-    let Some(field) = object.get("groups")? else { return Ok(Vec::new()) };
-    match of_snapshot(&field, |snapshot| snapshot.groups_if_read(notes))? {
-        Some(groups) => Ok(groups.unwrap_or_default()),
-        None => groups_from(&part_of_answer(&field, "groups", &["groups"])?.unwrap_or(field)),
-    }
-}
-
-/// The field `kafkaVersion`: the release whose controller runs a plan, or a snapshot, which may know it.
-pub(crate) fn version_from(object: &Object<'_>) -> Result<KafkaVersion, Error> {
-    let Some(field) = object.get("kafkaVersion")? else { return Ok(KafkaVersion::NEWEST) };
-    let known = |text: Option<String>| text.and_then(|text| KafkaVersion::parse(&text));
-    if let Some(version) = of_snapshot(&field, |snapshot| snapshot.kafka_version().map(known))? {
-        return Ok(version.unwrap_or(KafkaVersion::NEWEST));
-    }
-    let version = KafkaVersion::parse(field.text("a Kafka release", MAX_NAME_BYTES)?);
-    version.ok_or_else(|| field.expected(format_args!("a Kafka release, such as 4.2 or 4.3.1")))
-}
-
-/// Ids of brokers whose order does not matter: a list, a set, or text as `--broker-list` takes it.
+/// Reads broker ids whose order does not matter: a list, a set, or text as `--broker-list` takes it.
 pub(crate) fn ids_from_input(field: &Field<'_>) -> Result<Vec<BrokerId>, Error> {
     if let Value::Text(text) = field.value() {
         return parse_broker_list(&field.path(), text);
     }
     field.ids_in_any_order("broker ids", MAX_BROKERS)
+}
+
+/// Reads groups: `[{id, topics, type, clientRack}]`.
+pub(crate) fn groups_from_input(field: &Field<'_>) -> Result<Vec<Group>, Error> {
+    groups_from(&part_of_answer(field, "groups", &["groups"])?.unwrap_or(*field))
+}
+
+/// Reads a Kafka release, such as `"4.2"`.
+pub(crate) fn version_from_text(field: &Field<'_>) -> Result<KafkaVersion, Error> {
+    let version = KafkaVersion::parse(field.text("a Kafka release", MAX_NAME_BYTES)?);
+    version.ok_or_else(|| field.expected(format_args!("a Kafka release, such as 4.2 or 4.3.1")))
+}
+
+/// `what` it is, at least 1.
+pub(crate) fn positive(field: &Field<'_>, what: &str) -> Result<NonZeroU64, Error> {
+    let number = u64::try_from(field.wide_integer()?).ok().and_then(NonZeroU64::new);
+    number.ok_or_else(|| field.expected(format_args!("{what}, at least 1")))
 }

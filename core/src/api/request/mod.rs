@@ -1,8 +1,10 @@
 //! Reads the fields that several requests share.
 
 pub(super) mod broker_set;
-mod cluster;
+pub(super) mod declared;
 pub(super) mod inputs;
+pub(super) mod log_dirs;
 pub(super) mod object;
+pub(super) mod parts;
 pub(super) mod place;
 pub(super) mod what_if;

@@ -16,11 +16,8 @@ use crate::{
     value::{Field, Object, Top, Value},
 };
 
-/// The fields that say which rules hold.
-pub(crate) const RULES: [&str; 3] = ["canary", "rules", "rackAware"];
-
 /// The fields that say how to place.
-pub(crate) const OPTIONS: [&str; 9] = [
+const OPTIONS: [&str; 9] = [
     "canary",
     "rules",
     "seed",
@@ -31,6 +28,9 @@ pub(crate) const OPTIONS: [&str; 9] = [
     "requireRacks",
     "fixedStartIndex",
 ];
+
+pub(crate) const BROKER_ORDERS: [(&str, BrokerOrder); 2] =
+    [("controller", BrokerOrder::Controller), ("given", BrokerOrder::Given)];
 
 impl PlaceRequest {
     /// Reads a request from plain data.
@@ -100,9 +100,8 @@ impl PlaceRequest {
         request.algorithm =
             object.optional_choice("algorithm", &Algorithm::NAMES)?.unwrap_or(request.algorithm);
         request.spread = object.optional_choice("spread", &Spread::NAMES)?.unwrap_or(request.spread);
-        let orders = [("controller", BrokerOrder::Controller), ("given", BrokerOrder::Given)];
         request.broker_order =
-            object.optional_choice("brokerOrder", &orders)?.unwrap_or(request.broker_order);
+            object.optional_choice("brokerOrder", &BROKER_ORDERS)?.unwrap_or(request.broker_order);
         request.require_racks = object.flag_or("requireRacks", request.require_racks)?;
         let index = object.optional_id("fixedStartIndex")?.map(i32::unsigned_abs);
         request.fixed_start_index = index.or(request.fixed_start_index);

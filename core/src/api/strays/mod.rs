@@ -1,26 +1,90 @@
 //! `findStrays`: logs on brokers' disks that should not be there.
 
-use alloc::{collections::BTreeSet, vec::Vec};
+use alloc::{borrow::Cow, collections::BTreeSet, vec::Vec};
 
-use super::request::{
-    inputs::{
-        has_all_topics, is_json_list, log_dirs_of_answer, needed_log_dirs_from_input, whole_state_from_input,
-    },
-    object::requested,
-};
 use crate::{
     analysis::{self, Completeness, Strays},
+    api::{
+        model::{
+            cluster::{ClusterModel, Origin},
+            options::{FLAG, options},
+        },
+        request::{declared::Signature, object::missing, parts},
+    },
     error::{Error, ErrorCode},
-    formats::DiskReader,
+    formats::missing_part,
     setter::setter,
     spelling::Name,
-    state::{ClusterState, Disks},
-    value::{Field, Note, NoteCode, Top, Value, quoted},
+    state::{ClusterState, Disks, Part},
+    value::{Field, Note, NoteCode, Value, quoted},
 };
 
 /// What is left out where Kafka lists the logs, and not the disk.
 const RENAMED_LOGS_NOT_SHOWN: &str = "Kafka does not list stray replicas that a broker has already renamed; a listing of the \
                                       log directories shows them";
+
+options! {
+    /// Options for [`ClusterModel::find_strays`].
+    pub struct StraysOptions {
+        /// Whether the topics are all that the cluster has, so that any other log is stray. Defaults to true for
+        /// objects. A snapshot records it, and other text counts as complete if it lists internal topics.
+        contains_all_replicas: Option<bool> = FLAG,
+        /// Whether the cluster may have no topics, which marks every log as stray.
+        allow_empty_metadata: bool = FLAG,
+    }
+}
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a strays request",
+    groups: &[parts::CURRENT, parts::LOG_DIRS, StraysOptions::FIELDS],
+    required: &["current", "logDirs"],
+};
+
+/// Reads a request.
+pub(crate) fn read<'a>(
+    base: &'a ClusterModel<'_>,
+    request: &Value,
+) -> Result<(ClusterModel<'a>, StraysOptions), Error> {
+    SIGNATURE.open(request, |object| object.get("current")?.map_or(Ok(()), |field| check_names(&field)))?;
+    base.with_request(&SIGNATURE, request)
+}
+
+impl ClusterModel<'_> {
+    /// Finds logs on the brokers' disks that the metadata does not have (KIP-550).
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` without topics or log directories, and the errors of [`find_strays()`].
+    pub fn find_strays(&self, options: &StraysOptions) -> Result<Strays, Error> {
+        find_strays(&self.strays_request(options)?)
+    }
+
+    fn strays_request(&self, options: &StraysOptions) -> Result<FindStraysRequest, Error> {
+        self.current()?;
+        let current = self.topics_with_probe().map(Cow::into_owned).unwrap_or_default();
+        let mut request = FindStraysRequest::new(current, Disks::default())
+            .with_allow_empty_metadata(options.allow_empty_metadata)
+            .with_completeness(match (options.contains_all_replicas, self.topics_origin) {
+                (Some(has_all), _) => stated(has_all),
+                (None, Origin::Snapshot) => stated(self.details.has_all_topics()),
+                (None, Origin::Text) => Completeness::Unstated,
+                (None, Origin::Data) => Completeness::AllTopics,
+            });
+        request.check_metadata()?;
+        request.notes = self.notes_on(&[Part::Topics, Part::LogDirs]);
+        request.disks = match (&self.listing, self.read_sizes()) {
+            (Some(listing), _) => listing.clone().into_owned(),
+            (None, Some(sizes)) => {
+                request.notes.push(Note::new(NoteCode::RenamedLogsNotShown, RENAMED_LOGS_NOT_SHOWN));
+                sizes.to_log_dirs().into()
+            }
+            (None, None) if self.sizes().is_some() => {
+                return Err(missing_part("logDirs", &self.details, Part::LogDirs));
+            }
+            (None, None) => return Err(missing("logDirs", "the log directories of the brokers")),
+        };
+        Ok(request)
+    }
+}
 
 /// Request for [`find_strays()`].
 ///
@@ -81,42 +145,9 @@ impl FindStraysRequest {
     /// Returns `EMPTY_METADATA`, `DUPLICATE_TOPIC`, `BAD_PARTITION_NAME`, `BAD_DIR_NAME`, `NEGATIVE_SIZE`, or a format
     /// error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let own = ["current", "logDirs", "containsAllReplicas", "allowEmptyMetadata"];
-        requested(request, "a strays request", &[&own], |object| {
-            let mut notes = Vec::new();
-            let field = object.required("current", "the current topics")?;
-            check_names(&field)?;
-            let mut request = Self::new(whole_state_from_input(&field, &mut notes)?, Disks::default())
-                .with_completeness(match (object.get("containsAllReplicas")?, field.value()) {
-                    (Some(flag), _) => stated(flag.flag()?),
-                    (None, Value::Text(_)) => has_all_topics(&field)?.map_or(Completeness::Unstated, stated),
-                    (None, _) => Completeness::AllTopics,
-                })
-                .with_allow_empty_metadata(object.flag_or("allowEmptyMetadata", false)?);
-            request.check_metadata().map_err(|error| error.with_value(field.value()))?;
-            let dirs = object.required("logDirs", "the log directories of the brokers")?;
-            let path = dirs.path();
-            request.disks = match dirs.value() {
-                Value::Text(text) if is_json_list(text) => {
-                    let value = Value::from_json(&path, text)?;
-                    DiskReader::read(&Top::of_text(&path, &value).field(), &mut notes)?
-                }
-                Value::Text(_) => {
-                    let log_dirs = needed_log_dirs_from_input(&dirs, &mut notes)?;
-                    notes.push(Note::new(NoteCode::RenamedLogsNotShown, RENAMED_LOGS_NOT_SHOWN));
-                    log_dirs.into()
-                }
-                _ => match log_dirs_of_answer(&dirs)? {
-                    Some(log_dirs) => {
-                        notes.push(Note::new(NoteCode::RenamedLogsNotShown, RENAMED_LOGS_NOT_SHOWN));
-                        log_dirs.into()
-                    }
-                    None => DiskReader::read(&dirs, &mut notes)?,
-                },
-            };
-            request.notes = notes;
-            Ok(request)
-        })
+        let base = ClusterModel::default();
+        let (model, options) = read(&base, request)?;
+        model.strays_request(&options)
     }
 
     /// Without any partition every log would be stray, and most likely the metadata is what is missing.
@@ -131,7 +162,7 @@ impl FindStraysRequest {
             Name("containsAllReplicas"),
             Name("allowEmptyMetadata")
         );
-        Err(Error::new(ErrorCode::EmptyMetadata, what).with_field("current"))
+        Err(Error::new(ErrorCode::EmptyMetadata, what).with_field("current").with_value(&"0 partitions"))
     }
 }
 

@@ -93,7 +93,7 @@ pub(super) fn begin(
         let mut review = Review::new(&rows, Some(judge), Some(observed.state), options)?;
         let limits =
             DiskLimits { capacities: request.cluster.disks.clone(), max_percent: run.max_disk_percent };
-        let ledger = Ledger::new(observed.state, request.cluster.log_dirs.as_ref(), &sizes, &limits);
+        let ledger = Ledger::new(observed.state, &sizes, &limits);
         review.check_disks(&rows, observed.state, &sizes, ledger);
         if run.max_disk_percent.is_some() && review.not_checked.contains(&NotChecked::SIZES) {
             let message =

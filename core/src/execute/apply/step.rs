@@ -234,7 +234,7 @@ fn move_on(run: &Run, observed: &Observed<'_>, sizes: &Sizes, moves: &mut [Track
     let window = Window {
         observed,
         sizes,
-        ledger: Ledger::new(observed.state, snapshot.log_dirs.as_ref(), sizes, &limits),
+        ledger: Ledger::new(observed.state, sizes, &limits),
         slots: run.max_moves_per_broker,
         max_disk_percent: run.max_disk_percent,
         is_throttled: run.throttle.is_some(),

@@ -5,7 +5,7 @@
 //!                                         └─> soak ──> approval ──> gate    after the last canary broker
 //! ```
 //!
-//! The gate asks [`rollout`](crate::analysis::rollout()) on fresh state which brokers may restart. After a failure, the
+//! The gate asks [`rollout`](crate::api::rollout()) on fresh state which brokers may restart. After a failure, the
 //! gate, the restart and the election run the undo command on the brokers that have the new build. If the build has made
 //! the cluster unreadable, `blind` takes their place until it can be read again.
 //!

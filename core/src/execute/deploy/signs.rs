@@ -7,7 +7,7 @@ use super::{
     request::DeployRequest,
 };
 use crate::{
-    analysis::{Judge, Rollout, RolloutOptions, Safeguards, guarded_rollout, is_electable, lagging},
+    analysis::{Judge, Rollout, RolloutOptions, Safeguards, is_electable, lagging, rollout::rollout},
     cluster::BrokerId,
     error::{Error, count_of, named},
     execute::{
@@ -55,7 +55,7 @@ pub(super) fn order(
         is_partial: false,
         max_exposure_percent,
     };
-    guarded_rollout(observed.state, judge, &options, safeguards)
+    rollout(observed.state, judge, &options, safeguards)
 }
 
 /// Gives each matching broker a partition that it leads as the preferred leader, if there is one.

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 use serde::Serialize;
 
-use super::snapshot::SnapshotText;
+use super::snapshot::snapshot_brokers;
 use crate::{
     cluster::{Broker, Cluster},
     error::{Error, ErrorCode},
@@ -78,7 +78,7 @@ pub fn parse_brokers(source: &str, text: &str) -> Result<BrokersText, Error> {
     let format = Format::of(text);
     let text = &*json_alone(source, text, format, notes)?;
     read.brokers = match format {
-        Some(Format::Snapshot) => SnapshotText::open(source, text)?.brokers(notes)?,
+        Some(Format::Snapshot) => snapshot_brokers(source, text, notes)?,
         Some(Format::ListEndpoints) => parse_list_endpoints(source, text, notes)?,
         Some(Format::ApiVersions) => parse_api_versions(source, text, notes)?,
         Some(Format::RpkClusterInfo) => parse_rpk_cluster_info(source, text, notes)?,

@@ -94,15 +94,6 @@ impl Content {
         }
     }
 
-    /// Takes the brokers out of it.
-    pub(crate) fn take_brokers(&mut self) -> Option<Vec<Broker>> {
-        match self {
-            Self::Brokers(brokers) | Self::Cluster(brokers, _) => Some(mem::take(brokers)),
-            Self::Snapshot(snapshot) => snapshot.brokers.take(),
-            _ => None,
-        }
-    }
-
     /// Takes the topics as they stand out of it.
     pub(crate) fn take_topics(&mut self) -> Option<ClusterState> {
         match self {

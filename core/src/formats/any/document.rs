@@ -8,7 +8,7 @@ use alloc::{vec, vec::Vec};
 
 use super::{
     brokers::brokers_beside_topics, content::Content, parse_brokers, several::read_several,
-    snapshot::SnapshotText,
+    snapshot::read_snapshot,
 };
 use crate::{
     cluster::Broker,
@@ -23,7 +23,7 @@ use crate::{
         topicctl, topics_to_move,
     },
     limits::MAX_TEXT_BYTES,
-    state::ClusterState,
+    state::{ClusterState, Part, Snapshot},
     value::{Field, Note, NoteCode, Top, Value, checked_text, quoted},
 };
 
@@ -92,7 +92,18 @@ pub fn read_document(
     let mut notes = Vec::new();
     let text = &*json_alone(source, text, Some(format), &mut notes)?;
     let content = match format {
-        Format::Snapshot => Content::Snapshot(SnapshotText::open(source, text)?.whole(&mut notes)?.into()),
+        Format::Snapshot => {
+            let facts = read_snapshot(source, text)?;
+            notes.extend(facts.notes.collect(&Part::ALL));
+            Content::Snapshot(facts.into_snapshot().into())
+        }
+        Format::LogDirs => match log_dirs::parse_sizes(source, text, &mut notes)? {
+            (sizes, disks) if disks.is_empty() => Content::LogDirs(sizes.to_log_dirs()),
+            // Only a snapshot can hold the capacities too.
+            (sizes, disks) => Content::Snapshot(
+                Snapshot { log_dirs: Some(sizes.to_log_dirs()), disks, ..Snapshot::default() }.into(),
+            ),
+        },
         Format::Brokers | Format::ListEndpoints | Format::ApiVersions | Format::RpkClusterInfo => {
             let mut read = parse_brokers(source, text)?;
             notes.append(&mut read.notes);
@@ -127,7 +138,6 @@ pub fn read_document(
         Format::BrokerList => Content::BrokerList(parse_broker_list(source, text)?),
         Format::ReplicaAssignment => Content::Replicas(parse_replica_assignment(source, text)?),
         Format::TopicsToMove
-        | Format::LogDirs
         | Format::BrokerSets
         | Format::Proposals
         | Format::CruiseControlState
@@ -164,13 +174,7 @@ fn json_content(source: &str, text: &str, format: Format, notes: &mut Vec<Note>)
         Format::TopicctlPartitions => (&topicctl::PARTITIONS, |field, notes| {
             topicctl::partitions_from(field, notes).map(Content::State)
         }),
-        Format::Topicctl => {
-            (&topicctl::CONFIG, |field, notes| topicctl::topic_from(field, notes).map(Content::Plan))
-        }
-        _ => {
-            log_dirs::check_failed(source, text)?;
-            (&log_dirs::WANTED, |field, notes| log_dirs::log_dirs_from(field, notes).map(Content::LogDirs))
-        }
+        _ => (&topicctl::CONFIG, |field, notes| topicctl::topic_from(field, notes).map(Content::Plan)),
     };
     read_as(source, text, wanted, notes, read)
 }

@@ -10,7 +10,7 @@ use crate::{
     cluster::Broker,
     error::{Error, ErrorCode},
     formats::text::{Format, Joined, Output, refused},
-    state::{ClusterState, LogDirs, Snapshot, TopicState},
+    state::{ClusterState, DiskCapacity, LogDirs, Snapshot, TopicState},
     value::{Note, NoteCode},
 };
 
@@ -51,6 +51,7 @@ struct Parts {
     topics: Option<ClusterState>,
     moving: Option<ClusterState>,
     log_dirs: Option<LogDirs>,
+    disks: Vec<DiskCapacity>,
 }
 
 impl Parts {
@@ -78,6 +79,10 @@ impl Parts {
             Content::LogDirs(log_dirs) => {
                 set(&mut self.log_dirs, log_dirs, "another output lists log directories too")
             }
+            Content::Snapshot(with_capacities) if format == Format::LogDirs => {
+                self.disks = with_capacities.disks;
+                self.add(format, Content::LogDirs(with_capacities.log_dirs.unwrap_or_default()))
+            }
             _ => Err("it does not describe the state of a cluster"),
         }
     }
@@ -98,6 +103,7 @@ impl Parts {
             brokers: self.brokers.or(self.brokers_beside),
             topics,
             log_dirs: self.log_dirs,
+            disks: self.disks,
             ..Snapshot::default()
         }
     }

@@ -5,7 +5,10 @@ use serde::Serialize;
 
 use crate::{
     formats::records::ToolLogDirs,
-    state::{BrokerList, BrokerThrottle, DiskCapacity, Group, Quorum, Snapshot, TopicState, Unknown},
+    state::{
+        BrokerList, BrokerThrottle, ClusterFacts, DiskCapacity, Group, Quorum, Sizes, Snapshot, TopicState,
+        Unknown,
+    },
     value::ToJson,
 };
 
@@ -51,6 +54,15 @@ pub(crate) struct SnapshotData<'a> {
 /// Returns a snapshot as one line of JSON.
 #[must_use]
 pub fn snapshot_json(snapshot: &Snapshot) -> String {
+    write(snapshot, snapshot.log_dirs.as_ref().map(Sizes::from).as_ref())
+}
+
+/// Returns the facts as a snapshot.
+pub(crate) fn facts_json(facts: &ClusterFacts) -> String {
+    write(&facts.snapshot, facts.sizes.as_ref())
+}
+
+fn write(snapshot: &Snapshot, sizes: Option<&Sizes>) -> String {
     let Snapshot { quorum, disks, throttles, unknown, .. } = snapshot;
     SnapshotData {
         podstripe_snapshot: if quorum.is_none() && disks.is_empty() && throttles.is_empty() { 1 } else { 2 },
@@ -58,7 +70,7 @@ pub fn snapshot_json(snapshot: &Snapshot) -> String {
         kafka_version: snapshot.kafka_version.as_deref(),
         brokers: snapshot.brokers.as_deref().map(BrokerList),
         topics: snapshot.topics.as_ref().map(|state| state.topics.as_slice()),
-        log_dirs: snapshot.log_dirs.as_ref().map(ToolLogDirs::new),
+        log_dirs: sizes.map(ToolLogDirs::new),
         groups: snapshot.groups.as_deref(),
         quorum: quorum.as_ref(),
         disks,

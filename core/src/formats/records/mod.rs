@@ -13,6 +13,7 @@
 
 mod brokers;
 mod client_names;
+mod compact;
 mod disk_logs;
 mod fields;
 mod groups;
@@ -29,6 +30,7 @@ mod topics;
 pub(crate) use brokers::brokers_from;
 pub(super) use brokers::{broker_id_key, name_from};
 pub use client_names::attribute_names;
+pub(super) use compact::{CompactLogDirs, CompactTopics};
 pub(crate) use disk_logs::{DiskReader, topic_id_from};
 pub(crate) use fields::topic_name;
 pub(super) use fields::{

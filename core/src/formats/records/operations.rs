@@ -94,15 +94,15 @@ pub(crate) fn capacities_from(field: &Field<'_>) -> Result<Vec<DiskCapacity>, Er
         let Some(dirs) = broker.first_of(&["logDirs", "results"])? else { continue };
         for dir in dirs.list("log directories", MAX_BROKERS)? {
             let dir = dir.open_object("a log directory")?;
-            // Kafka sends -1 if it does not know.
-            if let (Some(total @ 0..), Some(usable @ 0..)) =
-                (dir.optional_wide("totalBytes")?, dir.optional_wide("usableBytes")?)
-            {
-                let (id, path) = (
+            let (total, usable) = (dir.optional_wide("totalBytes")?, dir.optional_wide("usableBytes")?);
+            if total.is_some() {
+                let path = dir.text("logDir", "the directory's path", MAX_NAME_BYTES)?;
+                capacities.extend(DiskCapacity::reported(
                     broker.id("broker", "the broker's id")?,
-                    dir.text("logDir", "the directory's path", MAX_NAME_BYTES)?,
-                );
-                capacities.push(DiskCapacity::new(id, path, total.unsigned_abs(), usable.unsigned_abs()));
+                    path,
+                    total,
+                    usable,
+                ));
             }
         }
     }

@@ -1,9 +1,9 @@
 //! The JSON that `kafka-log-dirs` prints, which snapshots also use.
 
-use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
-use serde::Serialize;
+use alloc::{collections::BTreeMap, vec, vec::Vec};
+use serde::{Serialize, Serializer};
 
-use crate::{cluster::BrokerId, state::LogDirs};
+use crate::{cluster::BrokerId, state::Sizes};
 
 /// Log directories in the format of `kafka-log-dirs`.
 #[derive(Serialize)]
@@ -37,16 +37,18 @@ struct ToolDir<'a> {
     /// The error, or `None` if the broker could read the directory.
     error: Option<&'a str>,
     /// The replicas in the directory.
-    partitions: Vec<ToolLog>,
+    partitions: Vec<ToolLog<'a>>,
 }
 
 /// One replica.
-#[derive(Serialize)]
+#[derive(Clone, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
-struct ToolLog {
+struct ToolLog<'a> {
     /// The partition, such as `"orders-0"`.
-    partition: String,
+    #[serde(serialize_with = "as_name")]
+    #[cfg_attr(feature = "schema", schemars(with = "str"))]
+    partition: (&'a str, i32),
     /// The size in bytes.
     size: i64,
     /// The lag in offsets.
@@ -55,26 +57,30 @@ struct ToolLog {
     is_future: bool,
 }
 
+fn as_name<S: Serializer>((topic, partition): &(&str, i32), serializer: S) -> Result<S::Ok, S::Error> {
+    serializer.collect_str(&format_args!("{topic}-{partition}"))
+}
+
 impl<'a> ToolLogDirs<'a> {
-    pub(crate) fn new(LogDirs { brokers, dirs, failed, sizes }: &'a LogDirs) -> Self {
+    pub(crate) fn new(sizes: &'a Sizes) -> Self {
         let errors: BTreeMap<_, _> =
-            failed.iter().rev().map(|dir| ((dir.broker, &*dir.log_dir), &*dir.error)).collect();
-        let mut logs: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for log in sizes {
-            logs.entry((log.broker, &*log.log_dir)).or_default().push(ToolLog {
-                partition: format!("{}-{}", log.topic, log.partition),
-                size: log.size,
-                offset_lag: log.offset_lag,
-                is_future: log.is_future,
-            });
+            sizes.failed.iter().rev().map(|dir| ((dir.broker, &*dir.log_dir), &*dir.error)).collect();
+        let mut logs = vec![Vec::new(); sizes.dirs.len()];
+        for (topic, log) in sizes.in_input_order() {
+            let Some(logs) = logs.get_mut(log.dir as usize) else { continue };
+            let (size, offset_lag, is_future) = (log.size, log.offset_lag, log.is_future);
+            logs.push(ToolLog { partition: (topic, log.partition), size, offset_lag, is_future });
         }
         let mut by_broker: BTreeMap<_, Vec<_>> = BTreeMap::new();
-        for dir in dirs {
-            let key = (dir.broker, &*dir.log_dir);
-            let (error, partitions) = (errors.get(&key).copied(), logs.remove(&key).unwrap_or_default());
-            by_broker.entry(dir.broker).or_default().push(ToolDir { log_dir: key.1, error, partitions });
+        for (dir, partitions) in sizes.dirs.iter().zip(logs) {
+            let error = errors.get(&(dir.broker, &*dir.log_dir)).copied();
+            by_broker.entry(dir.broker).or_default().push(ToolDir {
+                log_dir: &dir.log_dir,
+                error,
+                partitions,
+            });
         }
         let broker = |&broker| ToolBroker { broker, log_dirs: by_broker.remove(&broker).unwrap_or_default() };
-        Self { version: 1, brokers: brokers.iter().map(broker).collect() }
+        Self { version: 1, brokers: sizes.brokers.iter().map(broker).collect() }
     }
 }

@@ -3,7 +3,7 @@
 use alloc::{borrow::ToOwned, string::String, vec::Vec};
 
 use crate::{
-    analysis::KafkaVersion,
+    analysis::{DiskLimits, KafkaVersion},
     cluster::Cluster,
     placement::{DEFAULT_CANARY_POD, Exemptions, Spread},
     setter::setter,
@@ -54,6 +54,8 @@ pub struct CompareRequest {
     pub notes: Vec<Note>,
     /// The topics that stay out of the pod in every choice.
     pub exempt: Exemptions,
+    /// The disk capacities, and the limit on their use.
+    pub disks: DiskLimits,
 }
 
 /// A canary interval, pod size and migration method. The default method uses the fewest moves.
@@ -107,6 +109,7 @@ impl CompareRequest {
             internal_topics: false,
             min_insync_replicas: None,
             log_dirs: LogDirs::default(),
+            disks: DiskLimits::default(),
             kafka_version: KafkaVersion::NEWEST,
             notes: Vec::new(),
             exempt: Exemptions::NONE,

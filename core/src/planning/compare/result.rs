@@ -4,7 +4,7 @@ use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
 use crate::{
-    analysis::{FindingCode, Verdict},
+    analysis::{FindingCode, PodDisk, Verdict},
     cluster::BrokerId,
     error::Error,
     value::{Decimal, Note},
@@ -50,7 +50,7 @@ pub struct ComparedChoice {
     pub interval: i32,
     /// Number of brokers in the pod, or `None` if no size is given and no broker declares the pod.
     pub pod_size: Option<u64>,
-    /// Whether the cluster has enough brokers for the pod, or `None` if another error prevented the check.
+    /// Whether the cluster has enough brokers and disk space for the choice, or `None` if another error prevented the check.
     pub fits: Option<bool>,
     /// The error that prevented an outcome, or `None` on success.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -104,4 +104,6 @@ pub struct ChoiceOutcome {
     pub most_replicas_in_pod: u64,
     /// The highest replica count of any broker outside the pod after the plan.
     pub most_replicas_outside: u64,
+    /// The data and disk use of the pod and of the other brokers after the plan. Empty without replica sizes.
+    pub disks: Vec<PodDisk>,
 }

@@ -16,8 +16,8 @@ use super::{
 };
 use crate::{
     analysis::{
-        BrokerChange, Finding, FindingCode, InputFindings, Judge,
-        impact::{Impact, Input, Located, impact_on},
+        BrokerChange, DiskLimits, Finding, FindingCode, InputFindings, Judge, PodDisks,
+        impact::{Impact, Input, impact},
         with_pod_of,
     },
     cluster::{Broker, BrokerId, Cluster},
@@ -32,9 +32,9 @@ use crate::{
         },
         ruled_cluster::RuledCluster,
     },
-    reassign::{self, Extras, Goal, Limits, PlanFor, Reassigned, broker_changes},
+    reassign::{self, Goal, Limits, PlanInput, Reassigned, broker_changes},
     spelling::Name,
-    state::{ClusterState, Plan, PlanEntry, is_internal},
+    state::{ClusterState, NO_SIZES, Plan, PlanEntry, Sizes, is_internal},
     value::{Decimal, quoted},
 };
 
@@ -44,6 +44,11 @@ use crate::{
 /// Returns `INVALID_REQUEST` if there are no brokers or partitions, or `LIMIT_EXCEEDED` if trying the seeds would take
 /// minutes. An error in a single choice is reported in its row.
 pub fn compare(request: &CompareRequest) -> Result<Comparison, Error> {
+    compare_on(request, &Sizes::from(&request.log_dirs))
+}
+
+/// Compares the choices with these sizes instead of the request's.
+pub(crate) fn compare_on(request: &CompareRequest, sizes: &Sizes) -> Result<Comparison, Error> {
     let CompareRequest { cluster, current, choices, .. } = request;
     if cluster.brokers().is_empty() {
         return Err(nothing("brokers", "broker"));
@@ -55,7 +60,6 @@ pub fn compare(request: &CompareRequest) -> Result<Comparison, Error> {
     let replicas: u64 = partitions.clone().map(|partition| partition.target_count() as u64).sum();
     let seeds: u64 = choices.iter().map(|choice| u64::from(choice.best_of)).sum();
     check_steps("choices", seeds.saturating_mul(replicas), "fewer seeds")?;
-    let located = Located::new(current, &request.log_dirs);
     Ok(Comparison {
         brokers: cluster.brokers().len() as u64,
         racks: racks_of(cluster, |_| true),
@@ -63,7 +67,7 @@ pub fn compare(request: &CompareRequest) -> Result<Comparison, Error> {
         partitions: partitions.count() as u64,
         replicas,
         pod: request.pod.clone(),
-        choices: choices.iter().map(|choice| compared(request, &located, choice)).collect(),
+        choices: choices.iter().map(|choice| compared(request, sizes, choice)).collect(),
         notes: request.notes.clone(),
     })
 }
@@ -78,7 +82,7 @@ fn racks_of(cluster: &Cluster, wanted: impl Fn(&Broker) -> bool) -> Option<u64> 
 }
 
 /// The row of a choice.
-fn compared(request: &CompareRequest, located: &Located<'_>, choice: &Choice) -> ComparedChoice {
+fn compared(request: &CompareRequest, sizes: &Sizes, choice: &Choice) -> ComparedChoice {
     let mut row = ComparedChoice {
         interval: choice.interval,
         pod_size: choice.pod_size.map(|size| size as u64),
@@ -89,7 +93,7 @@ fn compared(request: &CompareRequest, located: &Located<'_>, choice: &Choice) ->
         seed: None,
         outcome: None,
     };
-    if let Err(error) = fill(request, located, choice, &mut row) {
+    if let Err(error) = fill(request, sizes, choice, &mut row) {
         // Too few brokers say how many there are.
         let lacks_brokers = error.code() == ErrorCode::InvalidReplicationFactor
             && error.numbers().iter().any(|(name, _)| *name == "brokers");
@@ -101,7 +105,7 @@ fn compared(request: &CompareRequest, located: &Located<'_>, choice: &Choice) ->
 
 fn fill(
     request: &CompareRequest,
-    located: &Located<'_>,
+    sizes: &Sizes,
     choice: &Choice,
     row: &mut ComparedChoice,
 ) -> Result<(), Error> {
@@ -132,7 +136,7 @@ fn fill(
         current: &request.current,
         plan: &made.plan,
         names_rows: false,
-        log_dirs: &request.log_dirs,
+        sizes,
         logs: &[],
         groups: &[],
         judge: &judge,
@@ -145,8 +149,11 @@ fn fill(
         cancels: false,
         last_tiered: false,
     };
-    let costs = impact_on(&input, located)?;
-    row.outcome = Some(outcome(request, choice, &row.pod_brokers, made, costs));
+    let costs = impact(&input)?;
+    let factor = choice.replication_factor.and_then(|factor| usize::try_from(factor).ok());
+    let disks = PodDisks::new(&judge, &request.current, sizes, &request.disks, factor)?;
+    row.fits = Some(disks.findings.iter().all(|finding| finding.code != FindingCode::DiskFull));
+    row.outcome = Some(outcome(request, choice, &row.pod_brokers, made, costs, disks));
     Ok(())
 }
 
@@ -195,11 +202,9 @@ impl Made {
 fn fewest_moves(request: &CompareRequest, choice: &Choice, judge: &Judge<'_>) -> Result<Made, Error> {
     let limits = Limits { internal_topics: request.internal_topics, ..Limits::default() };
     let plan = |current: &ClusterState, goal: &Goal| {
-        let kafka_version = request.kafka_version;
-        reachable(reassign::plan(
-            &PlanFor { current, judge, goal, limits: &limits, log_dirs: None, kafka_version },
-            &Extras { counts_only: true, ..Extras::default() },
-        )?)
+        let (kafka_version, disks) = (request.kafka_version, DiskLimits::default());
+        let input = PlanInput::new(current, goal, &limits, &NO_SIZES, &disks);
+        reachable(reassign::plan(judge, &PlanInput { kafka_version, counts_only: true, ..input })?)
     };
     let Some(factor) = choice.replication_factor.and_then(|factor| usize::try_from(factor).ok()) else {
         let Reassigned { plan, brokers, findings, .. } = plan(&request.current, &Goal::Isolate)?;
@@ -261,9 +266,11 @@ fn outcome(
     pod: &[BrokerId],
     made: Made,
     costs: Impact,
+    disks: PodDisks,
 ) -> ChoiceOutcome {
     let Impact { findings, moves, leaders, bytes, exposure, canary, .. } = costs;
-    let mut findings: Vec<Finding> = made.findings.into_iter().chain(findings).collect();
+    let mut findings: Vec<Finding> =
+        made.findings.into_iter().chain(findings).chain(disks.findings).collect();
     let (verdict, _) =
         InputFindings::take(&mut request.notes.clone(), &request.cluster).add_to(&mut findings);
     let mut codes: Vec<FindingCode> = findings.iter().map(|finding| finding.code).collect();
@@ -294,5 +301,6 @@ fn outcome(
         preferred_leader_changes: leaders.preferred_changed,
         most_replicas_in_pod: most(true),
         most_replicas_outside: most(false),
+        disks: disks.pods,
     }
 }

@@ -84,7 +84,17 @@ pub struct Generated {
 /// - `INVALID_REPLICATION_FACTOR` if a topic has mixed replication factors and none is given.
 /// - `INVALID_REQUEST` if no partition's reassignment could finish.
 /// - Any error from [`place`](crate::api::place()).
-pub fn generate(mut request: GenerateRequest) -> Result<Generated, Error> {
+pub fn generate(request: GenerateRequest) -> Result<Generated, Error> {
+    let sizes = request.log_dirs.as_ref().map(Sizes::from);
+    generate_on(request, sizes.as_ref(), None)
+}
+
+/// Proposes an assignment, and checks it with these sizes instead of the request's.
+pub(crate) fn generate_on(
+    mut request: GenerateRequest,
+    sizes: Option<&Sizes>,
+    min_isr: Option<u32>,
+) -> Result<Generated, Error> {
     let (brokers, whole) =
         (request.place.brokers.clone(), request.topics.as_ref().map(|_| request.current.clone()));
     let mut generated = propose(&mut request)?;
@@ -92,13 +102,11 @@ pub fn generate(mut request: GenerateRequest) -> Result<Generated, Error> {
         .with_rules(checked_rules(&request.place)?)
         .with_rack_aware(request.place.rack_aware);
     (generated.causes, generated.findings) = cluster.judged(|judge| {
-        let (rows, current, dirs) =
-            (generated.planned(), whole.as_ref().unwrap_or(&generated.current), request.log_dirs.as_ref());
-        let options = PlanOptions { min_isr: None, kafka_version: request.kafka_version };
+        let (rows, current) = (generated.planned(), whole.as_ref().unwrap_or(&generated.current));
+        let options = PlanOptions { min_isr, kafka_version: request.kafka_version };
         let mut review = Review::new(&rows, Some(judge), Some(current), options)?;
-        if dirs.is_some() {
-            let sizes = Sizes::new(dirs);
-            review.check_disks(&rows, current, &sizes, Ledger::new(current, dirs, &sizes, &request.disks));
+        if let Some(sizes) = sizes {
+            review.check_disks(&rows, current, sizes, Ledger::new(current, sizes, &request.disks));
         }
         Ok((review.causes(Some(judge)), review.findings))
     })?;

@@ -51,7 +51,7 @@ pub fn batches(
     let splitter = Splitter {
         current,
         plan,
-        log_dirs,
+        sizes: &Sizes::new(log_dirs),
         disks: &DiskLimits::default(),
         limits,
         judge: None,
@@ -64,7 +64,7 @@ pub fn batches(
 pub(crate) struct Splitter<'a> {
     pub(crate) current: &'a ClusterState,
     pub(crate) plan: &'a Plan,
-    pub(crate) log_dirs: Option<&'a LogDirs>,
+    pub(crate) sizes: &'a Sizes,
     pub(crate) disks: &'a DiskLimits,
     pub(crate) limits: BatchLimits,
     pub(crate) judge: Option<&'a Judge<'a>>,
@@ -79,8 +79,7 @@ impl Splitter<'_> {
         &self,
         is_isolated: &dyn Fn(&PlanEntry) -> bool,
     ) -> Result<(Vec<Batch>, Vec<Note>, Ledger), Error> {
-        let Self { current, plan, log_dirs, disks, limits, judge, min_isr } = *self;
-        let sizes = Sizes::new(log_dirs);
+        let Self { current, plan, sizes, disks, limits, judge, min_isr } = *self;
         let mut entries: Vec<Entry<'_>> =
             plan.entries.iter().zip(current_of(current, &plan.rows())?).collect();
         entries.retain(|(entry, (_, now))| {
@@ -94,12 +93,12 @@ impl Splitter<'_> {
             is_late: limits.isolated.is_some_and(|turn| is_isolated(entry) == (turn == Turn::Last)),
             urgency: Urgency::of(topic, now, judge, min_isr),
             sender: leader_of(now, &now.replicas),
-            transfer: Transfer::new(&sizes, topic, now, &entry.replicas),
+            transfer: Transfer::new(sizes, topic, now, &entry.replicas),
         };
         let mut jobs: Vec<Job> = entries.iter().enumerate().map(job).collect();
         jobs.sort_by_cached_key(|job| (job.is_late, job.urgency, job.exceeds(limits), Reverse(job.bytes())));
         let Schedule { groups, ledger, .. } =
-            Schedule::best(&jobs, &Ledger::new(current, log_dirs, &sizes, disks), limits);
+            Schedule::best(&jobs, &Ledger::new(current, sizes, disks), limits);
 
         let mut notes = Vec::new();
         for (why, is_unknown) in [("more than the limits allow", false), ("of unknown size", true)] {

@@ -21,7 +21,7 @@ pub(super) struct Mode {
 }
 
 /// The replicas of a partition of the plan as they change.
-pub(super) struct Course<'s> {
+pub(super) struct Transition<'s> {
     pub(super) topic: &'s Arc<str>,
     pub(super) partition: i32,
     /// All that are listed now: C.
@@ -48,7 +48,7 @@ pub(super) struct Course<'s> {
     pub(super) completed: Option<Completed>,
 }
 
-impl<'s> Course<'s> {
+impl<'s> Transition<'s> {
     pub(super) fn new(
         topic: &'s Arc<str>,
         state: &'s PartitionState,

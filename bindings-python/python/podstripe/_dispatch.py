@@ -1,0 +1,55 @@
+"""Passes the arguments of a generated function or method to the core."""
+
+from __future__ import annotations
+
+from io import BytesIO
+from typing import Any
+
+from . import _deprecated, _native
+from ._place import seed_or_drawn
+from ._types import Topic
+
+PARTS = ("current", "brokers", "log_dirs", "groups", "voters", "kafka_version")
+"""The arguments for which a loaded cluster can stand."""
+
+
+class Loaded:
+    """The base class of `Cluster`."""
+
+    __slots__ = ("_model",)
+
+    def __init__(self, model: _native.Model) -> None:
+        self._model = model
+
+
+def call(name: str, arguments: dict[str, Any]) -> Any:
+    """Runs a call, on the cluster among its arguments if there is one. Any further cluster is read as a snapshot."""
+    cluster = arguments["self"] if "self" in arguments else arguments.get("current")
+    request = prepared({key: value for key, value in arguments.items() if key != "self"})
+    if name in ("generate", "generateText"):
+        request["seed"] = seed_or_drawn(request["seed"])
+        if request.get("broker_list") is None:
+            request.pop("broker_list", None)
+        else:
+            _deprecated.warn("broker_list", "broker_ids", stacklevel=3)
+    if name == "preflight" and isinstance(request["topics"], list | tuple):
+        request["topics"] = [_planned(topic) for topic in request["topics"]]
+    if not isinstance(cluster, Loaded):
+        return _native.call(name, request)
+    return cluster._model.call(name, {k: v for k, v in request.items() if v is not cluster or k not in PARTS})
+
+
+def prepared(request: dict[str, Any]) -> dict[str, Any]:
+    """Returns a request in which bytes stand for the contents of a file."""
+    return {key: [*map(_opened, value)] if key == "inputs" else _opened(value) for key, value in request.items()}
+
+
+def _opened(value: Any) -> Any:
+    return BytesIO(value) if isinstance(value, bytes | bytearray) else value
+
+
+def _planned(topic: Any) -> Any:
+    """Returns a topic without its unset fields, which only apply to topics that grow."""
+    if not isinstance(topic, Topic):
+        return topic
+    return {name: value for name in topic.__dataclass_fields__ if (value := getattr(topic, name)) is not None}

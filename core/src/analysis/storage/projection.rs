@@ -1,0 +1,95 @@
+//! The replica sizes and the free space after a plan has completed.
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    vec,
+    vec::Vec,
+};
+
+use super::capacity::is_one_volume;
+use crate::{
+    analysis::{located, topics_of},
+    cluster::BrokerId,
+    state::{ClusterState, DiskCapacity, Log, Plan, Sizes},
+};
+
+/// Returns the sizes after a plan, and updates the free space in `capacities`.
+///
+/// As in Kafka, a new replica goes to the directory with the fewest logs. It gets no log if its size is unknown or its
+/// broker did not report any directory.
+pub(crate) fn sizes_after(
+    current: &ClusterState,
+    plan: &Plan,
+    sizes: &Sizes,
+    capacities: &mut [DiskCapacity],
+) -> Sizes {
+    let topics = topics_of(current);
+    let mut targets = BTreeMap::new();
+    for row in plan.rows() {
+        let Some((topic, now)) = located(&topics, &row) else { continue };
+        let size = sizes.of(topic).partition(now).and_then(|size| i64::try_from(size).ok());
+        targets.insert((row.topic, row.partition), (row.replicas.to_vec(), size));
+    }
+    let mut builder = sizes.without_logs();
+    let mut counts = vec![0_u64; sizes.dirs.len()];
+    let mut kept = BTreeSet::new();
+    for (topic, log) in sizes.in_input_order() {
+        let mut log = *log;
+        // Kafka chooses directories before it deletes the old replicas.
+        counts.get_mut(log.dir as usize).into_iter().for_each(|count| *count += 1);
+        if let Some((replicas, size)) = targets.get(&(topic, log.partition)) {
+            if !replicas.contains(&sizes.broker_of(&log)) {
+                continue;
+            }
+            kept.insert((topic, log.partition, sizes.broker_of(&log)));
+            (log.size, log.offset_lag) = size.map_or((log.size, log.offset_lag), |size| (size, 0));
+        }
+        builder.add_log(topic, log);
+    }
+    let dirs = usable_dirs(sizes);
+    for (&(topic, partition), (replicas, size)) in &targets {
+        for broker in replicas.iter().filter(|broker| !kept.contains(&(topic, partition, **broker))) {
+            let emptiest =
+                dirs.get(broker).into_iter().flatten().min_by_key(|dir| counts.get(**dir as usize));
+            let (Some(&dir), Some(size)) = (emptiest, *size) else { continue };
+            counts.get_mut(dir as usize).into_iter().for_each(|count| *count += 1);
+            builder.add_log(topic, Log::new(partition, dir, size, 0, false));
+        }
+    }
+    let after = builder.finish();
+    update_free_space(capacities, sizes, &after);
+    after
+}
+
+/// Returns the indexes of each broker's directories that have not failed.
+fn usable_dirs(sizes: &Sizes) -> BTreeMap<BrokerId, Vec<u32>> {
+    let failed: BTreeSet<_> = sizes.failed.iter().map(|dir| (dir.broker, &dir.log_dir)).collect();
+    let mut dirs: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for (index, dir) in
+        (0..).zip(&sizes.dirs).filter(|(_, dir)| !failed.contains(&(dir.broker, &dir.log_dir)))
+    {
+        dirs.entry(dir.broker).or_default().push(index);
+    }
+    dirs
+}
+
+/// Subtracts the growth of each volume from its free space, which stays between 0 and the volume's size.
+fn update_free_space(capacities: &mut [DiskCapacity], before: &Sizes, after: &Sizes) {
+    let bytes: BTreeMap<_, _> = (before.dir_bytes().zip(after.dir_bytes()))
+        .map(|((dir, before), (_, after))| ((dir.broker, dir.log_dir.as_str()), (before, after - before)))
+        .collect();
+    let mut alike: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    for disk in capacities {
+        if let Some(&(before, growth)) = bytes.get(&(disk.broker, disk.log_dir.as_str())) {
+            let figures = (disk.broker, disk.total_bytes.get(), disk.usable_bytes.get());
+            alike.entry(figures).or_default().push((disk, before, growth));
+        }
+    }
+    for ((_, total, free), dirs) in alike {
+        let shared = is_one_volume(dirs.iter().map(|(_, before, _)| *before))
+            .then(|| dirs.iter().map(|(.., growth)| growth).sum::<i128>());
+        for (disk, _, growth) in dirs {
+            disk.usable_bytes = (free - shared.unwrap_or(growth)).min(total).max(0).into();
+        }
+    }
+}

@@ -1,0 +1,199 @@
+//! `impact`: what a plan costs.
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    vec::Vec,
+};
+use core::num::NonZeroU64;
+
+use super::{copy_time::amount, other_changes::other_changes_from, partition_logs::logs_from};
+use crate::{
+    analysis::{
+        self, Finding, FindingCode, InputFindings, Judge, Ledger, NotChecked, OtherChanges, PlanOptions,
+        Review, Severity,
+        impact::{Impact, Input, PartitionLog},
+    },
+    api::{
+        model::{
+            cluster::ClusterModel,
+            options::{DISK_PERCENT, FLAG, IDS, Kind, Options, RATE, Reading, options},
+        },
+        request::{
+            declared::Signature,
+            inputs::{half_from, plan_or_nothing},
+            parts,
+        },
+    },
+    cluster::BrokerId,
+    error::{Error, ErrorCode},
+    limits::MAX_BROKERS,
+    placement::Eligibility,
+    state::{NO_SIZES, Part, Plan},
+    value::{Field, Value},
+};
+
+options! {
+    /// Options for [`ClusterModel::impact`].
+    pub struct ImpactOptions {
+        /// The leaders' logs, with their offsets, tiering and write rates.
+        logs: Vec<PartitionLog> = Kind::new("logs", |_, reading| logs_from(&reading.object)),
+        /// Changes outside the plan that also bump group epochs.
+        other_changes: Option<OtherChanges> = Kind::new("otherChanges", |_, reading| other_changes_from(&reading.object)),
+        /// The brokers to measure exposure to. Defaults to the canary pod.
+        exposed_brokers: Option<Vec<BrokerId>> = IDS,
+        /// The replication throttle in bytes per second, as in `kafka-reassign-partitions --throttle`.
+        throttle: Option<NonZeroU64> = RATE,
+        /// The throttle for copies within a broker in bytes per second, as in `--replica-alter-log-dirs-throttle`.
+        directory_throttle: Option<NonZeroU64> = RATE,
+        /// The brokers' `follower.fetch.last.tiered.offset.enable` (KIP-1023).
+        last_tiered_enabled: bool = FLAG,
+        /// The free bytes of brokers, by id.
+        usable_bytes: BTreeMap<BrokerId, u64> = Kind::new("bytesByBroker", |field, _| usable_from(field)),
+        /// Whether to model passing the plan to `kafka-reassign-partitions --cancel`.
+        cancel: bool = FLAG,
+    /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
+    /// error.
+    max_disk_percent: Option<u32> = DISK_PERCENT,
+    }
+}
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "an impact request",
+    groups: &[
+        parts::BROKERS,
+        parts::CURRENT,
+        parts::PLAN,
+        parts::LOG_DIRS,
+        parts::GROUPS,
+        parts::MIN_ISR,
+        parts::KAFKA_VERSION,
+        ImpactOptions::FIELDS,
+        parts::RULES,
+        parts::RACK_AWARE,
+    ],
+    required: &["brokers", "current", "plan"],
+};
+
+/// A plan that may be empty.
+pub(crate) struct GivenPlan {
+    pub(crate) plan: Plan,
+    /// Whether it was given as data, so that errors can name its rows.
+    pub(crate) has_rows: bool,
+}
+
+impl Options for GivenPlan {
+    fn read(Reading { object, notes, .. }: &mut Reading<'_>) -> Result<Self, Error> {
+        let field = object.required("plan", "a plan")?;
+        Ok(Self {
+            plan: plan_or_nothing(&field, half_from(object)?, notes)?,
+            has_rows: matches!(field.value(), Value::Map(_)),
+        })
+    }
+}
+
+fn usable_from(field: &Field<'_>) -> Result<BTreeMap<BrokerId, u64>, Error> {
+    let mut usable = BTreeMap::new();
+    for (key, bytes) in field.entries("bytes by broker {id: bytes}", MAX_BROKERS)? {
+        let Some(id) = key.parse::<BrokerId>().ok().filter(|id| format!("{id}") == key) else {
+            return Err(bytes.error(ErrorCode::InvalidRequest, format_args!("the key is not a broker id")));
+        };
+        *usable.entry(id).or_default() += amount(&bytes)?;
+    }
+    Ok(usable)
+}
+
+impl ClusterModel<'_> {
+    /// Estimates a plan's cost: bytes, time, leader changes, group rebalances, exposure and stray logs.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` without brokers or topics, `UNKNOWN_TOPIC_OR_PARTITION`, `CONFLICTING_POD_RULES`, or
+    /// an error about the offsets of a log.
+    pub fn impact(&self, plan: &Plan, options: &ImpactOptions) -> Result<Impact, Error> {
+        self.estimate(plan, true, options)
+    }
+
+    pub(crate) fn estimate(
+        &self,
+        plan: &Plan,
+        names_rows: bool,
+        options: &ImpactOptions,
+    ) -> Result<Impact, Error> {
+        let (ruled, current) = (self.listed_brokers()?, self.current()?);
+        let view = ruled.view();
+        let (eligibility, _) = Eligibility::new(&view, &ruled.rules);
+        let input = Input {
+            cluster: &ruled.cluster,
+            current,
+            plan,
+            names_rows,
+            sizes: self.sizes().unwrap_or(&NO_SIZES),
+            logs: &options.logs,
+            groups: self.groups(),
+            judge: &Judge::new(&ruled.cluster, &eligibility, ruled.rack_aware),
+            exposed: options.exposed_brokers.as_deref(),
+            usable: &options.usable_bytes,
+            min_isr: self.min_isr,
+            throttle: options.throttle,
+            directory_throttle: options.directory_throttle,
+            kafka_version: self.kafka_version(),
+            cancels: options.cancel,
+            last_tiered: options.last_tiered_enabled,
+        };
+        let mut found = analysis::impact::impact(&input).map_err(|error| match error.code() {
+            ErrorCode::ConflictingPodRules => error.with_field("rules"),
+            _ => error,
+        })?;
+        if let Some(changes) = &options.other_changes {
+            for (impact, group) in found.groups.iter_mut().zip(input.groups) {
+                impact.other_bumps = changes.most_bumps(group);
+            }
+        }
+        if !options.cancel {
+            self.add_review(&input, options, &mut found)?;
+        }
+        found.notes.splice(..0, self.notes_on(&Part::ALL));
+        (found.verdict, found.counts) =
+            InputFindings::take(&mut found.notes, &ruled.cluster).add_to(&mut found.findings);
+        Ok(found)
+    }
+
+    /// Adds the findings of `validate`, which replace those of the same code and partition.
+    fn add_review(
+        &self,
+        input: &Input<'_>,
+        options: &ImpactOptions,
+        found: &mut Impact,
+    ) -> Result<(), Error> {
+        let Input { current, plan, sizes, judge, min_isr, kafka_version, .. } = *input;
+        let (rows, shown) = (plan.rows(), sizes.shown_for(plan, current));
+        let mut review = Review::new(
+            &rows,
+            Some(judge),
+            shown.as_ref().or(Some(current)),
+            PlanOptions { min_isr, kafka_version },
+        )?;
+        let ledger = Ledger::new(current, sizes, &self.disk_limits(options.max_disk_percent));
+        review.check_disks(&rows, current, sizes, ledger);
+        found.causes = review.causes(Some(judge));
+        let known: BTreeSet<_> =
+            review.findings.iter().map(|each| (each.code, each.topic.as_deref(), each.partition)).collect();
+        found.findings.retain(|each| !known.contains(&(each.code, each.topic.as_deref(), each.partition)));
+        found.findings.append(&mut review.findings);
+        for over in &found.disk.over {
+            let message = format!(
+                "broker {} receives {} bytes but has only {} free. Free disk space first",
+                over.broker, over.extra, over.usable
+            );
+            found.findings.push(
+                Finding::new(FindingCode::DiskFull, Severity::Error, message)
+                    .with_brokers([over.broker].into()),
+            );
+        }
+        if options.usable_bytes.is_empty() && review.not_checked.contains(&NotChecked::CAPACITY) {
+            found.not_checked.push(NotChecked::CAPACITY);
+        }
+        found.disks = review.disks;
+        Ok(())
+    }
+}

@@ -1,0 +1,305 @@
+//! Everything that is known about a cluster.
+
+use alloc::{borrow::Cow, vec::Vec};
+use core::ptr;
+
+use crate::{
+    analysis::{DiskLimits, KafkaVersion},
+    api::request::object::missing,
+    cluster::{Broker, Cluster},
+    error::{Error, ErrorCode},
+    formats::{facts_json, missing_part, nothing, refused},
+    placement::IsolationRules,
+    planning::ruled_cluster::RuledCluster,
+    spelling::Name,
+    state::{
+        ClusterFacts, ClusterState, Disks, Group, LogDirs, NO_SIZES, PROBE_TOPIC, Part, PartNotes, Sizes,
+        Snapshot, TopicState,
+    },
+    value::Note,
+};
+
+/// Everything that is known about a cluster: brokers, pods, rules, topics, sizes, disks, groups, quorum and release.
+///
+/// Load it once, and call any report or planner on it. Each uses every fact that bears on its result. A loaded model
+/// owns its data, and so is a `ClusterModel<'static>`.
+///
+/// ```
+/// use podstripe::{
+///     api::{ClusterModel, Failing, options::{BlastRadiusOptions, PlanOptions}},
+///     placement::CanarySpec,
+/// };
+///
+/// let brokers = r#"[{"id": 1, "rack": null}, {"id": 2, "rack": null}]"#;
+/// let topics = "Topic: t\tPartition: 0\tLeader: 2\tReplicas: 2\tIsr: 2\n\
+///               Topic: t\tPartition: 1\tLeader: 2\tReplicas: 2\tIsr: 2";
+/// let cluster = ClusterModel::load([brokers, topics])?
+///     .with_pods(r#"{"stable": [1], "canary": [2]}"#)?
+///     .with_canary(CanarySpec { pod: "canary".into(), interval: 2 })?;
+/// let planned = cluster.isolate(&PlanOptions::default().max_moves(10))?;
+/// assert_eq!((planned.moves[0].partition, &planned.moves[0].after[..]), (0, &[1][..]));
+///
+/// let pod = Failing::Pod("canary".into());
+/// let after = cluster.after(&planned.plan)?.blast_radius(Some(&pod), &BlastRadiusOptions::default())?;
+/// assert_eq!(after.radius.map(|radius| radius.hosted.part), Some(1));
+/// # Ok::<(), podstripe::Error>(())
+/// ```
+#[derive(Clone, Debug)]
+pub struct ClusterModel<'a> {
+    /// The brokers and rules. It has no brokers if they are unknown.
+    pub(crate) cluster: RuledCluster,
+    pub(crate) has_brokers: bool,
+    pub(super) topics: Option<Cow<'a, ClusterState>>,
+    /// The topic of a running probe, which only the search for strays sees.
+    pub(super) probe_topic: Option<TopicState>,
+    pub(crate) topics_origin: Origin,
+    pub(super) sizes: Option<Cow<'a, Sizes>>,
+    /// Whether the log directories were an input of their own.
+    pub(crate) sizes_are_explicit: bool,
+    /// A listing of the brokers' disks, which shows more than Kafka's API does.
+    pub(crate) listing: Option<Cow<'a, Disks>>,
+    /// The cluster id, groups, quorum, capacities, throttles and unknown facts.
+    pub(crate) details: Cow<'a, Snapshot>,
+    pub(super) kafka_version: Option<KafkaVersion>,
+    pub(crate) min_isr: Option<u32>,
+    pub(crate) notes: PartNotes,
+    /// Notes that every result lists, such as those about a plan.
+    pub(crate) other_notes: Vec<Note>,
+}
+
+/// Where the topics come from, which says whether they are all that the cluster has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Origin {
+    Snapshot,
+    Text,
+    Data,
+}
+
+impl Default for ClusterModel<'_> {
+    fn default() -> Self {
+        Self {
+            cluster: RuledCluster::new(Cluster::default()),
+            has_brokers: false,
+            topics: None,
+            probe_topic: None,
+            topics_origin: Origin::Data,
+            sizes: None,
+            sizes_are_explicit: false,
+            listing: None,
+            details: Cow::Owned(Snapshot::default()),
+            kafka_version: None,
+            min_isr: None,
+            notes: PartNotes::default(),
+            other_notes: Vec::new(),
+        }
+    }
+}
+
+impl<'a> ClusterModel<'a> {
+    /// Replaces the isolation rules.
+    #[must_use]
+    pub fn with_rules(mut self, rules: IsolationRules) -> Self {
+        self.cluster.rules = rules;
+        self
+    }
+
+    /// Sets whether replicas are spread over racks. Defaults to true.
+    #[must_use]
+    pub const fn with_rack_aware(mut self, rack_aware: bool) -> Self {
+        self.cluster.rack_aware = rack_aware;
+        self
+    }
+
+    /// Sets the `min.insync.replicas` of topics that do not show their own. Defaults to 1.
+    #[must_use]
+    pub fn with_min_insync_replicas(self, min_insync_replicas: impl Into<Option<u32>>) -> Self {
+        Self { min_isr: min_insync_replicas.into(), ..self }
+    }
+
+    /// Sets the controller's release. Defaults to that of a snapshot, or else the latest known.
+    #[must_use]
+    pub const fn with_kafka_version(mut self, kafka_version: KafkaVersion) -> Self {
+        self.kafka_version = Some(kafka_version);
+        self
+    }
+
+    /// Returns the brokers, or an empty slice if no input lists them.
+    #[must_use]
+    pub fn brokers(&self) -> &[Broker] {
+        self.cluster.cluster.brokers()
+    }
+
+    /// Returns the topics, or `None` if no input lists them.
+    #[must_use]
+    pub fn topics(&self) -> Option<&ClusterState> {
+        self.topics.as_deref()
+    }
+
+    /// Returns the release that reports assume.
+    #[must_use]
+    pub fn kafka_version(&self) -> KafkaVersion {
+        self.kafka_version.unwrap_or(KafkaVersion::NEWEST)
+    }
+
+    /// Returns the cluster as a snapshot, which has its pods but not its rules. See [`Snapshot::redacted`] for `redact`.
+    #[must_use]
+    pub fn to_json(&self, redact: bool) -> alloc::string::String {
+        let mut snapshot = Snapshot {
+            brokers: self.has_brokers.then(|| self.brokers().to_vec()),
+            topics: self.topics_with_probe().map(Cow::into_owned),
+            ..self.details.clone().into_owned()
+        };
+        if let Some(version) = self.kafka_version {
+            snapshot.kafka_version = Some(alloc::format!("{version}"));
+        }
+        let mut facts =
+            ClusterFacts { snapshot, sizes: self.read_sizes().cloned(), notes: PartNotes::default() };
+        if redact {
+            facts.redact();
+        }
+        facts_json(&facts)
+    }
+
+    /// Borrows the facts of a typed request.
+    pub(crate) fn of(
+        cluster: Option<&RuledCluster>,
+        topics: Option<&'a ClusterState>,
+        notes: &[Note],
+    ) -> Self {
+        let mut model =
+            Self { has_brokers: cluster.is_some(), other_notes: notes.to_vec(), ..Self::default() };
+        if let Some(cluster) = cluster {
+            model.cluster = cluster.clone();
+        }
+        if let Some(topics) = topics {
+            model.set_topics(Cow::Borrowed(topics), Origin::Data);
+        }
+        model
+    }
+
+    /// Adds the sizes and capacities of a typed request.
+    pub(crate) fn with_storage(mut self, log_dirs: Option<&LogDirs>, disks: &DiskLimits) -> Self {
+        self.sizes = log_dirs.map(|dirs| Cow::Owned(dirs.into()));
+        self.details.to_mut().disks.clone_from(&disks.capacities);
+        self
+    }
+
+    /// Returns a copy that shares the large parts, so that a request can replace some facts.
+    pub(crate) fn borrowed(&self) -> ClusterModel<'_> {
+        ClusterModel {
+            cluster: self.cluster.clone(),
+            topics: self.topics.as_deref().map(Cow::Borrowed),
+            probe_topic: self.probe_topic.clone(),
+            sizes: self.sizes.as_deref().map(Cow::Borrowed),
+            listing: self.listing.as_deref().map(Cow::Borrowed),
+            details: Cow::Borrowed(&*self.details),
+            notes: self.notes.clone(),
+            other_notes: self.other_notes.clone(),
+            ..*self
+        }
+    }
+
+    pub(super) fn set_topics(&mut self, mut topics: Cow<'a, ClusterState>, origin: Origin) {
+        self.probe_topic = topics.topic(PROBE_TOPIC).cloned();
+        if self.probe_topic.is_some() {
+            topics.to_mut().remove_probe_topic();
+        }
+        (self.topics, self.topics_origin) = (Some(topics), origin);
+    }
+
+    pub(crate) fn topics_with_probe(&self) -> Option<Cow<'_, ClusterState>> {
+        let mut state = Cow::Borrowed(self.topics()?);
+        if let Some(probe) = &self.probe_topic {
+            let at = state.topics.partition_point(|topic| topic.name < probe.name);
+            state.to_mut().topics.insert(at, probe.clone());
+        }
+        Some(state)
+    }
+
+    /// Moves the topics into a typed request.
+    pub(crate) fn take_topics(&mut self) -> Result<ClusterState, Error> {
+        self.current()?;
+        Ok(self.topics.take().map(Cow::into_owned).unwrap_or_default())
+    }
+
+    /// Returns the topics for a call that needs them.
+    pub(crate) fn current(&self) -> Result<&ClusterState, Error> {
+        match self.topics() {
+            Some(state) if state.topics.is_empty() && !self.details.has_all_topics() => {
+                let what =
+                    "not authorized to describe any topic; grant the Describe permission on all topics";
+                Err(refused("current", ErrorCode::InvalidRequest, what, &"0 topics"))
+            }
+            Some(state) => Ok(state),
+            None => Err(self.missing("current", Part::Topics, "the current topics")),
+        }
+    }
+
+    /// Returns the topics for a call that needs at least one partition.
+    pub(crate) fn partitions(&self) -> Result<&ClusterState, Error> {
+        let state = self.current()?;
+        let has_partitions = state.topics.iter().any(|topic| !topic.partitions.is_empty());
+        has_partitions.then_some(state).ok_or_else(|| nothing("current", "partition"))
+    }
+
+    /// Returns the brokers and rules for a call that needs a list of brokers, even an empty one.
+    pub(crate) fn listed_brokers(&self) -> Result<&RuledCluster, Error> {
+        self.has_brokers
+            .then_some(&self.cluster)
+            .ok_or_else(|| self.missing("brokers", Part::Brokers, "the brokers"))
+    }
+
+    /// Returns the brokers and rules for a call that needs at least one broker.
+    pub(crate) fn ruled_brokers(&self) -> Result<&RuledCluster, Error> {
+        let cluster = self.listed_brokers()?;
+        (!self.brokers().is_empty()).then_some(cluster).ok_or_else(|| nothing("brokers", "broker"))
+    }
+
+    /// Returns the error for a part that a call needs.
+    pub(crate) fn missing(&self, field: &'static str, part: Part, what: &str) -> Error {
+        if self.topics_origin == Origin::Snapshot && (part != Part::Brokers || self.topics.is_none()) {
+            missing_part(field, &self.details, part)
+        } else {
+            missing(field, what)
+        }
+    }
+
+    /// Returns the replica sizes. They are empty, not `None`, if the input is a snapshot without any.
+    pub(crate) fn sizes(&self) -> Option<&Sizes> {
+        self.sizes.as_deref()
+    }
+
+    /// Returns the replica sizes if they were read from the cluster.
+    pub(crate) fn read_sizes(&self) -> Option<&Sizes> {
+        self.sizes().filter(|sizes| !ptr::eq(*sizes, &raw const NO_SIZES))
+    }
+
+    /// Returns the replica sizes for a typed request.
+    pub(crate) fn log_dirs(&self) -> Option<LogDirs> {
+        self.sizes().map(Sizes::to_log_dirs)
+    }
+
+    /// Rejects a limit on bytes if no sizes are given.
+    pub(crate) fn check_byte_limit(&self, max_bytes: Option<u64>) -> Result<(), Error> {
+        if max_bytes.is_none() || self.sizes.is_some() {
+            return Ok(());
+        }
+        Err(missing(
+            "logDirs",
+            format_args!("the output of kafka-log-dirs, because {} needs replica sizes", Name("maxBytes")),
+        ))
+    }
+
+    pub(crate) fn disk_limits(&self, max_percent: Option<u32>) -> DiskLimits {
+        DiskLimits { capacities: self.details.disks.clone(), max_percent }
+    }
+
+    pub(crate) fn groups(&self) -> &[Group] {
+        self.details.groups.as_deref().unwrap_or_default()
+    }
+
+    /// Returns the notes for a result that uses these parts.
+    pub(crate) fn notes_on(&self, parts: &[Part]) -> Vec<Note> {
+        [self.notes.collect(parts), self.other_notes.clone()].concat()
+    }
+}

@@ -1,0 +1,170 @@
+//! Merges inputs in any format into one description of a cluster.
+
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+use serde::Serialize;
+
+use crate::{
+    cluster::{Broker, BrokerId, Rack},
+    error::{Error, ErrorCode, listed},
+    formats::{
+        Content, Document, Format, GenerateOutput, is_snapshot, read_document, read_snapshot, refused,
+    },
+    state::{ClusterFacts, ClusterState, Part, Plan, Sizes, Snapshot},
+    value::{Note, NoteCode},
+};
+
+/// The maximum number of inputs.
+pub(crate) const MAX_INPUTS: usize = 1000;
+/// The name given to the topic of a `--replica-assignment` argument, unless the cluster has exactly one topic.
+pub(crate) const UNNAMED: &str = "unnamed";
+
+/// A summary of one input of `merge`.
+#[derive(Clone, Debug, Default, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct MergedInput {
+    /// A description of the format, or `None` if the input was rejected.
+    pub what: Option<&'static str>,
+    /// The number of brokers, or `None` if the format has none.
+    pub brokers: Option<usize>,
+    /// The number of topics, or `None` if the format has none.
+    pub topics: Option<usize>,
+    /// The number of partitions, or `None` if the format has none.
+    pub partitions: Option<usize>,
+    /// The number of replica sizes, or `None` if the format has none.
+    pub sizes: Option<usize>,
+    /// Notes from parsing the input.
+    pub notes: Vec<Note>,
+    /// The reason why the input was rejected. The other inputs are still merged.
+    pub error: Option<Error>,
+}
+
+/// The inputs so far.
+#[derive(Default)]
+pub(crate) struct Merger {
+    pub(crate) facts: ClusterFacts,
+    /// Whether an input was a snapshot.
+    pub(crate) has_snapshot: bool,
+    /// The last input that holds a plan.
+    pub(crate) plan: Option<Content>,
+    /// Notes about inputs that contradict earlier ones.
+    pub(crate) conflicts: Vec<Note>,
+    /// The pods that Cruise Control's broker sets declare.
+    pub(crate) pods: BTreeMap<BrokerId, String>,
+    /// The current assignments that `--generate` printed. They only fill gaps, because they show nothing but replicas.
+    generated_from: Vec<Plan>,
+}
+
+impl Merger {
+    /// Adds the input with this index. `source` names it in errors.
+    pub(crate) fn add(&mut self, source: &str, text: &str, index: usize) -> Result<MergedInput, Error> {
+        let mut input = MergedInput::default();
+        let later = self.read(source, text, &mut input)?;
+        if let (Some(known), Some(id)) = (&self.facts.snapshot.cluster_id, &later.snapshot.cluster_id)
+            && known != id
+        {
+            let what = format_args!("this is cluster {id}, but an earlier input is cluster {known}");
+            return Err(refused(source, ErrorCode::InvalidRequest, what, id));
+        }
+        let conflicts = self.facts.merge(later);
+        if !conflicts.is_empty() {
+            let message = format!(
+                "input {} contradicts an earlier input, and its values are used: {}; read all inputs at the same time",
+                index + 1,
+                listed(&conflicts)
+            );
+            self.conflicts.push(Note::new(NoteCode::InputsConflict, message));
+        }
+        Ok(input)
+    }
+
+    /// Reads an input without merging it, which keeps the order of its brokers and topics.
+    pub(crate) fn read(
+        &mut self,
+        source: &str,
+        text: &str,
+        input: &mut MergedInput,
+    ) -> Result<ClusterFacts, Error> {
+        let (format, mut facts) = if is_snapshot(text) {
+            self.has_snapshot = true;
+            (Format::Snapshot, read_snapshot(source, text)?)
+        } else {
+            let Document { format, content, notes } = read_document(source, text, None, None)?;
+            let mut facts = ClusterFacts::from(self.snapshot_of(source, content, input)?);
+            let part = match &facts.snapshot {
+                Snapshot { topics: None, brokers: Some(_), .. } => Part::Brokers,
+                Snapshot { topics: None, .. } if facts.sizes.is_some() => Part::LogDirs,
+                _ => Part::Topics,
+            };
+            *facts.notes.of(part) = notes;
+            (format, facts)
+        };
+        (input.what, input.notes) = (Some(format.what()), facts.notes.collect(&Part::ALL));
+        input.brokers = input.brokers.or(facts.snapshot.brokers.as_ref().map(Vec::len));
+        input.sizes = facts.sizes.as_ref().map(Sizes::count);
+        if let Some(ClusterState { topics }) = &mut facts.snapshot.topics {
+            input.topics = Some(topics.len());
+            input.partitions = Some(topics.iter().map(|topic| topic.partitions.len()).sum());
+            for topic in topics {
+                topic.partial |= format == Format::InFlight;
+            }
+        }
+        Ok(facts)
+    }
+
+    fn snapshot_of(
+        &mut self,
+        source: &str,
+        content: Content,
+        input: &mut MergedInput,
+    ) -> Result<Snapshot, Error> {
+        let mut snapshot = Snapshot::default();
+        match content {
+            Content::Snapshot(whole) => snapshot = *whole,
+            Content::Brokers(brokers) => snapshot.brokers = Some(brokers),
+            Content::BrokerList(ids) => {
+                snapshot.brokers = Some(ids.into_iter().map(unknown_broker).collect())
+            }
+            Content::Cluster(brokers, state) => {
+                (snapshot.brokers, snapshot.topics) = (Some(brokers), Some(state))
+            }
+            Content::State(state) => snapshot.topics = Some(state),
+            Content::LogDirs(log_dirs) => snapshot.log_dirs = Some(log_dirs),
+            Content::Topics(names) => input.topics = Some(names.len()),
+            Content::BrokerSets(sets) => {
+                input.brokers = Some(sets.iter().map(|set| set.brokers.len()).sum());
+                for set in sets {
+                    self.pods.extend(set.brokers.into_iter().map(|id| (id, set.id.clone())));
+                }
+            }
+            Content::Plans(GenerateOutput { current: Some(current), proposed: Some(proposed) }) => {
+                input.partitions = Some(proposed.entries.len());
+                self.generated_from.push(current);
+                self.plan = Some(Content::Plan(proposed));
+            }
+            Content::Plan(_) | Content::Plans(_) | Content::Replicas(_) | Content::Proposals(_) => {
+                input.partitions = Some(content.plan(source, Some(UNNAMED))?.entries.len());
+                self.plan = Some(content);
+            }
+        }
+        Ok(snapshot)
+    }
+
+    /// Returns whether an input was the output of `--generate`, with its current assignment.
+    pub(crate) fn has_generated(&self) -> bool {
+        !self.generated_from.is_empty()
+    }
+
+    /// Adds the partitions that only the output of `--generate` shows. Call it after the last input.
+    pub(crate) fn add_generated_from(&mut self) {
+        for current in self.generated_from.drain(..).rev() {
+            self.facts.snapshot.topics.get_or_insert_default().add_missing(ClusterState::from_plan(&current));
+        }
+    }
+}
+
+/// Returns a broker of which only the id is known.
+pub(crate) fn unknown_broker(id: BrokerId) -> Broker {
+    Broker { rack: Rack::Unknown, ..Broker::new(id) }
+}

@@ -1,0 +1,66 @@
+//! The fields that describe a cluster, and others that several requests share.
+
+use super::declared::{Declared, fields};
+
+pub(crate) const BROKERS: &[Declared] = fields! {
+    /// The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
+    brokers: "brokers",
+};
+
+pub(crate) const CURRENT: &[Declared] = fields! {
+    /// The current topics. A snapshot also supplies every other fact that the request does not give.
+    current: "current",
+};
+
+pub(crate) const LOG_DIRS: &[Declared] = fields! {
+    /// Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot.
+    log_dirs: "logDirs",
+};
+
+pub(crate) const GROUPS: &[Declared] = fields! {
+    /// The consumer groups and their topics. Defaults to those of a snapshot.
+    groups: "groups",
+};
+
+pub(crate) const VOTERS: &[Declared] = fields! {
+    /// The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot.
+    voters: "voters",
+};
+
+pub(crate) const RULES: &[Declared] = fields! {
+    /// The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it.
+    canary: "canary",
+    /// Further isolation rules.
+    rules: "rules",
+};
+
+pub(crate) const RACK_AWARE: &[Declared] = fields! {
+    /// Whether replicas are spread over racks. Defaults to true.
+    rack_aware: "flag",
+};
+
+pub(crate) const MIN_ISR: &[Declared] = fields! {
+    /// The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
+    min_insync_replicas: "integer",
+};
+
+pub(crate) const KAFKA_VERSION: &[Declared] = fields! {
+    /// The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest known.
+    kafka_version: "text",
+};
+
+pub(crate) const PLAN: &[Declared] = fields! {
+    /// The plan, as text in any format, as data, or as the result of a planner.
+    plan: "plan",
+    /// Selects one of the two plans in the output of `kafka-reassign-partitions --generate`.
+    half: "half",
+};
+
+pub(crate) const SELECTION: &[Declared] = fields! {
+    /// Selects the brokers of this pod.
+    pod: "text",
+    /// Selects the brokers in this rack.
+    rack: "text",
+    /// Selects the brokers with these ids.
+    broker_ids: "ids",
+};

@@ -1,0 +1,275 @@
+//! The replicas on the brokers' disks, as a compact table.
+//!
+//! [`LogDirs`] holds two strings per replica, which is too much for a million partitions. This table holds each name
+//! once and 32 bytes per replica. Every report uses it; `LogDirs` is only its public form.
+
+use alloc::{
+    boxed::Box,
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
+    vec::Vec,
+};
+use xxhash_rust::xxh3::xxh3_64;
+
+use super::{ClusterState, FailedLogDir, LogDir, LogDirs, Plan, ReplicaSize};
+use crate::{cluster::BrokerId, value::quoted};
+
+/// The log of one replica.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Log {
+    pub(crate) partition: i32,
+    /// The index of its directory in [`Sizes::dirs`].
+    pub(crate) dir: u32,
+    /// Its position in the input, which writers preserve.
+    position: u32,
+    pub(crate) is_future: bool,
+    pub(crate) size: i64,
+    pub(crate) offset_lag: i64,
+}
+
+impl Log {
+    pub(crate) const fn new(partition: i32, dir: u32, size: i64, offset_lag: i64, is_future: bool) -> Self {
+        Self { partition, dir, position: 0, is_future, size, offset_lag }
+    }
+}
+
+/// The log directories that brokers reported, and the replicas in them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Sizes {
+    /// The brokers that responded, including those without replicas.
+    pub(crate) brokers: Vec<BrokerId>,
+    pub(crate) dirs: Vec<LogDir>,
+    pub(crate) failed: Vec<FailedLogDir>,
+    /// The logs of each topic, sorted by partition and broker.
+    topics: BTreeMap<Box<str>, Vec<Log>>,
+    /// The bytes in each directory.
+    dir_bytes: Vec<i128>,
+}
+
+/// A table without brokers.
+pub(crate) static NO_SIZES: Sizes = Sizes {
+    brokers: Vec::new(),
+    dirs: Vec::new(),
+    failed: Vec::new(),
+    topics: BTreeMap::new(),
+    dir_bytes: Vec::new(),
+};
+
+/// Collects logs in any order.
+#[derive(Debug, Default)]
+pub(crate) struct SizesBuilder {
+    sizes: Sizes,
+    topics: Vec<(Box<str>, Vec<Log>)>,
+    /// The index of each topic by the hash of its name. Comparing names that share a prefix is several times slower.
+    by_hash: BTreeMap<u64, usize>,
+    count: u32,
+}
+
+impl SizesBuilder {
+    pub(crate) fn add_broker(&mut self, broker: BrokerId) {
+        self.sizes.brokers.push(broker);
+    }
+
+    /// Adds a directory, and returns its index.
+    pub(crate) fn add_dir(&mut self, broker: BrokerId, log_dir: &str, error: Option<&str>) -> u32 {
+        let failed = error.map(|error| FailedLogDir { broker, log_dir: log_dir.into(), error: error.into() });
+        self.sizes.failed.extend(failed);
+        self.sizes.dirs.push(LogDir { broker, log_dir: log_dir.into() });
+        self.sizes.dir_bytes.push(0);
+        u32::try_from(self.sizes.dirs.len() - 1).unwrap_or(u32::MAX)
+    }
+
+    /// Adds a log. Returns whether it is the first of its topic.
+    pub(crate) fn add_log(&mut self, topic: &str, log: Log) -> bool {
+        let (known, mut hash) = (self.topics.len(), xxh3_64(topic.as_bytes()));
+        let logs = loop {
+            let at = *self.by_hash.entry(hash).or_insert(known);
+            if at == known {
+                self.topics.push((topic.into(), Vec::new()));
+            }
+            match self.topics.get_mut(at) {
+                Some((name, logs)) if **name == *topic => break logs,
+                _ => hash = hash.wrapping_add(1),
+            }
+        };
+        logs.push(Log { position: self.count, ..log });
+        self.count = self.count.saturating_add(1);
+        if let Some(bytes) = self.sizes.dir_bytes.get_mut(log.dir as usize) {
+            *bytes += i128::from(log.size);
+        }
+        self.topics.len() > known
+    }
+
+    pub(crate) fn finish(self) -> Sizes {
+        let Self { mut sizes, mut topics, .. } = self;
+        for (_, logs) in &mut topics {
+            logs.sort_unstable_by_key(|log| {
+                (log.partition, sizes.broker_of(log), log.is_future, log.position)
+            });
+            logs.shrink_to_fit();
+        }
+        sizes.topics = topics.into_iter().collect();
+        sizes
+    }
+}
+
+impl From<&LogDirs> for Sizes {
+    fn from(LogDirs { brokers, dirs, failed, sizes }: &LogDirs) -> Self {
+        let mut builder = SizesBuilder::default();
+        builder.sizes.brokers.clone_from(brokers);
+        builder.sizes.failed.clone_from(failed);
+        let mut indexes = BTreeMap::new();
+        for LogDir { broker, log_dir } in dirs {
+            indexes.insert((*broker, log_dir.as_str()), builder.add_dir(*broker, log_dir, None));
+        }
+        for row in sizes {
+            let dir = indexes.entry((row.broker, &row.log_dir));
+            let dir = *dir.or_insert_with(|| builder.add_dir(row.broker, &row.log_dir, None));
+            builder
+                .add_log(&row.topic, Log::new(row.partition, dir, row.size, row.offset_lag, row.is_future));
+        }
+        builder.finish()
+    }
+}
+
+impl LogDirs {
+    /// Records the log directory of each replica in `state`, where known.
+    pub fn show_in(&self, state: &mut ClusterState) {
+        Sizes::from(self).show_in(state);
+    }
+}
+
+impl Sizes {
+    /// Converts the public form. The table is empty without one.
+    pub(crate) fn new(dirs: Option<&LogDirs>) -> Self {
+        dirs.map(Self::from).unwrap_or_default()
+    }
+
+    /// Returns the public form.
+    pub(crate) fn to_log_dirs(&self) -> LogDirs {
+        let row = |(topic, log): (&str, &Log)| ReplicaSize {
+            topic: topic.into(),
+            partition: log.partition,
+            broker: self.broker_of(log),
+            log_dir: self.dir_of(log).into(),
+            size: log.size,
+            offset_lag: log.offset_lag,
+            is_future: log.is_future,
+        };
+        LogDirs {
+            brokers: self.brokers.clone(),
+            dirs: self.dirs.clone(),
+            failed: self.failed.clone(),
+            sizes: self.in_input_order().into_iter().map(row).collect(),
+        }
+    }
+
+    pub(crate) fn broker_of(&self, log: &Log) -> BrokerId {
+        self.dirs.get(log.dir as usize).map_or(-1, |dir| dir.broker)
+    }
+
+    pub(crate) fn dir_of(&self, log: &Log) -> &str {
+        self.dirs.get(log.dir as usize).map_or("", |dir| &dir.log_dir)
+    }
+
+    /// Returns each directory with the bytes in it.
+    pub(crate) fn dir_bytes(&self) -> impl Iterator<Item = (&LogDir, i128)> {
+        self.dirs.iter().zip(self.dir_bytes.iter().copied())
+    }
+
+    /// Returns the logs of each topic, sorted by name.
+    pub(crate) fn topics(&self) -> impl Iterator<Item = (&str, &[Log])> {
+        self.topics.iter().map(|(name, logs)| (&**name, logs.as_slice()))
+    }
+
+    /// Returns the logs of a topic, sorted by partition and broker.
+    pub(crate) fn logs_of(&self, topic: &str) -> &[Log] {
+        self.topics.get(topic).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the number of logs.
+    pub(crate) fn count(&self) -> usize {
+        self.topics.values().map(Vec::len).sum()
+    }
+
+    /// Returns all logs with their topics, in input order.
+    pub(crate) fn in_input_order(&self) -> Vec<(&str, &Log)> {
+        let mut rows = Vec::with_capacity(self.count());
+        for (topic, logs) in self.topics() {
+            rows.extend(logs.iter().map(|log| (topic, log)));
+        }
+        rows.sort_by_cached_key(|(_, log)| log.position);
+        rows
+    }
+
+    /// Renames the topics. The new names must be distinct.
+    pub(crate) fn rename_topics(&mut self, rename: impl Fn(&str) -> String) {
+        let topics = core::mem::take(&mut self.topics).into_iter();
+        self.topics = topics.map(|(name, logs)| (rename(&name).into(), logs)).collect();
+    }
+
+    /// Returns a builder that has the brokers and directories of this table, but no logs.
+    pub(crate) fn without_logs(&self) -> SizesBuilder {
+        let sizes = Self {
+            brokers: self.brokers.clone(),
+            dirs: self.dirs.clone(),
+            failed: self.failed.clone(),
+            topics: BTreeMap::new(),
+            dir_bytes: alloc::vec![0; self.dirs.len()],
+        };
+        SizesBuilder { sizes, ..SizesBuilder::default() }
+    }
+
+    /// Describes the first broker, directory or replica that is listed twice.
+    ///
+    /// A broker may have a replica in two directories if one of them is the target of a move.
+    pub(crate) fn duplicate(&self) -> Option<String> {
+        let (mut brokers, mut dirs) = (BTreeSet::new(), BTreeSet::new());
+        if let Some(broker) = self.brokers.iter().find(|broker| !brokers.insert(**broker)) {
+            return Some(format!("broker {broker}"));
+        }
+        if let Some(LogDir { broker, log_dir }) = self.dirs.iter().find(|dir| !dirs.insert(*dir)) {
+            return Some(format!("the directory {} of broker {broker}", quoted(log_dir)));
+        }
+        self.topics().find_map(|(topic, logs)| {
+            let (log, _) = logs.iter().zip(logs.iter().skip(1)).find(|(left, right)| {
+                left.partition == right.partition
+                    && self.broker_of(left) == self.broker_of(right)
+                    && (left.is_future == right.is_future || left.dir == right.dir)
+            })?;
+            Some(format!("the replica {topic}-{} of broker {}", log.partition, self.broker_of(log)))
+        })
+    }
+
+    /// Returns the state with each replica's directory if a plan names directories, and otherwise `None`.
+    pub(crate) fn shown_for(&self, plan: &Plan, state: &ClusterState) -> Option<ClusterState> {
+        let names_dirs =
+            plan.entries.iter().filter_map(|entry| entry.log_dirs.as_ref()).flatten().any(|dir| dir != "any");
+        (names_dirs && !self.topics.is_empty()).then(|| {
+            let mut state = state.clone();
+            self.show_in(&mut state);
+            state
+        })
+    }
+
+    /// Records the log directory of each replica in `state`, where known.
+    pub(crate) fn show_in(&self, state: &mut ClusterState) {
+        for topic in &mut state.topics {
+            let logs = self.logs_of(&topic.name);
+            for now in &mut topic.partitions {
+                let dir = |broker: &BrokerId| {
+                    let log = current_logs(logs, now.partition).find(|log| self.broker_of(log) == *broker);
+                    log.map_or("any", |log| self.dir_of(log)).into()
+                };
+                now.log_dirs = Some(now.replicas.iter().map(dir).collect());
+            }
+        }
+    }
+}
+
+/// Returns the logs of a partition among those of its topic, except targets of moves between directories.
+pub(crate) fn current_logs(logs: &[Log], partition: i32) -> impl Iterator<Item = &Log> + Clone {
+    let rest = logs.get(logs.partition_point(|log| log.partition < partition)..).unwrap_or_default();
+    rest.iter().take_while(move |log| log.partition == partition).filter(|log| !log.is_future)
+}

@@ -1,0 +1,43 @@
+"""The fields that the core declares for requests, and their types in each language."""
+
+from __future__ import annotations
+
+import tomllib
+from dataclasses import dataclass
+from pathlib import Path
+
+from schemas import Core
+
+SETTINGS = tomllib.loads(Path(__file__).with_name("requests.toml").read_text(encoding="utf-8"))
+PARTS = ("brokers", "current", "logDirs", "groups", "voters")
+"""The fields that a loaded cluster stands for."""
+
+
+@dataclass(frozen=True)
+class Field:
+    """A field of a request."""
+
+    name: str
+    typescript: str
+    python: str
+    doc: str
+    is_required: bool
+
+
+def requests(core: Core) -> dict[str, list[Field]]:
+    """Returns the fields of each call that declares them."""
+    calls: dict[str, list[Field]] = {}
+    for call, fields in core.requests.items():
+        for name, kind, doc, is_required in fields:
+            typescript, python = SETTINGS["kinds"][kind]
+            calls.setdefault(call, []).append(Field(name, typescript, python, " ".join(doc.split()), is_required))
+    return calls
+
+
+def methods(core: Core) -> dict[str, list[Field]]:
+    """Returns the calls that are methods of a loaded cluster, with their other fields."""
+    return {
+        call: [field for field in fields if field.name not in (*PARTS, "brokerList")]
+        for call, fields in requests(core).items()
+        if call != "load" and any(field.name == "current" for field in fields)
+    }

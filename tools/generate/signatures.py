@@ -1,0 +1,102 @@
+"""Generates the Python functions and the methods of `Cluster` from the requests that the core declares."""
+
+from __future__ import annotations
+
+import json
+import re
+import textwrap
+import tomllib
+from pathlib import Path
+
+from declared import Field, methods, requests
+from python import PACKAGE, formatted, homes_of, snake_case
+from schemas import ROOT, Core, target
+
+DOCSTRINGS = tomllib.loads(Path(__file__).with_name("docstrings.toml").read_text(encoding="utf-8"))
+RELEASED: dict[str, list[str]] = json.loads((ROOT / "tests/compat/releases/d68981f1/python.json").read_bytes())
+# ruff removes the imports that a module does not use.
+IMPORTS = """from __future__ import annotations
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Any, Literal
+from . import _native
+from ._dispatch import Loaded, call, prepared
+{cluster}
+if TYPE_CHECKING:
+    from ._types import Exemptions, PartitionLog
+    from .typing import (Algorithm, BrokerOrder, BrokersLike, CanaryLike, CurrentLike, GroupsLike, Half, IdsLike,
+        LogDirsLike, NamesLike, PlanLike, RulesLike, Spread, TextLike, TopicsLike)
+"""
+
+
+def files(core: Core) -> dict[str, str]:
+    """Returns the generated files, by path."""
+    results = "".join(
+        f"    from ._results.{home} import {name}\n" for name, home in homes_of(core).items() if home != "enums"
+    )
+    functions = "".join(_function(core, call, fields) for call, fields in requests(core).items())
+    members = "".join(_method(core, call, fields) for call, fields in methods(core).items())
+    texts = {
+        "_calls.py": '"""`load`, and the functions that take a cluster in pieces."""\n'
+        + f"{IMPORTS.format(cluster='from ._cluster import Cluster')}{results}{functions}",
+        "_methods.py": f'"""The reports and planners of `Cluster`."""\n{IMPORTS.format(cluster="")}{results}'
+        + f'class Methods(Loaded):\n    """The reports and planners of a loaded cluster."""\n{members}',
+    }
+    return {f"{PACKAGE}/{path}": formatted(f"{PACKAGE}/{path}", text) for path, text in texts.items()}
+
+
+def _function(core: Core, call: str, fields: list[Field]) -> str:
+    name = snake_case(call)
+    docstring = _docstring(name, fields, "    ", has_example=True)
+    if call == "load":
+        inputs, *options = fields
+        parameters = ", ".join([f"*inputs: {inputs.python}", *map(_keyword, options)])
+        return f"def load({parameters}) -> Cluster:\n{docstring}    return Cluster(_native.Model(prepared(locals())))\n"
+    released = dict(re.findall(r"takes (\w+) at (\d+)", "\n".join(RELEASED.get(f"podstripe.{name}", ()))))
+    by_position = [field for field in fields if snake_case(field.name) in released]
+    by_position.sort(key=lambda field: released[snake_case(field.name)])
+    parameters = _parameters(fields, by_position or [field for field in fields if field.is_required])
+    return _definition(core, call, parameters, docstring, "")
+
+
+def _method(core: Core, call: str, fields: list[Field]) -> str:
+    parameters = _parameters(fields, [field for field in fields if field.is_required or field.name == "plan"], "None")
+    docstring = _docstring(snake_case(call), fields, "        ", has_example=False)
+    return _definition(core, call, f"self, {parameters}", docstring, "    ")
+
+
+def _definition(core: Core, call: str, parameters: str, docstring: str, indent: str) -> str:
+    result = target(core.calls[call]) or "str"
+    return (
+        f"{indent}def {snake_case(call)}({parameters}) -> {result}:\n{docstring}"
+        f'{indent}    result: {result} = call("{call}", locals())\n{indent}    return result\n'
+    )
+
+
+def _parameters(fields: list[Field], by_position: list[Field], default: str = "") -> str:
+    optional = f" | None = {default}" if default else " | None"
+    first = [f"{snake_case(each.name)}: {each.python}{optional * (not each.is_required)}" for each in by_position]
+    keywords = [_keyword(field) for field in fields if field not in by_position]
+    return ", ".join([*first, *["*"] * bool(keywords), *keywords])
+
+
+def _keyword(field: Field) -> str:
+    return f"{snake_case(field.name)}: {field.python} | None = None"
+
+
+def _docstring(name: str, fields: list[Field], indent: str, *, has_example: bool) -> str:
+    def fill(text: str, first: str = "", rest: str = "") -> str:
+        return textwrap.fill(
+            text, 120, initial_indent=indent + first, subsequent_indent=indent + rest, break_on_hyphens=False
+        )
+
+    prose, prompt, example = DOCSTRINGS[name].partition(">>>")
+    parts = [fill(" ".join(paragraph.split())) for paragraph in f'"""{prose.strip()}'.split("\n\n")]
+    if fields:
+        docs = (re.sub(r"`[a-z]\w+`", lambda word: snake_case(word[0]), field.doc) for field in fields)
+        lines = [
+            fill(f"{snake_case(each.name)}: {doc}", "    ", "        ") for each, doc in zip(fields, docs, strict=True)
+        ]
+        parts.append("\n".join([f"{indent}Args:", *lines]))
+    if has_example and example:
+        parts.append(textwrap.indent((prompt + example).strip(), indent))
+    return "\n\n".join(parts) + f'\n{indent}"""\n'
