@@ -85,7 +85,7 @@ public-api:
 	cargo run -q -p podstripe-public-api -- --write
 
 # Tier 2: the suites that need only Rust, Python and Node, on development builds.
-.PHONY: test test-rust test-no-std test-python test-js test-vectors test-compat
+.PHONY: test test-rust test-no-std test-python test-js test-vectors test-parity test-compat
 
 # test-no-std has its own target folder, so it can compile while the Python extension does.
 # test-compat runs after lint, because both write rustdoc's JSON to the same file.
@@ -93,7 +93,7 @@ test:
 	@tools/need rust python node
 	$(MAKE) $(IN_PARALLEL) $(VENV)/test.group js
 	$(MAKE) $(IN_PARALLEL) python npm-tools test-no-std
-	$(MAKE) $(IN_PARALLEL) test-python test-rust lint test-unit test-js test-vectors
+	$(MAKE) $(IN_PARALLEL) test-python test-rust lint test-unit test-js test-vectors test-parity
 	$(MAKE) --no-print-directory test-compat
 
 test-rust:
@@ -108,6 +108,10 @@ test-python: $(VENV)/test.group python
 
 test-js: js
 	tests/js/run
+
+# The command, the cluster object and the older functions agree, in Python and JavaScript.
+test-parity: $(VENV)/test.group python js
+	$(BIN)/pytest -q tests/parity
 
 DIR ?= tests/vectors
 test-vectors: python js $(BUILT)/conformance
@@ -277,10 +281,12 @@ bench-placement: $(VENV)/test.group python-release js-release go jvm
 moves: $(VENV)/integration.group python python-release
 	$(WITH_RELEASE) $(BIN)/python examples/python/moves_table.py docs/moves.md
 
-bench-cli: python python-release
+PARTITIONS ?= 200000
+bench-cli: python python-release js-release
 	mkdir -p target/large
 	$(WITH_RELEASE) $(BIN)/python tests/bench/large.py target/large
 	$(WITH_RELEASE) PATH="$(CURDIR)/$(BIN):$$PATH" $(BIN)/python tests/bench/cli.py target/large
+	$(WITH_RELEASE) PATH="$(CURDIR)/$(BIN):$$PATH" $(BIN)/python tests/bench/snapshots.py target/large $(PARTITIONS)
 
 CLUSTERS ?= 500
 bench-fleet: $(VENV)/integration.group python python-release

@@ -19,7 +19,8 @@ IMPORTS = """from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Literal
 from . import _native
-from ._dispatch import Loaded, call, prepared
+from ._dispatch import call, prepared
+from ._loaded import Loaded
 {cluster}
 if TYPE_CHECKING:
     from ._types import Exemptions, PartitionLog

@@ -26,7 +26,8 @@ def files(core: Core) -> dict[str, str]:
     }
     texts = {
         "bindings-wasm/requests.d.ts": _requests(core),
-        "bindings-wasm/js/methods.js": f"/** The methods of a cluster, with the fields that each takes by position. */\nexport const METHODS = {json.dumps(positional)};",
+        "bindings-wasm/js/methods.js": "/** The methods of a cluster, with the fields that each takes by position. */\n"
+        f"export const METHODS = {json.dumps(positional)};",
         "bindings-wasm/results.d.ts": _declarations(core),
         "bindings-wasm/js/calls.js": f"export const CALLS = {json.dumps(kinds)};",
         "bindings-wasm/js/exports.js": f'import {{ api }} from "./whole.js";\n\n{exports}',

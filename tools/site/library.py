@@ -11,12 +11,11 @@ import podstripe
 ROOT = Path(__file__).parents[2]
 # The parts of the package: title, what it says at its head, and the modules that a name may come from.
 PARTS = {
+    "cluster": ("Clusters", "Load a cluster once, and call any report or planner on it.", "_cluster"),
     "place": ("Place topics", "Place new topics and added partitions.", "_place _explain _types _native"),
-    "read": ("Read clusters and files", "Parse the output of Kafka's tools and clients.", "_read _clients _records"),
-    "plan": ("Plan moves", "Create, compare, check, split and undo reassignment plans.", "_plans _reassign"),
-    "report": ("Audit and other reports", "Report the current risks of a cluster.", "_audit _compare _rollout"),
-    "cost": ("Costs, hashes and strays", "Estimate the cost of a plan, and compute Kafka's hashes.", "_impact"),
-    "execute": ("Execute plans", "Decide the steps of applying a plan, deploying a build or probing it.", "_steps"),
+    "read": ("Read files", "Parse the output of Kafka's tools and clients.", "_read _documents _clients _records"),
+    "functions": ("Functions that take a cluster in pieces", "Most are also methods of `Cluster`.", "_calls"),
+    "cost": ("Hashes and copies", "Compute Kafka's hashes, a follower's start and copy times.", "_replication"),
     "clients": ("Canary clients", "Route canary traffic to canary partitions.", "_partitioner _assign"),
     "results": ("Results", "The frozen dataclasses that the functions return.", "_results"),
     "errors": ("Errors", "Every error is a `PlacementError`.", "_errors"),
@@ -30,6 +29,7 @@ def python_library() -> dict[str, str]:
     package = ast.parse((ROOT / "bindings-python/python/podstripe/__init__.pyi").read_text(encoding="utf-8"))
     imports = [node for node in package.body if isinstance(node, ast.ImportFrom) and node.level == 1]
     module = {alias.name: str(node.module).split(".")[0] for node in imports for alias in node.names}
+    module["load"] = "_cluster"
     pages = {
         f"python/{name}.md": f"# {title}\n\n::: podstripe.{name}\n    options:\n      show_root_heading: false\n"
         for name, title in MODULES.items()
@@ -41,6 +41,8 @@ def python_library() -> dict[str, str]:
         names.sort(key=lambda name: (not name.islower(), name != "PlacementError"))
         # How an error is made is nothing to a reader.
         options = "    options:\n      merge_init_into_class: false\n" if part == "errors" else ""
+        if part == "cluster":
+            options = "    options:\n      merge_init_into_class: false\n      inherited_members: true\n"
         pages[f"python/{part}.md"] = f"# {title}\n\n{head}\n\n" + "".join(
             f"::: podstripe.{name}\n{options}\n" for name in names
         )

@@ -6,20 +6,12 @@ from io import BytesIO
 from typing import Any
 
 from . import _deprecated, _native
+from ._loaded import Loaded
 from ._place import seed_or_drawn
 from ._types import Topic
 
 PARTS = ("current", "brokers", "log_dirs", "groups", "voters", "kafka_version")
 """The arguments for which a loaded cluster can stand."""
-
-
-class Loaded:
-    """The base class of `Cluster`."""
-
-    __slots__ = ("_model",)
-
-    def __init__(self, model: _native.Model) -> None:
-        self._model = model
 
 
 def call(name: str, arguments: dict[str, Any]) -> Any:

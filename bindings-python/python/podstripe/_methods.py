@@ -6,7 +6,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Literal
 
-from ._dispatch import Loaded, call
+from ._dispatch import call
+from ._loaded import Loaded
 
 if TYPE_CHECKING:
     from ._results.audit import Audit

@@ -10,9 +10,9 @@ from collections.abc import Mapping, Sequence
 from os import PathLike
 from typing import Any, Literal, Protocol, TypeAlias
 
-from ._dispatch import Loaded
 from ._files import Readable
 from ._ids import IdsLike
+from ._loaded import Loaded
 from ._results.document import Document, LogDirs
 from ._results.enums import (
     Algorithm,

@@ -579,8 +579,8 @@ fn requests_that_cannot_be_answered_are_refused() {
             json!({"brokers": brokers, "current": current, "plan": []}),
             ErrorCode::InvalidRequest,
             "plan",
-            "plan: unknown field; an audit request has brokers, current, minInsyncReplicas, replicationFactor, \
-             kafkaVersion, allowEmpty, canary, rules, rackAware",
+            "plan: unknown field; an audit request has brokers, current, minInsyncReplicas, kafkaVersion, \
+             replicationFactor, allowEmpty, canary, rules, rackAware",
         ),
     ] {
         let error = call("audit", &request).expect_err("it is refused");

@@ -170,13 +170,15 @@ fn too_long_names_are_refused_and_the_longest_are_taken() {
 #[test]
 fn too_long_texts_are_refused_unread() {
     let json = "[".repeat(MAX_JSON_BYTES + 1);
-    let message = "metadata: the input has 67108865 bytes, the limit is 67108864";
+    let advice = "only a snapshot or the output of kafka-log-dirs may be larger";
+    let message = &format!("metadata: the input has 67108865 bytes, the limit is 67108864; {advice}");
     assert_limit(&read_metadata(&json).unwrap_err(), "metadata", message);
-    let message = "brokers: the input has 67108865 bytes, the limit is 67108864";
+    let message = &format!("brokers: the input has 67108865 bytes, the limit is 67108864; {advice}");
     assert_limit(&parse_brokers("brokers", &json).unwrap_err(), "brokers", message);
 
     let lines = "\n".repeat(MAX_TEXT_BYTES + 1);
-    let message = "brokers: the input has 268435457 bytes, the limit is 268435456";
+    let message = "brokers: the input has 524288001 bytes, the limit is 524288000; list fewer topics, or pass \
+                   topics and log directories separately";
     assert_limit(&parse_brokers("brokers", &lines).unwrap_err(), "brokers", message);
 }
 

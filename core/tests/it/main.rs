@@ -26,6 +26,7 @@ mod judgments;
 mod limits;
 mod memory;
 mod mock_random;
+mod model;
 mod odd_clusters;
 mod preflight;
 mod production;

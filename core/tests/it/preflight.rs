@@ -587,7 +587,7 @@ fn wrong_requests_are_told_what_is_wrong() {
             with(json!({"topic": []})),
             ErrorCode::InvalidRequest,
             "topic",
-            "topic: unknown field; a preflight request has brokers, topics, current, replicationFactors, internalTopics, whatIf, \
+            "topic: unknown field; a preflight request has brokers, current, logDirs, topics, replicationFactors, internalTopics, whatIf, maxDiskPercent, \
              canary, rules, rackAware",
         ),
     ] {

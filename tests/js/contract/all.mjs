@@ -1,6 +1,7 @@
 import { answers } from "./answers.mjs";
 import { cases } from "./cases.mjs";
 import { clients } from "./clients.mjs";
+import { clusters } from "./clusters.mjs";
 import { deprecated } from "./deprecated.mjs";
 import { errors } from "./errors.mjs";
 import { hostile } from "./hostile.mjs";
@@ -17,7 +18,7 @@ import { surface } from "./surface.mjs";
 export const contract = (api, data) =>
   Object.assign(
     {},
-    ...[surface, answers, cases, inputs, clients, numbers, errors, hostile, partitioner, deprecated].map((part) =>
+    ...[surface, answers, cases, inputs, clients, numbers, errors, hostile, partitioner, clusters, deprecated].map((part) =>
       part(api, data),
     ),
   );

@@ -27,7 +27,7 @@ const BLAST_RADIUS = ["index.d.ts", "index.js", "podstripe_blast_radius.js", "po
 const OWN = {
   podstripe: [
     ...ENTRIES.filter((name) => name !== "index.js"),
-    ...["instance.js", "podstripe.js", "podstripe_bg.wasm", "results.d.ts", "whole.js"],
+    ...["instance.js", "podstripe.js", "podstripe_bg.wasm", "requests.d.ts", "results.d.ts", "whole.js"],
     ...PLACE.map((name) => `place/${name}`),
     ...BLAST_RADIUS.map((name) => `blast-radius/${name}`),
   ],

@@ -9,7 +9,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any, TypedDict, Unpack
 
-from .._compare import compare as compare_one
+from .._calls import compare as compare_one
 from .._types import Exemptions
 from ._engines import Engine, Threads
 from ._journal import Journal

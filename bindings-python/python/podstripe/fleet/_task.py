@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from io import BytesIO
 from typing import Any
 
-from .._compare import compare
+from .._calls import compare
 from .._errors import PlacementError
 from .._files import text_of
 from .._results.comparison import ComparedChoice, Comparison

@@ -120,7 +120,7 @@ def read(
 
 
 def load(admin: Any, parts: Collection[Part] = PARTS, *, retry_for: float = 0, **options: Any) -> Cluster:
-    """Reads a cluster as `read` does, and loads it with the `options` of `podstripe.load`, such as `pods` and `canary`."""
+    """Reads a cluster as `read` does, and loads it. `options` are those of `podstripe.load`, such as `pods`."""
     from .._calls import load as load_snapshot
 
     return load_snapshot(read(admin, parts, retry_for=retry_for), **options)

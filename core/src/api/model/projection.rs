@@ -16,10 +16,11 @@ impl ClusterModel<'_> {
     /// The plan's replicas are in sync and their leaders unknown. Their sizes and the free space move with them.
     ///
     /// # Errors
-    /// Returns `INVALID_REQUEST` without topics, or if the plan lists a broker twice for a partition.
+    /// Returns `INVALID_REQUEST` if the plan lists a broker twice for a partition.
     pub fn after(&self, plan: &Plan) -> Result<ClusterModel<'static>, Error> {
         check_rows("plan", plan)?;
-        let (current, mut details) = (self.current()?, self.details.clone().into_owned());
+        let none = ClusterState::default();
+        let (current, mut details) = (self.topics().unwrap_or(&none), self.details.clone().into_owned());
         let mut topics = current.after(plan);
         topics.add_missing(ClusterState::from_plan(plan));
         let sizes = match self.read_sizes() {

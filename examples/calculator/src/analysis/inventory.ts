@@ -1,6 +1,6 @@
 // The pasted inputs, merged by podstripe. Runs in a worker.
-import { merge } from "podstripe";
-import type { Broker, ErrorDetails, Merged, MergedInput, Plan, Snapshot, TopicState } from "podstripe";
+import { load, merge } from "podstripe";
+import type { Broker, Cluster, ErrorDetails, Merged, MergedInput, Plan, Snapshot, TopicState } from "podstripe";
 import type { Text } from "../state.js";
 import { counted } from "../controls/words.js";
 
@@ -29,16 +29,12 @@ export interface Inventory extends Omit<Merged, "snapshot" | "plan" | "inputs"> 
   hasSizes: boolean;
 }
 
-/** A snapshot as text, which podstripe reads, and its topics, which the page draws. */
-export interface Topics {
-  text: string;
+/** The merged inputs: the model that podstripe reads, and the topics that the page draws. */
+export interface Known {
   topics: TopicState[];
-}
-
-export interface Known extends Topics {
   inventory: Inventory;
   plan: Plan | null;
-  kafkaVersion: string | null;
+  model: Cluster;
 }
 
 export const inventory = (texts: readonly Text[]): Inventory => known(texts).inventory;
@@ -57,12 +53,11 @@ export function known(texts: readonly Text[]): Known {
 function merged(texts: readonly Text[]): Known {
   const inputs = texts.map((text) => (typeof text === "string" ? text : new FileReaderSync().readAsText(text)));
   const { snapshot: text, plan, inputs: read, ...facts } = merge({ inputs });
-  const { brokers = [], topics = [], logDirs, kafkaVersion = null } = JSON.parse(text) as Snapshot;
+  const { brokers = [], topics = [], logDirs } = JSON.parse(text) as Snapshot;
   return {
-    text,
     topics,
     plan,
-    kafkaVersion,
+    model: load(text),
     inventory: {
       ...facts,
       entries: read.map((input, at) => entryOf(input, inputs[at] ?? "")),

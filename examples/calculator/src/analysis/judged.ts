@@ -1,5 +1,5 @@
 // What podstripe finds wrong with the pasted cluster and the pasted plan. Runs in a worker.
-import { audit, blastRadius, preflight, type Audit, type Finding, type PartitionHealth } from "podstripe";
+import type { Audit, Finding, PartitionHealth } from "podstripe";
 import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
 import { outagesOf } from "../../../../bindings-wasm/elements/src/sentence.js";
 import { pick, type Checked } from "./checked.js";
@@ -27,16 +27,16 @@ export interface Judgment {
   preflight: Checked;
 }
 
-const audited = memo(({ request }: Subject): Audit => audit({ ...request, allowEmpty: true }));
+const audited = memo(({ model, settings }: Subject): Audit => model.audit({ ...settings, allowEmpty: true }));
 
 /** Returns one finding for each partition that violates the rule. */
 export const violationsOf = (subject: Subject): Finding[] =>
   audited(subject).findings.filter(({ code }) => code === "CANARY_OUTSIDE_POD" || code === "ORDINARY_INSIDE_POD");
 
 export const topicRows = memo((subject: Subject): TopicRow[] => {
-  const { request } = subject;
-  const pod = request.brokers.some((broker) => broker.pod === request.canary.pod) ? request.canary.pod : null;
-  const radius = blastRadius({ ...request, pod, whatIf: { intervals: [], podSizes: [] }, listPartitions: true });
+  const { model, settings } = subject;
+  const pod = settings.brokers.some((broker) => broker.pod === settings.canary.pod) ? settings.canary.pod : null;
+  const radius = model.blastRadius({ ...settings, pod, whatIf: { intervals: [], podSizes: [] }, listPartitions: true });
   const exposed = new Map(radius.topics.map(({ topic, hosted }) => [topic, hosted]));
   const violations = new Map<string | undefined, number>();
   for (const { topic } of violationsOf(subject)) violations.set(topic, (violations.get(topic) ?? 0) + 1);
@@ -56,8 +56,8 @@ export const topicRows = memo((subject: Subject): TopicRow[] => {
   return rows.sort(worstFirst);
 });
 
-function healthOf({ request, topics }: Subject): Health {
-  const radius = blastRadius({ ...request, whatIf: { intervals: [], podSizes: [] }, listPartitions: true });
+function healthOf({ model, settings, topics }: Subject): Health {
+  const radius = model.blastRadius({ ...settings, whatIf: { intervals: [], podSizes: [] }, listPartitions: true });
   const states = radius.partitions.flatMap(({ now }) => now);
   const moving = topics.flatMap(({ partitions }) => partitions).filter(({ adding, removing }) => adding ?? removing);
   const counts = { inSync: 0, underReplicated: 0, underMinIsr: 0, offline: 0, unknown: 0 };
@@ -68,12 +68,11 @@ function healthOf({ request, topics }: Subject): Health {
 export function judged(cluster: Cluster): Judgment {
   const { plan } = known(cluster.texts);
   const [now, shown] = [current(cluster), viewed(cluster)];
-  const { brokers, canary } = now.request;
+  const { minInsyncReplicas: _minIsr, ...rule } = now.settings;
   const hasTopics = now.topics.length > 0;
-  const topics = hasTopics ? shown.request.current : null;
   const judgment: Judgment = {
     rows: topicRows(shown),
-    preflight: pick(preflight({ brokers, canary, current: topics, internalTopics: false })),
+    preflight: pick((hasTopics ? shown : now).model.preflight({ ...rule, internalTopics: false })),
   };
   if (hasTopics) [judgment.topics, judgment.health] = [pick(audited(shown)), healthOf(now)];
   if (plan) {

@@ -1,8 +1,8 @@
 // The plan with the fewest moves for the pasted cluster, with its costs and files. Runs in a worker.
-import { batches, diff, impact, savePlan } from "podstripe";
+import { diff } from "podstripe";
 import type { BrokerDisk, DiffSummary, Impact, PartitionChange, Plan } from "podstripe";
 import { pick, type Checked } from "./checked.js";
-import { isolatedOf, type Isolated } from "./isolated.js";
+import { isolatedIn, type Isolated } from "./isolated.js";
 import { applyCommand, archiveOf } from "../my-cluster/archive.js";
 import { beyond, errorsOf } from "./objections.js";
 import type { Cluster } from "../state.js";
@@ -10,7 +10,7 @@ import { current, fewestMoves, type Subject } from "./subject.js";
 import type { Step } from "../workers/serve.js";
 
 export interface Planned {
-  canary: Subject["request"]["canary"];
+  canary: Subject["settings"]["canary"];
   isolated: Isolated;
   checked: Checked;
   /** The number of partitions left for another plan. */
@@ -68,8 +68,8 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
   begin(0);
   const fewest = fewestMoves(cluster);
   const answer = {
-    canary: subject.request.canary,
-    isolated: isolatedOf(subject.request),
+    canary: subject.settings.canary,
+    isolated: isolatedIn(subject),
     checked: pick(fewest ?? { findings: [], notChecked: [] }),
     remaining: fewest?.remaining ?? 0,
     disks: fewest?.disks ?? [],
@@ -81,12 +81,12 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
   begin(1);
   const costs = costsOf(subject, plan, throttle);
   begin(2);
-  const request = { ...subject.request, ...subject.planning, plan, throttle: costs.throttle };
-  const batched = perBroker === 0 ? undefined : batches({ ...request, maxMovesPerBroker: perBroker });
+  const options = { ...subject.planning, throttle: costs.throttle, maxMovesPerBroker: perBroker };
+  const batched = perBroker === 0 ? undefined : subject.model.batches(plan, options);
   const parts = batched?.batches ?? [];
   const errors = errorsOf(costs.checked, ...(batched ? [pick(batched)] : []));
   const limits = { throttle: costs.throttle, perBroker };
-  const saved = savePlan({ plan, current: subject.request.current });
+  const saved = subject.model.savePlan(plan);
   return {
     ...answer,
     moves: {
@@ -113,15 +113,14 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
 export const fileOf = (plan: Plan): string => `${JSON.stringify(plan)}\n`;
 
 /** `throttle` is unchecked text. It becomes a number only after podstripe has accepted it. */
-export function costsOf({ request, planning, topics }: Subject, plan: Plan, throttle = ""): Costs {
-  const { moves, leaders, time, exposure, groups, unfinished, bytes, straysLeft, canary, ...found } = impact({
-    ...request,
+export function costsOf({ model, planning, topics }: Subject, plan: Plan, throttle = ""): Costs {
+  const options = {
     ...planning,
-    plan,
     throttle: throttle === "" ? null : throttle,
     // One group per topic counts the topics whose consumers get an epoch bump.
     groups: topics.map(({ name }) => ({ id: name, type: "consumer" as const, topics: [name] })),
-  });
+  };
+  const { moves, leaders, time, exposure, groups, unfinished, bytes, straysLeft, canary, ...found } = model.impact(plan, options);
   return {
     moves: { ...moves, detail: [] },
     leaders,

@@ -1,8 +1,8 @@
 // Other plans for the pasted topics: the pasted one, and a new assignment. Runs in a worker.
-import { PlacementError, diff, generate, rollback, toReassignmentJson, validate } from "podstripe";
+import { PlacementError, diff, toReassignmentJson } from "podstripe";
 import type { Diff, Plan, Validation } from "podstripe";
 import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
-import { isolatedOf, type Isolated } from "./isolated.js";
+import { isolatedIn, type Isolated } from "./isolated.js";
 import { costsOf, fileOf, type Costs } from "./plan.js";
 import { message, type Cluster } from "../state.js";
 import { current, type Subject } from "./subject.js";
@@ -14,7 +14,7 @@ export interface Proposal {
   summary?: Diff["summary"];
   changes?: Diff["partitions"];
   costs?: Costs;
-  canary?: Subject["request"]["canary"];
+  canary?: Subject["settings"]["canary"];
   isolated?: Isolated;
   /** The reason why the cost is unknown. */
   costFault?: string;
@@ -30,9 +30,9 @@ const SEED = 42;
 /** Returns what kafka-reassign-partitions --generate proposes, with pods and canary partitions. */
 export function anew(cluster: Cluster): Proposal {
   const subject = current(cluster);
-  const { brokers, canary, current: topics } = subject.request;
+  const { minInsyncReplicas: _minIsr, ...rule } = subject.settings;
   return proposed("New assignment", () => {
-    const generated = generate({ brokers, canary, current: topics, seed: SEED });
+    const generated = subject.model.generate({ ...rule, seed: SEED });
     const files = { plan: withLogDirs(generated.proposed), rollback: withLogDirs(generated.current) };
     return weighed(subject, generated.proposed, generated.current, files);
   });
@@ -40,15 +40,12 @@ export function anew(cluster: Cluster): Proposal {
 
 export const planned = (subject: Subject, plan: Plan): Proposal =>
   proposed("The pasted plan", () => {
-    const back = rollback({ current: subject.request.current, plan }).plan;
+    const back = subject.model.rollback(plan).plan;
     return weighed(subject, plan, back, { plan: withLogDirs(plan), rollback: fileOf(back) });
   });
 
 /** Checks a plan against everything that is known of the cluster, including its disks and version. */
-export const validated = memo(({ request, planning, topics }: Subject, plan: Plan): Validation => {
-  const { logDirs, kafkaVersion } = planning;
-  return validate({ ...request, plan, kafkaVersion, ...(topics.length > 0 ? { logDirs } : { current: null }) });
-});
+export const validated = memo(({ model, settings }: Subject, plan: Plan): Validation => model.validate(plan, settings));
 
 /** Returns a plan as `podstripe generate` and `podstripe convert` print it. */
 const withLogDirs = (plan: Plan): string => `${toReassignmentJson(plan)}\n`;
@@ -73,8 +70,8 @@ function weighed(subject: Subject, plan: Plan, back: Plan, files: Proposal["file
   return {
     summary,
     changes: partitions.slice(0, MOST_CHANGES),
-    canary: subject.request.canary,
-    isolated: isolatedOf(subject.request),
+    canary: subject.settings.canary,
+    isolated: isolatedIn(subject),
     files: validated(subject, plan).counts.error === 0 ? files : undefined,
     ...costOf(subject, plan),
   };

@@ -1,7 +1,7 @@
 // The order in which a new build comes to a subject's brokers, and what each step can reach.
-import { blastRadius, rollout } from "podstripe";
+import { load } from "podstripe";
 import type { Canary, Radius, Rollout } from "podstripe";
-import { isolatedOf, type Isolated } from "./isolated.js";
+import { isolatedIn, type Isolated } from "./isolated.js";
 import { placed } from "./placed.js";
 import { ruleOf } from "./request.js";
 import type { Cluster, Setting } from "../state.js";
@@ -28,13 +28,13 @@ export function rolledOut(
   { of, atOnce }: { of: Setting | Cluster; atOnce: number },
   step: (step: Step) => void,
 ): RolledOut {
-  const shared =
+  const { model, settings } =
     "texts" in of
-      ? viewed(of).request
-      : { brokers: of.brokers, current: placed(of), ...ruleOf(of), minInsyncReplicas: of.minIsr };
-  const { notes: _notes, ...order } = rollout({ ...shared, atOnce: atOnce === 0 ? null : atOnce });
+      ? viewed(of)
+      : { model: load(null, { brokers: of.brokers, current: placed(of) }), settings: { ...ruleOf(of), minInsyncReplicas: of.minIsr } };
+  const { notes: _notes, ...order } = model.rollout({ ...settings, atOnce: atOnce === 0 ? null : atOnce });
   const reachOf = (brokerIds: number[]): Reach => {
-    const { radius } = blastRadius({ ...shared, brokerIds, whatIf: { intervals: [], podSizes: [] } });
+    const { radius } = model.blastRadius({ ...settings, brokerIds, whatIf: { intervals: [], podSizes: [] } });
     if (!radius) throw new Error("no blast radius was returned for these brokers");
     const { hosted, belowMinIsr, offline } = radius;
     return { hosted, belowMinIsr, offline };
@@ -45,5 +45,5 @@ export function rolledOut(
     renewed.push(...own.brokers);
     return { ...own, meanwhile: reachOf(own.brokers), soFar: reachOf(renewed) };
   });
-  return { ...order, steps, canary: shared.canary, isolated: isolatedOf(shared) };
+  return { ...order, steps, canary: settings.canary, isolated: isolatedIn({ model, settings }) };
 }

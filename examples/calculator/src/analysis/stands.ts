@@ -21,9 +21,9 @@ const radiusOptions = ({ broken }: Cluster) => ({
 
 /** Returns null if the input has no topics. */
 export function stands(cluster: Cluster): Stands | null {
-  const { name, topics, request } = viewed(cluster);
+  const { name, topics, model, settings } = viewed(cluster);
   if (topics.length === 0) return null;
-  const radius = blastRadius({ ...request, ...radiusOptions(cluster) });
+  const radius = model.blastRadius({ ...settings, ...radiusOptions(cluster) });
   return { name, reach: reachOf(radius), outages: outagesOf(radius.partitions) };
 }
 
@@ -40,12 +40,12 @@ export function drawn(cluster: Cluster): Drawn | null {
   const named = (name: string | undefined) => subject.topics.find((topic) => topic.name === name);
   const topic = named(cluster.topic) ?? named(topicRows(subject).find(({ partitions }) => partitions > 0)?.name);
   if (!topic) return null;
-  const [conditions] = blastRadius({ ...subject.request, current: [topic], ...radiusOptions(cluster) }).partitions;
+  const [conditions] = blastRadius({ ...subject.settings, current: [topic], ...radiusOptions(cluster) }).partitions;
   if (!conditions) return null;
   const findings = violationsOf(subject).filter((finding) => finding.topic === topic.name);
   return {
     topic: topic.name,
-    brokers: subject.request.brokers,
+    brokers: subject.settings.brokers,
     conditions,
     columns: columnsOfRows(topic.partitions, conditions),
     violations: new Map(findings.map(({ partition = -1, brokers = [] }) => [partition, brokers])),

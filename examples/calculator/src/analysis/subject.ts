@@ -1,19 +1,21 @@
-// The pasted cluster in the selected view, as requests for podstripe. Runs in a worker.
-import { isolate, snapshot } from "podstripe";
-import type { Broker, Canary, Plan, Reassigned, Snapshot } from "podstripe";
+// The pasted cluster in the selected view, with the settings of the page. Runs in a worker.
+import { load, snapshot } from "podstripe";
+import type { Broker, Canary, Cluster as Model, Plan, Reassigned, Snapshot } from "podstripe";
 import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
 import { brokersOf } from "../cluster.js";
-import { known, type Known, type Topics } from "./inventory.js";
+import { known, type Known } from "./inventory.js";
 import type { Cluster } from "../state.js";
 import { counted } from "../controls/words.js";
 
-export interface Subject extends Pick<Topics, "topics"> {
+export interface Subject extends Pick<Known, "topics"> {
   /** For example, "6 brokers, 2 topics (pasted)". */
   name: string;
-  /** The fields that every report takes. */
-  request: { brokers: Broker[]; current: string; canary: Canary & { pod: string }; minInsyncReplicas: number };
-  /** The further fields that calls about plans take. */
-  planning: { logDirs: string | null; kafkaVersion: string | null; rackAware: boolean };
+  /** The parsed inputs, which are the same object for any settings. */
+  model: Model;
+  /** The pods and the rule, which every report takes. */
+  settings: { brokers: Broker[]; canary: Canary & { pod: string }; minInsyncReplicas: number };
+  /** The settings of calls about plans. */
+  planning: Subject["settings"] & { rackAware: boolean };
 }
 
 /** Returns the cluster as it is now. The result is the same object as long as the inputs are the same. */
@@ -21,16 +23,17 @@ export function current({ texts, canary, pod, interval, exempt, minIsr }: Cluste
   return subjectOf(known(texts), JSON.stringify({ canary, pod, interval, exempt, minIsr }));
 }
 
-const subjectOf = memo(({ text, topics, inventory, kafkaVersion }: Known, rule: string): Subject => {
+const subjectOf = memo(({ model, topics, inventory }: Known, rule: string): Subject => {
   const { canary, pod, interval, exempt, minIsr } = JSON.parse(rule) as Cluster;
   const brokers = brokersOf(inventory.brokers, { canary, pod });
+  const settings = { brokers, canary: { pod, interval, exempt }, minInsyncReplicas: minIsr };
   return {
     name: nameOf(brokers, topics, "pasted"),
     topics,
-    request: { brokers, current: text, canary: { pod, interval, exempt }, minInsyncReplicas: minIsr },
+    model,
+    settings,
     planning: {
-      logDirs: inventory.hasSizes ? text : null,
-      kafkaVersion,
+      ...settings,
       // With no rack known at all, this is the command's --disable-rack-aware. Partly known racks are an error.
       rackAware: brokers.some(({ rack }) => rack !== undefined),
     },
@@ -44,8 +47,8 @@ const nameOf = (brokers: readonly unknown[], topics: readonly unknown[], view: s
 export const fewestMoves = (cluster: Cluster): Reassigned | undefined =>
   cluster.interval === 0 ? undefined : isolated(current(cluster), cluster.plan.partial, cluster.plan.internalTopics);
 
-const isolated = memo(({ request, planning }: Subject, partial: boolean, internalTopics: boolean) =>
-  isolate({ ...request, ...planning, partial, internalTopics, requireRacks: true }),
+const isolated = memo(({ model, planning }: Subject, partial: boolean, internalTopics: boolean) =>
+  model.isolate({ ...planning, partial, internalTopics, requireRacks: true }),
 );
 
 /** Returns the cluster in the selected view. A plan that was pasted without topics is shown as it leaves them. */
@@ -63,8 +66,8 @@ export function viewed(cluster: Cluster): Subject {
 }
 
 const projected = memo((subject: Subject, plan: Plan, phase: "duringPlan" | "afterPlan", view: string): Subject => {
-  const { request } = subject;
-  const text = snapshot({ snapshot: request.current, [phase]: plan });
-  const { topics = [] } = JSON.parse(text) as Snapshot;
-  return { ...subject, name: nameOf(request.brokers, topics, view), topics, request: { ...request, current: text } };
+  const model =
+    phase === "afterPlan" ? subject.model.after(plan) : load(snapshot({ snapshot: subject.model.toJson(), duringPlan: plan }));
+  const { topics = [] } = JSON.parse(model.toJson()) as Snapshot;
+  return { ...subject, name: nameOf(subject.settings.brokers, topics, view), topics, model };
 });

@@ -8,7 +8,7 @@ from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ..._steps import apply_step
+from ..._calls import apply_step
 from .cluster import Cluster
 from .journal import opened, write_durably
 

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
 from warnings import warn
 
-from ..._steps import deploy_step
+from ..._calls import deploy_step
 from .apply import ACTIVE
 from .commands import Command, Commands, arguments_of
 from .error import ExecutionError

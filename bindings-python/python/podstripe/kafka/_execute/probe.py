@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any
 
-from ..._steps import probe_step
+from ..._calls import probe_step
 from .cluster import Cluster
 from .error import ExecutionError
 from .observer import ProbeObserver
