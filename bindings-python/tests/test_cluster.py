@@ -6,8 +6,9 @@ import json
 import weakref
 from concurrent.futures import ThreadPoolExecutor
 
-import podstripe
 import pytest
+
+import podstripe
 from podstripe import Canary, PlacementError, load
 
 CANARY = Canary("canary", 2)

@@ -1,4 +1,4 @@
-import { argumentsText } from "./arguments.js";
+import { argumentsText, decoded } from "./arguments.js";
 import { CALLS } from "./calls.js";
 import { errorOf } from "./error.js";
 import { withFields } from "./fields.js";
@@ -50,7 +50,8 @@ export function bind(engine, convert) {
       });
       return answer;
     },
-    readBrokers: (text, options) => JSON.parse(call("readBrokers", text, options)),
+    readBrokers: (text, options) => JSON.parse(call("readBrokers", decoded(text), options)),
+    readMetadata: (text) => JSON.parse(call("readMetadata", decoded(text))),
     parse: (text, options) => JSON.parse(callWith("parse", options, { text })),
     convert: (text, to, options) => callWith("convert", options, { text, to }),
     generate: (request) => JSON.parse(call("generate", seeded(request))),

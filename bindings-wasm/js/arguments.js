@@ -22,7 +22,7 @@ const [LEAST_INTEGER, BEYOND_INTEGERS] = [-(2n ** 63n), 2n ** 64n];
  */
 export function argumentsText(values) {
   const writer = new Writer(TEXT);
-  return [`[${values.map((value) => writer.value(decoded(value), 0)).join()}]`, writer.texts];
+  return [`[${values.map((value) => writer.value(value, 0)).join()}]`, writer.texts];
 }
 
 /** Returns a copy that consists of Maps, arrays and JSON primitives, and so runs no code when it is read. */
@@ -62,7 +62,7 @@ const TEXT_FIELDS =
   /^(brokers|current|logDirs|groups|plan|text|before|after|snapshot|cluster|inputs|racks|pods|members|journal|topicsToMove)$/;
 
 /** Returns the text in a Buffer or other bytes, in UTF-8 or marked UTF-16. */
-function decoded(value) {
+export function decoded(value) {
   if (Array.isArray(value) && value.some((item) => item instanceof Uint8Array)) return value.map(decoded);
   if (!(value instanceof Uint8Array)) return value;
   const encoding = value[0] === 0xff ? "utf-16le" : value[0] === 0xfe ? "utf-16be" : "utf-8";

@@ -3,7 +3,7 @@
 //
 // The garbage collector cannot see an engine's memory, and runs finalizers only when the event loop turns. So the engine
 // keeps only the clusters that were used last. Each object keeps its inputs, and is parsed again if it was evicted.
-import { argumentsText } from "./arguments.js";
+import { argumentsText, decoded } from "./arguments.js";
 import { CALLS } from "./calls.js";
 import { isMissing, withFields } from "./fields.js";
 import { METHODS } from "./methods.js";
@@ -107,7 +107,7 @@ export function withClusters(api) {
     /** @param {unknown} plan */
     after(plan) {
       const parse = this.#parse;
-      return new Cluster(bound([plan], (_, text, texts) => modelOf(parse).after(text, texts)));
+      return new Cluster(bound([decoded(plan)], (_, text, texts) => modelOf(parse).after(text, texts)));
     }
 
     /** @param {{ redact?: boolean }} [options] */

@@ -13,10 +13,11 @@ import sys
 import time
 from pathlib import Path
 
-import podstripe
 from cli import best
 from rich.console import Console
 from rich.table import Table
+
+import podstripe
 
 RULE = ("--canary-name", "canary", "--canary-interval", "10")
 COMMANDS = {

@@ -8,8 +8,9 @@ import sys
 from pathlib import Path
 
 import clusters
-import podstripe
 import pytest
+
+import podstripe
 
 CANARY = {"pod": "canary", "interval": 4}
 RULE = ("--pods", "pods.json", "--canary-name", "canary", "--canary-interval", "4")

@@ -1,4 +1,4 @@
-"""The first example prints the same in each language, and the pages name only commands that work."""
+"""The examples of the library print the same in each language, and the pages name only commands that work."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ LIBRARY = (ROOT / "docs/library.md").read_text(encoding="utf-8")
 
 @pytest.mark.parametrize("name", re.findall(r"^\[.+\]\(\.\./(.+)\)$", LIBRARY, re.M))
 def test_each_language_prints_the_same(name: str) -> None:
-    shown = re.search(r"^All three print:\n\n```text\n(.*?)^```$", LIBRARY, re.M | re.S)
+    shown = re.search(r"^(?:Both|All three) print:\n\n```text\n(.*?)^```$", LIBRARY.partition(name)[2], re.M | re.S)
     assert shown
     assert run_program(name).stdout == shown[1]
 
