@@ -246,7 +246,9 @@ fn add_dir(builder: &mut SizesBuilder, broker: BrokerId, dir: &ListedDir<'_>) ->
     }
     let index = builder.add_dir(broker, &dir.log_dir, dir.error.as_deref());
     for &ListedLog { partition: name, size, offset_lag, is_future } in &dir.partitions {
-        let parts = name.rsplit_once('-').and_then(|(topic, digits)| Some((topic, plain_number(digits)?)));
+        // Faster than `rsplit_once` for the few digits of a partition id.
+        let dash = name.bytes().rposition(|byte| byte == b'-');
+        let parts = dash.and_then(|at| Some((name.get(..at)?, plain_number(name.get(at + 1..)?)?)));
         let Some((topic, partition)) = parts.filter(|_| size >= 0) else {
             return Err(format!(
                 "{} has a negative size, or is not a name such as \"orders-0\"",
