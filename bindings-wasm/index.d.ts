@@ -1,5 +1,25 @@
 // The functions and their inputs. The request and result types are generated.
-import type { ApplyStepRequest, AuditRequest, BalanceLeadersRequest, BatchesRequest, BlastRadiusRequest, CompareOptions, DeployStepRequest, ElectRequest, GenerateRequest, ImpactRequest, LoadOptions, PreflightRequest, ProbeStepRequest, ProbeVerdictRequest, ReassignRequest, RolloutRequest, SavePlanRequest, StraysRequest, ValidateRequest } from "./requests.js";
+import type {
+  ApplyStepRequest,
+  AuditRequest,
+  BalanceLeadersRequest,
+  BatchesRequest,
+  BlastRadiusRequest,
+  CompareOptions,
+  DeployStepRequest,
+  ElectRequest,
+  GenerateRequest,
+  ImpactRequest,
+  LoadOptions,
+  PreflightRequest,
+  ProbeStepRequest,
+  ProbeVerdictRequest,
+  ReassignRequest,
+  RolloutRequest,
+  SavePlanRequest,
+  StraysRequest,
+  ValidateRequest,
+} from "./requests.js";
 import type {
   Algorithm,
   ApplyStep,

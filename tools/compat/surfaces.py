@@ -73,7 +73,8 @@ def python_object(name: str, value: Any) -> Facts:
             for member in {*vars(owner), *inspect.get_annotations(owner)}:
                 if not member.startswith("_"):
                     yield name, f"has {member}"
-                    if inspect.isfunction(method := getattr(value, member, None)) or inspect.ismethoddescriptor(method):
+                    method = getattr(value, member, None)
+                    if callable(method) and (inspect.isfunction(method) or inspect.ismethoddescriptor(method)):
                         yield from _parameters(f"{name}.{member}", method)
     if inspect.isclass(value) or inspect.isroutine(value):
         yield from _parameters(name, value)

@@ -61,6 +61,7 @@ mod execute;
 mod hashes;
 mod impact;
 mod model;
+pub mod options;
 mod placement;
 mod plan_checks;
 mod reassign;
@@ -129,16 +130,3 @@ pub use reply::{Receive, Reply};
 pub use request::broker_set::Failing;
 pub use request::inputs::StateOrPlan;
 pub use strays::{FindStraysRequest, find_strays};
-
-/// The options of the methods of [`ClusterModel`]. Start with `default()`, and chain the setters.
-pub mod options {
-    pub use super::{
-        audit::{current::AuditOptions, preflight::PreflightOptions},
-        blast_radius::{compare::CompareOptions, request::BlastRadiusOptions, rollout::RolloutOptions},
-        impact::report::ImpactOptions,
-        placement::generate::GenerateOptions,
-        plan_checks::validate::ValidateOptions,
-        reassign::{batches::BatchesOptions, planners::PlanOptions},
-        strays::StraysOptions,
-    };
-}

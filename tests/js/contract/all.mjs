@@ -18,7 +18,7 @@ import { surface } from "./surface.mjs";
 export const contract = (api, data) =>
   Object.assign(
     {},
-    ...[surface, answers, cases, inputs, clients, numbers, errors, hostile, partitioner, clusters, deprecated].map((part) =>
-      part(api, data),
+    ...[surface, answers, cases, inputs, clients, numbers, errors, hostile, partitioner, clusters, deprecated].map(
+      (part) => part(api, data),
     ),
   );

@@ -35,14 +35,23 @@ export const clusters = (api) =>
     },
     "the functions use the disks of a snapshot, also as bytes": () => {
       const { brokers } = api.readBrokers(bytes, { pods });
-      for (const current of [text, bytes, snapshot]) holds(overflows(api.isolate({ brokers, current, canary })), "full");
+      for (const current of [text, bytes, snapshot])
+        holds(overflows(api.isolate({ brokers, current, canary })), "full");
       same(api.parse(bytes), api.parse(text));
       same(api.merge({ inputs: [bytes] }), api.merge({ inputs: [text] }));
     },
     "a planner's result stands for its plan": () => {
       const cluster = api.load(text, { pods, canary });
       const planned = cluster.isolate();
-      same(planned.moves[0], { topic: "t", partition: 1, before: [1], after: [2], added: [2], removed: [1], bytes: "3000000000" });
+      same(planned.moves[0], {
+        topic: "t",
+        partition: 1,
+        before: [1],
+        after: [2],
+        added: [2],
+        removed: [1],
+        bytes: "3000000000",
+      });
       same(api.toReassignmentJson(planned), api.toReassignmentJson(planned.plan));
       same(cluster.validate(planned), cluster.validate(planned.plan));
       same(cluster.after(planned).blastRadius({ pod: "canary" }).radius.bytesHosted, "6000000000");

@@ -6,6 +6,9 @@ use alloc::{
     string::String,
     vec::Vec,
 };
+
+/// The most bytes of rack names that are hashed for one topic.
+const MAX_TOPIC_BYTES: usize = 256 << 20;
 use serde::Serialize;
 
 use super::hasher::TopicHasher;
@@ -123,7 +126,6 @@ fn check_bytes(topic: &TopicState, racks: &Racks<'_>, hashed: &mut u64) -> Resul
         bytes = bytes.saturating_add(racks.bytes_of(&partition.replicas));
     }
     *hashed = hashed.saturating_add(bytes as u64);
-    const MAX_TOPIC_BYTES: usize = 256 << 20;
     if bytes <= MAX_TOPIC_BYTES && *hashed <= MAX_STEPS {
         return Ok(());
     }

@@ -50,8 +50,8 @@ impl Transfer {
     pub(crate) fn new(sizes: &Sizes, topic: &TopicState, now: &PartitionState, target: &[BrokerId]) -> Self {
         let sizes = sizes.of(topic);
         // The ledger has reserved the backlog too.
-        let freed = |id| (id, sizes.replica(now, id).unwrap_or(0).saturating_add(sizes.backlog(now, id)));
-        let frees = missing(&now.replicas, target).into_iter().map(freed).filter(|(_, bytes)| *bytes > 0);
+        let held = |id| (id, sizes.replica(now, id).unwrap_or(0).saturating_add(sizes.backlog(now, id)));
+        let frees = missing(&now.replicas, target).into_iter().map(held).filter(|(_, bytes)| *bytes > 0);
         Self { size: sizes.partition(now), adds: missing(target, &now.replicas), frees: frees.collect() }
     }
 }

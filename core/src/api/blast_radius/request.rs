@@ -77,10 +77,10 @@ impl ClusterModel<'_> {
         failing: Option<&Failing>,
         options: &BlastRadiusOptions,
     ) -> Result<BlastRadius, Error> {
-        let (current, ruled, brokers) = (self.partitions()?, &self.cluster, self.brokers());
-        let failing = failing.map(|failing| failing.resolve(&ruled.cluster, current)).transpose()?;
+        let (current, cluster, brokers) = (self.partitions()?, &self.cluster, self.brokers());
+        let failing = failing.map(|failing| failing.resolve(&cluster.cluster, current)).transpose()?;
         let selected = failing.as_ref().map_or_else(Vec::new, |set| set.brokers.clone());
-        let (rules, what_if) = (ruled.rules.as_slice(), options.what_if.clone().unwrap_or_default());
+        let (rules, what_if) = (cluster.rules.as_slice(), options.what_if.clone().unwrap_or_default());
         let mut found =
             blast_radius_of(current, brokers, rules, self.read_sizes(), failing, self.min_isr, &what_if);
         if found.set.is_some() {
@@ -89,14 +89,14 @@ impl ClusterModel<'_> {
             let reach = |judge: &Judge<'_>| {
                 Ok(IndirectReach::new(judge, current, &selected, self.min_isr, &ids, quorum))
             };
-            found.indirect = Some(ruled.judged(reach)?);
+            found.indirect = Some(cluster.judged(reach)?);
         }
         if options.list_partitions {
-            found.partitions =
-                ruled.judged(|judge| analysis::topic_conditions(current, judge, &selected, self.min_isr))?;
+            found.partitions = cluster
+                .judged(|judge| analysis::topic_conditions(current, judge, &selected, self.min_isr))?;
         }
         found.groups = analysis::group_coordinators(current, brokers, &options.group_ids)?;
-        found.notes.splice(..0, self.notes_on(&PARTS).into_iter().chain(ruled.ignored_rules()?));
+        found.notes.splice(..0, self.notes_on(&PARTS).into_iter().chain(cluster.ignored_rules()?));
         Ok(found)
     }
 }

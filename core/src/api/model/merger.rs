@@ -124,10 +124,10 @@ impl Merger {
             Content::Snapshot(whole) => snapshot = *whole,
             Content::Brokers(brokers) => snapshot.brokers = Some(brokers),
             Content::BrokerList(ids) => {
-                snapshot.brokers = Some(ids.into_iter().map(unknown_broker).collect())
+                snapshot.brokers = Some(ids.into_iter().map(unknown_broker).collect());
             }
             Content::Cluster(brokers, state) => {
-                (snapshot.brokers, snapshot.topics) = (Some(brokers), Some(state))
+                (snapshot.brokers, snapshot.topics) = (Some(brokers), Some(state));
             }
             Content::State(state) => snapshot.topics = Some(state),
             Content::LogDirs(log_dirs) => snapshot.log_dirs = Some(log_dirs),

@@ -36,7 +36,8 @@ pub(crate) struct CompactLogDirs {
 #[serde(deny_unknown_fields, rename_all = "camelCase")]
 struct Topic {
     name: String,
-    topic_id: Option<String>,
+    #[serde(rename = "topicId")]
+    id: Option<String>,
     partition_count: Option<i32>,
     replication_factor: Option<i32>,
     configs: Option<Configs>,
@@ -130,7 +131,7 @@ impl Topic {
         }
         let name = self.name;
         if self.partition_count.into_iter().chain(self.replication_factor).any(i32::is_negative)
-            || self.topic_id.as_ref().is_some_and(|id| id.len() > MAX_NAME_BYTES)
+            || self.id.as_ref().is_some_and(|id| id.len() > MAX_NAME_BYTES)
         {
             return Err(format!("topic {name} has a negative count or an invalid id"));
         }
@@ -145,7 +146,7 @@ impl Topic {
         partitions.extend(self.partitions.into_iter().map(Partition::into_state));
         Ok(TopicState {
             name,
-            id: self.topic_id.map(|id| TopicId::parse(&id).map_or(id, |id| format!("{id}"))),
+            id: self.id.map(|id| TopicId::parse(&id).map_or(id, |id| format!("{id}"))),
             partition_count: self.partition_count,
             replication_factor: self.replication_factor,
             configs: self.configs.map(|configs| configs.0),

@@ -7,7 +7,11 @@ export interface Isolated {
 }
 
 export function isolatedIn({ model, settings }: { model: Cluster; settings: OptionsOf<BlastRadiusRequest> }): Isolated {
-  const { partitions } = model.blastRadius({ ...settings, whatIf: { intervals: [], podSizes: [] }, listPartitions: true });
+  const { partitions } = model.blastRadius({
+    ...settings,
+    whatIf: { intervals: [], podSizes: [] },
+    listPartitions: true,
+  });
   const pods = partitions.flatMap((topic) => topic.pods);
   return { part: pods.filter((pod) => pod !== null).length, whole: pods.length };
 }

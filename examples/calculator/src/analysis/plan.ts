@@ -120,7 +120,10 @@ export function costsOf({ model, planning, topics }: Subject, plan: Plan, thrott
     // One group per topic counts the topics whose consumers get an epoch bump.
     groups: topics.map(({ name }) => ({ id: name, type: "consumer" as const, topics: [name] })),
   };
-  const { moves, leaders, time, exposure, groups, unfinished, bytes, straysLeft, canary, ...found } = model.impact(plan, options);
+  const { moves, leaders, time, exposure, groups, unfinished, bytes, straysLeft, canary, ...found } = model.impact(
+    plan,
+    options,
+  );
   return {
     moves: { ...moves, detail: [] },
     leaders,

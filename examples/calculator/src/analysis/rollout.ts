@@ -31,7 +31,10 @@ export function rolledOut(
   const { model, settings } =
     "texts" in of
       ? viewed(of)
-      : { model: load(null, { brokers: of.brokers, current: placed(of) }), settings: { ...ruleOf(of), minInsyncReplicas: of.minIsr } };
+      : {
+          model: load(null, { brokers: of.brokers, current: placed(of) }),
+          settings: { ...ruleOf(of), minInsyncReplicas: of.minIsr },
+        };
   const { notes: _notes, ...order } = model.rollout({ ...settings, atOnce: atOnce === 0 ? null : atOnce });
   const reachOf = (brokerIds: number[]): Reach => {
     const { radius } = model.blastRadius({ ...settings, brokerIds, whatIf: { intervals: [], podSizes: [] } });

@@ -67,7 +67,9 @@ export function viewed(cluster: Cluster): Subject {
 
 const projected = memo((subject: Subject, plan: Plan, phase: "duringPlan" | "afterPlan", view: string): Subject => {
   const model =
-    phase === "afterPlan" ? subject.model.after(plan) : load(snapshot({ snapshot: subject.model.toJson(), duringPlan: plan }));
+    phase === "afterPlan"
+      ? subject.model.after(plan)
+      : load(snapshot({ snapshot: subject.model.toJson(), duringPlan: plan }));
   const { topics = [] } = JSON.parse(model.toJson()) as Snapshot;
   return { ...subject, name: nameOf(subject.settings.brokers, topics, view), topics, model };
 });

@@ -1,0 +1,11 @@
+//! The options of the methods of [`ClusterModel`](super::ClusterModel). Start with `default()`, and chain the setters.
+
+pub use super::{
+    audit::{current::AuditOptions, preflight::PreflightOptions},
+    blast_radius::{compare::CompareOptions, request::BlastRadiusOptions, rollout::RolloutOptions},
+    impact::report::ImpactOptions,
+    placement::generate::GenerateOptions,
+    plan_checks::validate::ValidateOptions,
+    reassign::{batches::BatchesOptions, planners::PlanOptions},
+    strays::StraysOptions,
+};
