@@ -66,6 +66,15 @@ def podstripe(*arguments: object, stdin: bytes | str = "", fresh: bool = False, 
     return Ended(ended.returncode, ended.stdout.decode(), ended.stderr.decode())
 
 
+def overriding(*arguments: object) -> tuple[object, ...]:
+    """Keeps the last value of the options that tests replace in a shared command line, as a repeat is an error."""
+    words = list(arguments)
+    for flag in ("--brokers", "--current", "--partitions", "--replication-factor", "--canary-interval", "--seed"):
+        while words.count(flag) > 1:
+            del words[words.index(flag) : words.index(flag) + 2]
+    return tuple(words)
+
+
 def command(arguments: Sequence[object]) -> list[str]:
     """The command line."""
     return [sys.executable, "-m", "podstripe", *map(str, arguments)]

@@ -8,7 +8,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
-from test_cli import FLEET, KAFKA, KIP, MAIN_JOB, command, environment, podstripe
+from test_cli import FLEET, KAFKA, KIP, MAIN_JOB, command, environment, overriding, podstripe
 
 TOPIC = ("--topic", "orders", "--partitions", 20, "--replication-factor", 3)
 
@@ -87,14 +87,14 @@ def assert_one_line(code: int, out: str, err: str) -> None:
 
 @pytest.mark.parametrize(("arguments", "message"), BAD_OPTIONS.values(), ids=BAD_OPTIONS)
 def test_bad_options(arguments: tuple[object, ...], message: str) -> None:
-    ended = podstripe(*arguments)
+    ended = podstripe(*overriding(*arguments))
     assert_one_line(ended.code, ended.out, ended.err)
     assert message in ended.err
 
 
 @pytest.mark.parametrize(("arguments", "message"), REFUSED_BY_THE_CORE.values(), ids=REFUSED_BY_THE_CORE)
 def test_what_the_core_refuses(arguments: tuple[object, ...], message: str) -> None:
-    ended = podstripe("place", "--brokers", KIP, *arguments)
+    ended = podstripe("place", "--brokers", KIP, *overriding(*arguments))
     assert_one_line(ended.code, ended.out, ended.err)
     assert message in ended.err
 
@@ -109,7 +109,7 @@ def test_bad_texts(text: bytes, message: str) -> None:
 @pytest.mark.parametrize("option", ["--brokers", "--racks", "--pods"])
 def test_a_missing_file(option: str, tmp_path: Path) -> None:
     missing = tmp_path / "missing.json"
-    ended = podstripe("place", "--brokers", KIP, option, missing, *TOPIC)
+    ended = podstripe("place", *overriding("--brokers", KIP, option, missing), *TOPIC)
     assert_one_line(ended.code, ended.out, ended.err)
     assert f"{option} {missing}: No such file or directory" in ended.err
 
@@ -158,7 +158,7 @@ def test_escapes_in_a_text_do_not_reach_the_terminal() -> None:
 
 
 def test_a_reader_that_leaves_early_is_no_error() -> None:
-    job = ("place", *TOPIC, "--partitions", 100_000, "--seed", 1, "--brokers", FLEET)
+    job = overriding("place", *TOPIC, "--partitions", 100_000, "--seed", 1, "--brokers", FLEET)
     for machine in ((), ("--json",)):
         line = shlex.join(command([*job, *machine]))
         ended = subprocess.run(

@@ -6,7 +6,7 @@ import json
 from typing import Any
 
 import pytest
-from test_cli import CANARY, DATA, KAFKA, KIP, podstripe
+from test_cli import CANARY, DATA, KAFKA, KIP, overriding, podstripe
 from test_cli_errors import assert_one_line
 from test_cli_terminal import on_terminal, plain
 
@@ -120,6 +120,6 @@ BAD: dict[str, tuple[tuple[Any, ...], str]] = {
 
 @pytest.mark.parametrize(("arguments", "message"), BAD.values(), ids=BAD)
 def test_bad_input(arguments: tuple[Any, ...], message: str) -> None:
-    ended = podstripe("explain", *arguments)
+    ended = podstripe("explain", *overriding(*arguments))
     assert_one_line(ended.code, ended.out, ended.err)
     assert message in ended.err

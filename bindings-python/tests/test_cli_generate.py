@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from test_cli import CANARY, FLEET, FLEET_PODS, KAFKA, podstripe
+from test_cli import CANARY, FLEET, FLEET_PODS, KAFKA, overriding, podstripe
 from test_cli_errors import assert_one_line
 from test_cli_terminal import on_terminal, plain
 
@@ -147,6 +147,6 @@ REFUSED = {
 
 @pytest.mark.parametrize(("arguments", "message"), REFUSED.values(), ids=REFUSED)
 def test_what_is_refused(arguments: tuple[object, ...], message: str) -> None:
-    ended = podstripe(*arguments)
+    ended = podstripe(*overriding(*arguments))
     assert_one_line(ended.code, ended.out, ended.err)
     assert message in ended.err

@@ -6,7 +6,7 @@ from collections import Counter
 from pathlib import Path
 
 import pytest
-from test_cli import CANARY, DATA, FLEET, FLEET_PODS, KAFKA, KIP, podstripe
+from test_cli import CANARY, DATA, FLEET, FLEET_PODS, KAFKA, KIP, overriding, podstripe
 from test_cli_errors import assert_one_line
 
 SVG = "{http://www.w3.org/2000/svg}"
@@ -58,7 +58,7 @@ class TestExplain:
         brokers = tmp_path / "brokers.json"
         rows = [{"id": id, "rack": f"r{id % 3}", "pod": "canary" if id < 100 else "stable"} for id in range(1000)]
         brokers.write_text(json.dumps(rows))
-        job = (*EXPLAIN, "--partitions", 10_000, "--brokers", brokers, *CANARY)
+        job = overriding(*EXPLAIN, "--partitions", 10_000, "--brokers", brokers, *CANARY)
         drawn = Drawn(path, *job)
         assert "Only the first 400 of 10000 partitions are drawn; use --json for the full data." in drawn.texts
         assert drawn.texts.count("300 brokers") == 3

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import forked
 import pytest
-from test_cli import CANARY, FLEET, FLEET_PODS, MAIN_JOB, environment
+from test_cli import CANARY, FLEET, FLEET_PODS, MAIN_JOB, environment, overriding
 
 FLEET_JOB = (
     *("place", "--brokers", FLEET, "--pods", FLEET_PODS, "--topic", "orders", "--replication-factor", 3),
@@ -87,7 +87,7 @@ def test_a_terminal_that_has_only_ascii() -> None:
 @pytest.mark.parametrize("columns", [40, 80, 140])
 @pytest.mark.parametrize("factor", [1, 5])
 def test_tables_stay_within_the_width(columns: int, factor: int) -> None:
-    job = (*FLEET_JOB, "--partitions", 24, "--replication-factor", factor)
+    job = overriding(*FLEET_JOB, "--partitions", 24, "--replication-factor", factor)
     shown = plain(on_terminal(*job, columns=columns))
     tables = [line for line in shown.splitlines() if line.startswith("  ") and "use1-" in line]
     # The load of a broker needs 53 columns here.

@@ -14,7 +14,7 @@ from kafka_admins import kafka_python
 from test_cli import KAFKA, podstripe
 
 from podstripe import ClusterAction, deploy_step, probe_step, probe_verdict
-from podstripe.cli.framework.probe_options import THRESHOLDS
+from podstripe.cli.framework.probe_options import Thresholds
 from podstripe.kafka import ExecutionError, deploy, read
 from podstripe.kafka._connection import environment
 from podstripe.kafka._connection.options import client_options
@@ -158,7 +158,7 @@ def test_the_driver_and_the_core_name_the_same_topic():
     assert probe_step(SNAPSHOT, 0, canaries=[1]).probing.topic == prober.TOPIC
 
 
-@pytest.mark.parametrize("name", [name for name, *_ in THRESHOLDS])
+@pytest.mark.parametrize("name", list(vars(Thresholds())))
 def test_every_threshold_option_is_one_of_the_core(name):
     assert probe_verdict([], [1], thresholds={name: 1}).status == "inconclusive"
 

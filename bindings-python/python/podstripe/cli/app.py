@@ -13,7 +13,7 @@ from typing import Annotated
 import typer
 
 from .. import InternalError, PlacementError
-from .errors import BAD_INPUT, BUG, CANNOT_WRITE, INTERRUPTED, PIPE_GONE, CommandError, option_hint
+from .errors import BAD_INPUT, BUG, CANNOT_WRITE, INTERRUPTED, PIPE_GONE, CommandError
 from .framework.help import GroupedCommands, GroupedOptions
 from .io.settings import load_settings
 from .layout.page import say
@@ -93,8 +93,7 @@ def run(app: typer.Typer) -> int:
         sys.stdout.flush()
         return code or 0
     except PlacementError as error:
-        hint = option_hint(error)
-        _say_error(f"{error} ({hint})" if hint else str(error), error)
+        _say_error(str(error), error)
         return BUG if isinstance(error, InternalError) else BAD_INPUT
     except CommandError as error:
         _say_error(str(error), error.__cause__, error.code)
@@ -119,7 +118,8 @@ def _say_error(message: str, error: BaseException | None = None, code: str = "BA
     """Say it in a line, or with --json as JSON: the core's fields, and a sentence with the user's own names."""
     if "--json" in sys.argv[1:] and sys.stderr is not None:
         details = json.loads(error.to_json()) if isinstance(error, PlacementError) else {"code": code}
-        print(json.dumps(details | {"message": message}, ensure_ascii=False), file=sys.stderr)
+        # Python's own escapes for what the locale cannot encode are not JSON.
+        print(json.dumps(details | {"message": message}, ensure_ascii=sys.stderr.encoding != "utf-8"), file=sys.stderr)
     else:
         say(message)
 

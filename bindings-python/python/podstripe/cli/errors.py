@@ -44,17 +44,9 @@ OPTIONS = {
     "canary.exempt.prefixes[]": "--exempt-prefix",
     "exempt.topics[]": "--exempt-topic",
     "exempt.prefixes[]": "--exempt-prefix",
-    "topic": "--topic",
-    "half": "--half",
     "topics_to_move": "--topics-to-move-json-file",
-    "best_of": "--best-of",
     "replication_factor": "--replication-factor",
     "log_dirs": "--log-dirs",
-    "min_insync_replicas": "--min-insync-replicas",
-    "pod": "--pod",
-    "rack": "--rack",
-    "broker_ids": "--broker-list",
-    "group_ids": "--group",
     "what_if.intervals[]": "--intervals",
     "what_if.pod_sizes[]": "--pod-sizes",
     "replication_factors[]": "--replication-factor",
@@ -68,29 +60,13 @@ OPTIONS = {
     "other_changes.partitions_added[]": "--partitions-added",
     "other_changes.topics_created[]": "--topic-created",
     "other_changes.topics_deleted[]": "--topic-deleted",
-    "throttle": "--throttle",
-    "directory_throttle": "--replica-alter-log-dirs-throttle",
-    "exposed_brokers": "--exposed-broker-list",
     "resonance.seeds": "--resonance",
     "canary": "--canary-name and --canary-interval",
     "topics": "--topic",
     "exclude_topics": "--exclude-topic",
-    "kafka_version": "--kafka-version",
-    "voters[]": "--voters",
-    "max_moves": "--max-moves",
-    "max_moves_per_broker": "--max-moves-per-broker",
-    "max_partitions": "--max-partitions",
-    "max_bytes": "--max-bytes",
-    "max_disk_percent": "--max-disk-percent",
-    "max_wait_seconds": "--max-wait",
-    "deadline_seconds": "--deadline",
-    "pause_seconds": "--pause",
-    "soak_seconds": "--soak",
-    "duration_seconds": "--duration",
-    "max_exposure_percent": "--max-exposure",
     "canaries": "--pods with --canary-name and --canary-interval, or --broker-list",
 }
-"""The option for each field of the request that has another name."""
+"""The option for each request field that does not have the name of a command's parameter."""
 
 EMPTY = '""'
 """How the core shows an empty text."""
@@ -162,10 +138,17 @@ def naming(names: Mapping[str, str], when_empty: str = "") -> Iterator[None]:
         raise CommandError(": ".join(filter(None, (name, within, sentence))) + hint) from error
 
 
-def option_hint(error: PlacementError) -> str | None:
-    """The command's own options, to add to the core's message."""
-    field = error.field or ""
-    if error._without_field is None:
-        # A message of Kafka's, which names no field.
-        return None
-    return CURES.get(error.code) or OPTIONS.get(re.sub(r"\[\d+\]", "[]", field))
+@contextmanager
+def suggesting(flags: Mapping[str, str]) -> Iterator[None]:
+    """Adds the option to the core's message about a field. `flags` has the command's options by parameter name."""
+    try:
+        yield
+    except InternalError:
+        raise
+    except PlacementError as error:
+        field = re.sub(r"\[\d+\]", "[]", error.field or "")
+        hint = CURES.get(error.code) or OPTIONS.get(field) or flags.get(field.removesuffix("[]"))
+        # Kafka's own messages name no field.
+        if hint is None or error._without_field is None:
+            raise
+        raise CommandError(f"{error} ({hint})") from error

@@ -5,11 +5,9 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from ... import impact as impact_of
 from ..errors import FOUND, CommandError, naming
-from ..framework.options import bytes_of, duration, integer
+from ..framework.options import LIMITS, argument, file, number, option, rate, seconds
 from ..framework.session import Session, changing, resumable
 from ..io.files import STANDARD_INPUT, name_of, read_text
 from ..layout.grid import counted
@@ -17,84 +15,43 @@ from ..layout.page import say
 
 if TYPE_CHECKING:
     from ... import ApplyStep, Impact
+    from ...kafka import Part
 
-PARTS = ("brokers", "topics", "log_dirs")
-
-PlanFile = Annotated[
-    Path, typer.Argument(help="Plan from --save, the JSON of place, or a plan for Kafka's tool.", show_default=False)
-]
-Throttle = Annotated[
-    int | None,
-    typer.Option(
-        "--throttle",
-        metavar="BYTES_PER_SECOND",
-        parser=bytes_of,
-        help="Replication throttle per broker, such as 50MB. [default: none]",
-        rich_help_panel="Limits",
-    ),
-]
-Window = Annotated[
-    int | None,
-    typer.Option(
-        "--max-moves-per-broker",
-        metavar="N",
-        parser=integer,
-        help="Replicas that a broker sends, and receives, at a time. [default: 5]",
-        rich_help_panel="Limits",
-    ),
-]
-DiskPercent = Annotated[
-    int | None,
-    typer.Option(
-        "--max-disk-percent",
-        metavar="N",
-        parser=integer,
-        help="Highest allowed disk use. [default: 90]",
-        rich_help_panel="Limits",
-    ),
-]
-MaxWait = Annotated[
-    int | None,
-    typer.Option(
-        "--max-wait",
-        metavar="DURATION",
-        parser=duration,
-        help="Give up and clean up when no move can progress for this long. [default: 15m]",
-        rich_help_panel="Limits",
-    ),
-]
-Cancel = Annotated[bool, typer.Option("--cancel", help="Cancel this run's moves and restore the throttles.")]
-JournalFile = Annotated[
-    Path | None,
-    typer.Option("--journal", metavar="FILE", help="State of the run. [default: plan.journal for plan.json]"),
-]
-AllowFactor = Annotated[
-    bool,
-    typer.Option("--allow-replication-factor-change", help="Let a plain plan change replication factors."),
-]
-AllowViolations = Annotated[
-    bool, typer.Option("--allow-isolation-violations", help="Let the plan break the rules, as a rollback may.")
-]
-TopicConfigs = Annotated[
-    list[str] | None,
-    typer.Option("--topic-config", metavar="NAME=VALUE", help="Config for created topics. Can be repeated."),
-]
+PARTS: tuple[Part, ...] = ("brokers", "topics", "log_dirs")
 
 
 @changing
 def apply(
-    session: Session,
-    plan: PlanFile,
+    plan: Annotated[Path, argument("Plan from --save, the JSON of place, or a plan for Kafka's tool.")],
     *,
-    throttle: Throttle = None,
-    max_moves_per_broker: Window = None,
-    max_disk_percent: DiskPercent = None,
-    max_wait: MaxWait = None,
-    cancel: Cancel = False,
-    journal: JournalFile = None,
-    allow_replication_factor_change: AllowFactor = False,
-    allow_isolation_violations: AllowViolations = False,
-    topic_config: TopicConfigs = None,
+    throttle: Annotated[
+        int | None, rate("--throttle", "Replication throttle per broker, such as 50MB. [default: none]", LIMITS)
+    ] = None,
+    max_moves_per_broker: Annotated[
+        int | None,
+        number("--max-moves-per-broker", "Replicas that a broker sends, and receives, at a time. [default: 5]", LIMITS),
+    ] = None,
+    max_disk_percent: Annotated[
+        int | None, number("--max-disk-percent", "Highest allowed disk use. [default: 90]", LIMITS)
+    ] = None,
+    max_wait_seconds: Annotated[
+        int | None,
+        seconds("--max-wait", "Give up and clean up when no move can progress for this long. [default: 15m]", LIMITS),
+    ] = None,
+    cancel: Annotated[bool, option("--cancel", "Cancel this run's moves and restore the throttles.")] = False,
+    journal: Annotated[
+        Path | None, file("--journal", "State of the run. [default: plan.journal for plan.json]")
+    ] = None,
+    allow_replication_factor_change: Annotated[
+        bool, option("--allow-replication-factor-change", "Let a plain plan change replication factors.")
+    ] = False,
+    allow_isolation_violations: Annotated[
+        bool, option("--allow-isolation-violations", "Let the plan break the rules, as a rollback may.")
+    ] = False,
+    topic_config: Annotated[
+        list[str] | None, option("--topic-config", "Config for created topics. Can be repeated.", metavar="NAME=VALUE")
+    ] = None,
+    session: Session,
 ) -> int:
     """Execute a plan, or create placed topics.
 
@@ -117,17 +74,18 @@ def apply(
         read_text("", plan)
         raise CommandError("a plan from a pipe needs --journal, so that the run can be resumed")
     journal = journal or plan.with_name(f"{plan.name.removesuffix('.json')}.journal")
-    text, configs = None if cancel else read_text("", plan), dict(map(_config, topic_config or ()))
+    text, configs = None if cancel else read_text("", plan), _configs(topic_config or [])
     log = ApplyLog(session.as_json)
     names = {"plan": name_of(plan), "journal": str(journal)}
-    with resumable(journal, lambda: _state(log.last)), naming(names), session.connect(PARTS) as (given, shared):
+    with resumable(journal, lambda: _state(log.last)), naming(names), session.connect(PARTS) as (inputs, shared):
         from ...kafka import apply as run
         from ...kafka._execute.apply import rollback_path
 
         def costs(step: ApplyStep) -> Impact | None:
-            if step.plan is None or session.as_json or given.snapshot is None:
+            if step.plan is None or session.as_json:
                 return None
-            known = dict.fromkeys(("current", "log_dirs", "kafka_version"), given.snapshot) | given.request
+            known = dict.fromkeys(("current", "log_dirs"), inputs.snapshot) | inputs.arguments
+            known["kafka_version"] = inputs.kafka_version
             known.pop("rack_aware", None)
             return impact_of(**known, plan=step.plan, throttle=throttle)
 
@@ -145,7 +103,7 @@ def apply(
             throttle=throttle,
             max_moves_per_broker=max_moves_per_broker,
             max_disk_percent=max_disk_percent,
-            max_wait_seconds=max_wait,
+            max_wait_seconds=max_wait_seconds,
             allow_replication_factor_change=allow_replication_factor_change,
             allow_isolation_violations=allow_isolation_violations,
             **shared,
@@ -160,11 +118,15 @@ def apply(
     return 0 if step.status == ("cancelled" if cancel else "done") else FOUND
 
 
-def _config(text: str) -> tuple[str, str]:
-    name, separator, value = text.partition("=")
-    if not (name and separator):
-        raise CommandError(f"--topic-config: expected NAME=VALUE, got {text[:60]!r}")
-    return name, value
+def _configs(texts: list[str]) -> dict[str, str]:
+    configs: dict[str, str] = {}
+    for text in texts:
+        name, separator, value = text.partition("=")
+        if not (name and separator):
+            raise CommandError(f"--topic-config: expected NAME=VALUE, got {text[:60]!r}")
+        if configs.setdefault(name, value) != value:
+            raise CommandError(f"--topic-config: {name[:60]} is given twice, with different values")
+    return configs
 
 
 def _state(step: ApplyStep | None) -> str | None:

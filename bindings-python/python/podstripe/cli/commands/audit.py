@@ -4,37 +4,31 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import typer
+import podstripe
 
-from ... import audit as look_over
-from ..framework.command import Result, command
-from ..framework.options import RULES, TOPICS, integer
-from ..framework.request import Given
-
-ReplicationFactor = Annotated[
-    int | None,
-    typer.Option(
-        "--replication-factor",
-        metavar="N",
-        parser=integer,
-        help="Expected replication factor of every topic. [default: not checked]",
-    ),
-]
-AllowEmpty = Annotated[
-    bool,
-    typer.Option(
-        "--allow-empty",
-        help="Accept empty input, such as kafka-topics --unavailable-partitions prints for a healthy cluster.",
-    ),
-]
+from ..errors import naming
+from ..framework.cluster import ClusterOptions, GroupsFile, LogDirsFile
+from ..framework.command import FINDINGS, Result, command
+from ..framework.groups import Without
+from ..framework.options import number, option
+from ..framework.run import Run
 
 
-@command(
-    needs=("brokers", "current"),
-    takes=("racks", "pods", *TOPICS, *RULES, "min_insync_replicas", "kafka_version"),
-    cluster=("brokers", "current"),
-)
-def audit(given: Given, *, replication_factor: ReplicationFactor = None, allow_empty: AllowEmpty = False) -> Result:
+@command(*FINDINGS)
+def audit(
+    run: Run,
+    cluster: Annotated[ClusterOptions, Without(LogDirsFile, GroupsFile)],
+    replication_factor: Annotated[
+        int | None, number("--replication-factor", "Expected replication factor of every topic. [default: not checked]")
+    ] = None,
+    allow_empty: Annotated[
+        bool,
+        option(
+            "--allow-empty",
+            "Accept empty input, such as kafka-topics --unavailable-partitions prints for a healthy cluster.",
+        ),
+    ] = False,
+) -> Result:
     """Audit a cluster.
 
     Finds partitions that violate the canary rule, are offline, under min ISR or under-replicated, or span too few
@@ -52,5 +46,12 @@ def audit(given: Given, *, replication_factor: ReplicationFactor = None, allow_e
     """
     from ..reports.audit import write_audit
 
-    audited = look_over(**given.request, replication_factor=replication_factor, allow_empty=allow_empty)
-    return Result(audited, lambda page: write_audit(page, audited, given.brokers, given.isolated))
+    with naming(run.names, when_empty="--allow-empty"):
+        inputs = cluster.load(run, ("brokers", "topics"))
+        report = podstripe.audit(
+            **inputs.arguments,
+            kafka_version=inputs.kafka_version,
+            replication_factor=replication_factor,
+            allow_empty=allow_empty,
+        )
+    return Result(report, lambda page: write_audit(page, report, inputs.brokers, inputs.isolated))

@@ -4,54 +4,61 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 from contextlib import ExitStack
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Annotated, Literal
 
-import typer
+import podstripe
 
-from ... import Batches, batches as part
+from ... import Batches
 from ..._atomic import replacing
 from ..errors import CommandError
-from ..framework.command import Result, command
-from ..framework.options import CANARY, TOPICS, integer
-from ..framework.request import Given
+from ..framework.cluster import ClusterOptions, GroupsFile, MinIsr
+from ..framework.command import AllRows, AsJson, FailOn, Result, command
+from ..framework.groups import Without
+from ..framework.options import LIMITS, OUTPUT, number, option
+from ..framework.rules import DisableRackAware
+from ..framework.run import Run
+from ..framework.shared import Half, MaxBytes, MaxDiskPercent, MaxMovesPerBroker, PlanFile, Throttle
 
 MaxPartitions = Annotated[
-    int | None,
-    typer.Option(
-        "--max-partitions",
-        metavar="N",
-        parser=integer,
-        help="Maximum partitions per batch. [default: no limit]",
-        rich_help_panel="Limits",
-    ),
-]
-Isolated = Annotated[
-    Literal["first", "last"] | None,
-    typer.Option("--isolated", help="Move canary partitions before or after all other partitions."),
-]
-OutputDir = Annotated[
-    Path | None,
-    typer.Option(
-        "--output-dir",
-        "-o",
-        metavar="DIR",
-        help="Write each batch (batch-001.json, ...) and its rollback plan to this directory.",
-        rich_help_panel="Output",
-    ),
+    int | None, number("--max-partitions", "Maximum partitions per batch. [default: no limit]", LIMITS)
 ]
 
 
-@command(
-    needs=("plan", "current"),
-    takes=(
-        *("brokers", "racks", "pods", "half", *TOPICS, *CANARY),
-        *("max_moves_per_broker", "max_bytes", "log_dirs", "throttle", "kafka_version", "max_disk_percent"),
-    ),
-    cluster=("current", "brokers", "log_dirs"),
-)
+@dataclass(frozen=True)
+class Limits:
+    """The limits of a batch, named as in the library."""
+
+    max_moves_per_broker: MaxMovesPerBroker = None
+    max_bytes: MaxBytes = None
+    max_disk_percent: MaxDiskPercent = None
+    max_partitions: MaxPartitions = None
+
+
+@command(FailOn, AsJson, AllRows)
 def batches(
-    given: Given, *, max_partitions: MaxPartitions = None, isolated: Isolated = None, output_dir: OutputDir = None
+    run: Run,
+    *,
+    plan: PlanFile = None,
+    cluster: Annotated[ClusterOptions, Without(GroupsFile, MinIsr, DisableRackAware)],
+    half: Half = None,
+    limits: Limits,
+    throttle: Throttle = None,
+    isolated: Annotated[
+        Literal["first", "last"] | None,
+        option("--isolated", "Move canary partitions before or after all other partitions."),
+    ] = None,
+    output_dir: Annotated[
+        Path | None,
+        option(
+            "--output-dir",
+            "Write each batch (batch-001.json, ...) and its rollback plan to this directory.",
+            OUTPUT,
+            metavar="DIR",
+            short="-o",
+        ),
+    ] = None,
 ) -> Result:
     """Split a plan into batches.
 
@@ -70,14 +77,21 @@ def batches(
     """
     from ..reports.batches import write_batches
 
-    answer = part(**given.request, max_partitions=max_partitions, isolated=isolated)
+    inputs = cluster.load(run, ("topics",), ("brokers", "log_dirs"), plan=run.read_argument("plan", plan))
+    answer = podstripe.batches(
+        **inputs.arguments,
+        **vars(limits),
+        kafka_version=inputs.kafka_version,
+        half=half,
+        throttle=throttle,
+        isolated=isolated,
+    )
     files = [] if output_dir is None else _write(answer, output_dir)
-    is_validated, throttle = "brokers" in given.request, given.request.get("throttle")
-    return Result(answer, lambda page: write_batches(page, answer, files, throttle, is_validated=is_validated))
+    return Result(answer, lambda page: write_batches(page, answer, files, throttle, is_validated=bool(inputs.brokers)))
 
 
 def _write(answer: Batches, folder: Path) -> Sequence[tuple[Path, Path]]:
-    """Write the batches and their rollbacks; the result is the files of each batch."""
+    """Writes the batches and their rollbacks, and returns the two files of each batch."""
     digits = max(3, len(str(len(answer.batches))))
     files = []
     try:
@@ -90,8 +104,8 @@ def _write(answer: Batches, folder: Path) -> Sequence[tuple[Path, Path]]:
             for number, batch in enumerate(answer.batches, 1):
                 name = f"batch-{number:0{digits}}"
                 plan, rollback = folder / f"{name}.json", folder / f"{name}-rollback.json"
-                for file, text in {plan: batch.plan, rollback: batch.rollback}.items():
-                    temporary = staged.enter_context(replacing(file))
+                for path, text in {plan: batch.plan, rollback: batch.rollback}.items():
+                    temporary = staged.enter_context(replacing(path))
                     temporary.write_text(text.to_json() + "\n", encoding="utf-8", newline="\n")
                 files.append((plan, rollback))
     except OSError as error:

@@ -4,29 +4,29 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import typer
+import podstripe
 
-from ... import blast_radius as count
-from ..errors import CommandError, only_one_of
-from ..framework.command import Result, command
-from ..framework.options import RULES, TOPICS, WHAT_IF, Plot, Voters
-from ..framework.request import Given
-
-Groups = Annotated[
-    list[str] | None, typer.Option("--group", metavar="ID", help="Show this group's coordinator. Can be repeated.")
-]
+from ..errors import CommandError
+from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion
+from ..framework.command import REPORT, Result, command
+from ..framework.groups import Without
+from ..framework.options import option
+from ..framework.run import Run
+from ..framework.shared import BrokerSelection, Plot, Voters, WhatIfOptions
 
 
-@command(
-    needs=("current",),
-    takes=(
-        *("broker_list", "pod", "rack", "brokers", "racks", "pods", "log_dirs"),
-        *(*TOPICS, *RULES, "min_insync_replicas", *WHAT_IF),
-    ),
-    cluster=("current", "brokers", "log_dirs", "groups"),
-    ending=("as_json", "everything"),
-)
-def blast_radius(given: Given, *, group: Groups = None, voters: Voters = None, plot: Plot = None) -> Result:
+@command(*REPORT)
+def blast_radius(
+    run: Run,
+    selection: BrokerSelection,
+    cluster: Annotated[ClusterOptions, Without(GroupsFile, KafkaVersion)],
+    what_if: WhatIfOptions,
+    group_ids: Annotated[
+        list[str] | None, option("--group", "Show this group's coordinator. Can be repeated.", metavar="ID")
+    ] = None,
+    voters: Voters = None,
+    plot: Plot = None,
+) -> Result:
     """Show the blast radius of a set of brokers.
 
     Select the brokers by pod, rack or id. Counts the partitions that they host or lead, and those that would be offline
@@ -46,24 +46,30 @@ def blast_radius(given: Given, *, group: Groups = None, voters: Voters = None, p
     """
     from ..reports.blast_radius import write_radius
 
-    request = given.request
-    only_one_of({f"--{name.replace('_', '-')}": name in request for name in ("pod", "rack", "broker_ids")})
-    if "brokers" not in request:
-        need = {"--pod": request.get("pod"), "--rack": request.get("rack")}
-        need |= {"--intervals or --pod-sizes": request.get("what_if"), "--plot": plot}
-        for option, value in need.items():
-            if value is not None:
-                raise CommandError(f"{option} needs --brokers")
-        if "broker_ids" not in request:
+    inputs = cluster.load(run, ("topics",), ("brokers", "log_dirs"), also=("groups",))
+    flag, choices = selection.flag(), what_if.argument()
+    if not inputs.brokers:
+        options = {
+            "--pod": selection.pod,
+            "--rack": selection.rack,
+            "--intervals or --pod-sizes": choices,
+            "--plot": plot,
+        }
+        if given := [name for name, value in options.items() if value]:
+            raise CommandError(f"{given[0]} needs --brokers")
+        if flag is None:
             raise CommandError("expected --broker-list, or --brokers to report on each pod and rack")
-    if plot is not None:
-        # It draws the comparison.
-        request.setdefault("what_if", {})
-    answer = count(
-        **request, group_ids=group or None, groups=given.snapshot, voters=given.snapshot if voters is None else voters
+    answer = podstripe.blast_radius(
+        **inputs.arguments,
+        **selection.arguments(inputs.brokers),
+        # The plot draws the comparison.
+        what_if=choices or ({} if plot else None),
+        group_ids=group_ids,
+        groups=inputs.snapshot,
+        voters=inputs.snapshot if voters is None else voters,
     )
     if plot is not None:
         from ..reports.plot import plot_exposure
 
         plot_exposure(answer.what_if, plot)
-    return Result(answer, lambda page: write_radius(page, answer, given.isolated))
+    return Result(answer, lambda page: write_radius(page, answer, inputs.isolated))

@@ -5,58 +5,48 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Annotated, Literal
 
-import typer
+import podstripe
 
-from ... import assign_partitions, key_growth, partition_for as partitions_of
 from ...typing import KeyHash
 from ..errors import CommandError
-from ..framework.command import Result, command
-from ..framework.options import EXEMPT, TOPICS, integer
-from ..framework.request import Given
-from ..io.files import name_of, read_text
+from ..framework.cluster import ClusterOptions, CurrentFile, Source
+from ..framework.command import REPORT, Result, command
+from ..framework.groups import Only
+from ..framework.options import argument, file, number, option
+from ..framework.rules import CanaryInterval, ExemptOptions, RuleOptions
+from ..framework.run import Run
+from ..framework.topic_filter import TopicFilter
 
-Keys = Annotated[list[str] | None, typer.Argument(metavar="KEY", help="Record keys.", show_default=False)]
-Partitions = Annotated[
-    int, typer.Option("--partitions", metavar="N", parser=integer, help="Number of partitions in the topic.")
-]
-Traffic = Annotated[
-    Literal["canary", "other"] | None,
-    typer.Option("--traffic", help="Type of traffic that the keys belong to. [default: other]"),
-]
-GrowTo = Annotated[
-    int | None,
-    typer.Option(
-        "--grow-to",
-        metavar="N",
-        parser=integer,
-        help="Show the share of keys that move if the topic grows to N partitions. Takes no KEY.",
-    ),
-]
-Hash = Annotated[
-    KeyHash | None,
-    typer.Option(
-        "--hash",
-        metavar="HASH",
-        help="Key hash: murmur2 (Java), crc32 (librdkafka) or murmur2-unsigned (Platformatic). [default: murmur2]",
-    ),
-]
-Topic = Annotated[str | None, typer.Option("--topic", metavar="NAME", help="Topic name, to check for an exemption.")]
-PreserveKeys = Annotated[
-    bool, typer.Option("--preserve-keys", help="Redirect only the keys whose partition belongs to the other traffic.")
-]
+ClientRule = Annotated[RuleOptions, Only(CanaryInterval, ExemptOptions)]
 
 
-@command(takes=("canary_interval", *EXEMPT), ending=("as_json", "everything"))
+@command(*REPORT)
 def partition_for(
-    given: Given,
+    run: Run,
     *,
-    key: Keys = None,
-    partitions: Partitions,
-    traffic: Traffic = None,
-    grow_to: GrowTo = None,
-    hash: Hash = None,
-    preserve_keys: PreserveKeys = False,
-    topic: Topic = None,
+    rule: ClientRule,
+    key: Annotated[list[str] | None, argument("Record keys.", metavar="KEY")] = None,
+    partitions: Annotated[int, number("--partitions", "Number of partitions in the topic.")],
+    traffic: Annotated[
+        Literal["canary", "other"] | None,
+        option("--traffic", "Type of traffic that the keys belong to. [default: other]"),
+    ] = None,
+    grow_to: Annotated[
+        int | None,
+        number("--grow-to", "Show the share of keys that move if the topic grows to N partitions. Takes no KEY."),
+    ] = None,
+    hash: Annotated[
+        KeyHash | None,
+        option(
+            "--hash",
+            "Key hash: murmur2 (Java), crc32 (librdkafka) or murmur2-unsigned (Platformatic). [default: murmur2]",
+            metavar="HASH",
+        ),
+    ] = None,
+    preserve_keys: Annotated[
+        bool, option("--preserve-keys", "Redirect only the keys whose partition belongs to the other traffic.")
+    ] = False,
+    topic: Annotated[str | None, option("--topic", "Topic name, to check for an exemption.", metavar="NAME")] = None,
 ) -> Result:
     """Show the partition for each key.
 
@@ -76,54 +66,41 @@ def partition_for(
             raise CommandError("--grow-to covers all keys and all traffic; omit the keys and --traffic")
         if preserve_keys:
             raise CommandError("--grow-to and --preserve-keys cannot be used together")
-        growth = key_growth(partitions, grow_to, topic=topic, **given.request)
+        growth = podstripe.key_growth(partitions, grow_to, topic=topic, **rule.arguments(run))
         return Result(growth, lambda page: write_growth(page, growth))
     if not key:
-        raise CommandError("Missing argument 'KEY' or option '--grow-to'; see podstripe partition-for --help")
-    answer = partitions_of(
-        key, partitions, traffic=traffic, hash=hash, preserve_keys=preserve_keys, topic=topic, **given.request
+        raise run.missing("argument 'KEY' or option '--grow-to'")
+    answer = podstripe.partition_for(
+        key, partitions, traffic=traffic, hash=hash, preserve_keys=preserve_keys, topic=topic, **rule.arguments(run)
     )
     return Result(answer, lambda page: write_keys(page, answer, key, traffic or "other"))
 
 
-Members = Annotated[
-    Path,
-    typer.Option(
-        "--members",
-        metavar="FILE",
-        help="Group members: the output of kafka-consumer-groups --describe --members --verbose, or JSON: "
-        '[{"id": "a", "clientId": "app-1", "partitions": {"orders": [0]}}].',
-    ),
-]
-Assignor = Annotated[
-    Literal["uniform", "range"] | None,
-    typer.Option("--assignor", help="Server-side assignor (group.remote.assignor). [default: uniform]"),
-]
-ClientIds = Annotated[
-    list[str] | None,
-    typer.Option("--canary-client-id", metavar="PREFIX", help="Client id prefix of canary members. Can be repeated."),
-]
-InstanceIds = Annotated[
-    list[str] | None,
-    typer.Option(
-        "--canary-instance-id", metavar="ID", help="The group.instance.id of a canary member. Can be repeated."
-    ),
-]
-
-
-@command(
-    needs=("current",),
-    takes=("canary_interval", *EXEMPT, *TOPICS),
-    cluster=("current",),
-    ending=("as_json", "everything"),
-)
+@command(*REPORT)
 def assign(
-    given: Given,
-    *,
-    members: Members,
-    assignor: Assignor = None,
-    canary_client_id: ClientIds = None,
-    canary_instance_id: InstanceIds = None,
+    run: Run,
+    cluster: Annotated[ClusterOptions, Only(CurrentFile, Source, TopicFilter)],
+    rule: ClientRule,
+    members: Annotated[
+        Path,
+        file(
+            "--members",
+            "Group members: the output of kafka-consumer-groups --describe --members --verbose, or JSON: "
+            '[{"id": "a", "clientId": "app-1", "partitions": {"orders": [0]}}].',
+        ),
+    ],
+    assignor: Annotated[
+        Literal["uniform", "range"] | None,
+        option("--assignor", "Server-side assignor (group.remote.assignor). [default: uniform]"),
+    ] = None,
+    canary_client_ids: Annotated[
+        list[str] | None,
+        option("--canary-client-id", "Client id prefix of canary members. Can be repeated.", metavar="PREFIX"),
+    ] = None,
+    canary_instance_ids: Annotated[
+        list[str] | None,
+        option("--canary-instance-id", "The group.instance.id of a canary member. Can be repeated.", metavar="ID"),
+    ] = None,
 ) -> Result:
     """Assign partitions to consumer group members.
 
@@ -138,12 +115,13 @@ def assign(
     """
     from ..reports.clients import write_assigned
 
-    given.names["members"] = name_of(members)
-    assigned = assign_partitions(
-        read_text("--members", members),
-        **given.request,
+    inputs = cluster.load(run, ("topics",))
+    assigned = podstripe.assign_partitions(
+        run.read("members", "--members", members),
+        **inputs.arguments,
+        **rule.arguments(run),
         assignor=assignor,
-        canary_client_ids=canary_client_id,
-        canary_instance_ids=canary_instance_id,
+        canary_client_ids=canary_client_ids,
+        canary_instance_ids=canary_instance_ids,
     )
     return Result(assigned, lambda page: write_assigned(page, assigned))

@@ -6,12 +6,11 @@ from contextlib import ExitStack
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
-import typer
-
 from ..errors import FOUND, CommandError, naming, only_one_of
-from ..framework.options import Voters, duration, integer
-from ..framework.probe_options import HEADING, ProbeOptions
+from ..framework.options import PROBE, file, number, option, seconds
+from ..framework.probe_options import ProbeOptions, naming_thresholds
 from ..framework.session import Session, changing, resumable
+from ..framework.shared import Voters
 from ..layout.listing import ids
 from ..layout.page import say
 from .rollout import AllowDowntime, Margin, MaxExposure, PodOrder
@@ -19,94 +18,62 @@ from .rollout import AllowDowntime, Margin, MaxExposure, PodOrder
 if TYPE_CHECKING:
     from ... import DeployStep
 
-Restart = Annotated[
-    str | None,
-    typer.Option("--exec", metavar="COMMAND", help="Installs the build on {broker} and restarts it. Required."),
-]
-Check = Annotated[
-    str | None,
-    typer.Option(
-        "--check",
-        metavar="COMMAND",
-        help="Runs every 30 s of the soak, at its end, and after each later restart; must exit with 0.",
-    ),
-]
-Undo = Annotated[
-    str | None, typer.Option("--undo", metavar="COMMAND", help="Restores the old build on {broker} after a failure.")
-]
-Verify = Annotated[
-    str | None,
-    typer.Option("--verify", metavar="COMMAND", help="Exits with 0 if the restarted {broker} runs the new build."),
-]
-Probe = Annotated[
-    bool | None,
-    typer.Option(
-        "--probe/--no-probe",
-        help="Test every broker as a client, and stop on a bad verdict. [default: if permitted]",
-        show_default=False,
-        rich_help_panel=HEADING,
-    ),
-]
-Pause = Annotated[
-    int | None,
-    typer.Option("--pause", metavar="DURATION", parser=duration, help="Time between two restarts. [default: 0s]"),
-]
-AllowUncontained = Annotated[
-    bool,
-    typer.Option(
-        "--allow-uncontained", help="Deploy without a canary partition, or with the quorum's majority in the pod."
-    ),
-]
-Soak = Annotated[
-    int | None,
-    typer.Option("--soak", metavar="DURATION", parser=duration, help="Time to watch the canary pod. [default: 10m]"),
-]
-Deadline = Annotated[
-    int | None,
-    typer.Option(
-        "--deadline",
-        metavar="DURATION",
-        parser=duration,
-        help="Time for a broker to restart and catch up, and for each wait. [default: 15m]",
-    ),
-]
-AtOnce = Annotated[
-    int | None, typer.Option("--at-once", metavar="N", parser=integer, help="Maximum brokers per step. [default: 1]")
-]
-CanaryOnly = Annotated[
-    bool, typer.Option("--canary-only", help="Stop after the soak. A later call soaks again, and goes on.")
-]
-Retry = Annotated[
-    bool, typer.Option("--retry", help="Repeat the step that failed or was interrupted, instead of starting again.")
-]
-Cancel = Annotated[bool, typer.Option("--cancel", help="End the deployment, and run --undo if it is given.")]
-JournalFile = Annotated[Path, typer.Option("--journal", metavar="FILE", help="State of the deployment.")]
-
 
 @changing
 def deploy(
-    session: Session,
-    probing: ProbeOptions,
     *,
-    restart: Restart = None,
-    soak: Soak = None,
-    check: Check = None,
-    undo: Undo = None,
-    verify: Verify = None,
-    pause: Pause = None,
-    deadline: Deadline = None,
-    canary_only: CanaryOnly = False,
-    retry: Retry = False,
-    cancel: Cancel = False,
-    journal: JournalFile = Path("deploy.journal"),
-    at_once: AtOnce = None,
+    restart: Annotated[
+        str | None, option("--exec", "Installs the build on {broker} and restarts it. Required.", metavar="COMMAND")
+    ] = None,
+    soak_seconds: Annotated[int | None, seconds("--soak", "Time to watch the canary pod. [default: 10m]")] = None,
+    check: Annotated[
+        str | None,
+        option(
+            "--check",
+            "Runs every 30 s of the soak, at its end, and after each later restart; must exit with 0.",
+            metavar="COMMAND",
+        ),
+    ] = None,
+    undo: Annotated[
+        str | None, option("--undo", "Restores the old build on {broker} after a failure.", metavar="COMMAND")
+    ] = None,
+    verify: Annotated[
+        str | None, option("--verify", "Exits with 0 if the restarted {broker} runs the new build.", metavar="COMMAND")
+    ] = None,
+    pause_seconds: Annotated[int | None, seconds("--pause", "Time between two restarts. [default: 0s]")] = None,
+    deadline_seconds: Annotated[
+        int | None,
+        seconds("--deadline", "Time for a broker to restart and catch up, and for each wait. [default: 15m]"),
+    ] = None,
+    canary_only: Annotated[
+        bool, option("--canary-only", "Stop after the soak. A later call soaks again, and goes on.")
+    ] = False,
+    retry: Annotated[
+        bool, option("--retry", "Repeat the step that failed or was interrupted, instead of starting again.")
+    ] = False,
+    cancel: Annotated[bool, option("--cancel", "End the deployment, and run --undo if it is given.")] = False,
+    journal: Annotated[Path, file("--journal", "State of the deployment.")] = Path("deploy.journal"),
+    at_once: Annotated[int | None, number("--at-once", "Maximum brokers per step. [default: 1]")] = None,
     margin: Margin = None,
-    pod: PodOrder = None,
+    pod_order: PodOrder = None,
     voters: Voters = None,
     allow_downtime: AllowDowntime = False,
-    allow_uncontained: AllowUncontained = False,
-    max_exposure: MaxExposure = None,
-    probe: Probe = None,
+    allow_uncontained: Annotated[
+        bool,
+        option("--allow-uncontained", "Deploy without a canary partition, or with the quorum's majority in the pod."),
+    ] = False,
+    max_exposure_percent: MaxExposure = None,
+    probe: Annotated[
+        bool | None,
+        option(
+            "--probe/--no-probe",
+            "Test every broker as a client, and stop on a bad verdict. [default: if permitted]",
+            PROBE,
+            show_default=False,
+        ),
+    ] = None,
+    probing: ProbeOptions,
+    session: Session,
 ) -> int:
     """Deploy a build, canary pod first.
 
@@ -140,12 +107,13 @@ def deploy(
         return session.ask("Start the deployment?")
 
     with resumable(journal, lambda: _state(log.last)), naming({"journal": str(journal)}), ExitStack() as stack:
+        stack.enter_context(naming_thresholds())
         if cancel and undo is not None:
             shared = stack.enter_context(session.connect_for_undo())
         else:
             _, shared = stack.enter_context(session.connect(("brokers", "topics")))
         if not cancel:
-            client = probing.client(shared["admin"], session.server, session.config, session.timeout)
+            client = probing.client(shared["admin"], session.server, session.command_config, session.timeout)
             shared |= {"probe": "auto" if probe is None else probe, "probe_client": stack.enter_context(client)}
         from ...kafka import deploy as run
 
@@ -155,20 +123,20 @@ def deploy(
             check=check,
             undo=undo,
             verify=verify,
-            pause_seconds=pause,
+            pause_seconds=pause_seconds,
             thresholds=probing.thresholds,
             canary_only=canary_only,
             allow_uncontained=allow_uncontained,
-            max_exposure_percent=max_exposure,
+            max_exposure_percent=max_exposure_percent,
             confirm=confirm,
             progress=log.write_progress,
-            soak_seconds=soak,
-            deadline_seconds=deadline,
+            soak_seconds=soak_seconds,
+            deadline_seconds=deadline_seconds,
             retry=retry,
             cancel=cancel,
             at_once=at_once,
             margin=margin,
-            pod_order=pod,
+            pod_order=pod_order,
             voters=voters,
             allow_downtime=allow_downtime,
             **shared,

@@ -2,15 +2,31 @@
 
 from __future__ import annotations
 
-from ... import diff as compare
+from pathlib import Path
+from typing import Annotated
+
+import podstripe
+
 from ..._answer import unbuilt
-from ..framework.command import Result, command
-from ..framework.options import TOPICS
-from ..framework.request import Given
+from ..framework.cluster import BrokersFile, ClusterOptions, KafkaVersion, Source
+from ..framework.command import FINDINGS, Result, command
+from ..framework.groups import Only
+from ..framework.options import argument
+from ..framework.run import Run
+from ..framework.shared import Half
+from ..framework.topic_filter import TopicFilter
+from ..io.files import read_document
 
 
-@command(needs=("before", "after"), takes=("half", "brokers", *TOPICS, "kafka_version"), cluster=("brokers",))
-def diff(given: Given) -> Result:
+@command(*FINDINGS)
+def diff(
+    run: Run,
+    *,
+    before: Annotated[Path | None, argument("Original assignment.")] = None,
+    after: Annotated[Path | None, argument("New assignment or plan.")] = None,
+    half: Half = None,
+    cluster: Annotated[ClusterOptions, Only(BrokersFile, Source, TopicFilter, KafkaVersion)],
+) -> Result:
     """Compare two assignments or plans.
 
     Shows each changed partition with the reason, then each broker's load before and after. Both inputs can be in any
@@ -27,5 +43,7 @@ def diff(given: Given) -> Result:
     """
     from ..reports.diff import write_diff
 
-    found = compare(**given.request)
+    old, new = run.read_argument("before", before, read_document), run.read_argument("after", after, read_document)
+    inputs = cluster.load(run, uses=("brokers",), before=old, after=new)
+    found = podstripe.diff(**inputs.arguments, kafka_version=inputs.kafka_version, half=half)
     return Result(found, lambda page: write_diff(page, found), found=bool(unbuilt(found, "partitions")))

@@ -4,41 +4,30 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import typer
+import podstripe
 
-from ... import Topic, explain as explain_topics
 from ..errors import CommandError
-from ..framework.command import Result, command
-from ..framework.options import RULES, Plot, integer
-from ..framework.request import Given
-from .place import NewPartitions, ReplicationFactor, StartPartition, Topics, TotalPartitions
-
-ResonanceSeeds = Annotated[
-    int | None,
-    typer.Option(
-        "--resonance",
-        metavar="SEEDS",
-        parser=integer,
-        help="Number of other seeds to compare for balance; 0 disables the comparison. [default: 100]",
-    ),
-]
+from ..framework.command import REPORT, Result, command
+from ..framework.options import number
+from ..framework.run import Run
+from ..framework.shared import PlacerOptions, Plot
+from .place import NewTopics, PlacementCluster
 
 
-@command(
-    needs=("brokers",),
-    takes=("racks", "pods", *RULES, "algorithm", "spread", "seed"),
-    cluster=("brokers",),
-    ending=("as_json", "everything"),
-)
+@command(*REPORT)
 def explain(
-    given: Given,
-    *,
-    topic: Topics,
-    partitions: NewPartitions = None,
-    replication_factor: ReplicationFactor = None,
-    start_partition: StartPartition = None,
-    total_partitions: TotalPartitions = None,
-    resonance: ResonanceSeeds = None,
+    run: Run,
+    cluster: PlacementCluster,
+    placer: PlacerOptions,
+    new: NewTopics,
+    resonance: Annotated[
+        int | None,
+        number(
+            "--resonance",
+            "Number of other seeds to compare for balance; 0 disables the comparison. [default: 100]",
+            metavar="SEEDS",
+        ),
+    ] = None,
     plot: Plot = None,
 ) -> Result:
     """Explain the placement of each replica.
@@ -57,17 +46,15 @@ def explain(
     """
     from ..reports.explain import write_reasons
 
-    if plot is not None and len(topic) > 1:
-        raise CommandError(f"--plot draws one topic; --topic is given {len(topic)} times")
-    explained = explain_topics(
-        topics=[Topic(name, partitions, replication_factor, start_partition, total_partitions) for name in topic],
-        # The user can be asked for racks.
-        require_racks=True,
-        resonance=None if resonance is None else {"seeds": resonance},
-        **given.request,
+    inputs = cluster.load(run, ("brokers",))
+    if plot is not None and len(new.topic) > 1:
+        raise CommandError(f"--plot draws one topic; --topic is given {len(new.topic)} times")
+    seeds = None if resonance is None else {"seeds": resonance}
+    explained = podstripe.explain(
+        **inputs.arguments, **vars(placer), topics=new.topics(), require_racks=True, resonance=seeds
     )
     if plot is not None:
         from ..reports.plot import plot_explanation
 
         plot_explanation(explained, plot)
-    return Result(explained, lambda page: write_reasons(page, given.brokers, explained))
+    return Result(explained, lambda page: write_reasons(page, inputs.brokers, explained))

@@ -5,101 +5,63 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Literal
 
-import typer
-
 from ... import PlacementError
 from ..errors import CommandError, only_one_of
-from ..framework.command import Result, command
-from ..framework.options import EXEMPT, integer, integers
-from ..framework.request import Given
+from ..framework.cluster import KafkaVersion, MinIsr
+from ..framework.command import AllRows, Result, command
+from ..framework.groups import Only
+from ..framework.options import OUTPUT, argument, file, number, numbers, option
+from ..framework.rules import CanaryName, DisableRackAware, ExemptOptions, RuleOptions
+from ..framework.run import Run
+from ..framework.shared import Intervals, PodSizes, Spread
 
 if TYPE_CHECKING:
     from ...fleet import Engine
 
-Snapshots = Annotated[
-    list[str], typer.Argument(help="Snapshots, one per cluster: directories, files, globs or URLs.", show_default=False)
-]
-Factors = Annotated[
-    Any,
-    typer.Option(
-        "--replication-factors",
-        metavar="N,N",
-        parser=integers,
-        help="Target replication factors to compare. [default: unchanged]",
-    ),
-]
-Seeds = Annotated[
-    Any,
-    typer.Option(
-        "--seeds",
-        metavar="N,N",
-        parser=integers,
-        help="Reassign all topics with these seeds, as generate does. [default: use the fewest moves]",
-    ),
-]
-BestOf = Annotated[
-    int | None,
-    typer.Option(
-        "--best-of",
-        metavar="N",
-        parser=integer,
-        help="Try N consecutive seeds from each seed and use the most balanced placement. [default: 1]",
-    ),
-]
-Internal = Annotated[bool, typer.Option("--internal-topics", help="Also move Kafka's internal topics.")]
-Plans = Annotated[
-    str | None,
-    typer.Option("--plans", metavar="DIR", help="Also evaluate these plans, each named after its cluster's snapshot."),
-]
-Table = Annotated[
-    Path | None,
-    typer.Option(
-        "--output",
-        "-o",
-        metavar="FILE",
-        help="Write all rows to a .parquet or .csv file. Makes the run resumable.",
-        rich_help_panel="Output",
-    ),
-]
-Workers = Annotated[
-    int | None,
-    typer.Option("--threads", metavar="N", parser=integer, help="Number of threads. [default: one per core]"),
-]
-DaskAddress = Annotated[
-    str | None, typer.Option("--dask", metavar="ADDRESS", help="Run on the Dask cluster at this scheduler address.")
-]
-RayAddress = Annotated[
-    str | None, typer.Option("--ray", metavar="ADDRESS", help="Run on this Ray cluster; auto finds a running one.")
-]
-FailOn = Annotated[
-    Literal["error", "warning", "never"],
-    typer.Option(
-        "--fail-on",
-        help="Exit with 1 if any row has an error (error) or is not fine (warning).",
-        rich_help_panel="Output",
-    ),
-]
 
-
-@command(
-    needs=("intervals",),
-    takes=("pod_sizes", "canary_name", *EXEMPT, "spread", "disable_rack_aware", "min_insync_replicas", "kafka_version"),
-    ending=("everything",),
-)
+@command(AllRows)
 def fleet(
-    given: Given,
+    run: Run,
     *,
-    snapshots: Snapshots,
-    replication_factors: Factors = None,
-    seeds: Seeds = None,
-    best_of: BestOf = None,
-    internal_topics: Internal = False,
-    plans: Plans = None,
-    table: Table = None,
-    threads: Workers = None,
-    dask: DaskAddress = None,
-    ray: RayAddress = None,
-    fail_on: FailOn = "never",
+    intervals: Intervals = None,
+    pod_sizes: PodSizes = None,
+    rules: Annotated[RuleOptions, Only(CanaryName, ExemptOptions, DisableRackAware)],
+    spread: Spread = None,
+    min_insync_replicas: MinIsr = None,
+    kafka_version: KafkaVersion = None,
+    snapshots: Annotated[list[str], argument("Snapshots, one per cluster: directories, files, globs or URLs.")],
+    replication_factors: Annotated[
+        list[int] | None,
+        numbers("--replication-factors", "Target replication factors to compare. [default: unchanged]"),
+    ] = None,
+    seeds: Annotated[
+        list[int] | None,
+        numbers("--seeds", "Reassign all topics with these seeds, as generate does. [default: use the fewest moves]"),
+    ] = None,
+    best_of: Annotated[
+        int | None,
+        number("--best-of", "Try N consecutive seeds from each seed and use the most balanced placement. [default: 1]"),
+    ] = None,
+    internal_topics: Annotated[bool, option("--internal-topics", "Also move Kafka's internal topics.")] = False,
+    plans: Annotated[
+        str | None,
+        option("--plans", "Also evaluate these plans, each named after its cluster's snapshot.", metavar="DIR"),
+    ] = None,
+    table: Annotated[
+        Path | None,
+        file("--output", "Write all rows to a .parquet or .csv file. Makes the run resumable.", OUTPUT, short="-o"),
+    ] = None,
+    threads: Annotated[int | None, number("--threads", "Number of threads. [default: one per core]")] = None,
+    dask: Annotated[
+        str | None, option("--dask", "Run on the Dask cluster at this scheduler address.", metavar="ADDRESS")
+    ] = None,
+    ray: Annotated[
+        str | None, option("--ray", "Run on this Ray cluster; auto finds a running one.", metavar="ADDRESS")
+    ] = None,
+    fail_on: Annotated[
+        Literal["error", "warning", "never"],
+        option("--fail-on", "Exit with 1 if any row has an error (error) or is not fine (warning).", OUTPUT),
+    ] = "never",
 ) -> Result:
     """Compare canary settings across clusters.
 
@@ -117,38 +79,44 @@ def fleet(
     \b
     Exit codes: 0 success, 1 see --fail-on, 2 bad input or no readable snapshot.
     """
+    if intervals is None:
+        raise run.missing("option '--intervals'")
     only_one_of({"--threads": threads is not None, "--dask": dask is not None, "--ray": ray is not None})
     from ...fleet import choices, compare
     from ..reports.fleet import write_fleet
 
-    request = given.request
-    spread = request.pop("spread", None)
     if seeds is None and (spread is not None or best_of is not None):
         raise CommandError(f"{'--best-of' if spread is None else '--spread'} needs --seeds")
-    asked = choices(
-        **request.pop("what_if"),
+    candidates = choices(
+        intervals=intervals,
+        pod_sizes=pod_sizes,
         replication_factors=replication_factors,
         seeds=seeds,
         best_of=best_of,
         spreads=None if spread is None else [spread],
     )
-    if given.exempt:
-        request["exempt"] = given.exempt
-    canary = request.pop("canary", None)
+    shared = {
+        "rack_aware": False if rules.disable_rack_aware else None,
+        "min_insync_replicas": min_insync_replicas,
+        "kafka_version": kafka_version,
+        "exempt": rules.exempt.exemptions(),
+    }
+    # The options are part of each row's key in the journal, where an absent one differs from `None`.
+    options: dict[str, Any] = {name: value for name, value in shared.items() if value is not None}
     try:
         engine = _engine(threads, dask, ray)
         try:
             found = compare(
                 snapshots,
-                asked,
+                candidates,
                 plans=plans,
                 output=table,
                 engine=engine,
                 require_readable=True,
-                progress=lambda done, rows: given.doing(f"{done} of {rows} rows"),
-                pod=None if canary is None else canary.pod,
+                progress=lambda done, rows: run.progress(f"{done} of {rows} rows"),
+                pod=rules.canary_name,
                 internal_topics=internal_topics,
-                **request,
+                **options,
             )
         finally:
             engine.close()

@@ -6,40 +6,36 @@ import sys
 from pathlib import Path
 from typing import Annotated
 
-import typer
+import podstripe
 
-from ... import diff, generate as propose, generate_text, save_plan
-from ..framework.command import Result, command
-from ..framework.options import RULES, TOPICS, integer
-from ..framework.request import Given
-from ..io.files import name_of, read_text
+from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, MinIsr
+from ..framework.command import REPORT, AsPlan, AsText, Result, SaveFile, command
+from ..framework.groups import Without
+from ..framework.options import file, number
+from ..framework.run import Run
+from ..framework.shared import BrokerList, PlacerOptions
+from ..framework.topic_filter import TopicFilter
 from ..layout.page import Page
 
-TopicsFile = Annotated[
-    Path | None,
-    typer.Option(
-        "--topics-to-move-json-file",
-        metavar="FILE",
-        help='Topics to reassign, in Kafka\'s format: {"topics": [{"topic": "orders"}]}. [default: all]',
-    ),
-]
-ReplicationFactor = Annotated[
-    int | None,
-    typer.Option(
-        "--replication-factor", metavar="N", parser=integer, help="Replicas per partition. [default: unchanged]"
-    ),
-]
 
-
-@command(
-    needs=("brokers", "current"),
-    takes=("racks", "pods", *TOPICS, "broker_list", *RULES, "log_dirs", "algorithm", "spread", "seed"),
-    cluster=("brokers", "current"),
-    ending=("as_text", "as_json", "as_reassignment", "everything", "save"),
-    filters=False,
-)
+@command(*REPORT, AsText, AsPlan, SaveFile)
 def generate(
-    given: Given, *, topics_to_move: TopicsFile = None, replication_factor: ReplicationFactor = None
+    run: Run,
+    *,
+    cluster: Annotated[ClusterOptions, Without(GroupsFile, TopicFilter, MinIsr, KafkaVersion)],
+    topics: TopicFilter,
+    broker_ids: BrokerList = None,
+    placer: PlacerOptions,
+    topics_to_move: Annotated[
+        Path | None,
+        file(
+            "--topics-to-move-json-file",
+            'Topics to reassign, in Kafka\'s format: {"topics": [{"topic": "orders"}]}. [default: all]',
+        ),
+    ] = None,
+    replication_factor: Annotated[
+        int | None, number("--replication-factor", "Replicas per partition. [default: unchanged]")
+    ] = None,
 ) -> Result:
     """Propose a plan, as Kafka's --generate does.
 
@@ -59,27 +55,30 @@ def generate(
     from ..reports.generate import write_proposal
     from ..reports.sections.findings import finding_lines
 
-    request = given.request
-    if topics_to_move is not None:
-        given.names["topics_to_move"] = name_of(topics_to_move)
-        request["topics_to_move"] = read_text("--topics-to-move-json-file", topics_to_move)
-    elif given.topics:
-        request["topics_to_move"] = given.topics.of({"current": request["current"]})["current"]
-    # The user can be asked for racks.
+    inputs = cluster.load(run, ("brokers", "topics"))
+    current = inputs.arguments["current"]
+    selected = run.read("topics_to_move", "--topics-to-move-json-file", topics_to_move)
+    if selected is None and topics:
+        selected = topics.names({"current": current})["current"]
+    request = inputs.arguments | vars(placer) | {"broker_ids": broker_ids, "topics_to_move": selected}
     request |= {"replication_factor": replication_factor, "require_racks": True}
-    generated = propose(**request)
-    is_seeded, request["seed"] = "seed" in request, generated.seed
-    if given.wanted is None and not sys.stdout.isatty():
-        given.wanted = "--text"
+    generated = podstripe.generate(**request)
+    request["seed"] = generated.seed
+    if run.format is None and not sys.stdout.isatty():
+        run.format = "--text"
 
     def report(page: Page) -> None:
-        write_proposal(page, given.brokers, generated, diff(generated.current, generated.proposed))
+        changes = podstripe.diff(generated.current, generated.proposed)
+        write_proposal(page, inputs.brokers, generated, changes, run.saved_as)
 
     return Result(
         generated,
         report,
-        formats={"--text": lambda: generate_text(**request), "--reassignment-json": generated.to_reassignment_json},
-        remarks=[*(() if is_seeded else [f"seed {generated.seed}"]), *finding_lines(generated)],
+        formats={
+            "--text": lambda: podstripe.generate_text(**request),
+            "--reassignment-json": generated.to_reassignment_json,
+        },
+        remarks=[*(() if placer.seed is not None else [f"seed {generated.seed}"]), *finding_lines(generated)],
         failed=any(cause.code == "DISK_FULL" for cause in generated.causes),
-        saved=lambda: save_plan(request["current"], generated.proposed),
+        saved=lambda: podstripe.save_plan(current, generated.proposed),
     )

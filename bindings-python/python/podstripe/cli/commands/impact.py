@@ -2,106 +2,91 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from pathlib import Path
 from typing import Annotated
 
-import typer
+import podstripe
 
-from ... import impact as impact_of
-from ..framework.command import Result, command
-from ..framework.options import CANARY, TOPICS, bytes_of
-from ..framework.request import Given
-from ..io.files import name_of, read_json
+from ..framework.cluster import ClusterOptions
+from ..framework.command import FINDINGS, Result, command
+from ..framework.groups import Without
+from ..framework.options import INPUTS, file, option, rate
+from ..framework.rules import DisableRackAware
+from ..framework.run import Run
+from ..framework.shared import Half, MaxDiskPercent, PlanFile, Throttle
+from ..io.files import read_json
 
-LogsFile = Annotated[
-    Path | None,
-    typer.Option(
-        "--logs",
-        metavar="FILE",
-        help="Offsets, sizes and write rates of partition leaders, as a JSON list.",
-        rich_help_panel="Input files",
-    ),
-]
-UsableFile = Annotated[
-    Path | None,
-    typer.Option(
-        "--usable-bytes",
-        metavar="FILE",
-        help='Free bytes by broker, as JSON: {"3": 5000000000}. Brokers that would receive more are reported.',
-        rich_help_panel="Input files",
-    ),
-]
-LastTiered = Annotated[
-    bool,
-    typer.Option(
-        "--follower-fetch-last-tiered-offset",
-        help="Assume that follower.fetch.last.tiered.offset.enable is set (Kafka 4.3 and later).",
-    ),
-]
-Cancel = Annotated[
-    bool, typer.Option("--cancel", help="Estimate the cost of cancelling the plan instead of executing it.")
-]
-ExposedBrokers = Annotated[
-    str | None,
-    typer.Option(
-        "--exposed-broker-list",
-        metavar="IDS",
-        help="Brokers whose blast radius to compare, such as 3,4,5. [default: all pods with a rule]",
-    ),
-]
 PartitionsAdded = Annotated[
     list[str] | None,
-    typer.Option(
-        "--partitions-added", metavar="TOPIC", help="Assume that this topic gains partitions. Can be repeated."
-    ),
+    option("--partitions-added", "Assume that this topic gains partitions. Can be repeated.", metavar="TOPIC"),
 ]
 TopicsCreated = Annotated[
-    list[str] | None,
-    typer.Option("--topic-created", metavar="TOPIC", help="Assume that this topic is created. Can be repeated."),
+    list[str] | None, option("--topic-created", "Assume that this topic is created. Can be repeated.", metavar="TOPIC")
 ]
 TopicsDeleted = Annotated[
-    list[str] | None,
-    typer.Option("--topic-deleted", metavar="TOPIC", help="Assume that this topic is deleted. Can be repeated."),
+    list[str] | None, option("--topic-deleted", "Assume that this topic is deleted. Can be repeated.", metavar="TOPIC")
 ]
 GroupVersionRaised = Annotated[
     bool,
-    typer.Option(
-        "--group-version-raised",
-        help="Assume that group.version is raised to 4.1, the first release with topic hashes.",
-    ),
-]
-DirectoryThrottle = Annotated[
-    int | None,
-    typer.Option(
-        "--replica-alter-log-dirs-throttle",
-        metavar="BYTES_PER_SECOND",
-        parser=bytes_of,
-        help="Throttle for moves between a broker's log directories.",
+    option(
+        "--group-version-raised", "Assume that group.version is raised to 4.1, the first release with topic hashes."
     ),
 ]
 
 
-@command(
-    needs=("plan", "current", "brokers"),
-    takes=(
-        *("racks", "pods", "half", *TOPICS, *CANARY, "min_insync_replicas"),
-        *("log_dirs", "groups", "throttle", "kafka_version", "max_disk_percent"),
-    ),
-    cluster=("current", "brokers", "log_dirs", "groups"),
-)
+@dataclass(frozen=True)
+class OtherChanges:
+    """Changes beside the plan that bump group epochs, named as in the library."""
+
+    partitions_added: PartitionsAdded = None
+    topics_created: TopicsCreated = None
+    topics_deleted: TopicsDeleted = None
+    group_version_raised: GroupVersionRaised = False
+
+
+@command(*FINDINGS)
 def impact(
-    given: Given,
+    run: Run,
     *,
-    logs: LogsFile = None,
-    partitions_added: PartitionsAdded = None,
-    topic_created: TopicsCreated = None,
-    topic_deleted: TopicsDeleted = None,
-    group_version_raised: GroupVersionRaised = False,
-    exposed_broker_list: ExposedBrokers = None,
-    directory_throttle: DirectoryThrottle = None,
-    usable_bytes: UsableFile = None,
-    last_tiered: LastTiered = False,
-    cancel: Cancel = False,
+    plan: PlanFile = None,
+    cluster: Annotated[ClusterOptions, Without(DisableRackAware)],
+    half: Half = None,
+    throttle: Throttle = None,
+    max_disk_percent: MaxDiskPercent = None,
+    logs: Annotated[
+        Path | None, file("--logs", "Offsets, sizes and write rates of partition leaders, as a JSON list.", INPUTS)
+    ] = None,
+    changes: OtherChanges,
+    exposed_brokers: Annotated[
+        list[str] | None,
+        option(
+            "--exposed-broker-list",
+            "Brokers whose blast radius to compare, such as 3,4,5. [default: all pods with a rule]",
+            metavar="IDS",
+        ),
+    ] = None,
+    directory_throttle: Annotated[
+        int | None, rate("--replica-alter-log-dirs-throttle", "Throttle for moves between a broker's log directories.")
+    ] = None,
+    usable_bytes: Annotated[
+        Path | None,
+        file(
+            "--usable-bytes",
+            'Free bytes by broker, as JSON: {"3": 5000000000}. Brokers that would receive more are reported.',
+            INPUTS,
+        ),
+    ] = None,
+    last_tiered: Annotated[
+        bool,
+        option(
+            "--follower-fetch-last-tiered-offset",
+            "Assume that follower.fetch.last.tiered.offset.enable is set (Kafka 4.3 and later).",
+        ),
+    ] = False,
+    cancel: Annotated[
+        bool, option("--cancel", "Estimate the cost of cancelling the plan instead of executing it.")
+    ] = False,
 ) -> Result:
     """Estimate the cost of executing a plan.
 
@@ -125,19 +110,19 @@ def impact(
     """
     from ..reports.impact import write_costs
 
-    request = given.request
-    for name, path in {"logs": logs, "usable_bytes": usable_bytes}.items():
-        if path is not None:
-            given.names[name] = name_of(path)
-            request[name] = read_json(f"--{name.replace('_', '-')}", path)
-    changes = {"partitions_added": partitions_added, "topics_created": topic_created, "topics_deleted": topic_deleted}
-    other_changes = {**changes, "group_version_raised": group_version_raised}
-    found = impact_of(
-        **request,
-        other_changes=other_changes if any(other_changes.values()) else None,
-        exposed_brokers=exposed_broker_list,
+    inputs = cluster.load(run, ("topics", "brokers"), ("log_dirs", "groups"), plan=run.read_argument("plan", plan))
+    found = podstripe.impact(
+        **inputs.arguments,
+        kafka_version=inputs.kafka_version,
+        half=half,
+        throttle=throttle,
+        max_disk_percent=max_disk_percent,
+        logs=run.read("logs", "--logs", logs, read_json),
+        usable_bytes=run.read("usable_bytes", "--usable-bytes", usable_bytes, read_json),
+        other_changes=vars(changes) if any(vars(changes).values()) else None,
+        exposed_brokers=",".join(exposed_brokers) if exposed_brokers else None,
         directory_throttle=directory_throttle,
         last_tiered_enabled=last_tiered or None,
         cancel=cancel or None,
     )
-    return Result(found, lambda page: write_costs(page, given.brokers, found, request.get("throttle")))
+    return Result(found, lambda page: write_costs(page, inputs.brokers, found, throttle))

@@ -2,67 +2,60 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from typing import Annotated
 
-import typer
+import podstripe
 
-from ... import Topic, place as place_topics, save_plan
 from ..errors import CommandError
-from ..framework.command import Result, command
-from ..framework.options import RULES, integer
-from ..framework.request import Given
+from ..framework.cluster import BrokersFile, ClusterOptions, PodsFile, RacksFile, Source
+from ..framework.command import REPORT, AsAssignment, AsPlan, Result, SaveFile, command
+from ..framework.groups import Only
+from ..framework.options import number, option
+from ..framework.rules import RuleOptions
+from ..framework.run import Run
+from ..framework.shared import PlacerOptions
 
-NewPartitions = Annotated[
-    int | None, typer.Option("--partitions", metavar="N", parser=integer, help="Number of new partitions per topic.")
-]
-ReplicationFactor = Annotated[
-    int | None, typer.Option("--replication-factor", metavar="N", parser=integer, help="Replicas per partition.")
-]
+NewPartitions = Annotated[int | None, number("--partitions", "Number of new partitions per topic.")]
+ReplicationFactor = Annotated[int | None, number("--replication-factor", "Replicas per partition.")]
 StartPartition = Annotated[
-    int | None,
-    typer.Option(
-        "--start-partition",
-        metavar="N",
-        parser=integer,
-        help="Current partition count, when adding partitions to a topic. [default: 0]",
-    ),
+    int | None, number("--start-partition", "Current partition count, when adding partitions to a topic. [default: 0]")
 ]
 TotalPartitions = Annotated[
-    int | None,
-    typer.Option(
-        "--total-partitions", metavar="N", parser=integer, help="Final partition count. Alternative to --partitions."
-    ),
+    int | None, number("--total-partitions", "Final partition count. Alternative to --partitions.")
 ]
 Topics = Annotated[
-    list[str],
-    typer.Option("--topic", metavar="NAME", help="Topic to place. Repeat to place several topics with one seed."),
+    list[str], option("--topic", "Topic to place. Repeat to place several topics with one seed.", metavar="NAME")
 ]
-BestOf = Annotated[
-    int | None,
-    typer.Option(
-        "--best-of",
-        metavar="N",
-        parser=integer,
-        help="Try N seeds and use the most balanced placement. Prints the chosen seed. [default: 1]",
-    ),
-]
+PlacementCluster = Annotated[ClusterOptions, Only(BrokersFile, RacksFile, PodsFile, Source, RuleOptions)]
 
 
-@command(
-    needs=("brokers",),
-    takes=("racks", "pods", *RULES, "algorithm", "spread", "seed"),
-    cluster=("brokers", "current"),
-    ending=("as_json", "as_reassignment", "as_argument", "everything", "save"),
-)
+@dataclass(frozen=True)
+class NewTopics:
+    """The topics to place."""
+
+    topic: Topics
+    partitions: NewPartitions = None
+    replication_factor: ReplicationFactor = None
+    start_partition: StartPartition = None
+    total_partitions: TotalPartitions = None
+
+    def topics(self) -> list[podstripe.Topic]:
+        """Returns the library's `topics`."""
+        shape = self.partitions, self.replication_factor, self.start_partition, self.total_partitions
+        return [podstripe.Topic(name, *shape) for name in self.topic]
+
+
+@command(*REPORT, AsPlan, AsAssignment, SaveFile)
 def place(
-    given: Given,
-    *,
-    topic: Topics,
-    partitions: NewPartitions = None,
-    replication_factor: ReplicationFactor = None,
-    start_partition: StartPartition = None,
-    total_partitions: TotalPartitions = None,
-    best_of: BestOf = None,
+    run: Run,
+    cluster: PlacementCluster,
+    placer: PlacerOptions,
+    new: NewTopics,
+    best_of: Annotated[
+        int | None,
+        number("--best-of", "Try N seeds and use the most balanced placement. Prints the chosen seed. [default: 1]"),
+    ] = None,
 ) -> Result:
     """Place topics as Kafka's controller would.
 
@@ -82,19 +75,22 @@ def place(
     """
     from ..reports.place import write_placement
 
-    if given.wanted == "--replica-assignment" and len(topic) > 1:
-        raise CommandError(f"--replica-assignment supports one topic; --topic is given {len(topic)} times")
-    topics = [Topic(name, partitions, replication_factor, start_partition, total_partitions) for name in topic]
-    # The user can be asked for racks.
-    placement = place_topics(
-        topics=topics, best_of=best_of, require_racks=True, current=given.snapshot, **given.request
+    inputs = cluster.load(run, ("brokers",), also=("topics",))
+    if run.format == "--replica-assignment" and len(new.topic) > 1:
+        raise CommandError(f"--replica-assignment supports one topic; --topic is given {len(new.topic)} times")
+    placement = podstripe.place(
+        **inputs.arguments,
+        **vars(placer),
+        topics=new.topics(),
+        best_of=best_of,
+        require_racks=True,
+        current=inputs.snapshot,
     )
-    is_known = "seed" in given.request and best_of is None
     return Result(
         placement,
-        lambda page: write_placement(page, given.brokers, placement),
+        lambda page: write_placement(page, inputs.brokers, placement),
         streams={"--reassignment-json": placement.write_reassignment_json},
         formats={"--replica-assignment": placement.to_replica_assignment},
-        remarks=() if is_known else (f"seed {placement.seed}",),
-        saved=lambda: save_plan(given.snapshot, placement),
+        remarks=() if placer.seed is not None and best_of is None else (f"seed {placement.seed}",),
+        saved=lambda: podstripe.save_plan(inputs.snapshot, placement),
     )

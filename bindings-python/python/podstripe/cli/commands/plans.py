@@ -6,23 +6,24 @@ import json
 from pathlib import Path
 from typing import Annotated
 
-import typer
+import podstripe
 
-from ... import elect as find, rollback as undo
-from ..framework.command import Result, command
-from ..framework.options import TOPICS
-from ..framework.request import Given
-from ..io.files import name_of, read_text
-
-OptionalPlanFile = Annotated[
-    Path | None, typer.Option("--plan", metavar="FILE", help="Assume that this plan is executed first.")
-]
+from ..framework.cluster import BrokersFile, ClusterOptions, CurrentFile, KafkaVersion, Source
+from ..framework.command import AsJson, OutputFile, Result, command
+from ..framework.groups import Only
+from ..framework.options import file
+from ..framework.run import Run
+from ..framework.shared import Half, PlanFile
+from ..framework.topic_filter import TopicFilter
 
 
-@command(
-    needs=("current",), takes=("half", "brokers", *TOPICS, "kafka_version"), cluster=("current", "brokers"), ending=()
-)
-def elect(given: Given, *, plan: OptionalPlanFile = None) -> Result:
+@command(OutputFile)
+def elect(
+    run: Run,
+    cluster: Annotated[ClusterOptions, Only(BrokersFile, CurrentFile, Source, TopicFilter, KafkaVersion)],
+    half: Half = None,
+    plan: Annotated[Path | None, file("--plan", "Assume that this plan is executed first.")] = None,
+) -> Result:
     """List partitions that need a leader election.
 
     Lists the partitions that are not led by their preferred leader, now or after a plan, as input for
@@ -34,10 +35,9 @@ def elect(given: Given, *, plan: OptionalPlanFile = None) -> Result:
       kafka-leader-election.sh --bootstrap-server b:9092 \\
           --election-type preferred --path-to-json-file elect.json
     """
-    if plan is not None:
-        given.names["plan"] = name_of(plan)
-        given.request["plan"] = read_text("--plan", plan)
-    answer = find(**given.request)
+    inputs = cluster.load(run, ("topics",), ("brokers",))
+    text = run.read("plan", "--plan", plan)
+    answer = podstripe.elect(**inputs.arguments, kafka_version=inputs.kafka_version, half=half, plan=text)
     remarks = () if answer.partitions else ("found no partition that needs an election",)
     return Result(
         answer,
@@ -46,8 +46,13 @@ def elect(given: Given, *, plan: OptionalPlanFile = None) -> Result:
     )
 
 
-@command(needs=("plan", "current"), takes=("half", *TOPICS), cluster=("current",), ending=("as_json",))
-def rollback(given: Given) -> Result:
+@command(AsJson, OutputFile)
+def rollback(
+    run: Run,
+    cluster: Annotated[ClusterOptions, Only(CurrentFile, Source, TopicFilter)],
+    plan: PlanFile = None,
+    half: Half = None,
+) -> Result:
     """Print a plan that reverts the given plan.
 
     --current must describe the topics before the plan is executed. Pass the output to kafka-reassign-partitions. Use -
@@ -57,5 +62,6 @@ def rollback(given: Given) -> Result:
     Examples:
       podstripe rollback plan.json --current describe.txt > rollback.json
     """
-    answer = undo(**given.request)
-    return Result(answer, text=None if given.wanted else answer.plan.to_json())
+    inputs = cluster.load(run, ("topics",), plan=run.read_argument("plan", plan))
+    answer = podstripe.rollback(**inputs.arguments, half=half)
+    return Result(answer, text=None if run.format else answer.plan.to_json())

@@ -2,42 +2,38 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
+from typing import Annotated
 
-import typer
+import podstripe
 
-from ... import Topic, preflight as look_ahead
 from ..errors import CommandError
-from ..framework.command import Result, command
-from ..framework.options import RULES, WHAT_IF, integer, integers
-from ..framework.request import Given
-
-Topics = Annotated[list[str] | None, typer.Option("--topic", metavar="NAME", help="Planned topic. Can be repeated.")]
-NewPartitions = Annotated[
-    int | None, typer.Option("--partitions", metavar="N", parser=integer, help="Number of partitions per --topic.")
-]
-Factors = Annotated[
-    Any,
-    typer.Option(
-        "--replication-factor",
-        metavar="N[,N]",
-        parser=integers,
-        help="Replication factors to check. With --topic, the replication factor of those topics. [default: 3]",
-    ),
-]
-WithoutInternal = Annotated[
-    bool, typer.Option("--without-internal-topics", help="Exclude __consumer_offsets and __transaction_state.")
-]
+from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, LogDirsFile, MinIsr
+from ..framework.command import FINDINGS, Result, command
+from ..framework.groups import Without
+from ..framework.options import number, numbers, option
+from ..framework.run import Run
+from ..framework.shared import WhatIfOptions
+from ..framework.topic_filter import TopicFilter
 
 
-@command(needs=("brokers",), takes=("racks", "pods", "current", *RULES, *WHAT_IF), cluster=("brokers", "current"))
+@command(*FINDINGS)
 def preflight(
-    given: Given,
-    *,
-    topic: Topics = None,
-    partitions: NewPartitions = None,
-    replication_factor: Factors = None,
-    without_internal_topics: WithoutInternal = False,
+    run: Run,
+    cluster: Annotated[ClusterOptions, Without(LogDirsFile, GroupsFile, TopicFilter, MinIsr, KafkaVersion)],
+    what_if: WhatIfOptions,
+    topic: Annotated[list[str] | None, option("--topic", "Planned topic. Can be repeated.", metavar="NAME")] = None,
+    partitions: Annotated[int | None, number("--partitions", "Number of partitions per --topic.")] = None,
+    factors: Annotated[
+        list[int] | None,
+        numbers(
+            "--replication-factor",
+            "Replication factors to check. With --topic, the replication factor of those topics. [default: 3]",
+            metavar="N[,N]",
+        ),
+    ] = None,
+    without_internal_topics: Annotated[
+        bool, option("--without-internal-topics", "Exclude __consumer_offsets and __transaction_state.")
+    ] = False,
 ) -> Result:
     """Check pods and the canary rule before use.
 
@@ -57,15 +53,16 @@ def preflight(
     """
     from ..reports.preflight import write_preflight
 
-    factors = replication_factor
+    inputs = cluster.load(run, ("brokers",), ("topics",))
     if topic and factors is not None and len(factors) > 1:
         raise CommandError("--replication-factor: expected one number with --topic")
     if partitions is not None and not topic:
         raise CommandError("--partitions needs --topic")
-    looked = look_ahead(
-        topics=[Topic(name, partitions, factors[0] if factors else None) for name in topic or ()] or None,
+    report = podstripe.preflight(
+        topics=[podstripe.Topic(name, partitions, factors[0] if factors else None) for name in topic or ()] or None,
         replication_factors=factors,
         internal_topics=False if without_internal_topics else None,
-        **given.request,
+        what_if=what_if.argument(),
+        **inputs.arguments,
     )
-    return Result(looked, lambda page: write_preflight(page, looked))
+    return Result(report, lambda page: write_preflight(page, report))

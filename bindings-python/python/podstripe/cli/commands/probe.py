@@ -2,30 +2,28 @@
 
 from __future__ import annotations
 
-from typing import Annotated, Any
-
-import typer
+from typing import Annotated
 
 from ..errors import FOUND, INCONCLUSIVE, naming
-from ..framework.options import duration, integers
-from ..framework.probe_options import ProbeOptions
-from ..framework.session import Session, changing_without, interruptible
+from ..framework.cluster import KafkaVersion
+from ..framework.groups import Without
+from ..framework.options import numbers, seconds
+from ..framework.probe_options import ProbeOptions, naming_thresholds
+from ..framework.session import Session, Yes, changing, interruptible
 from ..layout.page import say
 
-Duration = Annotated[
-    int | None,
-    typer.Option("--duration", metavar="DURATION", parser=duration, help="Minimum time to probe. [default: 1m]"),
-]
-Canaries = Annotated[
-    Any,
-    typer.Option(
-        "--broker-list", metavar="IDS", parser=integers, help="Brokers with the new build. [default: the canary pod]"
-    ),
-]
 
-
-@changing_without("yes", "kafka_version")
-def probe(session: Session, probing: ProbeOptions, *, length: Duration = None, canaries: Canaries = None) -> int:
+@changing
+def probe(
+    *,
+    duration_seconds: Annotated[int | None, seconds("--duration", "Minimum time to probe. [default: 1m]")] = None,
+    canaries: Annotated[
+        list[int] | None,
+        numbers("--broker-list", "Brokers with the new build. [default: the canary pod]", metavar="IDS"),
+    ] = None,
+    probing: ProbeOptions,
+    session: Annotated[Session, Without(Yes, KafkaVersion)],
+) -> int:
     """Test the canary brokers as a client.
 
     Writes to and reads from every broker, and compares errors, damaged records and latency of the canary brokers with
@@ -46,9 +44,10 @@ def probe(session: Session, probing: ProbeOptions, *, length: Duration = None, c
     log = ProbeLog(session.as_json)
     with (
         interruptible(lambda: "the probe has no verdict"),
+        naming_thresholds(),
         naming({"canaries": "--broker-list"} if canaries else {}),
         session.connect(("brokers", "topics")) as (_, shared),
-        probing.client(shared["admin"], session.server, session.config, session.timeout) as client,
+        probing.client(shared["admin"], session.server, session.command_config, session.timeout) as client,
     ):
         from ...kafka import probe as run
 
@@ -56,7 +55,7 @@ def probe(session: Session, probing: ProbeOptions, *, length: Duration = None, c
             probe_client=client,
             progress=log.write_progress,
             canaries=canaries,
-            duration_seconds=length,
+            duration_seconds=duration_seconds,
             thresholds=probing.thresholds,
             **shared,
         )

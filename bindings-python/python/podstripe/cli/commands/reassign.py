@@ -1,46 +1,28 @@
-"""The commands that plan reassignments.
-
-Each command is a function with the options of its goal, which returns them as the library's arguments. `_planning` adds
-what all of them share: the options, the call and the report.
-"""
+"""The commands that plan reassignments. They share their options and their report."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
-from inspect import cleandoc, signature
+from dataclasses import dataclass
+from inspect import cleandoc
 from typing import Annotated, Any
 
-import typer
+import podstripe
 
-from ... import (
-    Reassigned,
-    balance_leaders as plan_leaders,
-    change_replication_factor as plan_replication_factor,
-    drain as plan_drain,
-    fill as plan_fill,
-    fix as plan_fix,
-    impact as impact_of,
-    isolate as plan_isolation,
-    rebalance as plan_rebalance,
-    save_plan,
-)
-from ..errors import CommandError, only_one_of
-from ..framework.command import Result, command
-from ..framework.options import RULES, declare, integer, option
-from ..framework.request import ARGUMENTS, Given
+from ..errors import CommandError
+from ..framework.cluster import ClusterOptions, GroupsFile, LogDirsFile, MinIsr
+from ..framework.command import FINDINGS, AsPlan, AsRollback, Result, SaveFile, command
+from ..framework.groups import Without
+from ..framework.options import FILTERS, LIMITS, number, option
+from ..framework.run import Run
+from ..framework.shared import BrokerSelection, MaxBytes, MaxDiskPercent, MaxMovesPerBroker, Throttle
+from ..framework.topic_filter import ExcludeInternal, TopicFilter
 
-Arguments = dict[str, Any]
-
-ReplicationFactor = Annotated[
-    int, typer.Option("--replication-factor", metavar="N", parser=integer, help="Replicas per partition.")
+MaxMoves = Annotated[int | None, number("--max-moves", "Maximum number of replica moves. [default: no limit]", LIMITS)]
+InternalTopics = Annotated[
+    bool, option("--internal-topics", "Include Kafka's internal topics, such as __consumer_offsets.", FILTERS)
 ]
-MAX_MOVES = option(
-    int | None, "max_moves", "Maximum number of replica moves. [default: no limit]", metavar="N", parser=integer
-)
-INTERNAL_TOPICS = option(bool, "internal_topics", "Include Kafka's internal topics, such as __consumer_offsets.", False)
-Partial = Annotated[
-    bool, typer.Option("--partial", help="Skip partitions that cannot reach the goal and plan the rest.")
-]
+Partial = Annotated[bool, option("--partial", "Skip partitions that cannot reach the goal and plan the rest.")]
 
 FEW_MOVES = "The plan moves as few replicas as possible. "
 SHARED_HELP = """\
@@ -50,99 +32,92 @@ Reports the plan's changes and costs. Does not modify the cluster. Use - as a FI
 Exit codes: 0 success, 1 errors or warnings (see --fail-on), 2 bad input.
 """
 
-BROKERS = ("broker_list", "pod", "rack")
-REQUESTED: dict[object, tuple[str, ...]] = {
-    plan_drain: ("LEADER_SKEW", "REPLICA_SKEW"),
-    plan_replication_factor: ("REPLICATION_FACTOR_CHANGE",),
-}
-"""The findings of `validate` that only describe what the command was asked to do."""
+
+@dataclass(frozen=True)
+class Limits:
+    """The limits of a plan, named as in the library."""
+
+    max_moves_per_broker: MaxMovesPerBroker = None
+    max_bytes: MaxBytes = None
+    max_disk_percent: MaxDiskPercent = None
+    max_moves: MaxMoves = None
 
 
-def _planning(
-    plan: Callable[..., Reassigned], *takes: str, moves: bool = True
-) -> Callable[[Callable[..., Arguments]], Callable[..., int]]:
-    """Make a command from a goal's function, with its own options and the shared ones. `plan` is the library's call.
+@dataclass(frozen=True)
+class PlannerOptions:
+    """The options of every planner. The topic filter selects the topics that may change; all count as load."""
 
-    `moves` says whether replicas may move: there are limits then, and racks matter.
+    cluster: Annotated[ClusterOptions, Without(GroupsFile, TopicFilter)]
+    topics: Annotated[TopicFilter, Without(ExcludeInternal)]
+    limits: Limits
+    throttle: Throttle = None
+    internal_topics: InternalTopics = False
+
+
+def _planner(help: str = "") -> Callable[[Callable[..., Result]], Callable[..., int]]:
+    """Like `command`, with the planners' output options. Appends `help` and the shared paragraphs to the help."""
+
+    def decorate(function: Callable[..., Result]) -> Callable[..., int]:
+        function.__doc__ = f"{cleandoc(function.__doc__ or '')}\n\n{help}{SHARED_HELP}"
+        return command(*FINDINGS, AsPlan, AsRollback, SaveFile)(function)
+
+    return decorate
+
+
+def _required(selection: BrokerSelection) -> BrokerSelection:
+    if selection.flag() is None:
+        raise CommandError("expected one of --broker-list, --pod and --rack")
+    return selection
+
+
+def _plan(
+    run: Run,
+    options: PlannerOptions,
+    planner: Callable[..., podstripe.Reassigned],
+    selection: BrokerSelection | None = None,
+    requested: tuple[str, ...] = (),
+    *,
+    moves: bool = True,
+    **goal: Any,
+) -> Result:
+    """Calls a planner with the options of its goal.
+
+    `requested` has the codes of findings that only describe the goal. `moves` is whether replicas may move.
     """
-    limits = ("max_moves", "internal_topics") if moves else ("internal_topics",)
-    limit_options = (MAX_MOVES, INTERNAL_TOPICS) if moves else (INTERNAL_TOPICS,)
-
-    def command_of(goal: Callable[..., Arguments]) -> Callable[..., int]:
-        own = signature(goal, eval_str=True).parameters.values()
-
-        def planned(given: Given, **options: Any) -> Result:
-            shared = {name: options.pop(name) for name in limits}
-            selected = only_one_of(
-                {f"--{name.replace('_', '-')}": ARGUMENTS.get(name, name) in given.request for name in takes}
-            )
-            if takes and moves and selected is None:
-                raise CommandError("expected one of --broker-list, --pod and --rack")
-            if moves:
-                # The user can be asked for racks.
-                shared["require_racks"] = True
-            return _plan(plan, given, {**shared, **goal(**options)})
-
-        planned.__name__ = goal.__name__
-        planned.__doc__ = (
-            f"{cleandoc(goal.__doc__ or '')}\n\n{FEW_MOVES * (moves and plan is not plan_rebalance)}{SHARED_HELP}"
-        )
-        return command(
-            needs=("brokers", "current"),
-            takes=(
-                *("racks", "pods", *takes, *RULES, "topic", "topic_regex", "exclude_topic"),
-                "kafka_version",
-                *(
-                    "max_moves_per_broker",
-                    "max_bytes",
-                    "log_dirs",
-                    "throttle",
-                    "min_insync_replicas",
-                    "max_disk_percent",
-                )
-                * moves,
-            ),
-            cluster=("brokers", "current", *("log_dirs",) * moves),
-            ending=("fail_on", "as_json", "as_reassignment", "as_rollback", "everything", "save"),
-            filters=False,
-        )(declare(planned, [*own, *limit_options]))
-
-    return command_of
-
-
-def _plan(plan: Callable[..., Reassigned], given: Given, arguments: Arguments) -> Result:
     from ..reports.reassign import without_plan, write_plan_report
     from ..reports.sections.findings import finding_lines
 
-    request = given.request
-    throttle = request.pop("throttle", None)
-    if given.topics.topic or given.topics.topic_regex:
-        request["topics"] = given.topics.of({"current": request["current"]})["current"]
-    elif given.topics:
-        request["exclude_topics"] = given.topics.exclude_topic
-    planned = plan(**request, **arguments)
+    inputs = options.cluster.load(run, ("brokers", "topics"), ("log_dirs",) if moves else ())
+    cluster = inputs.arguments | {"kafka_version": inputs.kafka_version}
+    topics, throttle = options.topics, options.throttle
+    if topics.topic or topics.topic_regex:
+        goal["topics"] = topics.names({"current": cluster["current"]})["current"]
+    else:
+        goal["exclude_topics"] = topics.exclude_topic
+    if selection is not None:
+        goal |= selection.arguments(inputs.brokers)
+    if moves:
+        goal |= {"require_racks": True, **vars(options.limits)}
+    planned = planner(**cluster, **goal, internal_topics=options.internal_topics)
     impact = None
-    if given.wanted is None and planned.plan.partitions:
-        shared = ("brokers", "current", "canary", "rules", "log_dirs", "kafka_version", "min_insync_replicas")
-        known = {name: request[name] for name in shared if name in request}
-        impact = impact_of(**known, plan=planned.plan, throttle=throttle)
-    remarks = [] if given.wanted in (None, "--json") else finding_lines(planned)
-    demotes = plan is plan_leaders and any(ARGUMENTS.get(name, name) in request for name in BROKERS)
-    accepted = ("LEADER_SKEW",) if demotes else REQUESTED.get(plan, ())
+    if run.format is None and planned.plan.partitions:
+        cluster.pop("rack_aware", None)
+        impact = podstripe.impact(**cluster, plan=planned.plan, throttle=throttle)
+    remarks = [] if run.format in (None, "--json") else finding_lines(planned)
     return Result(
         planned,
-        lambda page: write_plan_report(page, given.brokers, planned, impact, throttle, accepted),
+        lambda page: write_plan_report(page, inputs.brokers, planned, impact, throttle, requested, run.saved_as),
         formats={"--reassignment-json": planned.plan.to_json, "--rollback-json": planned.rollback.to_json},
         remarks=remarks if planned.plan.partitions else [*remarks, without_plan(planned)],
         keeps_output=not planned.plan.partitions and bool(planned.unreachable or planned.remaining),
         # A planner never adds a violation, so those that `validate` finds were there before.
-        accepted=(*accepted, "ISOLATION_BROKEN"),
-        saved=lambda: save_plan(request["current"], planned.plan),
+        accepted=(*requested, "ISOLATION_BROKEN"),
+        saved=lambda: podstripe.save_plan(cluster["current"], planned.plan),
     )
 
 
-@_planning(plan_isolation)
-def isolate(*, partial: Partial = False) -> Arguments:
+@_planner(FEW_MOVES)
+def isolate(run: Run, options: PlannerOptions, partial: Partial = False) -> Result:
     """Apply the canary rule to existing topics.
 
     Moves canary partitions into the canary pod and all other partitions out of it.
@@ -152,11 +127,11 @@ def isolate(*, partial: Partial = False) -> Arguments:
       podstripe isolate --brokers brokers.txt --pods pods.json \\
           --current describe.txt --canary-name canary --canary-interval 10
     """
-    return {"partial": partial}
+    return _plan(run, options, podstripe.isolate, partial=partial)
 
 
-@_planning(plan_drain, *BROKERS)
-def drain(*, partial: Partial = False) -> Arguments:
+@_planner(FEW_MOVES)
+def drain(run: Run, options: PlannerOptions, selection: BrokerSelection, partial: Partial = False) -> Result:
     """Move all replicas off the given brokers.
 
     Replicas of internal topics stay in place by default. Pass --internal-topics if you are decommissioning the brokers.
@@ -167,11 +142,11 @@ def drain(*, partial: Partial = False) -> Arguments:
           --broker-list 3 --internal-topics
       podstripe drain ... --rack a --max-moves 100
     """
-    return {"partial": partial}
+    return _plan(run, options, podstripe.drain, _required(selection), ("LEADER_SKEW", "REPLICA_SKEW"), partial=partial)
 
 
-@_planning(plan_fill, *BROKERS)
-def fill() -> Arguments:
+@_planner(FEW_MOVES)
+def fill(run: Run, options: PlannerOptions, selection: BrokerSelection) -> Result:
     """Move replicas onto new brokers.
 
     Moves replicas until the given brokers have their share of the replicas, of each topic and of the bytes.
@@ -181,11 +156,11 @@ def fill() -> Arguments:
       podstripe fill --brokers brokers.txt --current describe.txt \\
           --broker-list 7,8
     """
-    return {}
+    return _plan(run, options, podstripe.fill, _required(selection))
 
 
-@_planning(plan_rebalance)
-def rebalance() -> Arguments:
+@_planner()
+def rebalance(run: Run, options: PlannerOptions) -> Result:
     """Even out bytes and topics within each pod.
 
     Makes the most useful moves first, and shows what each part of the budget achieves. Set the budget with --max-moves
@@ -195,11 +170,11 @@ def rebalance() -> Arguments:
     Examples:
       podstripe rebalance --bootstrap-server b:9092 --max-bytes 500GB
     """
-    return {}
+    return _plan(run, options, podstripe.rebalance)
 
 
-@_planning(plan_fix)
-def fix(*, partial: Partial = False) -> Arguments:
+@_planner(FEW_MOVES)
+def fix(run: Run, options: PlannerOptions, partial: Partial = False) -> Result:
     """Replace lost replicas and fix rack spread.
 
     A replica counts as lost if its broker is not registered or already hosts another replica of the partition.
@@ -208,11 +183,16 @@ def fix(*, partial: Partial = False) -> Arguments:
     Examples:
       podstripe fix --brokers brokers.txt --current describe.txt
     """
-    return {"partial": partial}
+    return _plan(run, options, podstripe.fix, partial=partial)
 
 
-@_planning(plan_replication_factor)
-def change_replication_factor(*, replication_factor: ReplicationFactor, partial: Partial = False) -> Arguments:
+@_planner(FEW_MOVES)
+def change_replication_factor(
+    run: Run,
+    options: PlannerOptions,
+    replication_factor: Annotated[int, number("--replication-factor", "Replicas per partition.")],
+    partial: Partial = False,
+) -> Result:
     """Change the replication factor of topics.
 
     \b
@@ -220,11 +200,22 @@ def change_replication_factor(*, replication_factor: ReplicationFactor, partial:
       podstripe change-replication-factor --brokers brokers.txt \\
           --current describe.txt --topic orders --replication-factor 3
     """
-    return {"replication_factor": replication_factor, "partial": partial}
+    return _plan(
+        run,
+        options,
+        podstripe.change_replication_factor,
+        requested=("REPLICATION_FACTOR_CHANGE",),
+        replication_factor=replication_factor,
+        partial=partial,
+    )
 
 
-@_planning(plan_leaders, *BROKERS, moves=False)
-def balance_leaders() -> Arguments:
+@_planner()
+def balance_leaders(
+    run: Run,
+    options: Annotated[PlannerOptions, Without(Limits, Throttle, LogDirsFile, MinIsr)],
+    selection: BrokerSelection,
+) -> Result:
     """Balance preferred leaders.
 
     Only reorders replicas, so no data is copied. The change takes effect after a leader election; see podstripe elect.
@@ -236,4 +227,5 @@ def balance_leaders() -> Arguments:
           --current describe.txt --internal-topics
       podstripe balance-leaders ... --broker-list 3
     """
-    return {}
+    requested = ("LEADER_SKEW",) if selection.flag() else ()
+    return _plan(run, options, podstripe.balance_leaders, selection, requested, moves=False)

@@ -4,67 +4,50 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import typer
+import podstripe
 
-from ... import rollout as order_of
-from ..framework.command import Result, command
-from ..framework.options import CANARY, Plot, Voters, integer, percent
-from ..framework.request import Given
+from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, LogDirsFile
+from ..framework.command import FINDINGS, Result, command
+from ..framework.groups import Without
+from ..framework.options import number, option, percentage
+from ..framework.rules import DisableRackAware
+from ..framework.run import Run
+from ..framework.shared import Plot, Voters
+from ..framework.topic_filter import TopicFilter
 
-Strict = Annotated[
-    bool,
-    typer.Option("--strict", help="Never restart two replicas of a partition together, even if min ISR allows it."),
-]
-Margin = Annotated[
-    int | None,
-    typer.Option("--margin", metavar="N", parser=integer, help="In-sync replicas to keep above min ISR. [default: 0]"),
-]
-AtOnce = Annotated[
-    int | None,
-    typer.Option("--at-once", metavar="N", parser=integer, help="Maximum brokers per step. [default: no limit]"),
-]
+Margin = Annotated[int | None, number("--margin", "In-sync replicas to keep above min ISR. [default: 0]")]
 PodOrder = Annotated[
     list[str] | None,
-    typer.Option(
-        "--pod", metavar="NAME", help="Pod to restart first. Repeat to set the order. [default: the canary pod]"
-    ),
-]
-Controller = Annotated[
-    int | None,
-    typer.Option("--controller", metavar="ID", parser=integer, help="Active controller, which restarts last."),
+    option("--pod", "Pod to restart first. Repeat to set the order. [default: the canary pod]", metavar="NAME"),
 ]
 AllowDowntime = Annotated[
-    bool,
-    typer.Option("--allow-downtime", help="Also schedule restarts that are never safe, as with replication factor 1."),
+    bool, option("--allow-downtime", "Also schedule restarts that are never safe, as with replication factor 1.")
 ]
 MaxExposure = Annotated[
     int | None,
-    typer.Option(
-        "--max-exposure",
-        metavar="PERCENT",
-        parser=percent,
-        help="Fail if a larger share of partitions has a replica in the canary pod. [default: no limit]",
+    percentage(
+        "--max-exposure", "Fail if a larger share of partitions has a replica in the canary pod. [default: no limit]"
     ),
 ]
 
 
-@command(
-    needs=("brokers", "current"),
-    takes=("racks", "pods", *CANARY, "min_insync_replicas"),
-    cluster=("brokers", "current"),
-)
+@command(*FINDINGS)
 def rollout(
-    given: Given,
-    *,
-    strict: Strict = False,
+    run: Run,
+    cluster: Annotated[ClusterOptions, Without(LogDirsFile, GroupsFile, TopicFilter, DisableRackAware, KafkaVersion)],
+    strict: Annotated[
+        bool, option("--strict", "Never restart two replicas of a partition together, even if min ISR allows it.")
+    ] = False,
     margin: Margin = None,
-    at_once: AtOnce = None,
-    pod: PodOrder = None,
-    controller: Controller = None,
+    at_once: Annotated[int | None, number("--at-once", "Maximum brokers per step. [default: no limit]")] = None,
+    pod_order: PodOrder = None,
+    controller: Annotated[
+        int | None, number("--controller", "Active controller, which restarts last.", metavar="ID")
+    ] = None,
     plot: Plot = None,
     voters: Voters = None,
     allow_downtime: AllowDowntime = False,
-    max_exposure: MaxExposure = None,
+    max_exposure_percent: MaxExposure = None,
 ) -> Result:
     """Plan a rolling restart.
 
@@ -82,19 +65,20 @@ def rollout(
     """
     from ..reports.rollout import write_rollout
 
-    order = order_of(
-        **given.request,
+    inputs = cluster.load(run, ("brokers", "topics"))
+    order = podstripe.rollout(
+        **inputs.arguments,
         rule="strict" if strict else None,
         margin=margin,
         at_once=at_once,
-        pod_order=pod,
+        pod_order=pod_order,
         controller=controller,
-        voters=given.snapshot if voters is None else voters,
+        voters=inputs.snapshot if voters is None else voters,
         allow_downtime=allow_downtime,
-        max_exposure_percent=max_exposure,
+        max_exposure_percent=max_exposure_percent,
     )
     if plot is not None:
         from ..reports.plot import plot_rollout
 
-        plot_rollout(order, given.brokers, plot)
+        plot_rollout(order, inputs.brokers, plot)
     return Result(order, lambda page: write_rollout(page, order))

@@ -2,23 +2,35 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Annotated
 
-import typer
+import podstripe
 
-from ... import convert as convert_text, parse
 from ..._results.enums import ReadableFormat, WritableFormat
-from ..framework.command import Result, command
-from ..framework.options import TOPICS
-from ..framework.request import Given
+from ..framework.cluster import Source
+from ..framework.command import REPORT, OutputFile, Result, command
+from ..framework.options import argument, option
+from ..framework.run import Run
+from ..framework.shared import Half
+from ..framework.topic_filter import TopicFilter
+from ..io.files import read_document
 
-Kind = Annotated[
-    ReadableFormat | None, typer.Option("--format", metavar="FORMAT", help="Input format. [default: auto-detect]")
-]
+InputFile = Annotated[Path | None, argument("Input file, or - for standard input.", metavar="FILE")]
 
 
-@command(needs=("file",), takes=("half", *TOPICS), cluster=("file",), ending=("as_json", "everything"), filters=False)
-def show(given: Given, *, format: Kind = None) -> Result:
+@command(*REPORT)
+def show(
+    run: Run,
+    *,
+    path: InputFile = None,
+    half: Half = None,
+    topics: TopicFilter,
+    format: Annotated[
+        ReadableFormat | None, option("--format", "Input format. [default: auto-detect]", metavar="FORMAT")
+    ] = None,
+    source: Source,
+) -> Result:
     """Show the output of Kafka's tools as tables.
 
     Shows topics, plans, brokers and log directories, and marks partitions that are offline, under min ISR or being
@@ -44,22 +56,30 @@ def show(given: Given, *, format: Kind = None) -> Result:
     """
     from ..reports.show import write_document
 
-    topics = given.topics.of(given.texts)["text"] if given.topics else None
-    document = parse(**given.request, format=format, topics=topics)
+    text = run.read("text", "", path, read_document)
+    if text is None:
+        text, run.names["text"] = source.read(("brokers", "topics")), source.name
+    if text is None:
+        raise run.missing("argument 'FILE', --bootstrap-server or --snapshot")
+    selected = topics.names({"text": text})["text"] if topics else None
+    document = podstripe.parse(text, half=half, format=format, topics=selected)
     return Result(document, lambda page: write_document(page, document))
 
 
-To = Annotated[WritableFormat, typer.Option("--to", metavar="FORMAT", help="Output format.")]
-From = Annotated[
-    ReadableFormat | None, typer.Option("--from", metavar="FORMAT", help="Input format. [default: auto-detect]")
-]
-Topic = Annotated[
-    str | None, typer.Option("--topic", metavar="NAME", help="Topic to convert. [default: all, if the format allows]")
-]
-
-
-@command(needs=("file",), takes=("half",), ending=())
-def convert(given: Given, *, to: To, from_: From = None, topic: Topic = None) -> Result:
+@command(OutputFile)
+def convert(
+    run: Run,
+    *,
+    path: InputFile = None,
+    half: Half = None,
+    to: Annotated[WritableFormat, option("--to", "Output format.", metavar="FORMAT")],
+    from_: Annotated[
+        ReadableFormat | None, option("--from", "Input format. [default: auto-detect]", metavar="FORMAT")
+    ] = None,
+    topic: Annotated[
+        str | None, option("--topic", "Topic to convert. [default: all, if the format allows]", metavar="NAME")
+    ] = None,
+) -> Result:
     """Convert a file to another format.
 
     Reads the output of any of Kafka's tools. Writes only the converted data to standard output, so it can be piped.
@@ -76,5 +96,8 @@ def convert(given: Given, *, to: To, from_: From = None, topic: Topic = None) ->
     proposals, topicctl, kcl, rpk, kafkactl.
     Values for --from: see podstripe show --help.
     """
-    given.names |= {"to": "--to", "topic": "--topic"}
-    return Result(text=convert_text(**given.request, to=to, format=from_, topic=topic))
+    if path is None:
+        raise run.missing("argument 'FILE'")
+    text = run.read("text", "", path, read_document)
+    run.names |= {"to": "--to", "topic": "--topic"}
+    return Result(text=podstripe.convert(text, half=half, to=to, format=from_, topic=topic))

@@ -4,21 +4,22 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import typer
-
 from ... import _native, parse
 from ..._answer import unbuilt
 from ...kafka import PARTS
-from ..errors import CommandError, naming
-from ..framework.command import Result, command
-from ..framework.request import Given
-from ..io.cluster import CLUSTER_OPTIONS, cluster_text
+from ..errors import CommandError
+from ..framework.cluster import Source
+from ..framework.command import OutputFile, Result, command
+from ..framework.options import option
+from ..framework.run import Run
 
-Redact = Annotated[bool, typer.Option("--redact", help="Replace the names of topics, groups and log directories.")]
 
-
-@command(takes=CLUSTER_OPTIONS, ending=())
-def snapshot(given: Given, *, redact: Redact = False) -> Result:
+@command(OutputFile)
+def snapshot(
+    run: Run,
+    source: Source,
+    redact: Annotated[bool, option("--redact", "Replace the names of topics, groups and log directories.")] = False,
+) -> Result:
     """Save a live cluster's state to a file.
 
     Saves brokers, topics and their configs, ongoing reassignments, replica sizes and consumer groups. Pass the file to
@@ -30,14 +31,14 @@ def snapshot(given: Given, *, redact: Redact = False) -> Result:
       podstripe audit --snapshot cluster.json --pods pods.json
       podstripe snapshot --snapshot cluster.json --redact -o redacted.json
     """
-    text = cluster_text(PARTS, **{name: given.request.get(name) for name in CLUSTER_OPTIONS})
+    text = source.read(PARTS)
     if text is None:
-        raise CommandError("Missing option --bootstrap-server or --snapshot; see podstripe snapshot --help")
-    remarks = _gaps(text) if "bootstrap_server" in given.request else []
-    if redact or "snapshot" in given.request:
+        raise run.missing("option --bootstrap-server or --snapshot")
+    remarks = [] if source.snapshot else _gaps(text)
+    if redact or source.snapshot:
         # The core reads the whole document, so a damaged file is rejected instead of copied.
-        with naming({"snapshot": str(given.request.get("snapshot", "snapshot"))}):
-            text = _native.call("snapshot", {"snapshot": str(text), "redact": redact})
+        run.names["snapshot"] = source.name
+        text = _native.call("snapshot", {"snapshot": str(text), "redact": redact})
     return Result(text=text, remarks=remarks)
 
 

@@ -4,31 +4,29 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import typer
+import podstripe
 
-from ... import find_strays
 from ..errors import only_one_of
-from ..framework.command import Result, command
-from ..framework.request import Given
-
-Incremental = Annotated[
-    bool, typer.Option("--incremental", help="Treat --current as partial: logs of other topics are unknown, not stray.")
-]
-AllTopics = Annotated[
-    bool, typer.Option("--all-topics", help="Treat --current as complete, even if it lists no internal topic.")
-]
-AllowEmpty = Annotated[
-    bool, typer.Option("--allow-empty-metadata", help="Accept --current without topics, and report every log as stray.")
-]
+from ..framework.cluster import ClusterOptions, CurrentFile, LogDirsFile, Source
+from ..framework.command import FINDINGS, Result, command
+from ..framework.groups import Only
+from ..framework.options import option
+from ..framework.run import Run
 
 
-@command(needs=("current", "log_dirs"), cluster=("current", "log_dirs"))
+@command(*FINDINGS)
 def strays(
-    given: Given,
-    *,
-    incremental: Incremental = False,
-    all_topics: AllTopics = False,
-    allow_empty_metadata: AllowEmpty = False,
+    run: Run,
+    cluster: Annotated[ClusterOptions, Only(CurrentFile, LogDirsFile, Source)],
+    incremental: Annotated[
+        bool, option("--incremental", "Treat --current as partial: logs of other topics are unknown, not stray.")
+    ] = False,
+    all_topics: Annotated[
+        bool, option("--all-topics", "Treat --current as complete, even if it lists no internal topic.")
+    ] = False,
+    allow_empty_metadata: Annotated[
+        bool, option("--allow-empty-metadata", "Accept --current without topics, and report every log as stray.")
+    ] = False,
 ) -> Result:
     """Find stray replicas on disk.
 
@@ -52,8 +50,8 @@ def strays(
     from ..reports.strays import write_strays
 
     only_one_of({"--incremental": incremental, "--all-topics": all_topics})
-    found = find_strays(
-        **given.request,
+    found = podstripe.find_strays(
+        **cluster.load(run, ("topics", "log_dirs")).arguments,
         contains_all_replicas=False if incremental else True if all_topics else None,
         allow_empty_metadata=allow_empty_metadata or None,
     )

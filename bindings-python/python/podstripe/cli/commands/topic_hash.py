@@ -2,20 +2,22 @@
 
 from __future__ import annotations
 
-from ... import topic_hashes
+from typing import Annotated
+
+import podstripe
+
 from ..errors import CommandError
-from ..framework.command import Result, command
-from ..framework.options import TOPICS
-from ..framework.request import Given
+from ..framework.cluster import ClusterOptions, KafkaVersion, LogDirsFile, MinIsr, PodsFile
+from ..framework.command import REPORT, Result, command
+from ..framework.groups import Without
+from ..framework.rules import RuleOptions
+from ..framework.run import Run
 
 
-@command(
-    needs=("brokers", "current"),
-    takes=("racks", "groups", *TOPICS),
-    cluster=("brokers", "current", "groups"),
-    ending=("as_json", "everything"),
-)
-def topic_hash(given: Given) -> Result:
+@command(*REPORT)
+def topic_hash(
+    run: Run, cluster: Annotated[ClusterOptions, Without(PodsFile, LogDirsFile, RuleOptions, MinIsr, KafkaVersion)]
+) -> Result:
     """Compute Kafka's topic and group hashes.
 
     Matches Kafka 4.1 and later (KIP-1101). A topic hash covers the topic's id, name, partitions and racks; a group hash
@@ -30,7 +32,8 @@ def topic_hash(given: Given) -> Result:
     """
     from ..reports.topic_hash import write_hashes
 
-    if given.topics and "groups" in given.request:
+    inputs = cluster.load(run, ("brokers", "topics"), ("groups",))
+    if cluster.topics and "groups" in inputs.arguments:
         raise CommandError("--groups: the hash of a group covers all of its topics; omit the topic filters")
-    hashes = topic_hashes(**given.request)
+    hashes = podstripe.topic_hashes(**inputs.arguments)
     return Result(hashes, lambda page: write_hashes(page, hashes))

@@ -2,21 +2,25 @@
 
 from __future__ import annotations
 
-from ... import validate as check
-from ..framework.command import Result, command
-from ..framework.options import RULES, TOPICS
-from ..framework.request import Given
+from typing import Annotated
+
+import podstripe
+
+from ..framework.cluster import ClusterOptions, GroupsFile
+from ..framework.command import FINDINGS, Result, command
+from ..framework.groups import Without
+from ..framework.run import Run
+from ..framework.shared import Half, MaxDiskPercent, PlanFile
 
 
-@command(
-    needs=("plan",),
-    takes=(
-        *("brokers", "racks", "pods", "current", "half", *TOPICS, *RULES, "min_insync_replicas", "kafka_version"),
-        *("log_dirs", "max_disk_percent"),
-    ),
-    cluster=("brokers", "current", "log_dirs"),
-)
-def validate(given: Given) -> Result:
+@command(*FINDINGS)
+def validate(
+    run: Run,
+    cluster: Annotated[ClusterOptions, Without(GroupsFile)],
+    plan: PlanFile = None,
+    half: Half = None,
+    max_disk_percent: MaxDiskPercent = None,
+) -> Result:
     """Check a plan before executing it.
 
     Finds duplicate replicas, unknown or ineligible brokers, isolation violations, partitions in too few racks, leader
@@ -35,5 +39,8 @@ def validate(given: Given) -> Result:
     """
     from ..reports.validate import write_validation
 
-    checked = check(**given.request)
-    return Result(checked, lambda page: write_validation(page, checked, given.brokers, given.isolated))
+    inputs = cluster.load(run, uses=("brokers", "topics", "log_dirs"), plan=run.read_argument("plan", plan))
+    checked = podstripe.validate(
+        **inputs.arguments, kafka_version=inputs.kafka_version, half=half, max_disk_percent=max_disk_percent
+    )
+    return Result(checked, lambda page: write_validation(page, checked, inputs.brokers, inputs.isolated))

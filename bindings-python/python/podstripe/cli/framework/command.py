@@ -1,13 +1,10 @@
-"""The frame of a command: the options that it shares with others, its inputs, one call, and the answer.
+"""Turns a function into a command that reads inputs, calls the library once and writes the result.
 
 ```text
- options ──> Given ────> the command's function ──> Result ──┬─> the report         for a person
-   shared    files read   calls the library once             ├─> JSON               --json
-   its own                                                   └─> another format     --reassignment-json and the like
+ options ──> the command's function ──> Result ──┬─> the report
+                                                 ├─> JSON             --json
+                                                 └─> another format   --reassignment-json and others
 ```
-
-A command's function has its own options as arguments. The shared ones are named to `command`, and arrive read, as the
-arguments that the library takes.
 """
 
 from __future__ import annotations
@@ -15,47 +12,89 @@ from __future__ import annotations
 import os
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from inspect import cleandoc, signature
-from typing import Any
+from pathlib import Path
+from typing import TYPE_CHECKING, Annotated, Any, Literal
 
-from ... import Cause, Finding, Note, Placement, PlacementWarning
-from ..._answer import Answer
 from ..errors import FOUND, exit_code, naming, only_one_of
-from ..io.cluster import CLUSTER_OPTIONS
+from ..io.files import check_standard_input
 from ..io.output import check_outputs, choose_colours, written_to
 from ..io.settings import config_file
 from ..layout.page import BLANK, Page, open_page, say, write_bytes, write_piece
 from ..layout.progress import working
-from .options import SHARED, declare
-from .request import Given, read_given
+from .groups import Only, call, declaration, flag_of, options_of, typer_command
+from .options import OUTPUT, file, option
+from .run import Run
 from .warnings import UNKNOWN_POD, check_rules, say_remarks, write_remarks
 
-FORMATS = {
-    "as_text": "--text",
-    "as_json": "--json",
-    "as_reassignment": "--reassignment-json",
-    "as_rollback": "--rollback-json",
-    "as_argument": "--replica-assignment",
-}
-"""The options that ask for a format in place of the report."""
+if TYPE_CHECKING:
+    from ... import Cause, Finding, Note, Placement, PlacementWarning
+    from ..._answer import Answer
 
-OUTPUTS = ("plot", "output_dir", "table")
-"""Files of a command's own that it writes."""
+FailOn = Annotated[
+    Literal["error", "warning", "never"],
+    option("--fail-on", "Exit with 1 on findings of this severity or higher.", OUTPUT),
+]
+AsText = Annotated[bool, option("--text", "Print in the format of kafka-reassign-partitions --generate.", OUTPUT)]
+AsJson = Annotated[bool, option("--json", "Print the full result as JSON.", OUTPUT)]
+AsPlan = Annotated[bool, option("--reassignment-json", "Print the plan for kafka-reassign-partitions.", OUTPUT)]
+AsRollback = Annotated[
+    bool, option("--rollback-json", "Print the rollback plan for kafka-reassign-partitions.", OUTPUT)
+]
+AsAssignment = Annotated[
+    bool, option("--replica-assignment", "Print the assignment for kafka-topics --create.", OUTPUT)
+]
+AllRows = Annotated[bool, option("--all", "Show all rows of long tables on a terminal.", OUTPUT)]
+SaveFile = Annotated[
+    Path | None, file("--save", "Also save the result with its starting state, for podstripe apply.", OUTPUT)
+]
+OutputFile = Annotated[Path | None, file("--output", "Write to a file instead of standard output.", OUTPUT, short="-o")]
+Color = Annotated[
+    Literal["auto", "always", "never"] | None,
+    option(
+        "--color",
+        "When to use color. auto detects a terminal and respects NO_COLOR and FORCE_COLOR. [default: auto]",
+        OUTPUT,
+    ),
+]
+
+REPORT = (AsJson, AllRows, OutputFile)
+FINDINGS = (FailOn, *REPORT)
+
+
+@dataclass(frozen=True)
+class OutputOptions:
+    """What a command writes, and where."""
+
+    fail_on: FailOn = "warning"
+    as_text: AsText = False
+    as_json: AsJson = False
+    as_plan: AsPlan = False
+    as_rollback: AsRollback = False
+    as_assignment: AsAssignment = False
+    all_rows: AllRows = False
+    save: SaveFile = None
+    output: OutputFile = None
+    color: Color = None
+
+    def format(self) -> str | None:
+        """Returns the flag of the requested format, or `None` for the report."""
+        formats = [each for each in options_of(OutputOptions) if each.name.startswith("as_")]
+        return only_one_of({flag_of(each): getattr(self, each.name) for each in formats})
 
 
 @dataclass
 class Result:
-    """What a command has to show: a report of an answer, or a text alone."""
+    """The output of a command: a result of the library with its report, or plain text."""
 
     answer: Answer | Placement | None = None
     report: Callable[[Page], None] | None = None
     text: str | None = None
     formats: Mapping[str, Callable[[], str]] = field(default_factory=dict)
-    """How to write the answer in other formats than JSON, by their options."""
+    """The writers of formats other than JSON, by flag."""
     remarks: Sequence[str] = ()
-    """What is said on standard error, because a text or those formats cannot hold it."""
+    """Lines for standard error, with information that the text or those formats cannot hold."""
     found: bool = False
-    """Whether there is something that counts as a warning, beside the findings."""
+    """Whether something other than a finding counts as a warning."""
     streams: Mapping[str, Callable[[Callable[[str], None]], None]] = field(default_factory=dict)
     """Like `formats`, for output that is written in pieces because it may not fit in memory."""
     failed: bool = False
@@ -69,70 +108,48 @@ class Result:
 
     @property
     def warnings(self) -> Sequence[PlacementWarning]:
-        """Those of the answer."""
+        """The warnings of the answer."""
         return getattr(self.answer, "warnings", ())
 
     @property
     def notes(self) -> Sequence[Note]:
-        """Those of the answer."""
+        """The notes of the answer."""
         return getattr(self.answer, "notes", ())
 
 
-def command(
-    *,
-    needs: Sequence[str] = (),
-    takes: Sequence[str] = (),
-    cluster: Sequence[str] = (),
-    ending: Sequence[str] = ("fail_on", "as_json", "everything"),
-    filters: bool = True,
-) -> Callable[[Callable[..., Result]], Callable[..., int]]:
-    """Make a command of a function, with the shared options that it `needs` and `takes`, and those of its output.
+def command(*output_options: object) -> Callable[[Callable[..., Result]], Callable[..., int]]:
+    """Makes a command of a function that takes a `Run`, then options and option groups.
 
-    A running cluster can stand for the files in `cluster`. With `filters`, the options of `TOPICS` leave out topics of
-    every text; otherwise the function does what they say."""
+    The command also gets --color and the given members of `OutputOptions`."""
 
-    def framed(function: Callable[..., Result]) -> Callable[..., int]:
-        own = [option for option in signature(function, eval_str=True).parameters.values() if option.name != "given"]
-        # A command that writes files of its own has its own option -o.
-        output = ("color",) if any(option.name in ("output_dir", "table") for option in own) else ("output", "color")
+    def decorate(function: Callable[..., Result]) -> Callable[..., int]:
+        shared = Only(*output_options, Color).select(options_of(OutputOptions))
+        options = [*options_of(function), *shared]
 
-        def run(**options: Any) -> int:
-            mine = {option.name: options.pop(option.name) for option in own}
-            return _run(function, needs, cluster, filters, mine, options)
+        def invoke(values: Mapping[str, Any]) -> int:
+            output = OutputOptions(**{each.name: values[each.name] for each in shared})
+            choose_colours(output.color)
+            run = Run(function.__name__.replace("_", "-"), output.format(), output.save)
+            files = {each: path for each in options if isinstance(path := values[each.name], Path)}
+            inputs = [path for each, path in files.items() if declaration(each).rich_help_panel != OUTPUT]
+            outputs = {
+                flag_of(each): path for each, path in files.items() if declaration(each).rich_help_panel == OUTPUT
+            }
+            check_outputs(dict(sorted(outputs.items())), [*inputs, config_file()])
+            check_standard_input(*inputs)
+            with working(run.name) as run.progress, naming(run.names):
+                result = call(function, values, run)
+            return _finish(run, result, output, output.fail_on if FailOn in output_options else "never")
 
-        run.__name__, run.__doc__ = function.__name__, cleandoc(function.__doc__ or "")
-        behind = [*(CLUSTER_OPTIONS if cluster else ()), *ending, *output]
-        return declare(run, [*(SHARED[name] for name in (*needs, *takes)), *own, *(SHARED[name] for name in behind)])
+        return typer_command(function, options, invoke)
 
-    return framed
+    return decorate
 
 
-def _run(
-    function: Callable[..., Result],
-    needs: Sequence[str],
-    cluster: Sequence[str],
-    filters: bool,
-    own: dict[str, Any],
-    options: dict[str, Any],
-) -> int:
-    choose_colours(options.pop("color"))
-    wanted = only_one_of({flag: options.pop(name, False) for name, flag in FORMATS.items()})
-    everything, fail_on = options.pop("everything", False), options.pop("fail_on", "never")
-    accepts_rules = options.get("ignore_unknown_pod", False)
-    name = function.__name__.replace("_", "-")
-    given = Given(wanted)
-    output, save = options.pop("output", None), options.pop("save", None)
-    inputs = [own[name] for name in own if name not in OUTPUTS]
-    outputs = {"--output": output, "--plot": own.get("plot"), "--save": save}
-    check_outputs(outputs, [*options.values(), *inputs, config_file()])
-    with working(name) as doing, naming(given.names, "--allow-empty" if "allow_empty" in own else ""):
-        read_given(given, name, needs, cluster, inputs, options)
-        if filters and given.topics:
-            given.request |= given.topics.filtered(given.texts)
-        doing(" ".join([name, *given.names.values()]))
-        given.doing = doing
-        result = function(given, **own)
-    if not accepts_rules:
+def _finish(run: Run, result: Result, options: OutputOptions, fail_on: str) -> int:
+    """Writes the result, and returns the exit code."""
+    output, save = options.output, options.save
+    if not run.ignores_unknown_pod:
         # Findings may be many; their causes are few.
         check_rules((*result.warnings, *result.notes, *_causes(result.answer)))
     if save is not None and not result.keeps_output:
@@ -140,7 +157,7 @@ def _run(
             write_bytes(result.saved())
     is_kept = result.keeps_output and output is not None and os.path.isfile(output)
     with written_to(None if is_kept else output):
-        _show(given, result, everything)
+        _show(run, result, options.all_rows)
     if is_kept:
         say(f"{output} was not changed, because there is no plan to write")
     if is_unsaved := save is not None and result.keeps_output:
@@ -148,9 +165,8 @@ def _run(
     # A script must not take the old file for the new plan.
     if is_kept or is_unsaved or result.failed:
         return FOUND
-    return exit_code(
-        result.answer, fail_on, found=result.found, accepted=[*result.accepted, *[UNKNOWN_POD] * accepts_rules]
-    )
+    accepted = [*result.accepted, *[UNKNOWN_POD] * run.ignores_unknown_pod]
+    return exit_code(result.answer, fail_on, found=result.found, accepted=accepted)
 
 
 def _causes(answer: object) -> Sequence[Cause | Finding]:
@@ -158,14 +174,14 @@ def _causes(answer: object) -> Sequence[Cause | Finding]:
     return causes
 
 
-def _show(given: Given, result: Result, everything: bool) -> None:
-    """Write what is asked for; remarks go to standard error where standard output is for a program."""
-    notes = (*given.notes, *result.notes)
-    if given.notes and given.wanted is None and any(it.code == "SIMILAR_LABELS" for it in _causes(result.answer)):
+def _show(run: Run, result: Result, all_rows: bool) -> None:
+    """Writes the report or the requested format. With a format, remarks go to standard error."""
+    notes = (*run.notes, *result.notes)
+    if run.notes and run.format is None and any(it.code == "SIMILAR_LABELS" for it in _causes(result.answer)):
         # The report already shows them as findings.
         notes = tuple(note for note in notes if note.code != "SIMILAR_LABELS")
-    if result.report is not None and given.wanted is None:
-        page = open_page(everything)
+    if result.report is not None and run.format is None:
+        page = open_page(all_rows)
         with page.paged():
             result.report(page)
             if notes or result.warnings:
@@ -173,12 +189,12 @@ def _show(given: Given, result: Result, everything: bool) -> None:
             write_remarks(page, result.warnings, notes)
         return
     text = result.text
-    if stream := result.streams.get(given.wanted or ""):
+    if stream := result.streams.get(run.format or ""):
         stream(write_piece)
     elif text is None and result.answer is not None:
-        text = result.formats.get(given.wanted or "", result.answer.to_json)()
+        text = result.formats.get(run.format or "", result.answer.to_json)()
     write_bytes(text or "")
-    if given.wanted != "--json":
+    if run.format != "--json":
         for remark in result.remarks:
             say(remark)
     say_remarks(result.warnings, notes)

@@ -4,9 +4,12 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
 import typer
+
+from .options import numbers, option
 
 
 def topics(context: typer.Context, incomplete: str) -> list[str]:
@@ -34,9 +37,9 @@ def brokers(context: typer.Context, incomplete: str) -> list[str]:
     )
 
 
-def _found(context: typer.Context, incomplete: str, option: str, names: Callable[[str], list[str]]) -> list[str]:
+def _found(context: typer.Context, incomplete: str, parameter: str, names: Callable[[str], list[str]]) -> list[str]:
     """Names from the file that an option gives; none if it cannot be read, since nobody asked to see an error."""
-    path = context.params.get(option) or context.params.get("snapshot")
+    path = context.params.get(parameter) or context.params.get("snapshot")
     if not isinstance(path, Path) or not path.is_file():
         return []
     from ..errors import CommandError
@@ -46,3 +49,7 @@ def _found(context: typer.Context, incomplete: str, option: str, names: Callable
         return [name for name in names(read_text("", path)) if name.startswith(incomplete)]
     except (CommandError, ValueError):
         return []
+
+
+topic_names = partial(option, metavar="TOPIC", autocompletion=topics)
+broker_ids = partial(numbers, metavar="IDS", autocompletion=brokers)

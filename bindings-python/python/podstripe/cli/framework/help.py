@@ -1,11 +1,17 @@
-"""Plain-text help with headings. typer shows `rich_help_panel` only in rich mode, which draws boxes and is slower."""
+"""The command classes: plain-text help with headings, settings as defaults, and the check for repeated options.
+
+typer shows `rich_help_panel` only in rich mode, which draws boxes and is slower.
+"""
 
 from __future__ import annotations
 
+from collections import Counter
 from typing import Any
 
 from typer.core import TyperCommand, TyperGroup
 
+from ..errors import CommandError
+from ..io.settings import file_defaults
 from .options import HEADINGS
 
 MAX_UNGROUPED = 10
@@ -32,6 +38,17 @@ class GroupedOptions(TyperCommand):
         super().__init__(*args, **kwargs)
         for argument in self._arguments():
             argument.metavar = argument.metavar or argument.name.upper()
+
+    def parse_args(self, ctx: Any, args: list[str]) -> list[str]:
+        """Rejects a repeated option that is not a list, because the parser would keep only its last value."""
+        ctx.default_map = file_defaults()
+        *_, occurrences = self.make_parser(ctx).parse_args(args=list(args))
+        for param, count in Counter[Any](occurrences).items():
+            is_switch = getattr(param, "is_flag", False) and not param.secondary_opts
+            if count > 1 and not (param.multiple or is_switch or ctx.resilient_parsing):
+                flags = "/".join([*param.opts, *param.secondary_opts])
+                raise CommandError(f"{flags} is given {count} times; it takes one value")
+        return super().parse_args(ctx, args)
 
     def _arguments(self) -> list[Any]:
         return [param for param in self.params if param.param_type_name == "argument"]

@@ -4,71 +4,73 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
-from inspect import Parameter
+from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any
+from typing import Annotated, Any
 
 from ... import PlacementError
 from ..errors import CommandError
 from ..io.live import connected
-from .options import duration, integer, option, percent
-
-HEADING = "Probe"
-
-
-def _threshold(name: str, flag: str, help: str, parser: Any = integer) -> Parameter:
-    metavar = {duration: "DURATION", percent: "PERCENT"}.get(parser, "N")
-    return option(int | None, name, help, flag=flag, metavar=metavar, parser=parser, rich_help_panel=HEADING)
+from .groups import flags_of, options_of
+from .options import PROBE, file, number, option, percentage, seconds
 
 
-THRESHOLDS = (
-    ("min_samples", "--min-samples", "Successful samples that a broker needs to pass. [default: 20]"),
-    ("max_error_percent", "--max-errors", "Share of failed samples that is tolerated. [default: 1]", percent),
-    ("error_seconds", "--error-time", "Time with errors before a broker fails. [default: 5s]", duration),
-    ("warm_up_seconds", "--warm-up", "Time before latency is compared. [default: 20s]", duration),
-    ("window_seconds", "--latency-window", "Period of one latency comparison. [default: 10s]", duration),
-    ("slow_windows", "--slow-windows", "Consecutive slow periods before a broker fails. [default: 3]"),
-    ("slowdown_percent", "--slowdown", "Latency above the old build's that is slow. [default: 100]", percent),
-    ("slowdown_millis", "--slowdown-ms", "The same in milliseconds. Both must be reached. [default: 20]"),
-    ("max_latency_millis", "--max-latency-ms", "Median latency above which no broker passes. [default: 1000]"),
-)
-"""Each threshold's name in the library, its option, its help and its parser."""
+@dataclass(frozen=True)
+class Thresholds:
+    """The thresholds of the verdict, named as in the library."""
 
-FLAGS = {name: flag for name, flag, *_ in THRESHOLDS}
+    min_samples: Annotated[
+        int | None, number("--min-samples", "Successful samples that a broker needs to pass. [default: 20]", PROBE)
+    ] = None
+    max_error_percent: Annotated[
+        int | None, percentage("--max-errors", "Share of failed samples that is tolerated. [default: 1]", PROBE)
+    ] = None
+    error_seconds: Annotated[
+        int | None, seconds("--error-time", "Time with errors before a broker fails. [default: 5s]", PROBE)
+    ] = None
+    warm_up_seconds: Annotated[
+        int | None, seconds("--warm-up", "Time before latency is compared. [default: 20s]", PROBE)
+    ] = None
+    window_seconds: Annotated[
+        int | None, seconds("--latency-window", "Period of one latency comparison. [default: 10s]", PROBE)
+    ] = None
+    slow_windows: Annotated[
+        int | None, number("--slow-windows", "Consecutive slow periods before a broker fails. [default: 3]", PROBE)
+    ] = None
+    slowdown_percent: Annotated[
+        int | None, percentage("--slowdown", "Latency above the old build's that is slow. [default: 100]", PROBE)
+    ] = None
+    slowdown_millis: Annotated[
+        int | None, number("--slowdown-ms", "The same in milliseconds. Both must be reached. [default: 20]", PROBE)
+    ] = None
+    max_latency_millis: Annotated[
+        int | None, number("--max-latency-ms", "Median latency above which no broker passes. [default: 1000]", PROBE)
+    ] = None
 
-OPTIONS = (
-    option(
-        str | None,
-        "probe_bootstrap_server",
-        "The applications' listener. [default: --bootstrap-server]",
-        metavar="HOST:PORT",
-        rich_help_panel=HEADING,
-    ),
-    option(
-        Path | None,
-        "probe_command_config",
-        "The applications' client properties. [default: --command-config]",
-        metavar="FILE",
-        rich_help_panel=HEADING,
-    ),
-    *(_threshold(*row) for row in THRESHOLDS),
-)
 
-
-@dataclass
+@dataclass(frozen=True)
 class ProbeOptions:
-    """The values of those options."""
+    """The probe's connection and thresholds."""
 
-    server: str | None
-    config: Path | None
-    thresholds: dict[str, int]
+    server: Annotated[
+        str | None,
+        option(
+            "--probe-bootstrap-server",
+            "The applications' listener. [default: --bootstrap-server]",
+            PROBE,
+            metavar="HOST:PORT",
+        ),
+    ] = None
+    config: Annotated[
+        Path | None,
+        file("--probe-command-config", "The applications' client properties. [default: --command-config]", PROBE),
+    ] = None
+    limits: Thresholds = field(default_factory=Thresholds)
 
-    @classmethod
-    def taken(cls, options: dict[str, Any]) -> ProbeOptions:
-        """Removes the options from those of a command."""
-        server, config = options.pop("probe_bootstrap_server"), options.pop("probe_command_config")
-        return cls(server, config, {name: value for name in FLAGS if (value := options.pop(name)) is not None})
+    @property
+    def thresholds(self) -> dict[str, int]:
+        """The thresholds that are given."""
+        return {name: value for name, value in vars(self.limits).items() if value is not None}
 
     @property
     def has_connection(self) -> bool:
@@ -100,6 +102,6 @@ def naming_thresholds() -> Iterator[None]:
     try:
         yield
     except PlacementError as error:
-        if flag := FLAGS.get((error.field or "").removeprefix("thresholds.")):
+        if flag := flags_of(options_of(Thresholds)).get((error.field or "").removeprefix("thresholds.")):
             raise CommandError(f"{flag}: {error._without_field}") from error
         raise

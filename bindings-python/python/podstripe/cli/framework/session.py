@@ -1,65 +1,64 @@
-"""The frame of the commands that change a cluster: one connection, a question, and steps shown as they happen."""
+"""The commands that change a cluster: one connection, a confirmation, and steps shown as they happen."""
 
 from __future__ import annotations
 
 import signal
 import sys
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
-from inspect import cleandoc, signature
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Annotated, Any
 
 from ..errors import INTERRUPTED, CommandError, Unreachable
-from ..io.files import keep_text
+from ..io.files import check_standard_input
 from ..io.live import DEFAULT_SECONDS, connected
 from ..io.output import choose_colours
 from ..layout.page import say
-from . import probe_options
-from .options import CANARY, SHARED, declare, option
-from .request import Given, read_given
+from .cluster import ClusterOptions, CommandConfig, Inputs, KafkaVersion, PodsFile, RacksFile, Timeout
+from .command import Color
+from .groups import Only, Without, call, options_of, typer_command
+from .options import LIVE, OUTPUT, option
+from .rules import IgnoreUnknownPod, RuleOptions
+from .run import Run
 
-RULES = (
-    "racks",
-    "pods",
-    *(name for name in CANARY if name != "ignore_unknown_pod"),
-    "disable_rack_aware",
-    "kafka_version",
-)
-OPTIONS = (
-    option(str | None, "bootstrap_server", "The cluster to change. Needs kafka-python.", metavar="HOST:PORT"),
-    SHARED["command_config"],
-    SHARED["timeout"],
-    option(bool, "yes", "Do not ask for confirmation.", False, short=("-y",)),
-    option(bool, "dry_run", "Validate and show what would happen. Change nothing.", False),
-    option(bool, "as_json", "Print each step as a line of JSON.", False, flag="--json"),
-    SHARED["color"],
-)
+if TYPE_CHECKING:
+    from ...kafka import Part
+
+Yes = Annotated[bool, option("--yes", "Do not ask for confirmation.", short="-y")]
+Server = Annotated[
+    str | None, option("--bootstrap-server", "The cluster to change. Needs kafka-python.", LIVE, metavar="HOST:PORT")
+]
 
 
-@dataclass
+@dataclass(frozen=True)
 class Session:
-    """The shared options of a command that changes a cluster."""
+    """The options of every command that changes a cluster."""
 
-    name: str
-    server: str
-    config: Path | None
-    timeout: int | None
-    yes: bool
-    dry_run: bool
-    as_json: bool
-    rules: dict[str, Any]
+    cluster: Annotated[ClusterOptions, Only(RacksFile, PodsFile, RuleOptions, KafkaVersion), Without(IgnoreUnknownPod)]
+    bootstrap_server: Server = None
+    command_config: CommandConfig = None
+    timeout: Timeout = None
+    yes: Yes = False
+    dry_run: Annotated[bool, option("--dry-run", "Validate and show what would happen. Change nothing.")] = False
+    as_json: Annotated[bool, option("--json", "Print each step as a line of JSON.", OUTPUT)] = False
+    color: Color = None
+
+    @property
+    def server(self) -> str:
+        """The bootstrap server, which `changing` requires."""
+        return self.bootstrap_server or ""
 
     @contextmanager
-    def connect(self, parts: Sequence[str]) -> Iterator[tuple[Given, dict[str, Any]]]:
-        """Yields the pods and rules, and the arguments that every driver takes."""
-        with connected(self.server, self.config, self.timeout) as live:
-            given = Given(None, snapshot=live.read(parts))
-            brokers = keep_text(Path(self.server), given.snapshot or "")
-            read_given(given, self.name, (), (), (), self.rules | {"brokers": brokers})
+    def connect(self, parts: Sequence[Part]) -> Iterator[tuple[Inputs, dict[str, Any]]]:
+        """Reads these parts of the cluster. Yields them, and the arguments that every driver takes."""
+        with connected(self.server, self.command_config, self.timeout) as live:
+            inputs = self.cluster.load(Run(), ("brokers",), live=live.read(parts))
+            shared = {"admin": live.admin, "timeout": live.seconds, "dry_run": self.dry_run, **inputs.arguments}
+            if self.cluster.kafka_version is not None:
+                shared["kafka_version"] = self.cluster.kafka_version
             with _executing():
-                yield given, {"admin": live.admin, "timeout": live.seconds, "dry_run": self.dry_run, **given.request}
+                yield inputs, shared
 
     @contextmanager
     def connect_for_undo(self) -> Iterator[dict[str, Any]]:
@@ -67,7 +66,7 @@ class Session:
         with ExitStack() as stack, _executing():
 
             def connect() -> Any:
-                return stack.enter_context(connected(self.server, self.config, self.timeout)).admin
+                return stack.enter_context(connected(self.server, self.command_config, self.timeout)).admin
 
             try:
                 admin = connect()
@@ -133,34 +132,18 @@ def resumable(journal: Path, state: Callable[[], str | None]) -> Iterator[None]:
         raise CommandError(f"{error}; {advice()}", code=error.code) from error
 
 
-def changing_without(*omitted: str) -> Callable[[Callable[..., int]], Callable[..., int]]:
-    """Like `changing`, for a command that lacks some of the shared options."""
-    return lambda function: changing(function, omitted)
+def changing(function: Callable[..., int]) -> Callable[..., int]:
+    """Makes a command of a function that takes a `Session` and other options, and returns the exit code."""
 
-
-def changing(function: Callable[..., int], omitted: Sequence[str] = ()) -> Callable[..., int]:
-    """Makes a command of a function that takes a `Session` and its own options, and returns the exit code.
-
-    A function with the parameter `probing` also gets the options of the probe.
-    """
-    parameters = signature(function, eval_str=True).parameters
-    own = [each for each in parameters.values() if each.name not in ("session", "probing")]
-    has_probe = "probing" in parameters
-
-    def run(**options: Any) -> int:
-        mine = {each.name: options.pop(each.name) for each in own}
-        mine |= {"probing": probe_options.ProbeOptions.taken(options)} if has_probe else {}
-        choose_colours(options.pop("color"))
-        if options["bootstrap_server"] is None:
+    def invoke(values: Mapping[str, Any]) -> int:
+        choose_colours(values["color"])
+        if values["bootstrap_server"] is None:
             raise CommandError(f"Missing option '--bootstrap-server'; see podstripe {function.__name__} --help")
-        shared = [options.pop(each.name, each.default) for each in OPTIONS[:-1]]
+        check_standard_input(*(value for value in values.values() if isinstance(value, Path)))
         try:
-            with probe_options.naming_thresholds():
-                return function(Session(function.__name__, *shared, options), **mine)  # type: ignore[call-arg]
+            return call(function, values)
         except Interrupted as interrupted:
             say(str(interrupted))
             return INTERRUPTED
 
-    run.__name__, run.__doc__ = function.__name__, cleandoc(function.__doc__ or "")
-    shared = [*(probe_options.OPTIONS if has_probe else ()), *(SHARED[name] for name in RULES), *OPTIONS]
-    return declare(run, [*own, *(each for each in shared if each.name not in omitted)])
+    return typer_command(function, options_of(function), invoke)

@@ -1,4 +1,4 @@
-"""The topics that a command looks at: `--topic`, `--topic-regex`, `--exclude-topic`, `--exclude-internal`."""
+"""Selects the topics that a command reads or plans."""
 
 from __future__ import annotations
 
@@ -6,46 +6,53 @@ import json
 import re
 import signal
 import sys
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
-from typing import Any
+from typing import Annotated, Any
 
-from ... import Document, convert, parse
+from ... import convert, parse
 from ..errors import CommandError, only_one_of
-from .options import TOPICS
+from .completion import topic_names
+from .options import FILTERS, option
 
 REGEX_SECONDS = 2
 """The CPU time that matching all topic names may take."""
 
 
+Topics = Annotated[list[str] | None, topic_names("--topic", "Include only this topic. Can be repeated.", FILTERS)]
+ExcludeInternal = Annotated[
+    bool, option("--exclude-internal", "Exclude Kafka's internal topics, such as __consumer_offsets.", FILTERS)
+]
+
+
 @dataclass(frozen=True)
 class TopicFilter:
-    """Which topics are meant, by the options."""
+    """The options that select topics."""
 
-    topic: Sequence[str] = ()
-    topic_regex: str | None = None
-    exclude_topic: Sequence[str] = ()
-    exclude_internal: bool = False
+    topic: Topics = None
+    topic_regex: Annotated[
+        str | None, option("--topic-regex", "Include only topics whose full name matches.", FILTERS, metavar="REGEX")
+    ] = None
+    exclude_topic: Annotated[
+        list[str] | None, topic_names("--exclude-topic", "Exclude this topic. Can be repeated.", FILTERS)
+    ] = None
+    exclude_internal: ExcludeInternal = False
 
-    @classmethod
-    def taken(cls, options: dict[str, Any]) -> TopicFilter:
-        """What the options say. They are taken out."""
-        given = {name: options.pop(name, None) for name in TOPICS}
-        only_one_of({"--topic": bool(given["topic"]), "--topic-regex": given["topic_regex"] is not None})
-        return cls(**{name: value for name, value in given.items() if value})
+    def __post_init__(self) -> None:
+        only_one_of({"--topic": bool(self.topic), "--topic-regex": self.topic_regex is not None})
 
     def __bool__(self) -> bool:
-        return self != TopicFilter()
+        return any(vars(self).values())
 
-    def of(self, texts: Mapping[str, str]) -> dict[str, list[str]]:
-        """The names of the topics that are meant, in each text."""
+    def names(self, texts: Mapping[str, str]) -> dict[str, list[str]]:
+        """Returns the names of the selected topics in each input."""
         internal = False if self.exclude_internal else None
         names = {name: _topics(text, internal) for name, text in texts.items()}
         every = {topic for topics in names.values() for topic in topics}
-        for option, topics in {"--topic": self.topic, "--exclude-topic": self.exclude_topic}.items():
-            if unknown := [topic for topic in topics if topic not in every]:
-                raise CommandError(f"{option} {unknown[0]}: there is no such topic")
+        for flag, topics in {"--topic": self.topic, "--exclude-topic": self.exclude_topic}.items():
+            if unknown := [topic for topic in topics or () if topic not in every]:
+                raise CommandError(f"{flag} {unknown[0]}: there is no such topic")
         accepts = self._accepts()
         with _time_limit():
             found = {name: [topic for topic in topics if accepts(topic)] for name, topics in names.items()}
@@ -58,12 +65,14 @@ class TopicFilter:
             raise CommandError(what)
         return found
 
-    def filtered(self, texts: Mapping[str, str]) -> dict[str, Document]:
-        """The texts with these topics alone."""
-        return {name: parse(texts[name], topics=topics) for name, topics in self.of(texts).items()}
+    def filtered(self, texts: Mapping[str, str]) -> dict[str, Any]:
+        """Returns the inputs with only the selected topics."""
+        if not self:
+            return dict(texts)
+        return {name: parse(texts[name], topics=topics) for name, topics in self.names(texts).items()}
 
     def _accepts(self) -> Callable[[str], bool]:
-        wanted, unwanted = set(self.topic), set(self.exclude_topic)
+        wanted, unwanted = set(self.topic or ()), set(self.exclude_topic or ())
         try:
             # The whole name, as kafka-topics --topic does it.
             matches = re.compile(self.topic_regex or ".*").fullmatch

@@ -30,11 +30,11 @@ SETTINGS = (
 )
 CONFIG = "PODSTRIPE_CONFIG"
 DEFAULT = Path("podstripe.toml")
-STANDS_FOR = {"--bootstrap-server": ("brokers",), "--snapshot": ("brokers", "bootstrap-server")}
-"""Settings that an option of the command line takes the place of."""
+REPLACED_BY = {"--bootstrap-server": ("brokers",), "--snapshot": ("brokers", "bootstrap-server")}
+"""The settings that an option on the command line replaces."""
 
-from_file: set[str] = set()
-"""The settings that the file gave."""
+from_file: dict[str, str] = {}
+"""The settings that come from the file. They stay out of the environment, which has the locale's encoding."""
 
 
 def variable(name: str) -> str:
@@ -49,22 +49,34 @@ def config_file() -> Path | None:
 
 
 def load_settings() -> None:
-    """Let the environment have what the file says, for options that were not given."""
-    path = config_file()
-    if path is not None:
+    """Reads the file's settings that no variable overrides, and drops those that an option replaces."""
+    if (path := config_file()) is not None:
         for name, value in _read(path).items():
             if variable(name) not in os.environ:
-                os.environ[variable(name)] = str(path.parent / value) if name in FILES else value
-                from_file.add(name)
-    for option, names in STANDS_FOR.items():
+                from_file[name] = str(path.parent / _file_name(value)) if name in FILES else value
+    for option, names in REPLACED_BY.items():
         if is_typed(option):
             for name in names:
                 os.environ.pop(variable(name), None)
+                from_file.pop(name, None)
+
+
+def file_defaults() -> dict[str, object]:
+    """Returns the file's settings as the defaults of a command's parameters."""
+    return {name.replace("-", "_"): [value] if name in LISTS else value for name, value in from_file.items() if value}
 
 
 def is_typed(option: str) -> bool:
-    """Whether an option stands on the command line. One that is set for every call may not matter to this one."""
+    """Returns whether an option is on the command line. A setting is ignored where it does not apply."""
     return any(argument.split("=")[0] == option for argument in sys.argv)
+
+
+def _file_name(name: str) -> str:
+    """Returns a name that can be opened. It stands for its UTF-8 bytes if the locale cannot encode it."""
+    try:
+        return os.fsdecode(os.fsencode(name))
+    except UnicodeEncodeError:
+        return os.fsdecode(name.encode())
 
 
 def _read(path: Path) -> dict[str, str]:

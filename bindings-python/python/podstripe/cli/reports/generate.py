@@ -14,7 +14,9 @@ from .sections.brokers import cluster_line
 from .sections.findings import write_findings
 
 
-def write_proposal(page: Page, brokers: Sequence[Broker], generated: Generated, changes: Diff) -> None:
+def write_proposal(
+    page: Page, brokers: Sequence[Broker], generated: Generated, changes: Diff, saved_as: str | None
+) -> None:
     """Write the changes, the load before and after, the remarks, and how to get the plan."""
     page.paragraph(cluster_line(brokers))
     write_title(page, "plan", counted("partition", len(unbuilt(generated.proposed, "partitions"))))
@@ -28,7 +30,6 @@ def write_proposal(page: Page, brokers: Sequence[Broker], generated: Generated, 
         write_findings(page, generated)
     page.lines([BLANK])
     page.paragraph(f"seed {generated.seed}: the same seed gives the same plan")
-    page.paragraph(
-        f"to save the plan, add --seed {generated.seed} --reassignment-json > plan.json; to include the current "
-        f"assignment for a rollback, add --seed {generated.seed} --text > generate.txt"
-    )
+    seed = f"--seed {generated.seed}"
+    save = f"saved as {saved_as}" if saved_as else f"to save the plan, add {seed} --reassignment-json > plan.json"
+    page.paragraph(f"{save}; to include the current assignment for a rollback, add {seed} --text > generate.txt")

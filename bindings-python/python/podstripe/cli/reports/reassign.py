@@ -24,10 +24,12 @@ def write_plan_report(
     costs: Impact | None,
     throttle: int | None,
     requested: Sequence[str],
+    saved_as: str | None,
 ) -> None:
     """Write what the plan changes, what it cannot reach, the load of brokers, and what it costs.
 
-    An empty plan has no costs. The findings are left out if all have `requested` codes.
+    An empty plan has no costs. The findings are left out if all have `requested` codes. `saved_as` is the
+    file of --save.
     """
     page.paragraph(without_plan(planned) if costs is None else _answer(page, planned, costs), Tone.TITLE)
     if planned.remaining:
@@ -48,7 +50,9 @@ def write_plan_report(
         write_not_checked(page, costs.not_checked)
         write_exposure(page, costs)
         save = ["rerun with --save plan.json,", "and for Kafka's tool also with --rollback-json > rollback.json"]
-        write_steps(page, "plan.json", "rollback.json", throttle, planned.notes, save=save)
+        if saved_as is not None:
+            save = [f"saved as {saved_as};", "for Kafka's tool, also run with --rollback-json > rollback.json"]
+        write_steps(page, saved_as or "plan.json", "rollback.json", throttle, planned.notes, save=save)
 
 
 def _write_progress(page: Page, steps: Sequence[BalanceStep]) -> None:
