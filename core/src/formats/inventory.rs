@@ -45,7 +45,7 @@ pub(super) fn parse_inventory(
         // Spreadsheets may write a whole number with decimal places.
         let whole = [".0", ",0", ".00", ",00"].iter().find_map(|zeros| id.strip_suffix(zeros)).unwrap_or(id);
         let id = line.number("the broker's id", whole);
-        let is_comment = id.is_err() && cells.first().is_some_and(|cell| cell.starts_with(['#', '`']));
+        let is_comment = id.is_err() && cells.first().is_some_and(|cell| starts_comment(cell));
         if is_comment || cells == header || cells.iter().all(String::is_empty) {
             continue;
         }
@@ -78,6 +78,18 @@ pub(super) fn parse_inventory(
     Ok(brokers.into_brokers())
 }
 
+/// The values that spreadsheets write for a formula that failed.
+const FORMULA_ERRORS: [&str; 9] =
+    ["#N/A", "#REF!", "#VALUE!", "#NAME?", "#DIV/0!", "#NUM!", "#NULL!", "#SPILL!", "#ERROR!"];
+
+fn is_formula_error(cell: &str) -> bool {
+    FORMULA_ERRORS.iter().any(|error| cell.eq_ignore_ascii_case(error))
+}
+
+fn starts_comment(cell: &str) -> bool {
+    cell.starts_with(['#', '`']) && !is_formula_error(cell)
+}
+
 fn label(line: &Line<'_>, cell: &str) -> Result<Option<String>, Error> {
     if cell.contains('\n') {
         return Err(line.error("a name spans several lines; close its quotation mark", cell));
@@ -85,7 +97,7 @@ fn label(line: &Line<'_>, cell: &str) -> Result<Option<String>, Error> {
     if cell.len() > MAX_NAME_BYTES {
         return Err(line.over(MAX_NAME_BYTES, "bytes in a name"));
     }
-    if ["n/a", "#n/a", "#ref!", "-"].iter().any(|word| cell.eq_ignore_ascii_case(word)) {
+    if is_formula_error(cell) || cell == "-" || cell.eq_ignore_ascii_case("n/a") {
         return Err(line.expected("a name, or an empty cell for none", cell));
     }
     Ok((!cell.is_empty() && !cell.eq_ignore_ascii_case("null")).then(|| cell.into()))

@@ -25,7 +25,7 @@ use crate::{
         },
     },
     limits::{MAX_BROKERS, MAX_JSON_BYTES},
-    value::{Field, Top, Value, checked_text},
+    value::{Field, Top, Value, checked_text, quoted},
 };
 
 /// Reads a map from broker id to rack or pod name, with `None` for a broker that has none. `source` names the input in
@@ -46,6 +46,11 @@ pub fn parse_name_map(source: &str, text: &str) -> Result<BTreeMap<BrokerId, Opt
     let value = Value::from_json(source, text).map_err(|error| {
         if is_file_name(plain) || is_yaml(plain) {
             unexpected(source, kind_of_text(plain), expected)
+        } else if let Some(header) = unknown_header(plain) {
+            let (column, header) = (column_of(source).0, quoted(header));
+            let what =
+                format_args!("expected a broker column and a {column} column, got the header {header}");
+            invalid(source, what, &header)
         } else {
             error
         }
@@ -87,9 +92,20 @@ pub fn parse_name_map(source: &str, text: &str) -> Result<BTreeMap<BrokerId, Opt
     Ok(names)
 }
 
+/// Returns the first line if it looks like the header of a table, rather than like JSON.
+fn unknown_header(text: &str) -> Option<&str> {
+    let line = text.trim_start().lines().next()?;
+    (line.contains([',', ';', '\t', '|']) && !line.contains(['{', '[', ':'])).then_some(line)
+}
+
+/// Returns the column that has the names for `source`, and its possible headings.
+fn column_of(source: &str) -> (&'static str, &'static [&'static str]) {
+    if source == "racks" { ("rack", RACK) } else { ("pod", POD) }
+}
+
 fn names_in_table(source: &str, table: Table<'_>) -> Result<BTreeMap<BrokerId, Option<String>>, Error> {
     let is_racks = source == "racks";
-    let (column, names) = if is_racks { ("rack", RACK) } else { ("pod", POD) };
+    let (column, names) = column_of(source);
     if table.columns(names).is_empty() {
         return Err(invalid(source, format_args!("the table has no {column} column"), &column));
     }

@@ -30,6 +30,8 @@ fn ambiguous_inventories_are_rejected() {
         ("id,rack\n1,a,b", "line 2: the row has more cells"),
         ("id,rack\n1,\"a\n2,b", "line 2: a name spans several lines"),
         ("id,rack\n1,#N/A", "line 2: expected a name"),
+        ("id,rack\n0,a\n#N/A,b", "line 3: expected the broker's id"),
+        ("id,rack\n0,a\n#VALUE!,b", "line 3: expected the broker's id"),
         ("id,pod,Pod\n1,a,b", "appears twice"),
         ("- id: 1\n  rack: a", "this is YAML"),
         (r#"{"NodeInfoList": [], "NextToken": "a"}"#, "one page of a longer"),
@@ -37,6 +39,13 @@ fn ambiguous_inventories_are_rejected() {
         let error = try_call("readBrokers", &[json!(text)]).unwrap_err();
         assert!(error.contains(message), "{error}");
     }
+}
+
+#[test]
+fn a_table_of_pods_with_an_unknown_heading_names_the_missing_column() {
+    let arguments = [json!("id,rack\n0,a"), json!({"pods": "broker,group\n0,stable"})];
+    let error = try_call("readBrokers", &arguments).unwrap_err();
+    assert!(error.contains("a pod column") && error.contains("broker,group"), "{error}");
 }
 
 #[test]
