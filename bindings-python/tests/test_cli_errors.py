@@ -133,10 +133,10 @@ def test_a_file_over_the_limit_is_refused_by_the_core(tmp_path: Path) -> None:
     large = tmp_path / "large.txt"
     with large.open("wb") as file:
         # A hole: a file of this size that takes no space.
-        file.truncate((256 << 20) + 1000)
+        file.truncate((500 << 20) + 1000)
     ended = podstripe("place", "--brokers", large, *TOPIC)
     assert_one_line(ended.code, ended.out, ended.err)
-    assert "the limit is 268435456" in ended.err
+    assert "the limit is 524288000" in ended.err
 
 
 def test_a_map_for_brokers_that_are_not_there() -> None:

@@ -5,9 +5,15 @@ import json
 import pytest
 from test_cli import KAFKA, podstripe
 
-from podstripe.cli.io.inventory import read_cluster
+from podstripe.cli.framework.cluster import ClusterOptions
+from podstripe.cli.framework.groups import call
+from podstripe.cli.framework.run import Run
 
 POOL = "kind: KafkaNodePool\nmetadata:\n  name: %s\nspec:\n  roles: [%s]\nstatus:\n  nodeIds: [%d]\n"
+
+
+def load(**options):
+    return call(ClusterOptions, options).load(Run(), ("brokers",))
 
 
 @pytest.mark.parametrize("suffix", [".yaml", ""])
@@ -23,7 +29,7 @@ def test_yaml_names_stay_as_typed(tmp_path, pods, suffix):
     files = [tmp_path / f"{name}{suffix}" for name in "bp"]
     files[0].write_text("- &first {id: 1, rack: no, fenced: yes}\n- <<: *first\n  id: 2\n  rack: 01")
     files[1].write_text(pods)
-    brokers = read_cluster(files[0], None, files[1]).brokers
+    brokers = load(brokers=files[0], pods=files[1]).brokers
     assert [(one.id, one.rack, one.pod, one.fenced) for one in brokers] == [
         (1, "no", "stable", True),
         (2, "01", "2", True),
@@ -33,7 +39,7 @@ def test_yaml_names_stay_as_typed(tmp_path, pods, suffix):
 @pytest.mark.parametrize(("encoding", "newline"), [("cp1252", "\r\n"), ("utf-16", "\r\n"), ("utf-8-sig", "\r")])
 def test_spreadsheet_encodings(tmp_path, encoding, newline):
     (tmp_path / "b.csv").write_text("ID;Rack\n1;Zürich\n", encoding, newline=newline)
-    assert read_cluster(tmp_path / "b.csv", None, None).brokers[0].rack == "Zürich"
+    assert load(brokers=tmp_path / "b.csv").brokers[0].rack == "Zürich"
 
 
 def test_similar_labels_are_reported_once():

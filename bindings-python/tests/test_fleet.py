@@ -59,7 +59,10 @@ def test_what_is_wrong_stands_in_the_row(snapshots: Path, tmp_path: Path) -> Non
     found = fleet.compare(snapshots, CHOICES, output=tmp_path / "fleet.csv")
     rows = {(row["cluster"], row["interval"], row["pod_size"]): row for row in table(tmp_path / "fleet.csv")}
     assert rows["broken", "5", "3"]["error_code"] == "PARSE_ERROR"
-    assert rows["topics", "5", "3"]["error"] == "current: the input contains topics; expected brokers"
+    assert rows["topics", "5", "3"]["error"] == (
+        "current: this is the output of kafka-topics --describe; expected brokers as JSON, "
+        "the output of kafka-cluster list-endpoints, or the output of kcat -L"
+    )
     small = rows["eu/small", "5", "6"]
     assert (small["fits"], small["error_code"], small["brokers"]) == ("false", "INVALID_REPLICATION_FACTOR", "4")
     # Nothing is known of them, so nothing is 0.

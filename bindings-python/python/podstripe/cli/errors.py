@@ -126,7 +126,7 @@ def naming(names: Mapping[str, str], when_empty: str = "") -> Iterator[None]:
         raise
     except PlacementError as error:
         field = error.field or ""
-        root = re.split(r"[.\[]", field, maxsplit=1)[0]
+        root = "inputs[0]" if field.startswith("inputs[0]") else re.split(r"[.\[]", field, maxsplit=1)[0]
         name = names.get(re.sub("[A-Z]", lambda letter: f"_{letter[0].lower()}", root))
         sentence = error._without_field
         if name is None or sentence is None:

@@ -30,7 +30,11 @@ COLUMNS = (
     Column("best_of", "integer", "choice: number of seeds tried"),
     Column("spread", "text", "choice: controller or grouped, if set"),
     Column("plan", "flag", "choice: whether the row evaluates the cluster's own plan"),
-    Column("fits", "flag", "whether the cluster has enough brokers for the pod; null after any other error"),
+    Column(
+        "fits",
+        "flag",
+        "whether the cluster has enough brokers and disk space for the choice; null after any other error",
+    ),
     Column("error_code", "text", "error code, if the row has no results"),
     Column("error", "text", "error message"),
     Column("pod_brokers", "text", "comma-separated ids of the pod's brokers"),
@@ -53,6 +57,9 @@ COLUMNS = (
     Column("preferred_leader_changes", "integer", "partitions whose preferred leader changes"),
     Column("most_replicas_in_pod", "integer", "maximum replicas per broker in the pod, after the plan"),
     Column("most_replicas_outside", "integer", "maximum replicas per broker outside the pod, after the plan"),
+    Column("pod_bytes", "integer", "size of the pod's replicas under the rule; null if sizes are unknown"),
+    Column("pod_disk_percent", "number", "disk use of the pod under the rule; null if capacities are unknown"),
+    Column("other_disk_percent", "number", "the same for the brokers outside the pod"),
 )
 
 Row = dict[str, Value]

@@ -16,7 +16,9 @@ from typing import IO, Any
 from .._native import VERSION
 from ._columns import COLUMNS, Row
 
-SHAPE = [VERSION, [column.name for column in COLUMNS]]
+FIRST_COLUMNS = 36
+"""The columns that keys depend on. Later ones are left out, so that older journals stay valid."""
+SHAPE = [VERSION, [column.name for column in COLUMNS[:FIRST_COLUMNS]]]
 KINDS: dict[str, type | tuple[type, ...]] = {"text": str, "integer": int, "number": (int, float), "flag": bool}
 TYPES = {name: KINDS[kind] for name, kind, _ in COLUMNS}
 

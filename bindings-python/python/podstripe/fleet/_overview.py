@@ -47,7 +47,7 @@ class ClusterView:
             self.brokers, self.partitions = known.get("brokers"), known.get("partitions")
         if self.error is None:
             self.error = known.get("error")
-        if known.get("reached") is None:
+        if known.get("reached") is None or known.get("fits") is False:
             return
         self.fitting += 1
         rank = (known["reached"], known["replicas_moved"])
@@ -76,7 +76,7 @@ class ChoiceView:
         """Adds a row to the summary."""
         known: Any = row
         self.clusters += 1
-        if known.get("reached") is None:
+        if known.get("reached") is None or known.get("fits") is False:
             return
         self.fitting += 1
         for name in ("partitions", "reached_now", "reached", "replicas_moved"):

@@ -5,7 +5,6 @@ from __future__ import annotations
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
-from ... import impact as impact_of
 from ..errors import FOUND, CommandError, naming
 from ..framework.options import LIMITS, argument, file, number, option, rate, seconds
 from ..framework.session import Session, changing, resumable
@@ -77,17 +76,12 @@ def apply(
     text, configs = None if cancel else read_text("", plan), _configs(topic_config or [])
     log = ApplyLog(session.as_json)
     names = {"plan": name_of(plan), "journal": str(journal)}
-    with resumable(journal, lambda: _state(log.last)), naming(names), session.connect(PARTS) as (inputs, shared):
+    with resumable(journal, lambda: _state(log.last)), naming(names), session.connect(PARTS) as (cluster, shared):
         from ...kafka import apply as run
         from ...kafka._execute.apply import rollback_path
 
         def costs(step: ApplyStep) -> Impact | None:
-            if step.plan is None or session.as_json:
-                return None
-            known = dict.fromkeys(("current", "log_dirs"), inputs.snapshot) | inputs.arguments
-            known["kafka_version"] = inputs.kafka_version
-            known.pop("rack_aware", None)
-            return impact_of(**known, plan=step.plan, throttle=throttle)
+            return None if step.plan is None or session.as_json else cluster.impact(step.plan, throttle=throttle)
 
         def confirm(step: ApplyStep) -> bool:
             log.write_review(step, costs(step), throttle, rollback_path(journal))

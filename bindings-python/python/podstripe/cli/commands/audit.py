@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import podstripe
-
 from ..errors import naming
 from ..framework.cluster import ClusterOptions, GroupsFile, LogDirsFile
 from ..framework.command import FINDINGS, Result, command
@@ -17,7 +15,7 @@ from ..framework.run import Run
 @command(*FINDINGS)
 def audit(
     run: Run,
-    cluster: Annotated[ClusterOptions, Without(LogDirsFile, GroupsFile)],
+    options: Annotated[ClusterOptions, Without(LogDirsFile, GroupsFile)],
     replication_factor: Annotated[
         int | None, number("--replication-factor", "Expected replication factor of every topic. [default: not checked]")
     ] = None,
@@ -47,11 +45,6 @@ def audit(
     from ..reports.audit import write_audit
 
     with naming(run.names, when_empty="--allow-empty"):
-        inputs = cluster.load(run, ("brokers", "topics"))
-        report = podstripe.audit(
-            **inputs.arguments,
-            kafka_version=inputs.kafka_version,
-            replication_factor=replication_factor,
-            allow_empty=allow_empty,
-        )
-    return Result(report, lambda page: write_audit(page, report, inputs.brokers, inputs.isolated))
+        cluster = options.load(run, ("brokers", "topics"), allow_empty=allow_empty)
+        report = cluster.audit(replication_factor=replication_factor, allow_empty=allow_empty)
+    return Result(report, lambda page: write_audit(page, report, cluster.brokers, set(cluster.summary.isolated_pods)))

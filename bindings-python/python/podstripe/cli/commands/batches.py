@@ -8,8 +8,6 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Annotated, Literal
 
-import podstripe
-
 from ... import Batches
 from ..._atomic import replacing
 from ..errors import CommandError
@@ -41,7 +39,7 @@ def batches(
     run: Run,
     *,
     plan: PlanFile = None,
-    cluster: Annotated[ClusterOptions, Without(GroupsFile, MinIsr, DisableRackAware)],
+    options: Annotated[ClusterOptions, Without(GroupsFile, MinIsr, DisableRackAware)],
     half: Half = None,
     limits: Limits,
     throttle: Throttle = None,
@@ -77,17 +75,10 @@ def batches(
     """
     from ..reports.batches import write_batches
 
-    inputs = cluster.load(run, ("topics",), ("brokers", "log_dirs"), plan=run.read_argument("plan", plan))
-    answer = podstripe.batches(
-        **inputs.arguments,
-        **vars(limits),
-        kafka_version=inputs.kafka_version,
-        half=half,
-        throttle=throttle,
-        isolated=isolated,
-    )
+    cluster, whole = options.load_with_plan(run, run.read_argument("plan", plan), ("topics",), ("brokers", "log_dirs"))
+    answer = cluster.batches(whole, **vars(limits), half=half, throttle=throttle, isolated=isolated)
     files = [] if output_dir is None else _write(answer, output_dir)
-    return Result(answer, lambda page: write_batches(page, answer, files, throttle, is_validated=bool(inputs.brokers)))
+    return Result(answer, lambda page: write_batches(page, answer, files, throttle, is_validated=bool(cluster.brokers)))
 
 
 def _write(answer: Batches, folder: Path) -> Sequence[tuple[Path, Path]]:

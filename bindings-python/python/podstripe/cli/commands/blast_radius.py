@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import podstripe
-
 from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion
 from ..framework.command import REPORT, Result, command
@@ -19,7 +17,7 @@ from ..framework.shared import BrokerSelection, Plot, Voters, WhatIfOptions
 def blast_radius(
     run: Run,
     selection: BrokerSelection,
-    cluster: Annotated[ClusterOptions, Without(GroupsFile, KafkaVersion)],
+    options: Annotated[ClusterOptions, Without(GroupsFile, KafkaVersion)],
     what_if: WhatIfOptions,
     group_ids: Annotated[
         list[str] | None, option("--group", "Show this group's coordinator. Can be repeated.", metavar="ID")
@@ -46,30 +44,27 @@ def blast_radius(
     """
     from ..reports.blast_radius import write_radius
 
-    inputs = cluster.load(run, ("topics",), ("brokers", "log_dirs"), also=("groups",))
+    cluster = options.load(run, ("topics",), ("brokers", "log_dirs"), also=("groups",), voters=voters)
     flag, choices = selection.flag(), what_if.argument()
-    if not inputs.brokers:
-        options = {
+    if not cluster.brokers:
+        values = {
             "--pod": selection.pod,
             "--rack": selection.rack,
             "--intervals or --pod-sizes": choices,
             "--plot": plot,
         }
-        if given := [name for name, value in options.items() if value]:
+        if given := [name for name, value in values.items() if value]:
             raise CommandError(f"{given[0]} needs --brokers")
         if flag is None:
             raise CommandError("expected --broker-list, or --brokers to report on each pod and rack")
-    answer = podstripe.blast_radius(
-        **inputs.arguments,
-        **selection.arguments(inputs.brokers),
+    answer = cluster.blast_radius(
+        **selection.arguments(cluster.brokers),
         # The plot draws the comparison.
         what_if=choices or ({} if plot else None),
         group_ids=group_ids,
-        groups=inputs.snapshot,
-        voters=inputs.snapshot if voters is None else voters,
     )
     if plot is not None:
         from ..reports.plot import plot_exposure
 
         plot_exposure(answer.what_if, plot)
-    return Result(answer, lambda page: write_radius(page, answer, inputs.isolated))
+    return Result(answer, lambda page: write_radius(page, answer, set(cluster.summary.isolated_pods)))

@@ -79,7 +79,7 @@ def partition_for(
 @command(*REPORT)
 def assign(
     run: Run,
-    cluster: Annotated[ClusterOptions, Only(CurrentFile, Source, TopicFilter)],
+    options: Annotated[ClusterOptions, Only(CurrentFile, Source, TopicFilter)],
     rule: ClientRule,
     members: Annotated[
         Path,
@@ -115,10 +115,10 @@ def assign(
     """
     from ..reports.clients import write_assigned
 
-    inputs = cluster.load(run, ("topics",))
+    cluster = options.load(run, ("topics",))
     assigned = podstripe.assign_partitions(
         run.read("members", "--members", members),
-        **inputs.arguments,
+        current=cluster,
         **rule.arguments(run),
         assignor=assignor,
         canary_client_ids=canary_client_ids,

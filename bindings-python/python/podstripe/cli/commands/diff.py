@@ -15,7 +15,7 @@ from ..framework.options import argument
 from ..framework.run import Run
 from ..framework.shared import Half
 from ..framework.topic_filter import TopicFilter
-from ..io.files import read_document
+from ..io.files import read_input
 
 
 @command(*FINDINGS)
@@ -25,7 +25,8 @@ def diff(
     before: Annotated[Path | None, argument("Original assignment.")] = None,
     after: Annotated[Path | None, argument("New assignment or plan.")] = None,
     half: Half = None,
-    cluster: Annotated[ClusterOptions, Only(BrokersFile, Source, TopicFilter, KafkaVersion)],
+    options: Annotated[ClusterOptions, Only(BrokersFile, Source, KafkaVersion)],
+    topics: TopicFilter,
 ) -> Result:
     """Compare two assignments or plans.
 
@@ -43,7 +44,11 @@ def diff(
     """
     from ..reports.diff import write_diff
 
-    old, new = run.read_argument("before", before, read_document), run.read_argument("after", after, read_document)
-    inputs = cluster.load(run, uses=("brokers",), before=old, after=new)
-    found = podstripe.diff(**inputs.arguments, kafka_version=inputs.kafka_version, half=half)
+    old, new = run.read_argument("before", before, read_input), run.read_argument("after", after, read_input)
+    cluster = options.load(run, uses=("brokers",))
+    run.notes = cluster.notes
+    plans = topics.filtered({"before": old, "after": new})
+    found = podstripe.diff(
+        **plans, half=half, brokers=cluster if cluster.brokers else None, kafka_version=options.kafka_version
+    )
     return Result(found, lambda page: write_diff(page, found), found=bool(unbuilt(found, "partitions")))

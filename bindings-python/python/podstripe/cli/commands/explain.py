@@ -17,7 +17,7 @@ from .place import NewTopics, PlacementCluster
 @command(*REPORT)
 def explain(
     run: Run,
-    cluster: PlacementCluster,
+    options: PlacementCluster,
     placer: PlacerOptions,
     new: NewTopics,
     resonance: Annotated[
@@ -46,15 +46,17 @@ def explain(
     """
     from ..reports.explain import write_reasons
 
-    inputs = cluster.load(run, ("brokers",))
+    rules = options.rules.arguments(run)
+    cluster = options.load(run, ("brokers",), rules=rules)
+    run.notes = cluster.notes
     if plot is not None and len(new.topic) > 1:
         raise CommandError(f"--plot draws one topic; --topic is given {len(new.topic)} times")
     seeds = None if resonance is None else {"seeds": resonance}
     explained = podstripe.explain(
-        **inputs.arguments, **vars(placer), topics=new.topics(), require_racks=True, resonance=seeds
+        cluster.brokers, **rules, **vars(placer), topics=new.topics(), require_racks=True, resonance=seeds
     )
     if plot is not None:
         from ..reports.plot import plot_explanation
 
         plot_explanation(explained, plot)
-    return Result(explained, lambda page: write_reasons(page, inputs.brokers, explained))
+    return Result(explained, lambda page: write_reasons(page, cluster.brokers, explained))

@@ -22,7 +22,7 @@ from ..layout.page import Page
 def generate(
     run: Run,
     *,
-    cluster: Annotated[ClusterOptions, Without(GroupsFile, TopicFilter, MinIsr, KafkaVersion)],
+    options: Annotated[ClusterOptions, Without(GroupsFile, TopicFilter, MinIsr, KafkaVersion)],
     topics: TopicFilter,
     broker_ids: BrokerList = None,
     placer: PlacerOptions,
@@ -41,7 +41,7 @@ def generate(
 
     On a terminal, shows the changes in the plan. In a pipe, prints the current assignment (keep it for a rollback) and
     the proposed one, in the exact format of kafka-reassign-partitions --generate. Does not modify the cluster. Use - as
-    a FILE to read standard input. Exits with 1 if --log-dirs shows that the plan overfills a disk.
+    a FILE to read standard input. Exits with 1 if the sizes show that the plan overfills a disk.
 
     \b
     Examples:
@@ -55,30 +55,29 @@ def generate(
     from ..reports.generate import write_proposal
     from ..reports.sections.findings import finding_lines
 
-    inputs = cluster.load(run, ("brokers", "topics"))
-    current = inputs.arguments["current"]
+    cluster = options.load(run, ("brokers", "topics"), also=("log_dirs",))
     selected = run.read("topics_to_move", "--topics-to-move-json-file", topics_to_move)
     if selected is None and topics:
-        selected = topics.names({"current": current})["current"]
-    request = inputs.arguments | vars(placer) | {"broker_ids": broker_ids, "topics_to_move": selected}
+        selected = topics.names({"current": cluster})["current"]
+    request = vars(placer) | {"broker_ids": broker_ids, "topics_to_move": selected}
     request |= {"replication_factor": replication_factor, "require_racks": True}
-    generated = podstripe.generate(**request)
+    generated = cluster.generate(**request)
     request["seed"] = generated.seed
     if run.format is None and not sys.stdout.isatty():
         run.format = "--text"
 
     def report(page: Page) -> None:
         changes = podstripe.diff(generated.current, generated.proposed)
-        write_proposal(page, inputs.brokers, generated, changes, run.saved_as)
+        write_proposal(page, cluster.brokers, generated, changes, run.saved_as)
 
     return Result(
         generated,
         report,
         formats={
-            "--text": lambda: podstripe.generate_text(**request),
+            "--text": lambda: cluster.generate_text(**request),
             "--reassignment-json": generated.to_reassignment_json,
         },
         remarks=[*(() if placer.seed is not None else [f"seed {generated.seed}"]), *finding_lines(generated)],
         failed=any(cause.code == "DISK_FULL" for cause in generated.causes),
-        saved=lambda: podstripe.save_plan(current, generated.proposed),
+        saved=lambda: cluster.save_plan(generated.proposed),
     )

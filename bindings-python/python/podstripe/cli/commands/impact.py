@@ -6,8 +6,6 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import Annotated
 
-import podstripe
-
 from ..framework.cluster import ClusterOptions
 from ..framework.command import FINDINGS, Result, command
 from ..framework.groups import Without
@@ -50,7 +48,7 @@ def impact(
     run: Run,
     *,
     plan: PlanFile = None,
-    cluster: Annotated[ClusterOptions, Without(DisableRackAware)],
+    options: Annotated[ClusterOptions, Without(DisableRackAware)],
     half: Half = None,
     throttle: Throttle = None,
     max_disk_percent: MaxDiskPercent = None,
@@ -110,10 +108,10 @@ def impact(
     """
     from ..reports.impact import write_costs
 
-    inputs = cluster.load(run, ("topics", "brokers"), ("log_dirs", "groups"), plan=run.read_argument("plan", plan))
-    found = podstripe.impact(
-        **inputs.arguments,
-        kafka_version=inputs.kafka_version,
+    text = run.read_argument("plan", plan)
+    cluster, moves = options.load_with_plan(run, text, ("topics", "brokers"), ("log_dirs", "groups"))
+    found = cluster.impact(
+        moves,
         half=half,
         throttle=throttle,
         max_disk_percent=max_disk_percent,
@@ -125,4 +123,4 @@ def impact(
         last_tiered_enabled=last_tiered or None,
         cancel=cancel or None,
     )
-    return Result(found, lambda page: write_costs(page, inputs.brokers, found, throttle))
+    return Result(found, lambda page: write_costs(page, cluster.brokers, found, throttle))

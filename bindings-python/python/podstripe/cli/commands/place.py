@@ -49,7 +49,7 @@ class NewTopics:
 @command(*REPORT, AsPlan, AsAssignment, SaveFile)
 def place(
     run: Run,
-    cluster: PlacementCluster,
+    options: PlacementCluster,
     placer: PlacerOptions,
     new: NewTopics,
     best_of: Annotated[
@@ -75,22 +75,25 @@ def place(
     """
     from ..reports.place import write_placement
 
-    inputs = cluster.load(run, ("brokers",), also=("topics",))
+    rules = options.rules.arguments(run)
+    cluster = options.load(run, ("brokers",), also=("topics",), rules=rules)
+    run.notes = cluster.notes
     if run.format == "--replica-assignment" and len(new.topic) > 1:
         raise CommandError(f"--replica-assignment supports one topic; --topic is given {len(new.topic)} times")
     placement = podstripe.place(
-        **inputs.arguments,
+        cluster.brokers,
+        **rules,
         **vars(placer),
         topics=new.topics(),
         best_of=best_of,
         require_racks=True,
-        current=inputs.snapshot,
+        current=cluster if cluster.summary.topics else None,
     )
     return Result(
         placement,
-        lambda page: write_placement(page, inputs.brokers, placement),
+        lambda page: write_placement(page, cluster.brokers, placement),
         streams={"--reassignment-json": placement.write_reassignment_json},
         formats={"--replica-assignment": placement.to_replica_assignment},
         remarks=() if placer.seed is not None and best_of is None else (f"seed {placement.seed}",),
-        saved=lambda: podstripe.save_plan(inputs.snapshot, placement),
+        saved=lambda: cluster.save_plan(placement),
     )

@@ -6,8 +6,6 @@ import json
 from pathlib import Path
 from typing import Annotated
 
-import podstripe
-
 from ..framework.cluster import BrokersFile, ClusterOptions, CurrentFile, KafkaVersion, Source
 from ..framework.command import AsJson, OutputFile, Result, command
 from ..framework.groups import Only
@@ -20,7 +18,7 @@ from ..framework.topic_filter import TopicFilter
 @command(OutputFile)
 def elect(
     run: Run,
-    cluster: Annotated[ClusterOptions, Only(BrokersFile, CurrentFile, Source, TopicFilter, KafkaVersion)],
+    options: Annotated[ClusterOptions, Only(BrokersFile, CurrentFile, Source, TopicFilter, KafkaVersion)],
     half: Half = None,
     plan: Annotated[Path | None, file("--plan", "Assume that this plan is executed first.")] = None,
 ) -> Result:
@@ -35,9 +33,7 @@ def elect(
       kafka-leader-election.sh --bootstrap-server b:9092 \\
           --election-type preferred --path-to-json-file elect.json
     """
-    inputs = cluster.load(run, ("topics",), ("brokers",))
-    text = run.read("plan", "--plan", plan)
-    answer = podstripe.elect(**inputs.arguments, kafka_version=inputs.kafka_version, half=half, plan=text)
+    answer = options.load(run, ("topics",), ("brokers",)).elect(run.read("plan", "--plan", plan), half=half)
     remarks = () if answer.partitions else ("found no partition that needs an election",)
     return Result(
         answer,
@@ -49,7 +45,7 @@ def elect(
 @command(AsJson, OutputFile)
 def rollback(
     run: Run,
-    cluster: Annotated[ClusterOptions, Only(CurrentFile, Source, TopicFilter)],
+    options: Annotated[ClusterOptions, Only(CurrentFile, Source, TopicFilter)],
     plan: PlanFile = None,
     half: Half = None,
 ) -> Result:
@@ -62,6 +58,6 @@ def rollback(
     Examples:
       podstripe rollback plan.json --current describe.txt > rollback.json
     """
-    inputs = cluster.load(run, ("topics",), plan=run.read_argument("plan", plan))
-    answer = podstripe.rollback(**inputs.arguments, half=half)
+    cluster, moves = options.load_with_plan(run, run.read_argument("plan", plan), ("topics",))
+    answer = cluster.rollback(moves, half=half)
     return Result(answer, text=None if run.format else answer.plan.to_json())

@@ -7,20 +7,21 @@ from typing import Annotated
 import podstripe
 
 from ..errors import CommandError
-from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, LogDirsFile, MinIsr
+from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, MinIsr
 from ..framework.command import FINDINGS, Result, command
 from ..framework.groups import Without
 from ..framework.options import number, numbers, option
 from ..framework.run import Run
-from ..framework.shared import WhatIfOptions
+from ..framework.shared import MaxDiskPercent, WhatIfOptions
 from ..framework.topic_filter import TopicFilter
 
 
 @command(*FINDINGS)
 def preflight(
     run: Run,
-    cluster: Annotated[ClusterOptions, Without(LogDirsFile, GroupsFile, TopicFilter, MinIsr, KafkaVersion)],
+    options: Annotated[ClusterOptions, Without(GroupsFile, TopicFilter, MinIsr, KafkaVersion)],
     what_if: WhatIfOptions,
+    max_disk_percent: MaxDiskPercent = None,
     topic: Annotated[list[str] | None, option("--topic", "Planned topic. Can be repeated.", metavar="NAME")] = None,
     partitions: Annotated[int | None, number("--partitions", "Number of partitions per --topic.")] = None,
     factors: Annotated[
@@ -38,8 +39,8 @@ def preflight(
     """Check pods and the canary rule before use.
 
     Shows whether there are enough brokers for each replication factor, what happens to new topics while a whole pod is
-    fenced or shutting down, each topic's exposure, and the resulting load. Topics come from --current or --topic. Use -
-    as a FILE to read standard input.
+    fenced or shutting down, each topic's exposure, the resulting load, and whether each pod's disks hold its data.
+    Topics come from --current or --topic. Use - as a FILE to read standard input.
 
     \b
     Examples:
@@ -53,16 +54,16 @@ def preflight(
     """
     from ..reports.preflight import write_preflight
 
-    inputs = cluster.load(run, ("brokers",), ("topics",))
+    cluster = options.load(run, ("brokers",), ("topics",), also=("log_dirs",))
     if topic and factors is not None and len(factors) > 1:
         raise CommandError("--replication-factor: expected one number with --topic")
     if partitions is not None and not topic:
         raise CommandError("--partitions needs --topic")
-    report = podstripe.preflight(
+    report = cluster.preflight(
         topics=[podstripe.Topic(name, partitions, factors[0] if factors else None) for name in topic or ()] or None,
         replication_factors=factors,
         internal_topics=False if without_internal_topics else None,
         what_if=what_if.argument(),
-        **inputs.arguments,
+        max_disk_percent=max_disk_percent,
     )
     return Result(report, lambda page: write_preflight(page, report))

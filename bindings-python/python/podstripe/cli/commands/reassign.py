@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from inspect import cleandoc
 from typing import Annotated, Any
 
-import podstripe
-
+from ... import Cluster, Reassigned
+from ..._answer import unbuilt
 from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, GroupsFile, LogDirsFile, MinIsr
 from ..framework.command import FINDINGS, AsPlan, AsRollback, Result, SaveFile, command
@@ -73,7 +73,7 @@ def _required(selection: BrokerSelection) -> BrokerSelection:
 def _plan(
     run: Run,
     options: PlannerOptions,
-    planner: Callable[..., podstripe.Reassigned],
+    planner: Callable[..., Reassigned],
     selection: BrokerSelection | None = None,
     requested: tuple[str, ...] = (),
     *,
@@ -87,32 +87,29 @@ def _plan(
     from ..reports.reassign import without_plan, write_plan_report
     from ..reports.sections.findings import finding_lines
 
-    inputs = options.cluster.load(run, ("brokers", "topics"), ("log_dirs",) if moves else ())
-    cluster = inputs.arguments | {"kafka_version": inputs.kafka_version}
+    cluster = options.cluster.load(run, ("brokers", "topics"), ("log_dirs",) if moves else (), also=("log_dirs",))
     topics, throttle = options.topics, options.throttle
     if topics.topic or topics.topic_regex:
-        goal["topics"] = topics.names({"current": cluster["current"]})["current"]
+        goal["topics"] = topics.names({"current": cluster})["current"]
     else:
         goal["exclude_topics"] = topics.exclude_topic
     if selection is not None:
-        goal |= selection.arguments(inputs.brokers)
+        goal |= selection.arguments(cluster.brokers)
     if moves:
         goal |= {"require_racks": True, **vars(options.limits)}
-    planned = planner(**cluster, **goal, internal_topics=options.internal_topics)
-    impact = None
-    if run.format is None and planned.plan.partitions:
-        cluster.pop("rack_aware", None)
-        impact = podstripe.impact(**cluster, plan=planned.plan, throttle=throttle)
+    planned = planner(cluster, **goal, internal_topics=options.internal_topics)
+    is_empty = not unbuilt(planned.plan, "partitions")
+    impact = None if run.format or is_empty else cluster.impact(planned.plan, throttle=throttle)
     remarks = [] if run.format in (None, "--json") else finding_lines(planned)
     return Result(
         planned,
-        lambda page: write_plan_report(page, inputs.brokers, planned, impact, throttle, requested, run.saved_as),
+        lambda page: write_plan_report(page, cluster.brokers, planned, impact, throttle, requested, run.saved_as),
         formats={"--reassignment-json": planned.plan.to_json, "--rollback-json": planned.rollback.to_json},
-        remarks=remarks if planned.plan.partitions else [*remarks, without_plan(planned)],
-        keeps_output=not planned.plan.partitions and bool(planned.unreachable or planned.remaining),
+        remarks=[*remarks, without_plan(planned)] if is_empty else remarks,
+        keeps_output=is_empty and bool(planned.unreachable or planned.remaining),
         # A planner never adds a violation, so those that `validate` finds were there before.
         accepted=(*requested, "ISOLATION_BROKEN"),
-        saved=lambda: podstripe.save_plan(cluster["current"], planned.plan),
+        saved=lambda: cluster.save_plan(planned.plan),
     )
 
 
@@ -127,7 +124,7 @@ def isolate(run: Run, options: PlannerOptions, partial: Partial = False) -> Resu
       podstripe isolate --brokers brokers.txt --pods pods.json \\
           --current describe.txt --canary-name canary --canary-interval 10
     """
-    return _plan(run, options, podstripe.isolate, partial=partial)
+    return _plan(run, options, Cluster.isolate, partial=partial)
 
 
 @_planner(FEW_MOVES)
@@ -142,7 +139,7 @@ def drain(run: Run, options: PlannerOptions, selection: BrokerSelection, partial
           --broker-list 3 --internal-topics
       podstripe drain ... --rack a --max-moves 100
     """
-    return _plan(run, options, podstripe.drain, _required(selection), ("LEADER_SKEW", "REPLICA_SKEW"), partial=partial)
+    return _plan(run, options, Cluster.drain, _required(selection), ("LEADER_SKEW", "REPLICA_SKEW"), partial=partial)
 
 
 @_planner(FEW_MOVES)
@@ -156,7 +153,7 @@ def fill(run: Run, options: PlannerOptions, selection: BrokerSelection) -> Resul
       podstripe fill --brokers brokers.txt --current describe.txt \\
           --broker-list 7,8
     """
-    return _plan(run, options, podstripe.fill, _required(selection))
+    return _plan(run, options, Cluster.fill, _required(selection))
 
 
 @_planner()
@@ -170,7 +167,7 @@ def rebalance(run: Run, options: PlannerOptions) -> Result:
     Examples:
       podstripe rebalance --bootstrap-server b:9092 --max-bytes 500GB
     """
-    return _plan(run, options, podstripe.rebalance)
+    return _plan(run, options, Cluster.rebalance)
 
 
 @_planner(FEW_MOVES)
@@ -183,7 +180,7 @@ def fix(run: Run, options: PlannerOptions, partial: Partial = False) -> Result:
     Examples:
       podstripe fix --brokers brokers.txt --current describe.txt
     """
-    return _plan(run, options, podstripe.fix, partial=partial)
+    return _plan(run, options, Cluster.fix, partial=partial)
 
 
 @_planner(FEW_MOVES)
@@ -203,7 +200,7 @@ def change_replication_factor(
     return _plan(
         run,
         options,
-        podstripe.change_replication_factor,
+        Cluster.change_replication_factor,
         requested=("REPLICATION_FACTOR_CHANGE",),
         replication_factor=replication_factor,
         partial=partial,
@@ -228,4 +225,4 @@ def balance_leaders(
       podstripe balance-leaders ... --broker-list 3
     """
     requested = ("LEADER_SKEW",) if selection.flag() else ()
-    return _plan(run, options, podstripe.balance_leaders, selection, requested, moves=False)
+    return _plan(run, options, Cluster.balance_leaders, selection, requested, moves=False)

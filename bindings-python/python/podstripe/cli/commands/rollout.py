@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import podstripe
-
 from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, LogDirsFile
 from ..framework.command import FINDINGS, Result, command
 from ..framework.groups import Without
@@ -34,7 +32,7 @@ MaxExposure = Annotated[
 @command(*FINDINGS)
 def rollout(
     run: Run,
-    cluster: Annotated[ClusterOptions, Without(LogDirsFile, GroupsFile, TopicFilter, DisableRackAware, KafkaVersion)],
+    options: Annotated[ClusterOptions, Without(LogDirsFile, GroupsFile, TopicFilter, DisableRackAware, KafkaVersion)],
     strict: Annotated[
         bool, option("--strict", "Never restart two replicas of a partition together, even if min ISR allows it.")
     ] = False,
@@ -65,20 +63,18 @@ def rollout(
     """
     from ..reports.rollout import write_rollout
 
-    inputs = cluster.load(run, ("brokers", "topics"))
-    order = podstripe.rollout(
-        **inputs.arguments,
+    cluster = options.load(run, ("brokers", "topics"), voters=voters)
+    order = cluster.rollout(
         rule="strict" if strict else None,
         margin=margin,
         at_once=at_once,
         pod_order=pod_order,
         controller=controller,
-        voters=inputs.snapshot if voters is None else voters,
         allow_downtime=allow_downtime,
         max_exposure_percent=max_exposure_percent,
     )
     if plot is not None:
         from ..reports.plot import plot_rollout
 
-        plot_rollout(order, inputs.brokers, plot)
+        plot_rollout(order, cluster.brokers, plot)
     return Result(order, lambda page: write_rollout(page, order))

@@ -14,7 +14,7 @@ from ..framework.options import argument, option
 from ..framework.run import Run
 from ..framework.shared import Half
 from ..framework.topic_filter import TopicFilter
-from ..io.files import read_document
+from ..io.files import read_input
 
 InputFile = Annotated[Path | None, argument("Input file, or - for standard input.", metavar="FILE")]
 
@@ -56,9 +56,9 @@ def show(
     """
     from ..reports.show import write_document
 
-    text = run.read("text", "", path, read_document)
+    text = run.read("text", "", path, read_input)
     if text is None:
-        text, run.names["text"] = source.read(("brokers", "topics")), source.name
+        text, run.names["text"] = source.read(run, ("brokers", "topics")), source.name
     if text is None:
         raise run.missing("argument 'FILE', --bootstrap-server or --snapshot")
     selected = topics.names({"text": text})["text"] if topics else None
@@ -98,6 +98,6 @@ def convert(
     """
     if path is None:
         raise run.missing("argument 'FILE'")
-    text = run.read("text", "", path, read_document)
+    text = run.read("text", "", path, read_input)
     run.names |= {"to": "--to", "topic": "--topic"}
     return Result(text=podstripe.convert(text, half=half, to=to, format=from_, topic=topic))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Annotated
 
 from ... import _native, parse
@@ -31,18 +32,18 @@ def snapshot(
       podstripe audit --snapshot cluster.json --pods pods.json
       podstripe snapshot --snapshot cluster.json --redact -o redacted.json
     """
-    text = source.read(PARTS)
+    text = source.read(run, PARTS)
     if text is None:
         raise run.missing("option --bootstrap-server or --snapshot")
     remarks = [] if source.snapshot else _gaps(text)
-    if redact or source.snapshot:
-        # The core reads the whole document, so a damaged file is rejected instead of copied.
-        run.names["snapshot"] = source.name
-        text = _native.call("snapshot", {"snapshot": str(text), "redact": redact})
-    return Result(text=text, remarks=remarks)
+    if isinstance(text, str) and not (redact or source.snapshot):
+        return Result(text=text, remarks=remarks)
+    # The core reads the whole document, so a damaged file is rejected instead of copied.
+    run.names["snapshot"] = source.name
+    return Result(text=_native.call("snapshot", {"snapshot": text, "redact": redact}), remarks=remarks)
 
 
-def _gaps(snapshot: str) -> list[str]:
+def _gaps(snapshot: str | Path) -> list[str]:
     """Returns what could not be read. Fails if permissions hid every topic, so that no useful file is replaced."""
     document = parse(snapshot)
     if not unbuilt(document, "topics") and any(note.code == "PARTIAL_VIEW" for note in document.notes):

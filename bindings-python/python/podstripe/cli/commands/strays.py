@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import podstripe
-
 from ..errors import only_one_of
 from ..framework.cluster import ClusterOptions, CurrentFile, LogDirsFile, Source
 from ..framework.command import FINDINGS, Result, command
@@ -17,7 +15,7 @@ from ..framework.run import Run
 @command(*FINDINGS)
 def strays(
     run: Run,
-    cluster: Annotated[ClusterOptions, Only(CurrentFile, LogDirsFile, Source)],
+    options: Annotated[ClusterOptions, Only(CurrentFile, LogDirsFile, Source)],
     incremental: Annotated[
         bool, option("--incremental", "Treat --current as partial: logs of other topics are unknown, not stray.")
     ] = False,
@@ -50,8 +48,7 @@ def strays(
     from ..reports.strays import write_strays
 
     only_one_of({"--incremental": incremental, "--all-topics": all_topics})
-    found = podstripe.find_strays(
-        **cluster.load(run, ("topics", "log_dirs")).arguments,
+    found = options.load(run, ("topics", "log_dirs")).find_strays(
         contains_all_replicas=False if incremental else True if all_topics else None,
         allow_empty_metadata=allow_empty_metadata or None,
     )

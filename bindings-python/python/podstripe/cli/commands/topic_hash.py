@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import podstripe
-
 from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, KafkaVersion, LogDirsFile, MinIsr, PodsFile
 from ..framework.command import REPORT, Result, command
@@ -16,7 +14,7 @@ from ..framework.run import Run
 
 @command(*REPORT)
 def topic_hash(
-    run: Run, cluster: Annotated[ClusterOptions, Without(PodsFile, LogDirsFile, RuleOptions, MinIsr, KafkaVersion)]
+    run: Run, options: Annotated[ClusterOptions, Without(PodsFile, LogDirsFile, RuleOptions, MinIsr, KafkaVersion)]
 ) -> Result:
     """Compute Kafka's topic and group hashes.
 
@@ -32,8 +30,8 @@ def topic_hash(
     """
     from ..reports.topic_hash import write_hashes
 
-    inputs = cluster.load(run, ("brokers", "topics"), ("groups",))
-    if cluster.topics and "groups" in inputs.arguments:
+    cluster = options.load(run, ("brokers", "topics"), ("groups",))
+    if options.topics and (options.groups or options.source.snapshot or options.source.bootstrap_server):
         raise CommandError("--groups: the hash of a group covers all of its topics; omit the topic filters")
-    hashes = podstripe.topic_hashes(**inputs.arguments)
+    hashes = cluster.topic_hashes()
     return Result(hashes, lambda page: write_hashes(page, hashes))

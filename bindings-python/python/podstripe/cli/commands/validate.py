@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import podstripe
-
 from ..framework.cluster import ClusterOptions, GroupsFile
 from ..framework.command import FINDINGS, Result, command
 from ..framework.groups import Without
@@ -16,7 +14,7 @@ from ..framework.shared import Half, MaxDiskPercent, PlanFile
 @command(*FINDINGS)
 def validate(
     run: Run,
-    cluster: Annotated[ClusterOptions, Without(GroupsFile)],
+    options: Annotated[ClusterOptions, Without(GroupsFile)],
     plan: PlanFile = None,
     half: Half = None,
     max_disk_percent: MaxDiskPercent = None,
@@ -39,8 +37,8 @@ def validate(
     """
     from ..reports.validate import write_validation
 
-    inputs = cluster.load(run, uses=("brokers", "topics", "log_dirs"), plan=run.read_argument("plan", plan))
-    checked = podstripe.validate(
-        **inputs.arguments, kafka_version=inputs.kafka_version, half=half, max_disk_percent=max_disk_percent
+    cluster, moves = options.load_with_plan(run, run.read_argument("plan", plan), (), ("brokers", "topics", "log_dirs"))
+    checked = cluster.validate(moves, half=half, max_disk_percent=max_disk_percent)
+    return Result(
+        checked, lambda page: write_validation(page, checked, cluster.brokers, set(cluster.summary.isolated_pods))
     )
-    return Result(checked, lambda page: write_validation(page, checked, inputs.brokers, inputs.isolated))

@@ -2,23 +2,30 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
+from ... import PlacementError, load
 from ..errors import CommandError, only_one_of
-from ..io.files import SNAPSHOT, keep_text, name_of, read_document, read_json, read_text
-from ..io.inventory import read_cluster
+from ..io.files import is_snapshot, name_of, read_input, read_json
 from ..io.settings import is_typed
+from ..io.yaml_input import yaml_as_json
 from .options import INPUTS, LIVE, file, number, option
 from .rules import RuleOptions
 from .run import Run
 from .topic_filter import TopicFilter
 
 if TYPE_CHECKING:
-    from ... import Broker
+    from ... import Cluster
     from ...kafka import Part
+
+FIELDS = {"brokers": "brokers", "topics": "current", "log_dirs": "log_dirs", "groups": "groups"}
+"""The library's argument for each part of a cluster."""
+
+EMPTY_SNAPSHOT = '{"podstripeSnapshot": 1}'
+"""The input of a command that can run without a cluster, and is given none."""
 
 BrokersFile = Annotated[
     Path | None,
@@ -101,7 +108,7 @@ class Source:
         """The name in messages."""
         return name_of(self.snapshot) if self.snapshot else self.bootstrap_server or "snapshot"
 
-    def read(self, parts: Collection[Part]) -> str | None:
+    def read(self, run: Run, parts: Collection[Part]) -> str | Path | None:
         """Returns a snapshot with at least these parts, or `None` if the options name no cluster."""
         only_one_of({"--bootstrap-server": self.bootstrap_server is not None, "--snapshot": self.snapshot is not None})
         if self.bootstrap_server is not None:
@@ -113,28 +120,10 @@ class Source:
                 raise CommandError(f"{flag} needs --bootstrap-server")
         if self.snapshot is None:
             return None
-        text = read_text("--snapshot", self.snapshot)
-        if not SNAPSHOT.search(text):
+        text: str | Path = run.read_unnamed("--snapshot", self.snapshot, read_input)
+        if not is_snapshot("--snapshot", text):
             raise CommandError(f"--snapshot {self.name}: expected a file written by podstripe snapshot")
         return text
-
-
-@dataclass(frozen=True)
-class Inputs:
-    """A cluster's inputs, read."""
-
-    arguments: dict[str, Any]
-    """The arguments of the library's call."""
-    brokers: Sequence[Broker]
-    snapshot: str | None
-    kafka_version: str | None
-    """The version, or a snapshot from which the core takes it."""
-
-    @property
-    def isolated(self) -> set[str]:
-        """The pods that have a rule."""
-        pods = {rule["pod"] for rule in self.arguments.get("rules", ())}
-        return (pods | {self.arguments["canary"].pod}) - {None} if "canary" in self.arguments else pods
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -153,49 +142,66 @@ class ClusterOptions:
     min_insync_replicas: MinIsr = None
     kafka_version: KafkaVersion = None
 
-    def load(
+    def load(self, run: Run, needs: Sequence[Part] = (), uses: Sequence[Part] = (), **more: Any) -> Cluster:
+        """Like `load_with_plan`, without a plan."""
+        return self.load_with_plan(run, None, needs, uses, **more)[0]
+
+    def load_with_plan(
         self,
         run: Run,
-        needs: Sequence[Part] = (),
+        plan: str | None,
+        needs: Sequence[Part],
         uses: Sequence[Part] = (),
         *,
         also: Sequence[Part] = (),
-        live: str | None = None,
-        **plans: Any,
-    ) -> Inputs:
-        """Reads the parts of the cluster that a command `needs`, and those that it `uses` if they are available.
+        snapshot: str | Path | None = None,
+        rules: Mapping[str, Any] | None = None,
+        **keywords: Any,
+    ) -> tuple[Cluster, Any]:
+        """Loads the parts that a command `needs`, and those that it `uses` if they are available.
 
-        The source is read only if one of them has no file, and then with the parts in `also`. `live` is a snapshot that
-        replaces the source. `plans` are other inputs that the topic filter applies to.
+        The source is read only if one of them has no file, and then with the parts in `also`. `snapshot` and `rules`
+        replace the source and the rule options if the caller has read them. `keywords` are for `podstripe.load`.
+        Returns the cluster and the plan, both with only the topics that pass the filter.
         """
-        files: dict[Part, tuple[str, Path | None]] = {
-            "brokers": ("--brokers", self.brokers),
-            "topics": ("--current", self.current),
-            "log_dirs": ("--log-dirs", self.log_dirs),
-            "groups": ("--groups", self.groups),
-        }
-        paths = {part: path for part, (_, path) in files.items() if path is not None}
-        missing = [part for part in (*needs, *uses) if part not in paths]
-        snapshot = live or (self.source.read([*missing, *also]) if missing else None)
+        files = {"brokers": self.brokers, "topics": self.current, "log_dirs": self.log_dirs, "groups": self.groups}
+        missing = [part for part in (*needs, *uses) if files[part] is None]
+        if missing and snapshot is None:
+            snapshot = self.source.read(run, [*missing, *also])
         if snapshot is not None:
-            paths |= dict.fromkeys(missing, keep_text(Path(self.source.name), snapshot))
-        if absent := [part for part in needs if part not in paths]:
-            raise run.missing(f"option '{files[absent[0]][0]}', --bootstrap-server or --snapshot")
-        texts = plans | {"current": run.read("current", "--current", paths.get("topics"), read_document)}
-        arguments = {
-            "log_dirs": run.read("log_dirs", "--log-dirs", paths.get("log_dirs"), read_document),
-            "groups": run.read("groups", "--groups", paths.get("groups"), read_json),
-            "min_insync_replicas": self.min_insync_replicas,
-        }
-        if "brokers" in paths:
-            inventory = read_cluster(paths["brokers"], self.racks, self.pods)
-            run.notes = inventory.notes
-            arguments |= {"brokers": inventory.brokers, **self.rules.arguments(run)}
-        elif flag := next(filter(is_typed, ("--racks", "--pods")), None):
-            raise CommandError(f"{flag} needs --brokers")
-        else:
-            arguments |= self.rules.without_settings().arguments(run)
-        arguments = {name: value for name, value in arguments.items() if value is not None}
-        arguments |= self.topics.filtered({name: text for name, text in texts.items() if text is not None})
-        version = snapshot if self.kafka_version is None else self.kafka_version
-        return Inputs(arguments, arguments.get("brokers", ()), snapshot, version)
+            run.names |= dict.fromkeys(["inputs[0]", *(FIELDS[part] for part in missing)], self.source.name)
+        current = run.read("current", "--current", self.current, read_input)
+        has_snapshot = snapshot is not None or bool(missing and current and is_snapshot("--current", current))
+        if not has_snapshot and (absent := [FIELDS[part] for part in needs if part in missing]):
+            raise run.missing(f"option '--{absent[0].replace('_', '-')}', --bootstrap-server or --snapshot")
+
+        labels = {"brokers": self.brokers, "racks": self.racks, "pods": self.pods}
+        if self.brokers is None and not has_snapshot:
+            if flag := next(filter(is_typed, ("--racks", "--pods")), None):
+                raise CommandError(f"{flag} needs --brokers")
+            labels, rules = {}, self.rules.without_settings().arguments(run)
+        paths = {name: path for name, path in labels.items() if path is not None}
+        parts = {name: run.read_unnamed(f"--{name}", path, read_input) for name, path in paths.items()}
+        parts["log_dirs"] = run.read("log_dirs", "--log-dirs", self.log_dirs, read_input)
+        parts["groups"] = run.read("groups", "--groups", self.groups, read_json)
+        keywords |= self.rules.arguments(run) if rules is None else rules
+        keywords |= {"min_insync_replicas": self.min_insync_replicas, "kafka_version": self.kafka_version}
+        if self.topics:
+            texts = {"plan": plan, "current": snapshot if current is None else current}
+            texts = self.topics.filtered({name: text for name, text in texts.items() if text is not None})
+            plan, current = texts.get("plan"), texts.get("current")
+        inputs = [] if snapshot is None else [snapshot]
+        if snapshot is None and current is None and self.brokers is None:
+            inputs = [EMPTY_SNAPSHOT]
+        while True:
+            try:
+                cluster = load(*inputs, current=current, **parts, **keywords)
+                break
+            except PlacementError as error:
+                # Piped YAML has no file extension, but the core recognises it.
+                if error.value != "YAML" or error.field not in paths or not isinstance(parts[error.field], str):
+                    raise
+                parts[error.field] = yaml_as_json(parts[error.field], name_of(paths.pop(error.field)))
+        # A result has the other notes about the parts that it uses.
+        run.notes = [note for note in cluster.notes if note.code == "SIMILAR_LABELS"]
+        return cluster, plan

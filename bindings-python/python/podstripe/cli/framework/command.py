@@ -15,7 +15,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Literal
 
-from ..errors import FOUND, exit_code, naming, only_one_of
+from ..errors import FOUND, exit_code, only_one_of
 from ..io.files import check_standard_input
 from ..io.output import check_outputs, choose_colours, written_to
 from ..io.settings import config_file
@@ -137,7 +137,7 @@ def command(*output_options: object) -> Callable[[Callable[..., Result]], Callab
             }
             check_outputs(dict(sorted(outputs.items())), [*inputs, config_file()])
             check_standard_input(*inputs)
-            with working(run.name) as run.progress, naming(run.names):
+            with working(run.name) as run.progress, run.naming_inputs():
                 result = call(function, values, run)
             return _finish(run, result, output, output.fail_on if FailOn in output_options else "never")
 
@@ -176,7 +176,7 @@ def _causes(answer: object) -> Sequence[Cause | Finding]:
 
 def _show(run: Run, result: Result, all_rows: bool) -> None:
     """Writes the report or the requested format. With a format, remarks go to standard error."""
-    notes = (*run.notes, *result.notes)
+    notes = tuple(dict.fromkeys((*run.notes, *result.notes)))
     if run.notes and run.format is None and any(it.code == "SIMILAR_LABELS" for it in _causes(result.answer)):
         # The report already shows them as findings.
         notes = tuple(note for note in notes if note.code != "SIMILAR_LABELS")

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Iterator, Sequence
+from contextlib import contextmanager
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from ..errors import CommandError
+from ..errors import CommandError, naming
 from ..io.files import STANDARD_INPUT, name_of, read_text
 
 if TYPE_CHECKING:
@@ -29,6 +30,7 @@ class Run:
         self.ignores_unknown_pod = False
         self.progress: Callable[[str], None] = lambda _: None
         """Sets the text of the progress line."""
+        self._unread: dict[Path, str] = {}
 
     def read(self, field: str, flag: str, path: Path | None, reader: Callable[[str, Path], Any] = read_text) -> Any:
         """Reads the file of an option for the library's argument `field`. Returns `None` if there is no file."""
@@ -36,7 +38,26 @@ class Run:
             return None
         self.names[field] = name_of(path)
         self.progress(" ".join([self.name, *self.names.values()]))
-        return reader(flag, path)
+        return self.read_unnamed(flag, path, reader)
+
+    def read_unnamed(self, flag: str, path: Path, reader: Callable[[str, Path], Any]) -> Any:
+        """Like `read`, for a file that errors call by its argument."""
+        text = reader(flag, path)
+        if isinstance(text, Path):
+            self._unread[text] = flag
+        return text
+
+    @contextmanager
+    def naming_inputs(self) -> Iterator[None]:
+        """Names the file in an error about an input."""
+        try:
+            with naming(self.names):
+                yield
+        except UnicodeDecodeError:
+            # The library does not say which file it was reading.
+            for path, flag in self._unread.items():
+                read_text(flag, path)
+            raise
 
     def read_argument(self, field: str, path: Path | None, reader: Callable[[str, Path], Any] = read_text) -> Any:
         """Reads the file of a required positional argument."""

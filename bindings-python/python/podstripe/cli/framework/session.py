@@ -15,7 +15,7 @@ from ..io.files import check_standard_input
 from ..io.live import DEFAULT_SECONDS, connected
 from ..io.output import choose_colours
 from ..layout.page import say
-from .cluster import ClusterOptions, CommandConfig, Inputs, KafkaVersion, PodsFile, RacksFile, Timeout
+from .cluster import ClusterOptions, CommandConfig, KafkaVersion, PodsFile, RacksFile, Timeout
 from .command import Color
 from .groups import Only, Without, call, options_of, typer_command
 from .options import LIVE, OUTPUT, option
@@ -23,6 +23,7 @@ from .rules import IgnoreUnknownPod, RuleOptions
 from .run import Run
 
 if TYPE_CHECKING:
+    from ... import Cluster
     from ...kafka import Part
 
 Yes = Annotated[bool, option("--yes", "Do not ask for confirmation.", short="-y")]
@@ -50,15 +51,17 @@ class Session:
         return self.bootstrap_server or ""
 
     @contextmanager
-    def connect(self, parts: Sequence[Part]) -> Iterator[tuple[Inputs, dict[str, Any]]]:
+    def connect(self, parts: Sequence[Part]) -> Iterator[tuple[Cluster, dict[str, Any]]]:
         """Reads these parts of the cluster. Yields them, and the arguments that every driver takes."""
         with connected(self.server, self.command_config, self.timeout) as live:
-            inputs = self.cluster.load(Run(), ("brokers",), live=live.read(parts))
-            shared = {"admin": live.admin, "timeout": live.seconds, "dry_run": self.dry_run, **inputs.arguments}
+            run = Run()
+            rules = self.cluster.rules.arguments(run)
+            cluster = self.cluster.load(run, snapshot=live.read(parts), rules=rules)
+            shared = {"admin": live.admin, "timeout": live.seconds, "dry_run": self.dry_run, "brokers": cluster.brokers}
             if self.cluster.kafka_version is not None:
                 shared["kafka_version"] = self.cluster.kafka_version
             with _executing():
-                yield inputs, shared
+                yield cluster, shared | rules
 
     @contextmanager
     def connect_for_undo(self) -> Iterator[dict[str, Any]]:

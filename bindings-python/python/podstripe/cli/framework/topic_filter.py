@@ -45,7 +45,7 @@ class TopicFilter:
     def __bool__(self) -> bool:
         return any(vars(self).values())
 
-    def names(self, texts: Mapping[str, str]) -> dict[str, list[str]]:
+    def names(self, texts: Mapping[str, Any]) -> dict[str, list[str]]:
         """Returns the names of the selected topics in each input."""
         internal = False if self.exclude_internal else None
         names = {name: _topics(text, internal) for name, text in texts.items()}
@@ -65,7 +65,7 @@ class TopicFilter:
             raise CommandError(what)
         return found
 
-    def filtered(self, texts: Mapping[str, str]) -> dict[str, Any]:
+    def filtered(self, texts: Mapping[str, Any]) -> dict[str, Any]:
         """Returns the inputs with only the selected topics."""
         if not self:
             return dict(texts)
@@ -100,7 +100,7 @@ def _time_limit() -> Iterator[None]:
         signal.signal(signal.SIGVTALRM, previous)
 
 
-def _topics(text: str, internal: bool | None) -> list[str]:
+def _topics(text: Any, internal: bool | None) -> list[str]:
     # Both halves of an output of --generate have the same topics.
     data = json.loads(convert(text, "topics-to-move", half="current", internal_topics=internal))
     return [topic["topic"] for topic in data["topics"]]

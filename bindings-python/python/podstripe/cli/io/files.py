@@ -6,11 +6,13 @@ import json
 import re
 import sys
 from collections import Counter
+from contextlib import suppress
 from gzip import BadGzipFile
 from pathlib import Path
+from string import ascii_letters
 from typing import Any
 
-from ..._files import bytes_of, decoded
+from ..._files import GZIP, bytes_of, decoded
 from ..._native import MAX_JSON_BYTES, MAX_TEXT_BYTES
 from ..errors import CommandError, too_large
 from .yaml_input import YAML_SUFFIXES, yaml_as_json
@@ -20,8 +22,8 @@ STANDARD_INPUT = Path("-")
 MAX_JSON_VALUES = 5_000_000
 """The limit for JSON that is parsed here. It is below the core's, because Python objects take more memory."""
 
-_KEPT: dict[Path, str] = {}
-"""Texts that are there already, by the path that stands for them: of a cluster, or of a file read as several."""
+LARGE_BYTES = 1 << 20
+"""The size from which the library reads a file itself, which avoids copies in Python."""
 
 SNAPSHOT = re.compile(r'"podstripeSnapshot"\s*:')
 """The key that only a snapshot has, wherever a tool like jq has put it."""
@@ -36,13 +38,6 @@ def check_standard_input(*paths: Path | None) -> None:
 def name_of(path: Path) -> str:
     """The name of a file in messages."""
     return "standard input" if path == STANDARD_INPUT else str(path)
-
-
-def keep_text(path: Path, text: str) -> Path:
-    """Let a path stand for this text from now on."""
-    path = Path(name_of(path))
-    _KEPT[path] = text
-    return path
 
 
 def read_bytes(option: str, path: Path, limit: int) -> bytes:
@@ -68,8 +63,6 @@ def _source(option: str, path: Path) -> str:
 
 def read_text(option: str, path: Path, limit: int = MAX_TEXT_BYTES) -> str:
     """The text of a file. `option` is empty for an argument."""
-    if path in _KEPT:
-        return _KEPT[path]
     try:
         return decoded(read_bytes(option, path, limit), path)
     except UnicodeDecodeError as error:
@@ -81,6 +74,29 @@ def read_document(option: str, path: Path) -> str:
     """Like `read_text`, but returns a YAML file as JSON."""
     text = read_text(option, path)
     return yaml_as_json(text, name_of(path)) if path.suffix.lower() in YAML_SUFFIXES else text
+
+
+def read_input(option: str, path: Path) -> str | Path:
+    """Like `read_document`, but returns the path of a large uncompressed file for the library to read."""
+    with suppress(OSError):
+        is_large = path != STANDARD_INPUT and path.is_file() and LARGE_BYTES <= path.stat().st_size <= MAX_TEXT_BYTES
+        if is_large and path.suffix.lower() not in YAML_SUFFIXES and not _head(path).startswith(GZIP):
+            return path
+    return read_document(option, path)
+
+
+def is_snapshot(option: str, text: str | Path) -> bool:
+    """Returns whether a result of `read_input` is a snapshot."""
+    if isinstance(text, str):
+        return SNAPSHOT.search(text) is not None
+    # Only JSON can have the key further on, and the output of most tools starts with a word.
+    head = _head(text).decode("latin-1")
+    return is_snapshot(option, head) or (head[0] not in ascii_letters and is_snapshot(option, read_text(option, text)))
+
+
+def _head(path: Path) -> bytes:
+    with path.open("rb") as file:
+        return file.read(4096)
 
 
 def read_json(option: str, path: Path) -> Any:

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ... import FactorFit, IntervalLoad, PodLoad, PodReadiness, Preflight, Scenario, TopicExposure
+from ... import FactorFit, IntervalLoad, PodDisk, PodLoad, PodReadiness, Preflight, Scenario, TopicExposure
+from ..layout.byte_counts import size_cell, size_heading
 from ..layout.grid import Column, counted, write_table
 from ..layout.listing import numbers, without_repeats, write_listing
 from ..layout.page import Page, Span, Tone, printable
@@ -17,36 +18,39 @@ STATES = {"now": "current state", "allFenced": "all fenced", "allShuttingDown": 
 OUTCOMES = {"confined": Tone.GOOD, "spills": Tone.WARNING, "fails": Tone.BAD}
 
 
-def write_preflight(page: Page, looked: Preflight) -> None:
+def write_preflight(page: Page, report: Preflight) -> None:
     """Write the report; empty parts are left out."""
-    write_verdict(page, looked, looked.not_checked)
-    ruled = {pod.pod for pod in looked.pods if pod.has_rule}
-    if looked.pods:
+    write_verdict(page, report, report.not_checked)
+    ruled = {pod.pod for pod in report.pods if pod.has_rule}
+    if report.pods:
         write_title(page, "pods")
-        write_table(page, _pods(looked.pods))
-    if looked.replication_factors:
+        write_table(page, _pods(report.pods))
+    if report.replication_factors:
         write_title(page, "replication factors")
-        write_table(page, _factors(page, looked.replication_factors, ruled))
-    if looked.scenarios:
+        write_table(page, _factors(page, report.replication_factors, ruled))
+    if report.scenarios:
         write_title(page, "new topics", "while a pod's brokers are unavailable")
         write_listing(
             page,
-            looked.scenarios,
+            report.scenarios,
             lambda rows: _scenarios(page, rows),
             noun="scenario",
             sentence=lambda row: Span(printable(row.message)),
             about="meaning",
         )
-    if any(row.intended or row.isolated.part or row.exempt for row in looked.exposure):
+    if any(row.intended or row.isolated.part or row.exempt for row in report.exposure):
         write_title(page, "exposure", "partitions that the rules would isolate")
-        write_listing(page, looked.exposure, _exposure, noun="topic")
-    if any(row.replicas for row in looked.load):
+        write_listing(page, report.exposure, _exposure, noun="topic")
+    if any(row.replicas for row in report.load):
         write_title(page, "load from these topics", "once they follow the rules" if ruled else "")
-        write_table(page, _load(looked.load, ruled))
-    if looked.what_if:
-        write_what_if(page, looked.what_if)
-    if looked.even:
-        _write_even(page, looked)
+        write_table(page, _load(report.load, ruled))
+    if report.disks:
+        write_title(page, "data", "once all topics follow the rules")
+        write_table(page, _disks(page, report.disks))
+    if report.what_if:
+        write_what_if(page, report.what_if)
+    if report.even:
+        _write_even(page, report)
 
 
 def _pods(rows: Sequence[PodReadiness]) -> list[Column]:
@@ -120,8 +124,17 @@ def _load(rows: Sequence[PodLoad], ruled: set[str | None]) -> list[Column]:
     ]
 
 
-def _write_even(page: Page, looked: Preflight) -> None:
-    even = looked.even
+def _disks(page: Page, rows: Sequence[PodDisk]) -> list[Column]:
+    return [
+        Column("pod", [Span("others") if row.pod is None else name_cell(row.pod, True) for row in rows]),
+        Column("brokers", numbers(len(row.brokers) for row in rows), right=True),
+        Column(size_heading(page), [Span(size_cell(page, row.bytes)) for row in rows], right=True),
+        Column("disk %", [Span(row.percent or "unknown") for row in rows], right=True),
+    ]
+
+
+def _write_even(page: Page, report: Preflight) -> None:
+    even = report.even
     if even is None:
         return
     write_title(page, "even load", "replicas per broker for other intervals")
