@@ -9,6 +9,7 @@ import pytest
 from fleets import snapshot
 from test_cli import podstripe
 
+from podstripe import load
 from podstripe.cli.io.files import LARGE_BYTES
 
 RULE = ("--pods", "pods.json", "--canary-name", "canary", "--canary-interval", 2)
@@ -81,3 +82,9 @@ def test_an_error_names_the_snapshot(content, message, padding):
     Path("bad.json").write_bytes(content + padding)
     ended = podstripe("audit", "--snapshot", "bad.json")
     assert ended.code == 2 and f"podstripe: {message}" in ended.err, ended.err
+
+
+def test_elect_prints_the_full_result_only_with_json():
+    arguments = ("elect", "--snapshot", "cluster.json")
+    assert json.loads(podstripe(*arguments).out) == {"partitions": []}
+    assert podstripe(*arguments, "--json").out == load(Path("cluster.json")).elect().to_json() + "\n"

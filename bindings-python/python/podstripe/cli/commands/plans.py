@@ -15,7 +15,7 @@ from ..framework.shared import Half, PlanFile
 from ..framework.topic_filter import TopicFilter
 
 
-@command(OutputFile)
+@command(AsJson, OutputFile)
 def elect(
     run: Run,
     options: Annotated[ClusterOptions, Only(BrokersFile, CurrentFile, Source, TopicFilter, KafkaVersion)],
@@ -35,11 +35,10 @@ def elect(
     """
     answer = options.load(run, ("topics",), ("brokers",)).elect(run.read("plan", "--plan", plan), half=half)
     remarks = () if answer.partitions else ("found no partition that needs an election",)
-    return Result(
-        answer,
-        text=json.dumps({"partitions": json.loads(answer.to_json())["partitions"]}, separators=(",", ":")),
-        remarks=remarks,
-    )
+    if run.format:
+        return Result(answer)
+    text = json.dumps({"partitions": json.loads(answer.to_json())["partitions"]}, separators=(",", ":"))
+    return Result(answer, text=text, remarks=remarks)
 
 
 @command(AsJson, OutputFile)
