@@ -117,6 +117,11 @@ def licence(described: PackageMetadata) -> str:
     return " AND ".join(IN_WORDS.get(word, word) for word in words) or "none named"
 
 
+def is_allowed(expression: str) -> bool:
+    """Whether every licence in an SPDX expression is allowed."""
+    return set(re.split(" OR | AND ", expression)) <= LICENCES
+
+
 def installed_with(requirements: Iterable[str]) -> dict[str, str]:
     """The licence of each package that pip installs for these requirements, from this environment."""
     found: dict[str, str] = {}
@@ -167,7 +172,7 @@ def main() -> int:
     wrong = [f"{file.relative_to(ROOT)} is not built" for file in expected if not file.exists()]
     wrong += faults(packages, version)
     licences = python_dependencies(ROOT)
-    rejected = [name for name, named in licences.items() if not set(named.split(" OR ")) <= LICENCES]
+    rejected = [name for name, named in licences.items() if not is_allowed(named)]
     wrong += [f"{name} has the licence {licences[name]}" for name in rejected]
     date, entry = changes((ROOT / "CHANGELOG.md").read_text(), version)
     if not entry:

@@ -65,3 +65,8 @@ def test_licences_are_those_of_all_that_is_installed() -> None:
     found = release.installed_with(["rich>=14"])
     assert found["rich"] == "MIT"
     assert found["pygments"] == "BSD-2-Clause", "rich needs it"
+
+
+def test_every_licence_of_an_expression_must_be_allowed() -> None:
+    assert release.is_allowed(release.installed_with(["prometheus-client"])["prometheus-client"])
+    assert not any(map(release.is_allowed, ("MIT AND GPL-3.0-only", "MIT OR GPL-3.0-only", "none named")))
