@@ -9,7 +9,7 @@
 `load` and `read` never modify the cluster. docs/kafka.md lists the data that each client provides.
 
 `apply` executes a plan, `deploy` runs a canary deployment, and `probe` tests the canary brokers as a client; see
-docs/apply.md, docs/deploy.md and docs/probe.md.
+docs/apply.md, docs/deploy.md and docs/probe.md. `enforce` keeps new topics under the rules; see docs/enforce.md.
 
 `CanaryPartitioner` and `CanaryAssignor` are for producers and consumers; see docs/clients.md.
 """
@@ -28,6 +28,8 @@ from ._reader import Reader
 if TYPE_CHECKING:
     from .._cluster import Cluster
     from ._assignor import CanaryAssignor
+    from ._enforce.event import EnforceEvent
+    from ._enforce.loop import enforce
     from ._execute.apply import apply
     from ._execute.deploy import deploy
     from ._execute.probe import probe
@@ -43,11 +45,13 @@ __all__ = [
     "PARTS",
     "CanaryAssignor",
     "CanaryPartitioner",
+    "EnforceEvent",
     "ExecutionError",
     "Part",
     "Snapshot",
     "apply",
     "deploy",
+    "enforce",
     "load",
     "probe",
     "read",
@@ -56,8 +60,10 @@ __all__ = [
 _NEED_KAFKA_PYTHON = {
     "CanaryAssignor": "._assignor",
     "CanaryPartitioner": "._partitioner",
+    "EnforceEvent": "._enforce.event",
     "apply": "._execute.apply",
     "deploy": "._execute.deploy",
+    "enforce": "._enforce.loop",
     "probe": "._execute.probe",
 }
 

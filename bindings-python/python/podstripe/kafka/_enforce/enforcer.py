@@ -1,0 +1,190 @@
+"""One check of `enforce`: clean up after an earlier run, audit, plan with `isolate`, and hand the plan to `apply`."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
+from pathlib import Path
+from typing import Any
+
+from ... import ApplyStep, Finding, Reassigned, apply_step, save_plan
+from .._execute.apply import apply
+from .._execute.error import ExecutionError
+from .budget import Budget
+from .connection import Connection
+from .event import EnforceEvent
+from .holds import Holds
+from .survey import Policy, Survey, with_codes
+
+REJECTED_SECONDS = 2
+"""The first delay for a topic whose plan was rejected. It is short, because the plan may only have been stale."""
+STOPPED_SECONDS = 600
+"""The first delay for a topic whose move failed, or was cancelled by someone who wants it left alone."""
+CLEANUP_SECONDS = 60
+
+
+class Enforcer:
+    """Checks a cluster and moves what breaks the rules. `limits` are options of `apply`."""
+
+    def __init__(
+        self,
+        connection: Connection,
+        policy: Policy,
+        budget: Budget,
+        journal: Path,
+        limits: dict[str, Any],
+        report: Callable[[EnforceEvent], None],
+        *,
+        dry_run: bool,
+        timeout: float,
+    ) -> None:
+        self._connection, self._policy, self._budget, self._journal = connection, policy, budget, journal
+        self._limits, self._report, self._dry_run, self._timeout = limits, report, dry_run, timeout
+        self._holds = Holds()
+        self._needs_cleanup = not dry_run and journal.exists()
+        self.has_started = False
+        """Whether the cluster has been read, and the rules and limits were valid for it."""
+
+    def check(self, *, may_move: bool = True) -> EnforceEvent:
+        """Returns the state of the cluster, or the outcome of the run that it called for."""
+        cleanup = self.clean_up()
+        survey = self._survey()
+        if not self.has_started:
+            # On a compliant cluster, a bad limit would otherwise go unnoticed until the first new topic.
+            apply_step(survey.snapshot, 0, cancel=True, **self._limits)
+            if survey.topic_ids:
+                survey.plan(self._budget.capacity, ())
+            self.has_started = True
+        self._holds.forget_deleted(survey.topic_ids)
+        if survey.partial_view:
+            return EnforceEvent("waiting", survey.partial_view[0].message, findings=survey.partial_view)
+        if survey.violations:
+            return self._obstacle(survey) or self._correct(survey, may_move)
+        if cleanup is not None and cleanup.status != "cancelled":
+            return EnforceEvent(
+                "waiting", f"the previous run is not cleaned up: {cleanup.message}", 0, cleanup.findings
+            )
+        findings = (*(_throttles_left(cleanup) if cleanup else ()), *survey.podless)
+        return EnforceEvent("compliant", "every partition follows the rules", 0, findings)
+
+    def clean_up(self) -> ApplyStep | None:
+        """Cancels an unfinished run and restores its throttles. Returns the last step, if there was a run.
+
+        The run is not resumed, because the rules or the cluster may have changed since it was planned.
+        """
+        if not self._needs_cleanup:
+            return None
+
+        def report(step: ApplyStep) -> None:
+            self._report(EnforceEvent("cleaning", f"ending an unfinished run: {step.message}"))
+
+        # A run can end with findings, such as a deleted topic, and still leave nothing for the second call.
+        for _ in range(2):
+            step = self._apply(None, cancel=True, progress=report, max_wait_seconds=CLEANUP_SECONDS)
+            if step.status == "rejected":
+                raise ExecutionError(f"{self._journal}: {step.findings[0].message}")
+            if step.status == "cancelled":
+                self._needs_cleanup = bool(_throttles_left(step))
+                break
+        return step
+
+    def _survey(self) -> Survey:
+        return Survey(self._policy, *self._connection.read())
+
+    def _obstacle(self, survey: Survey) -> EnforceEvent | None:
+        reason = survey.obstacle(throttles=self._limits["throttle"] is not None)
+        return None if reason is None else EnforceEvent("waiting", reason, survey.violations, survey.unhealthy)
+
+    def _correct(self, survey: Survey, may_move: bool) -> EnforceEvent:
+        """Applies a plan. If `apply` rejects some of its topics, it plans again without them."""
+        held = self._holds.active()
+        while may_move and (planned := survey.plan(self._budget.available(), held)).plan.partitions:
+            step, declined = self._run(survey, planned)
+            if step.status != "rejected":
+                return declined or self._outcome(survey, planned, step)
+            if not (rejected := self._hold(survey, _errors(step.findings, planned), REJECTED_SECONDS)):
+                return EnforceEvent("waiting", step.message, survey.violations, step.findings)
+            held |= rejected
+        return self._remainder(survey, held, may_move)
+
+    def _run(self, survey: Survey, planned: Reassigned) -> tuple[ApplyStep, EnforceEvent | None]:
+        """Returns the last step of `apply`, and the reason if the validated plan was not started."""
+        declined: EnforceEvent | None = None
+
+        def confirm(step: ApplyStep) -> bool:
+            nonlocal declined
+            if step.progress.bytes is None:
+                declined = EnforceEvent("waiting", "the size of a planned partition is unknown", survey.violations)
+                return False
+            # `apply` accepts the health that it found as normal, and a broker may have stopped since the survey.
+            if declined := self._obstacle(self._survey()):
+                return False
+            self._budget.spend(step.progress.bytes)
+            self._report(replace(_planned(survey, planned, step), status="moving"))
+            return True
+
+        def report(step: ApplyStep) -> None:
+            message = f"{step.progress.done} of {step.progress.partitions} done: {step.message}"
+            self._report(EnforceEvent("waiting" if step.status == "waiting" else "moving", message, survey.violations))
+
+        needed_cleanup, self._needs_cleanup = self._needs_cleanup, not self._dry_run
+        plan = save_plan(survey.snapshot, planned.plan)
+        step = self._apply(plan, confirm=confirm, progress=report, **survey.rules, **self._limits)
+        if step.status in ("confirm", "rejected") or (step.status == "done" and not _throttles_left(step)):
+            self._needs_cleanup = needed_cleanup
+        return step, declined
+
+    def _apply(self, plan: str | None, **options: Any) -> ApplyStep:
+        admin = self._connection.admin
+        return apply(admin, plan, self._journal, dry_run=self._dry_run, timeout=self._timeout, **options)
+
+    def _outcome(self, survey: Survey, planned: Reassigned, step: ApplyStep) -> EnforceEvent:
+        if self._dry_run:
+            return _planned(survey, planned, step)
+        if step.status == "done":
+            self._holds.release(row.topic for row in planned.plan.partitions)
+            return EnforceEvent("moved", step.message, survey.violations, step.findings, moved=step.progress.done)
+        failed = _errors(step.findings, planned)
+        if not failed and step.progress.done < step.progress.partitions:
+            # A run that gave up may name no topic.
+            failed = {row.topic: list(step.findings) for row in planned.plan.partitions}
+        self._hold(survey, failed, STOPPED_SECONDS)
+        return EnforceEvent("failed", step.message, survey.violations, step.findings, moved=step.progress.done)
+
+    def _hold(self, survey: Survey, topics: dict[str, list[Finding]], seconds: float) -> dict[str, list[Finding]]:
+        for topic, findings in topics.items():
+            self._holds.add(topic, survey.topic_ids[topic], seconds, findings)
+        return topics
+
+    def _remainder(self, survey: Survey, held: dict[str, Sequence[Finding]], may_move: bool) -> EnforceEvent:
+        """Explains the violations that stay. The whole budget is assumed, so that only a real excess is reported."""
+        planned = survey.plan(self._budget.capacity, held)
+        reasons = [finding for findings in held.values() for finding in findings]
+        reasons += [finding for finding in planned.findings if finding.severity != "info"]
+        findings = (*reasons, *survey.misplaced)
+        if planned.plan.partitions:
+            message = "waiting for the byte budget to refill" if may_move else "the next call can move more partitions"
+            return EnforceEvent("waiting", message, survey.violations, findings)
+        message = reasons[0].message if reasons else f"the moves of topic {min(held, default='')} failed recently"
+        return EnforceEvent("incomplete", f"some partitions cannot move: {message}", survey.violations, findings)
+
+
+def _planned(survey: Survey, planned: Reassigned, step: ApplyStep) -> EnforceEvent:
+    findings = tuple(finding for finding in (*step.findings, *planned.findings) if finding.severity != "info")
+    return EnforceEvent(
+        "planned", step.message, survey.violations, findings, planned.plan.partitions, step.progress.bytes
+    )
+
+
+def _throttles_left(step: ApplyStep) -> tuple[Finding, ...]:
+    return with_codes(step.findings, "THROTTLE_LEFT_BEHIND")
+
+
+def _errors(findings: Iterable[Finding], planned: Reassigned) -> dict[str, list[Finding]]:
+    """Returns the errors about each topic of a plan that has any."""
+    topics = {row.topic for row in planned.plan.partitions}
+    errors: dict[str, list[Finding]] = {}
+    for finding in findings:
+        if finding.severity == "error" and finding.topic is not None and finding.topic in topics:
+            errors.setdefault(finding.topic, []).append(finding)
+    return errors

@@ -1,0 +1,88 @@
+"""One read of the cluster, and what the core reports about it."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass
+from typing import Any
+
+from ... import Finding, Reassigned, audit, isolate, parse, read_brokers
+from .._execute.error import ExecutionError
+from .._execute.prober import TOPIC as PROBE_TOPIC
+
+VOID_RULE = ("RULE_IGNORED", "VACUOUS_ISOLATION")
+UNHEALTHY = ("OFFLINE_BROKER", "UNKNOWN_BROKER", "OFFLINE_PARTITION", "UNDER_MIN_ISR", "UNDER_REPLICATED")
+VIOLATIONS = ("CANARY_OUTSIDE_POD", "ORDINARY_INSIDE_POD")
+
+
+@dataclass(frozen=True)
+class Policy:
+    """What to enforce."""
+
+    inventory: dict[str, Any]
+    """The pods and racks, as arguments of `read_brokers`."""
+    rules: dict[str, Any]
+    """The arguments that `audit`, `isolate` and `apply` have in common."""
+    exclude_topics: frozenset[str]
+    internal_topics: bool
+    max_disk_percent: int | None
+
+
+def with_codes(findings: Iterable[Finding], *codes: str) -> tuple[Finding, ...]:
+    """Returns the findings that have one of these codes, in the order of the codes."""
+    return tuple(sorted((it for it in findings if it.code in codes), key=lambda it: codes.index(it.code)))
+
+
+class Survey:
+    """A snapshot under a policy. Raises `ExecutionError` unless every rule has an effect."""
+
+    def __init__(self, policy: Policy, snapshot: str, unreachable: Collection[int]) -> None:
+        self.snapshot, self._policy, self._unreachable = snapshot, policy, unreachable
+        self.rules = {"brokers": read_brokers(snapshot, **policy.inventory).brokers, **policy.rules}
+        """The arguments that give a call the brokers and rules."""
+        self._rules_and_version = self.rules | {"kafka_version": self.rules["kafka_version"] or snapshot}
+        self.topic_ids = {it.name: it.topic_id for it in parse(snapshot).topics or () if it.name != PROBE_TOPIC}
+        """The topics that audits and plans cover."""
+        self._audit = audit(current=snapshot, allow_empty=True, **self._rules_and_version)
+        if void := with_codes(self._audit.findings, *VOID_RULE):
+            raise ExecutionError(f"cannot enforce the rules: {void[0].message}")
+        if not self._audit.isolation.brokers.part:
+            raise ExecutionError("there is no rule to enforce; give a canary pod and an interval above 0, or a rule")
+        included = [name for name in self.topic_ids if name not in policy.exclude_topics]
+        scoped = self._audit
+        if included and len(included) < len(self.topic_ids):
+            scoped = audit(current=parse(snapshot, topics=included), **self._rules_and_version)
+        self.violations = scoped.isolation.violations if included else 0
+        """Number of partitions that break the rules, without the excluded topics."""
+        self.misplaced = with_codes(scoped.findings, *VIOLATIONS) if included else ()
+        self.partial_view = with_codes(self._audit.findings, "PARTIAL_VIEW")
+        self.podless = with_codes(self._audit.findings, "PODLESS_BROKER")
+        self.unhealthy = with_codes(self._audit.findings, *UNHEALTHY)
+
+    def obstacle(self, *, throttles: bool) -> str | None:
+        """Returns why no move may start now, if there is a reason."""
+        if self.partial_view:
+            return self.partial_view[0].message
+        if self.unhealthy:
+            return f"the cluster is unhealthy: {self.unhealthy[0].message}"
+        if self._unreachable:
+            return f"broker {min(self._unreachable)} does not respond"
+        if throttles and self._audit.health.moving:
+            # A broker has one rate for all reassignments.
+            return "another reassignment is in progress, and the throttle could change its rate"
+        return None
+
+    def plan(self, max_bytes: int, held: Collection[str]) -> Reassigned:
+        """Plans the moves that fit `max_bytes`, without the `held` topics."""
+        return isolate(
+            current=self.snapshot,
+            log_dirs=self.snapshot,
+            # The smallest limit that `isolate` accepts still admits empty partitions.
+            max_bytes=max(max_bytes, 1),
+            partial=True,
+            require_racks=True,
+            exclude_topics=sorted(self.topic_ids.keys() & {*self._policy.exclude_topics, *held}),
+            internal_topics=self._policy.internal_topics,
+            max_disk_percent=self._policy.max_disk_percent,
+            **self._rules_and_version,
+        )
