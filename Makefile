@@ -220,13 +220,16 @@ kafka-releases: $(VENV)/test.group python
 	$(BIN)/pytest --disable-warnings --durations=5 tests/live/production
 
 # Live runs that are too long for CI. CLUSTERS_AT_ONCE clusters run side by side.
-.PHONY: kafka-builds kafka-soaks kafka-containment kafka-upgrade synthetic-soaks
+.PHONY: kafka-builds kafka-enforce kafka-soaks kafka-containment kafka-upgrade synthetic-soaks
 CLUSTERS_AT_ONCE ?= 1
 LONG_RUN = $(BIN)/pytest --disable-warnings -n $(CLUSTERS_AT_ONCE)
-kafka-builds kafka-soaks kafka-containment kafka-upgrade: $(VENV)/test.group python jvm
+kafka-builds kafka-enforce kafka-soaks kafka-containment kafka-upgrade: $(VENV)/test.group python jvm
 
 kafka-builds:
 	$(LONG_RUN) tests/live/long/test_bad_builds.py
+
+kafka-enforce:
+	$(LONG_RUN) -rP tests/live/long/test_enforce_faults.py
 
 kafka-soaks:
 	$(LONG_RUN) tests/live/long/test_good_builds.py

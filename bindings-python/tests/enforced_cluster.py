@@ -25,7 +25,7 @@ class EnforcedCluster:
         self.journal = journal
         self.topics, self.sizes, self.reassignments, self.unknown = {}, {}, [], []
         self.fenced, self.silent, self.lagging, self.unconfigured = set(), set(), set(), set()
-        self.is_reachable = True
+        self.is_reachable, self.is_running = True, False
         self.now, self.end, self.timeline = 0, 0, {}
         self.during_run = lambda step: None
         """Called when a run has begun. It may raise, or return the last step of a run that moves nothing."""
@@ -124,6 +124,9 @@ class EnforcedCluster:
         if options.get("cancel"):
             assert not dry_run
             self.changes.append("cancel")
+            if self.is_running:
+                self.is_running = False
+                progress(replace(apply_step(self.snapshot(), 0, **options), status="running", message="cancelling"))
             return self.cancellations.pop(0) if self.cancellations else apply_step(self.snapshot(), 0, **options)
         self.before_validation()
         step = apply_step(self.snapshot(), 0, plan=plan, first=True, **options)
@@ -131,7 +134,9 @@ class EnforcedCluster:
             return step
         journal.write_text(step.journal)
         self.changes.append(sorted({row.topic for row in step.plan.partitions}))
-        if last := self.during_run(step):
+        self.is_running = True
+        last, self.is_running = self.during_run(step), False
+        if last:
             return last
         for row in step.plan.partitions:
             self.topics[row.topic]["replicas"][row.partition] = list(row.replicas)

@@ -20,9 +20,9 @@ AUDIT = ("audit", "--brokers", BROKERS, "--current", DESCRIBE)
 @pytest.mark.parametrize("name", COMMANDS)
 def test_every_command_has_the_common_options(name: str) -> None:
     shown = podstripe(name, "--help").out
-    # These three print while they run, so they have no result to write at the end.
+    # These print while they run, so they have no result to write at the end.
     assert "--color" in shown
-    assert bool(re.search(r"-o, --output|--output-dir", shown)) == (name not in ("apply", "deploy", "probe"))
+    assert bool(re.search(r"-o, --output|--output-dir", shown)) == (name not in ("apply", "enforce", "deploy", "probe"))
     assert all(len(line) <= 80 for line in shown.splitlines())
 
 

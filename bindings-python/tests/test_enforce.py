@@ -248,7 +248,7 @@ def test_after_a_lost_connection_it_reconnects_and_cleans_up_first(cluster):
     cluster.create("new", MIXED)
     cluster.during_run = disconnect
     cluster.run(200, {100: lambda: setattr(cluster, "is_reachable", True)})
-    assert cluster.statuses() == ["moving", "failed", "moving", "moved", "compliant"]
+    assert cluster.statuses() == ["moving", "failed", "cleaning", "cleaned", "moving", "moved", "compliant"]
     assert cluster.changes == [["new"], "cancel", ["new"]]
     failures = [event for event in cluster.events if event.status == "failed"]
     assert {event.violations for event in failures} == {None}
@@ -270,7 +270,7 @@ def test_an_interrupted_run_is_cancelled(cluster):
     cluster.during_run = interrupt
     with pytest.raises(KeyboardInterrupt):
         cluster.run(10)
-    assert cluster.changes == [["new"], "cancel"]
+    assert (cluster.changes, cluster.statuses()) == ([["new"], "cancel"], ["moving", "cleaning", "cleaned"])
 
 
 def test_a_throttle_that_is_left_is_reported_until_it_is_restored(cluster):

@@ -6,7 +6,7 @@ import re
 
 from builds import QUICK
 from cluster import ROOT
-from records import Member, Writer, count, write
+from records import Member, Writer, count
 from shell import PODS, Shell
 
 PAGE = (ROOT / "docs/tutorial.md").read_text(encoding="utf-8")
@@ -49,14 +49,3 @@ def test_the_walk_through_a_canary_rollout(shell: Shell) -> None:
     assert len(writer.written) == 20
     assert count(bootstrap, "orders", 20) == writer.written
     assert deployed == PODS["canary"] + PODS["stable"]
-
-
-def test_the_scheduled_job_isolates_a_foreign_topic_within_its_budget(shell: Shell) -> None:
-    page = (ROOT / "docs/how-to.md").read_text(encoding="utf-8")
-    (job,) = re.findall(r"^```sh\n(set -e\n.*?)^```$", page, re.M | re.S)
-    run(shell, STEPS[0][0].replace("--partitions 20 --replication-factor 3", "--replica-assignment 4:2:3,5:1:3"))
-    write(shell.cluster.bootstrap, "orders", 2, 100)
-    for moved in (1, 2, 2):
-        run(shell, job.replace("100GB", "150kB"))
-        shell.describe()
-        assert sum(set(row.replicas) == {1, 2, 3} for row in shell.topic("orders").values()) == moved

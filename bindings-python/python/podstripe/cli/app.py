@@ -25,7 +25,7 @@ GROUPS = {
     "Prepare a canary deployment": ("preflight", "fleet", "rollout"),
     "Plan a reassignment": (*PLANNERS, "generate"),
     "Review a plan": ("validate", "diff", "impact"),
-    "Change a cluster": ("apply", "deploy", "probe"),
+    "Change a cluster": ("apply", "enforce", "deploy", "probe"),
     "Execute a plan with Kafka's tools": ("batches", "rollback", "elect"),
     "Route client traffic": ("partition-for", "assign"),
     "Files and settings": ("show", "convert", "config"),

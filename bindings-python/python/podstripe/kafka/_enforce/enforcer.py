@@ -75,7 +75,11 @@ class Enforcer:
         if not self._needs_cleanup:
             return None
 
+        had_run = False
+
         def report(step: ApplyStep) -> None:
+            nonlocal had_run
+            had_run = True
             self._report(EnforceEvent("cleaning", f"ending an unfinished run: {step.message}"))
 
         # A run can end with findings, such as a deleted topic, and still leave nothing for the second call.
@@ -85,6 +89,8 @@ class Enforcer:
                 raise ExecutionError(f"{self._journal}: {step.findings[0].message}")
             if step.status == "cancelled":
                 self._needs_cleanup = bool(_throttles_left(step))
+                if had_run:
+                    self._report(EnforceEvent("cleaned", "the unfinished run has ended", findings=step.findings))
                 break
         return step
 

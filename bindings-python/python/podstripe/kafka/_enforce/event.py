@@ -9,7 +9,7 @@ from typing import Literal
 
 from ... import Finding, PlanPartition
 
-Status = Literal["compliant", "incomplete", "planned", "waiting", "moving", "moved", "cleaning", "failed"]
+Status = Literal["compliant", "incomplete", "planned", "waiting", "moving", "moved", "cleaning", "cleaned", "failed"]
 
 MAX_FINDINGS = 20
 """The limit for one event, which keeps a log line short on any cluster."""

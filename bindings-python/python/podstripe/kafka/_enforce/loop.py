@@ -15,7 +15,7 @@ from .._execute.journal import opened
 from .budget import Budget
 from .connection import Connection
 from .enforcer import Enforcer
-from .event import EnforceEvent, Status
+from .event import EnforceEvent
 from .metrics import serving
 from .survey import Policy
 
@@ -102,9 +102,8 @@ def enforce(
         try:
             return _once(enforcer, report) if once else _forever(enforcer, connection, report, poll_seconds)
         except KeyboardInterrupt:
-            if (step := enforcer.clean_up()) is not None:
-                status: Status = "cleaning" if step.status == "cancelled" else "failed"
-                report(EnforceEvent(status, f"{step.status}: {step.message}", findings=step.findings))
+            if (step := enforcer.clean_up()) is not None and step.status != "cancelled":
+                report(EnforceEvent("failed", step.message, findings=step.findings))
             raise
 
 
