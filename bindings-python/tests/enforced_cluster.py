@@ -24,7 +24,7 @@ class EnforcedCluster:
     def __init__(self, monkeypatch, journal):
         self.journal = journal
         self.topics, self.sizes, self.reassignments, self.unknown = {}, {}, [], []
-        self.fenced, self.silent, self.lagging, self.unconfigured = set(), set(), set(), set()
+        self.fenced, self.silent, self.lagging = set(), set(), set()
         self.is_reachable, self.is_running = True, False
         self.now, self.end, self.timeline = 0, 0, {}
         self.during_run = lambda step: None
@@ -112,7 +112,7 @@ class EnforcedCluster:
                 }
                 for name, it in self.topics.items()
             ],
-            "configs": {name: {"min.insync.replicas": "2"} for name in self.topics.keys() - self.unconfigured},
+            "configs": {name: {"min.insync.replicas": "2"} for name in self.topics},
             "reassignments": self.reassignments,
             "logDirs": [{"broker": id, "logDirs": [{"logDir": "/d", "partitions": logs(id)}]} for id in ids],
             "unknown": self.unknown,

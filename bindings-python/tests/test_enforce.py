@@ -179,6 +179,7 @@ def test_another_reassignment_keeps_its_partition_and_its_rate(cluster, throttle
     cluster.create("new", MIXED)
     cluster.create("theirs", [*MIXED, 5])
     cluster.reassignments.append({"topic": "theirs", "partition": 0, "adding": [5], "removing": [2]})
+    cluster.lagging.add(5)
     assert "reassign" in cluster.once(throttle=throttle).message
     assert cluster.changes == changes
 
@@ -212,6 +213,14 @@ def test_a_topic_that_apply_rejects_does_not_block_the_others(cluster):
     event = cluster.once()
     assert (event.status, cluster.changes) == ("incomplete", [["new"]])
     assert "PLAN_STALE" in codes(event)
+
+
+def test_a_plan_that_is_rejected_as_a_whole_waits_with_the_reason(cluster):
+    cluster.create("new", MIXED)
+    cluster.unknown.append({"what": "reassignments", "why": "not authorized"})
+    event = cluster.once()
+    assert (event.status, cluster.changes) == ("waiting", [])
+    assert event.message.startswith("the plan was rejected: cannot read reassignments in progress")
 
 
 def test_a_topic_that_is_deleted_after_planning_does_not_block_the_others(cluster):

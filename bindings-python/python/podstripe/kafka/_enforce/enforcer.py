@@ -109,7 +109,8 @@ class Enforcer:
             if step.status != "rejected":
                 return declined or self._outcome(survey, planned, step)
             if not (rejected := self._hold(survey, _errors(step.findings, planned), REJECTED_SECONDS)):
-                return EnforceEvent("waiting", step.message, survey.violations, step.findings)
+                message = f"the plan was rejected: {step.findings[0].message}"
+                return EnforceEvent("waiting", message, survey.violations, step.findings)
             held |= rejected
         return self._remainder(survey, held, may_move)
 
