@@ -52,19 +52,14 @@ def test_created_and_grown_topics_come_under_the_rule_once_every_broker_is_up(sh
 
 def test_no_throttle_outlasts_a_kill_and_a_restart(shell: Shell) -> None:
     bootstrap, enforcing = shell.cluster.bootstrap, f"{command(shell)} --yes"
-    for topic in ("kept", "deleted"):
-        create(shell, topic, "2:4:3")
+    create(shell, "kept", "2:4:3")
     before = throttles(shell)
     with Writer(bootstrap, [("kept", 0)]) as writer:
         writer.once(400)
         writer.flush()
-        write(bootstrap, "deleted", 1, 400)
         with running(shell, f"{enforcing} --throttle 1") as log:
             log.wait_for("moving")
-            until(
-                "the throttles are set", lambda: {"kept", "deleted", 2} <= {it[0] for it in throttles(shell) - before}
-            )
-        shell("kafka-topics.sh --delete --topic deleted --bootstrap-server $KAFKA")
+            until("the throttles are set", lambda: {"kept", 2} <= {it[0] for it in throttles(shell) - before})
         with running(shell, f"{enforcing} --throttle 1") as log:
             log.wait_for("cleaning")
         with running(shell, f"{enforcing} --throttle 10MB") as log:

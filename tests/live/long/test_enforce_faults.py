@@ -64,6 +64,18 @@ def test_sigterm_cancels_the_moves_and_restores_the_throttles(shell):
     assert (throttles(shell), replicas) == (before, [2, 4, 3])
 
 
+def test_a_topic_that_is_deleted_during_its_move_leaves_no_throttle(shell):
+    enforcing, before = command(shell), throttles(shell)
+    create(shell, "deleted", "2:4:3")
+    write(shell.cluster.bootstrap, "deleted", 1, 2000)
+    with running(shell, f"{enforcing} --throttle 1 --yes") as log:
+        until("the throttles are set", lambda: "deleted" in {owner for owner, *_ in throttles(shell)})
+        shell("kafka-topics.sh --delete --topic deleted --bootstrap-server $KAFKA")
+        log.wait_for("failed")
+        log.wait_for("compliant")
+    assert throttles(shell) == before
+
+
 def test_it_outlasts_an_outage_of_all_brokers(shell):
     with running(shell, f"{command(shell)} --yes") as log:
         log.wait_for("compliant")
