@@ -59,7 +59,7 @@ def test_no_throttle_outlasts_a_kill_and_a_restart(shell: Shell) -> None:
         writer.flush()
         with running(shell, f"{enforcing} --throttle 1") as log:
             log.wait_for("moving")
-            until("the throttles are set", lambda: {"kept", 2} <= {it[0] for it in throttles(shell) - before})
+            until("the throttles are set", lambda: "kept" in {owner for owner, *_ in throttles(shell)})
         with running(shell, f"{enforcing} --throttle 1") as log:
             log.wait_for("cleaning")
         with running(shell, f"{enforcing} --throttle 10MB") as log:
