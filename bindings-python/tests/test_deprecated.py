@@ -69,3 +69,8 @@ def test_a_pipe_gets_every_row():
     out = run("place", "--brokers", KIP, "--topic", "t", "--partitions", 10_500, "--replication-factor", 1).out
     first_words = [line.split()[0] for line in out.splitlines() if line]
     assert [int(word) for word in first_words[1:] if word.isdigit()] == list(range(10_500))
+
+
+def test_planners_take_keywords_in_camel_case():
+    current = [{"name": "t", "partitions": [{"partition": at, "replicas": [1]} for at in range(3)]}]
+    assert len(podstripe.drain([{"id": 1}, {"id": 2}], current, broker_ids=[1], maxMoves=2).moves) == 2

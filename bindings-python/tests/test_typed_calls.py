@@ -173,7 +173,7 @@ REFUSED: dict[str, Callable[[], Any]] = {
     "a list of numbers for topics": lambda: podstripe.diff([1], PLAN),  # type: ignore[list-item]
     "a number for the canary": lambda: podstripe.audit(BROKERS, PLAN, canary=10),  # type: ignore[arg-type]
     "an algorithm": lambda: podstripe.place(BROKERS, [], algorithm="stripe"),  # type: ignore[arg-type]
-    "an option": lambda: podstripe.fix(BROKERS, PLAN, max_movs=1),  # type: ignore[call-arg]
+    "an option": lambda: podstripe.fix(BROKERS, PLAN, max_movs=1),  # type: ignore[arg-type]
     "an option's value": lambda: podstripe.generate_text(BROKERS, PLAN, rack_aware="no"),  # type: ignore[arg-type]
 }
 

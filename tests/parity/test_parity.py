@@ -40,7 +40,7 @@ CALLS = {
     "impact": ("plan", {}, ["impact", "plan.json"]),
     "batches": ("plan", {}, ["batches", "plan.json"]),
     "rollback": ("plan", {}, ["rollback", "plan.json"]),
-    "elect": ("plan", {}, ["elect", "plan.json"]),
+    "elect": ("plan", {}, ["elect", "--plan", "plan.json"]),
 }
 
 

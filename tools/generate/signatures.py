@@ -14,10 +14,15 @@ from schemas import ROOT, Core, target
 
 DOCSTRINGS = tomllib.loads(Path(__file__).with_name("docstrings.toml").read_text(encoding="utf-8"))
 RELEASED: dict[str, list[str]] = json.loads((ROOT / "tests/compat/releases/d68981f1/python.json").read_bytes())
+# These were released with `**options`, so the core also takes their keywords in camelCase and rejects unknown ones.
+OPEN_ENDED = {
+    *("isolate", "drain", "fill", "fix", "change_replication_factor", "rebalance", "balance_leaders"),
+    *("generate", "generate_text"),
+}
 # ruff removes the imports that a module does not use.
 IMPORTS = """from __future__ import annotations
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Any, Literal, Never
 from . import _native
 from ._dispatch import call, prepared
 from ._loaded import Loaded
@@ -56,6 +61,7 @@ def _function(core: Core, call: str, fields: list[Field]) -> str:
     by_position = [field for field in fields if snake_case(field.name) in released]
     by_position.sort(key=lambda field: released[snake_case(field.name)])
     parameters = _parameters(fields, by_position or [field for field in fields if field.is_required])
+    parameters += ", **unlisted: Never" * (name in OPEN_ENDED)
     return _definition(core, call, parameters, docstring, "")
 
 

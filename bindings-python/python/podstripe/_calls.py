@@ -4,7 +4,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Any, Literal, Never
 
 from . import _native
 from ._cluster import Cluster
@@ -129,6 +129,7 @@ def generate(
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
     broker_list: IdsLike | None = None,
+    **unlisted: Never,
 ) -> Generated:
     """Propose a plan like `kafka-reassign-partitions --generate`, with pods and canary partitions.
 
@@ -187,6 +188,7 @@ def generate_text(
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
     broker_list: IdsLike | None = None,
+    **unlisted: Never,
 ) -> str:
     """Return the result of `generate` exactly as Kafka's tool prints it.
 
@@ -238,6 +240,7 @@ def isolate(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    **unlisted: Never,
 ) -> Reassigned:
     """Make every partition satisfy the rules with the fewest moves. Compliant replicas stay, in order.
 
@@ -299,6 +302,7 @@ def drain(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    **unlisted: Never,
 ) -> Reassigned:
     """Move all replicas off the brokers selected by `broker_ids`, `rack` or `pod`.
 
@@ -360,6 +364,7 @@ def fill(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    **unlisted: Never,
 ) -> Reassigned:
     """Move replicas onto the selected brokers, such as new ones, until they have their share of each topic and of the
     bytes.
@@ -420,6 +425,7 @@ def fix(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    **unlisted: Never,
 ) -> Reassigned:
     """Replace duplicate replicas and those on unregistered brokers, and maximize rack spread.
 
@@ -475,6 +481,7 @@ def change_replication_factor(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    **unlisted: Never,
 ) -> Reassigned:
     """Add or remove replicas without moving the rest.
 
@@ -527,6 +534,7 @@ def balance_leaders(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    **unlisted: Never,
 ) -> Reassigned:
     """Balance preferred leaders within each pod by reordering replicas. No data is copied.
 
@@ -578,6 +586,7 @@ def rebalance(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    **unlisted: Never,
 ) -> Reassigned:
     """Even out bytes and topics within each pod, within `max_moves` and `max_bytes`.
 
@@ -1089,6 +1098,7 @@ def topic_hashes(brokers: BrokersLike, current: CurrentLike, *, groups: GroupsLi
 
     >>> topic = {"name": "t", "topicId": "AAAAAAAAAAEAAAAAAAAAAg", "partitions": [{"partition": 0, "replicas": [1]}]}
     >>> hashes = topic_hashes([{"id": 1, "rack": "a"}], [topic], groups=[{"id": "g", "topics": ["t"]}])
+    >>> from podstripe import group_hash
     >>> hashes.groups[0].hash == group_hash({"t": hashes.topics[0].hash})
     True
     """

@@ -17,14 +17,13 @@ PARTS = ("current", "brokers", "log_dirs", "groups", "voters", "kafka_version")
 def call(name: str, arguments: dict[str, Any]) -> Any:
     """Runs a call, on the cluster among its arguments if there is one. Any further cluster is read as a snapshot."""
     cluster = arguments["self"] if "self" in arguments else arguments.get("current")
-    request = prepared({key: value for key, value in arguments.items() if key != "self"})
+    given = {key: value for key, value in arguments.items() if key not in ("self", "unlisted") and value is not None}
+    request = prepared(given | arguments.get("unlisted", {}))
     if name in ("generate", "generateText"):
-        request["seed"] = seed_or_drawn(request["seed"])
-        if request.get("broker_list") is None:
-            request.pop("broker_list", None)
-        else:
+        request["seed"] = seed_or_drawn(request.get("seed"))
+        if "broker_list" in request:
             _deprecated.warn("broker_list", "broker_ids", stacklevel=3)
-    if name == "preflight" and isinstance(request["topics"], list | tuple):
+    if name == "preflight" and isinstance(request.get("topics"), list | tuple):
         request["topics"] = [_planned(topic) for topic in request["topics"]]
     if not isinstance(cluster, Loaded):
         return _native.call(name, request)

@@ -33,7 +33,7 @@ impl PartNotes {
         }
     }
 
-    /// Returns the notes of these parts, in their order.
+    /// Returns the notes of these parts, in their order. An input that holds two parts has its notes listed once.
     pub(crate) fn collect(&self, parts: &[Part]) -> Vec<Note> {
         let of = |part: &Part| match part {
             Part::Brokers => &self.brokers,
@@ -41,7 +41,13 @@ impl PartNotes {
             Part::LogDirs => &self.log_dirs,
             Part::Groups => &self.groups,
         };
-        parts.iter().flat_map(of).cloned().collect()
+        let mut notes = Vec::new();
+        for note in parts.iter().flat_map(of) {
+            if !notes.contains(note) {
+                notes.push(note.clone());
+            }
+        }
+        notes
     }
 }
 

@@ -51,6 +51,8 @@ impl ClusterModel<'_> {
     pub(crate) fn read(mut self, object: &Object<'_>) -> Result<Self, Error> {
         let mut snapshots = Snapshots::default();
         let mut concatenated = None;
+        // A bad number is reported before a large input is parsed.
+        min_isr_in(object)?;
         if let Some(field) = object.get("current")? {
             concatenated = self.read_topics(&field, object.flag_or("allowEmpty", false)?, &mut snapshots)?;
             self.current()?;
@@ -113,8 +115,7 @@ impl ClusterModel<'_> {
             }
             self.cluster.rules = checked_rules(&place)?;
         }
-        let min_isr = object.optional_number("minInsyncReplicas", i32::MAX, ErrorCode::InvalidRequest)?;
-        self.min_isr = min_isr.or(self.min_isr);
+        self.min_isr = min_isr_in(object)?.or(self.min_isr);
         Ok(())
     }
 
@@ -232,6 +233,10 @@ impl ClusterModel<'_> {
         *self.notes.of(part) = notes;
         self.details.to_mut().unknown.retain(|unknown| unknown.what.part() != part);
     }
+}
+
+fn min_isr_in(object: &Object<'_>) -> Result<Option<u32>, Error> {
+    object.optional_number("minInsyncReplicas", i32::MAX, ErrorCode::InvalidRequest)
 }
 
 fn version_of(facts: &ClusterFacts) -> Option<KafkaVersion> {

@@ -1,12 +1,12 @@
 // The pasted cluster without hosts, configs or names, for sharing. Runs in a worker.
-import { snapshot, type Snapshot } from "podstripe";
+import type { Snapshot } from "podstripe";
 import { known } from "../analysis/inventory.js";
 import type { Cluster } from "../state.js";
 
 /** Returns the cluster with one redacted snapshot as its input. A pasted plan is left out. */
 export function redacted(cluster: Cluster): Cluster {
-  const { text, topics } = known(cluster.texts);
-  const anonymous = snapshot({ snapshot: text, redact: true });
+  const { model, topics } = known(cluster.texts);
+  const anonymous = model.toJson({ redact: true });
   // Redaction keeps the order of the topics.
   const { topics: renamed = [] } = JSON.parse(anonymous) as Snapshot;
   const newNames = (matches: (name: string) => boolean): string[] =>
