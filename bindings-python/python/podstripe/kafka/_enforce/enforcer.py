@@ -7,7 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from ... import ApplyStep, Finding, Reassigned, apply_step, save_plan
+from ... import ApplyStep, Finding, Reassigned, apply_step
 from .._execute.apply import apply
 from .._execute.error import ExecutionError
 from .budget import Budget
@@ -135,7 +135,7 @@ class Enforcer:
             self._report(EnforceEvent("waiting" if step.status == "waiting" else "moving", message, survey.violations))
 
         needed_cleanup, self._needs_cleanup = self._needs_cleanup, not self._dry_run
-        plan = save_plan(survey.snapshot, planned.plan)
+        plan = survey.cluster.save_plan(planned.plan)
         step = self._apply(plan, confirm=confirm, progress=report, **survey.rules, **self._limits)
         if step.status in ("confirm", "rejected") or (step.status == "done" and not _throttles_left(step)):
             self._needs_cleanup = needed_cleanup

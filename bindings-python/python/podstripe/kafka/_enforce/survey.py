@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 from typing import Any
 
-from ... import Finding, Reassigned, audit, isolate, parse, read_brokers
+from ... import Finding, Reassigned, load, parse
 from .._execute.error import ExecutionError
 from .._execute.prober import TOPIC as PROBE_TOPIC
 
@@ -20,7 +20,7 @@ class Policy:
     """What to enforce."""
 
     inventory: dict[str, Any]
-    """The pods and racks, as arguments of `read_brokers`."""
+    """The pods and racks, as arguments of `load`."""
     rules: dict[str, Any]
     """The arguments that `audit`, `isolate` and `apply` have in common."""
     exclude_topics: frozenset[str]
@@ -38,12 +38,12 @@ class Survey:
 
     def __init__(self, policy: Policy, snapshot: str, unreachable: Collection[int]) -> None:
         self.snapshot, self._policy, self._unreachable = snapshot, policy, unreachable
-        self.rules = {"brokers": read_brokers(snapshot, **policy.inventory).brokers, **policy.rules}
+        self.cluster = load(snapshot, **policy.inventory, **policy.rules)
+        self.rules = {"brokers": self.cluster.brokers, **policy.rules}
         """The arguments that give a call the brokers and rules."""
-        self._rules_and_version = self.rules | {"kafka_version": self.rules["kafka_version"] or snapshot}
         self.topic_ids = {it.name: it.topic_id for it in parse(snapshot).topics or () if it.name != PROBE_TOPIC}
         """The topics that audits and plans cover."""
-        self._audit = audit(current=snapshot, allow_empty=True, **self._rules_and_version)
+        self._audit = self.cluster.audit(allow_empty=True)
         if void := with_codes(self._audit.findings, *VOID_RULE):
             raise ExecutionError(f"cannot enforce the rules: {void[0].message}")
         if not self._audit.isolation.brokers.part:
@@ -51,7 +51,7 @@ class Survey:
         included = [name for name in self.topic_ids if name not in policy.exclude_topics]
         scoped = self._audit
         if included and len(included) < len(self.topic_ids):
-            scoped = audit(current=parse(snapshot, topics=included), **self._rules_and_version)
+            scoped = load(current=parse(snapshot, topics=included), **self.rules).audit()
         self.violations = scoped.isolation.violations if included else 0
         """Number of partitions that break the rules, without the excluded topics."""
         self.misplaced = with_codes(scoped.findings, *VIOLATIONS) if included else ()
@@ -74,9 +74,7 @@ class Survey:
 
     def plan(self, max_bytes: int, held: Collection[str]) -> Reassigned:
         """Plans the moves that fit `max_bytes`, without the `held` topics."""
-        return isolate(
-            current=self.snapshot,
-            log_dirs=self.snapshot,
+        return self.cluster.isolate(
             # The smallest limit that `isolate` accepts still admits empty partitions.
             max_bytes=max(max_bytes, 1),
             partial=True,
@@ -84,5 +82,4 @@ class Survey:
             exclude_topics=sorted(self.topic_ids.keys() & {*self._policy.exclude_topics, *held}),
             internal_topics=self._policy.internal_topics,
             max_disk_percent=self._policy.max_disk_percent,
-            **self._rules_and_version,
         )
