@@ -15,6 +15,7 @@ import org.apache.kafka.coordinator.group.api.assignor.GroupSpec;
 import org.apache.kafka.coordinator.group.api.assignor.MemberAssignment;
 import org.apache.kafka.coordinator.group.api.assignor.PartitionAssignorException;
 import org.apache.kafka.coordinator.group.api.assignor.SubscribedTopicDescriber;
+import org.apache.kafka.coordinator.group.api.assignor.SubscriptionType;
 import podstripe.AssignPartitionsRequest;
 import podstripe.AssignPartitionsRequestTopic;
 import podstripe.Member;
@@ -42,6 +43,14 @@ public final class CanaryGroupAssignor implements ConsumerGroupPartitionAssignor
       throw new ConfigException("Kafka gives a broker-side assignor no topic names. List topic ids in canary.exempt.topics instead.");
     }
     settings = read;
+    warmUp();
+  }
+
+  /** Loads the engine while the broker starts. The first assignment would otherwise do so on the coordinator's thread. */
+  private void warmUp() {
+    var members = List.of(new Member("a").withPartitions(Map.of("t", List.of(0))), new Member("b").withCanary(true));
+    var topics = List.of(new AssignPartitionsRequestTopic("t", 20));
+    podstripe.assignPartitions(new AssignPartitionsRequest(members).withTopics(topics).withCanary(settings.rule()));
   }
 
   @Override
@@ -57,9 +66,13 @@ public final class CanaryGroupAssignor implements ConsumerGroupPartitionAssignor
     // The coordinator knows topics only by id. An id's text is a valid topic name.
     Set<Uuid> subscribed = new HashSet<>();
     List<Member> members = new ArrayList<>();
+    // A member that lists no topics subscribes to all, which keeps the request of a large group small.
+    boolean isHomogeneous = group.subscriptionType() == SubscriptionType.HOMOGENEOUS;
     for (String id : group.memberIds()) {
-      subscribed.addAll(group.memberSubscription(id).subscribedTopicIds());
-      members.add(member(group, id));
+      if (!isHomogeneous || members.isEmpty()) {
+        subscribed.addAll(group.memberSubscription(id).subscribedTopicIds());
+      }
+      members.add(isHomogeneous ? member(group, id) : member(group, id).withTopics(topicsOf(group, id)));
     }
     var topics = subscribed.stream()
         .sorted()
@@ -84,15 +97,18 @@ public final class CanaryGroupAssignor implements ConsumerGroupPartitionAssignor
     var subscription = group.memberSubscription(id);
     Map<String, List<Integer>> held = new HashMap<>();
     group.memberAssignment(id).partitions().forEach((topic, ids) -> held.put(topic.toString(), ids.stream().sorted().toList()));
-    // Kafka's set counts topics that do not exist but skips them when iterating, which makes a sized stream throw.
-    List<String> topics = new ArrayList<>();
-    for (Uuid topic : subscription.subscribedTopicIds()) {
-      topics.add(topic.toString());
-    }
     return new Member(id)
         .withInstanceId(subscription.instanceId().orElse(null))
-        .withTopics(topics)
         .withPartitions(held)
         .withCanary(subscription.instanceId().orElse("").startsWith(settings.instanceIdPrefix()));
+  }
+
+  private static List<String> topicsOf(GroupSpec group, String id) {
+    // Kafka's set counts topics that do not exist but skips them when iterating, which makes a sized stream throw.
+    List<String> topics = new ArrayList<>();
+    for (Uuid topic : group.memberSubscription(id).subscribedTopicIds()) {
+      topics.add(topic.toString());
+    }
+    return topics;
   }
 }
