@@ -1,5 +1,6 @@
 """`--command-config` fails closed and prints no secret. tests/live/production connects to real brokers."""
 
+import io
 import json
 import os
 import ssl
@@ -11,6 +12,7 @@ from kafka.net.sasl import get_sasl_mechanism
 
 from podstripe.cli.errors import CommandError
 from podstripe.cli.io.client_config import client_config
+from podstripe.kafka._connection import oauth
 
 PROTOCOL = "security.protocol"
 HOST_CHECK = "ssl.endpoint.identification.algorithm"
@@ -117,6 +119,28 @@ def test_oauth_extensions_are_sent(options, tmp_path):
     login = f"{JAAS}a.OAuthBearerLoginModule required extension_logicalCluster='lkc-0';"
     found = options(f"{SASL}OAUTHBEARER{login}\nsasl.oauthbearer.token.endpoint.url={(tmp_path / 'token').as_uri()}")
     assert first_message(found) == b"n,,\x01auth=Bearer abc\x01logicalCluster=lkc-0\x01\x01"
+
+
+def test_a_token_is_used_until_it_expires_while_its_endpoint_is_down(options, monkeypatch):
+    login = f"{JAAS}a.OAuthBearerLoginModule required clientId='id' clientSecret='dummy';"
+    found = options(f"{SASL}OAUTHBEARER{login}\nsasl.oauthbearer.token.endpoint.url=http://127.0.0.1/token")
+    state = SimpleNamespace(now=0, token=None)
+
+    def fetch(*_, **__):
+        if state.token is None:
+            raise ConnectionRefusedError(111, "Connection refused")
+        return io.BytesIO(json.dumps({"access_token": state.token, "expires_in": 100}).encode())
+
+    def token_at(now, offered):
+        state.now, state.token = now, offered
+        return found["sasl_oauth_token_provider"].token()
+
+    monkeypatch.setattr(oauth, "urlopen", fetch)
+    monkeypatch.setattr(oauth, "time", SimpleNamespace(monotonic=lambda: state.now))
+    timeline = [(0, "a"), (79, "b"), (81, None), (90, "b"), (189, None)]
+    assert [token_at(*moment) for moment in timeline] == ["a", "a", "a", "b", "b"]
+    with pytest.raises(Exception, match=r"no token from .*: Connection refused"):
+        token_at(190, None)
 
 
 def test_msk_iam_signs_with_the_named_profile(options, tmp_path):

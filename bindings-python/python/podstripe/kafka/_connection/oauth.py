@@ -20,7 +20,10 @@ from .properties import MAX_BYTES, Entry, Properties, read_limited
 from .tls import TLS_KEYS, tls_context
 
 TIMEOUT_SECONDS = 10
+RETRY_SECONDS = 1
+"""How long a token that is due for renewal is used after the endpoint has failed."""
 URL = "sasl.oauthbearer.token.endpoint.url"
+NO_TOKEN = f"no token from {URL}"
 URL_ENCODE = "sasl.oauthbearer.header.urlencode"
 CREDENTIALS = {
     "clientId": "sasl.oauthbearer.client.credentials.client.id",
@@ -33,7 +36,7 @@ OAUTH_KEYS = {URL, URL_ENCODE, *CREDENTIALS.values()}
 
 
 class TokenProvider(AbstractTokenProvider):  # type: ignore[misc]
-    """Fetches a token and reuses it until shortly before it expires."""
+    """Fetches a token and renews it shortly before it expires. While that fails, it is used until it does."""
 
     def __init__(self, properties: Properties, login: dict[str, str]) -> None:
         super().__init__()
@@ -52,7 +55,7 @@ class TokenProvider(AbstractTokenProvider):  # type: ignore[misc]
             raise properties.error(JAAS, "unknown ssl option")
         self._context = tls_context(Properties(tls))
         self._request = None if self._url.startswith("file:") else _token_request(properties, login)
-        self._token, self._valid_until = "", 0.0
+        self._token, self._renew_at, self._expires_at = "", 0.0, 0.0
 
     def extensions(self) -> dict[str, str]:
         """Returns the SASL extensions, such as Confluent Cloud's `logicalCluster`."""
@@ -63,15 +66,18 @@ class TokenProvider(AbstractTokenProvider):  # type: ignore[misc]
         try:
             if self._request is None:
                 return read_limited(Path(url2pathname(self._url.removeprefix("file:")))).decode().strip()
-            if time.monotonic() >= self._valid_until:
+            if (now := time.monotonic()) >= self._renew_at:
                 with urlopen(self._request, timeout=TIMEOUT_SECONDS, context=self._context) as response:
                     grant = json.loads(response.read(MAX_BYTES))
-                self._token = str(grant["access_token"])
-                self._valid_until = time.monotonic() + 0.8 * float(grant.get("expires_in") or 60)
+                token, lifetime = str(grant["access_token"]), float(grant.get("expires_in") or 60)
+                self._token, self._renew_at, self._expires_at = token, now + 0.8 * lifetime, now + lifetime
             return self._token
         except (OSError, HTTPException, ValueError, KeyError, TypeError) as error:
+            if (now := time.monotonic()) < self._expires_at:
+                self._renew_at = min(now + RETRY_SECONDS, self._expires_at)
+                return self._token
             reason = error.reason if isinstance(error, URLError) else getattr(error, "strerror", None)
-            raise SaslAuthenticationFailedError(f"no token from {URL}: {reason or 'no valid response'}") from None
+            raise SaslAuthenticationFailedError(f"{NO_TOKEN}: {reason or 'no valid response'}") from None
 
 
 def _token_request(properties: Properties, login: dict[str, str]) -> Request:
