@@ -45,16 +45,22 @@ export interface ApplyStepRequest {
   failures?: readonly ActionFailure[] | null;
   /** The replication throttle in bytes per second. */
   throttle?: Wide | null;
-  /** The most replicas that a broker sends, and receives, at a time. Defaults to 5. */
+  /** The most replicas that a broker sends, and receives, at a time. Defaults to 5, or more if they are small. */
   maxMovesPerBroker?: number | null;
   /** The highest allowed disk use. Defaults to 90. */
   maxDiskPercent?: number | null;
-  /** How long to wait while nothing can progress. Defaults to 900. */
+  /** How long to wait while no move makes progress. Defaults to 900. */
   maxWaitSeconds?: number | null;
   /** Whether a plan without a starting state may change replication factors. */
   allowReplicationFactorChange?: boolean | null;
   /** Whether the plan may add replicas that break the rules. */
   allowIsolationViolations?: boolean | null;
+  /** Whether a move may block `acks=all` writes while it copies. */
+  allowBlockedWrites?: boolean | null;
+  /** Whether to remove, at the end, all throttles that no reassignment uses. The plan is then optional. */
+  clearThrottles?: boolean | null;
+  /** Whether to drop the throttle of the journal. */
+  unthrottled?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
   /** Further isolation rules. */

@@ -150,6 +150,7 @@ export type FindingCode =
   | "CANARY_OUTSIDE_POD"
   | "CANCEL_FIRST"
   | "CONFLICTING_POD_RULES"
+  | "DIRECTORIES_IGNORED"
   | "DIRECTORIES_UNKNOWN"
   | "DIRECTORY_MOVE"
   | "DISK_FULL"
@@ -173,6 +174,7 @@ export type FindingCode =
   | "MIN_ISR_NEEDS_ALL_REPLICAS"
   | "MISSING_BROKER_KEPT"
   | "MIXED_REPLICATION_FACTORS"
+  | "MOVE_BLOCKS_WRITES"
   | "MOVE_FAILED"
   | "MOVE_UNSAFE"
   | "NOTHING_LEFT_IN_SYNC"
@@ -2241,6 +2243,10 @@ export interface ApplyStep {
   notChecked: NotChecked[];
   /** Before a run, the data and disk use of each broker that reported its log directories. */
   disks: BrokerDisk[];
+  /** With the status `confirm`, the first actions that will create topics or partitions, for Kafka to validate. */
+  creations?: ClusterAction[];
+  /** If not empty, the next snapshot needs only these topics and those that are being reassigned. */
+  nextTopics?: string[];
 }
 /** A change to the cluster, or a command to start. */
 export interface ClusterAction {
@@ -2277,8 +2283,23 @@ export interface ApplyProgress {
   bytes: string | null;
   /** The bytes still to copy, or `null` if a size is unknown. */
   bytesLeft: string | null;
-  /** The estimated time left in seconds, from the throttle and the speed so far. `null` if unknown. */
+  /** The estimated time left in seconds, from the throttle and the speed so far. `null` if unknown, or if a move makes no progress. */
   secondsLeft: string | null;
+  /** The rate at which the bytes left have fallen since the driver started, or `null` if they have not. */
+  bytesPerSecond?: string;
+  /** Up to three moves in progress: first those that make no progress, then those with the most bytes left. */
+  slowest?: MoveProgress[];
+}
+/** The progress of one move. */
+export interface MoveProgress {
+  /** The topic. */
+  topic: string;
+  /** The partition id. */
+  partition: number;
+  /** The bytes still to copy, or `null` if unknown. */
+  bytesLeft: string | null;
+  /** Why the move makes no progress and what to do about it, or `null` if it does. */
+  problem: string | null;
 }
 /** The next step of a deployment. */
 export interface DeployStep {

@@ -97,7 +97,9 @@ def kafka_python(version=(4, 3), **others: Any) -> Admin:
         },
         "DescribeConfigsRequest": SimpleNamespace(results=[SimpleNamespace(error_code=0, configs=[])]),
         "DescribeQuorumRequest": UnsupportedVersionError(),
-        "MetadataRequest": SimpleNamespace(cluster_id="x", brokers=[SimpleNamespace(node_id=1, rack="a")]),
+        "MetadataRequest": SimpleNamespace(
+            cluster_id="x", brokers=[SimpleNamespace(node_id=1, host="k1", port=9092, rack="a")]
+        ),
         "DescribeLogDirsRequest": log_dirs(),
         "ConsumerGroupDescribeRequest": consumer_group(),
     }
@@ -106,10 +108,19 @@ def kafka_python(version=(4, 3), **others: Any) -> Admin:
     async def send(request: Any, node_id: int | None = None) -> Any:
         return admin.answer(type(request).__name__)
 
-    def run(job: Callable[[], Coroutine[Any, Any, Any]]) -> Any:
-        return asyncio.run(job())
+    def run(job: Callable[..., Coroutine[Any, Any, Any]], *arguments: Any) -> Any:
+        return asyncio.run(job(*arguments))
 
-    admin.__dict__["_manager"] = SimpleNamespace(send=send, run=run, broker_version=version)
+    async def to_controller(request: Any, _errors: Any) -> Any:
+        return admin.answer(type(request).__name__, request)
+
+    async def refresh_metadata() -> None:
+        addresses.update({id: SimpleNamespace(host=f"k{id}", port=9092) for id in rack})
+
+    addresses: dict[int, Any] = {}
+    cluster = SimpleNamespace(addresses=addresses, broker_metadata=addresses.get, refresh_metadata=refresh_metadata)
+    manager = SimpleNamespace(send=send, run=run, broker_version=version, cluster=cluster, _auth_failures={})
+    admin.__dict__.update(_manager=manager, _send_request_to_controller=to_controller, config={"request_timeout_ms": 9})
     return admin
 
 

@@ -3,6 +3,7 @@
 import json
 import sys
 import time
+from types import SimpleNamespace
 
 import pytest
 from kafka.errors import ClusterAuthorizationFailedError, KafkaConnectionError, PolicyViolationError
@@ -176,16 +177,18 @@ def test_no_move_starts_without_its_throttle(outcome, failures, monkeypatch):
         return outcome
 
     monkeypatch.setattr(actions, "set_configs", set_configs)
-    admin = kafka_python(alter_partition_reassignments={})
+    admin = kafka_python(alter_partition_reassignments={}, AlterPartitionReassignmentsRequest=None)
     assert [failure["error"] for failure in Cluster(admin, 5).perform([THROTTLE, MOVE])] == failures
     assert admin.asked == []
 
 
 def test_errors_for_single_partitions_are_returned_and_a_missing_permission_is_named():
-    admin = kafka_python(alter_partition_reassignments={("t", 0): PolicyViolationError})
+    result = SimpleNamespace(partition_index=0, error_code=PolicyViolationError.errno, error_message="not today")
+    response = SimpleNamespace(responses=[SimpleNamespace(name="t", partitions=[result])])
+    admin = kafka_python(alter_partition_reassignments={}, AlterPartitionReassignmentsRequest=response)
     assert Cluster(admin, 5).perform([MOVE]) == [
-        {"broker": None, "topic": "t", "partition": 0, "error": "POLICY_VIOLATION"}
+        {"broker": None, "topic": "t", "partition": 0, "error": "POLICY_VIOLATION: not today"}
     ]
-    admin.answers["alter_partition_reassignments"] = ClusterAuthorizationFailedError()
+    admin.answers["AlterPartitionReassignmentsRequest"] = ClusterAuthorizationFailedError()
     with pytest.raises(ExecutionError, match="this user needs Alter on the cluster"):
         Cluster(admin, 5).perform([MOVE])

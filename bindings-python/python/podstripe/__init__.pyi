@@ -84,7 +84,7 @@ from ._replication import (
     group_hash as group_hash,
     topic_hash as topic_hash,
 )
-from ._results.apply_step import ApplyProgress as ApplyProgress, ApplyStep as ApplyStep
+from ._results.apply_step import ApplyProgress as ApplyProgress, ApplyStep as ApplyStep, MoveProgress as MoveProgress
 from ._results.assigned import (
     Assigned as Assigned,
     AssignedMember as AssignedMember,

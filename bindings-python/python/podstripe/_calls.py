@@ -1140,6 +1140,9 @@ def apply_step(
     max_wait_seconds: int | None = None,
     allow_replication_factor_change: bool | None = None,
     allow_isolation_violations: bool | None = None,
+    allow_blocked_writes: bool | None = None,
+    clear_throttles: bool | None = None,
+    unthrottled: bool | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -1160,11 +1163,16 @@ def apply_step(
         plan: In a driver's first call: a saved plan, a result of `place`, or any other plan.
         failures: The actions of the previous step that Kafka rejected.
         throttle: The replication throttle in bytes per second.
-        max_moves_per_broker: The most replicas that a broker sends, and receives, at a time. Defaults to 5.
+        max_moves_per_broker: The most replicas that a broker sends, and receives, at a time. Defaults to 5, or more if
+            they are small.
         max_disk_percent: The highest allowed disk use. Defaults to 90.
-        max_wait_seconds: How long to wait while nothing can progress. Defaults to 900.
+        max_wait_seconds: How long to wait while no move makes progress. Defaults to 900.
         allow_replication_factor_change: Whether a plan without a starting state may change replication factors.
         allow_isolation_violations: Whether the plan may add replicas that break the rules.
+        allow_blocked_writes: Whether a move may block `acks=all` writes while it copies.
+        clear_throttles: Whether to remove, at the end, all throttles that no reassignment uses. The plan is then
+            optional.
+        unthrottled: Whether to drop the throttle of the journal.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.

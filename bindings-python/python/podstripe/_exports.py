@@ -107,6 +107,7 @@ HOMES = {
     "MergedInput": "_results.merged",
     "Metadata": "_results.metadata",
     "MissingReplica": "_results.strays",
+    "MoveProgress": "_results.apply_step",
     "Moves": "_results.impact",
     "NegativeOffsetError": "_errors",
     "NegativeSizeError": "_errors",

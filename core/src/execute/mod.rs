@@ -9,8 +9,8 @@
 //! The journal is the only state between two calls. It records each action before the driver performs it, and every
 //! decision is checked against the cluster, so the driver may crash at any point and start again.
 //!
-//! A snapshot can lag behind the controller. A run therefore ends only after two consecutive snapshots agree, and a
-//! driver should wait about a second after a step without actions.
+//! A snapshot can lag behind the controller. A run therefore ends only after two consecutive snapshots agree, and
+//! later if they show a problem. A driver should wait about a second after a step without actions.
 
 mod action;
 mod apply;
@@ -24,7 +24,7 @@ pub use action::{ActionKind, ClusterAction, StepStatus};
 pub use apply::{
     journal::ApplyJournal,
     request::{ActionFailure, ApplyRequest},
-    result::{ApplyProgress, ApplyStep},
+    result::{ApplyProgress, ApplyStep, MoveProgress},
     step::apply_step,
 };
 pub use deploy::{

@@ -104,7 +104,7 @@ impl<'a> Observed<'a> {
             for now in &topic.partitions {
                 let condition = Condition::of(now, min_isr, |id| self.is_live(id));
                 health.offline += u64::from(condition.offline());
-                health.under_min_isr += u64::from(condition.under_min_isr());
+                health.under_min_isr += u64::from(condition.under_min_isr() && !condition.blocked_by_move());
                 health.under_replicated += u64::from(condition.under_replicated());
             }
         }
@@ -130,9 +130,18 @@ pub(super) struct Baseline {
 impl Baseline {
     /// Describes how the cluster's health has become worse, if it has.
     pub(super) fn decline(&self, observed: &Observed<'_>) -> Option<String> {
-        let down: Vec<BrokerId> = self.live.iter().copied().filter(|id| !observed.is_live(*id)).collect();
+        self.decline_with(&self.down(observed), observed)
+    }
+
+    /// Returns the brokers that were live and no longer are.
+    pub(super) fn down(&self, observed: &Observed<'_>) -> Vec<BrokerId> {
+        self.live.iter().copied().filter(|id| !observed.is_live(*id)).collect()
+    }
+
+    /// Like [`decline`](Self::decline), where `down` are the stopped brokers that matter.
+    pub(super) fn decline_with(&self, down: &[BrokerId], observed: &Observed<'_>) -> Option<String> {
         if !down.is_empty() {
-            return Some(format!("{} went down", named(&down)));
+            return Some(format!("{} went down", named(down)));
         }
         let now = observed.health();
         let counts = [

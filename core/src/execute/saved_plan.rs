@@ -26,6 +26,9 @@ pub(super) struct Target {
     pub(super) from: Option<Vec<BrokerId>>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) topic_id: Option<String>,
+    /// The log directories of a plain plan, if it names any. They are only compared with the current ones.
+    #[serde(skip)]
+    pub(super) log_dirs: Option<Vec<String>>,
 }
 
 /// A plan to apply, with its starting state if that is known.
@@ -56,19 +59,13 @@ impl SavedPlan {
     /// Creates a plan whose starting state is unknown.
     ///
     /// # Errors
-    /// Returns `INVALID_REQUEST` if the plan names a log directory.
+    /// Currently never fails. A run rejects the plan if it moves a replica between log directories.
     pub fn new(plan: Plan) -> Result<Self, Error> {
         let mut targets = Vec::new();
         for entry in plan.entries {
-            if entry.log_dirs.iter().flatten().any(|dir| dir != "any") {
-                return Err(invalid(&format!(
-                    "{}-{} names log directories, which apply does not choose; remove them, or use \
-                     kafka-reassign-partitions",
-                    entry.topic, entry.partition
-                )));
-            }
+            let log_dirs = entry.log_dirs.filter(|dirs| dirs.iter().any(|dir| dir != "any"));
             let (topic, partition, replicas) = (entry.topic, entry.partition, entry.replicas);
-            targets.push(Target { topic, partition, replicas, from: None, topic_id: None });
+            targets.push(Target { topic, partition, replicas, from: None, topic_id: None, log_dirs });
         }
         Ok(Self::of(None, targets))
     }
@@ -76,9 +73,10 @@ impl SavedPlan {
     /// Creates a plan that creates these partitions, in new or existing topics.
     ///
     /// # Errors
-    /// Returns `INVALID_REQUEST` if a topic's new partitions are not consecutive.
+    /// Returns `INVALID_REQUEST` if a topic's new partitions are not consecutive, or if the plan names a log directory.
     pub fn creating(plan: Plan) -> Result<Self, Error> {
         let mut saved = Self::new(plan)?;
+        saved.reject_directories()?;
         saved.partitions.iter_mut().for_each(|target| target.from = Some(Vec::new()));
         saved.checked()
     }
@@ -86,8 +84,10 @@ impl SavedPlan {
     /// Records the starting state of each partition that has none yet.
     ///
     /// # Errors
-    /// Returns `UNKNOWN_TOPIC_OR_PARTITION` if a partition is not in `current`.
+    /// Returns `UNKNOWN_TOPIC_OR_PARTITION` if a partition is not in `current`, and `INVALID_REQUEST` if the plan names a
+    /// log directory.
     pub fn starting_from(mut self, current: &ClusterState, cluster_id: Option<&str>) -> Result<Self, Error> {
+        self.reject_directories()?;
         let rows: Vec<Row<'_>> =
             self.partitions.iter().filter(|it| it.from.is_none()).map(Target::row).collect();
         let before = rollback(current, &Plan::of(&rows))?.plan.entries;
@@ -98,6 +98,17 @@ impl SavedPlan {
         }
         self.cluster_id = self.cluster_id.or(cluster_id.map(Into::into));
         Ok(self)
+    }
+
+    /// The format of a saved plan has no log directories.
+    fn reject_directories(&self) -> Result<(), Error> {
+        self.partitions.iter().find(|target| target.log_dirs.is_some()).map_or(Ok(()), |target| {
+            Err(invalid(&format!(
+                "{}-{} names log directories, which apply does not choose; remove them, or use \
+                 kafka-reassign-partitions",
+                target.topic, target.partition
+            )))
+        })
     }
 
     pub(crate) fn has_starting_state(&self) -> bool {
@@ -135,6 +146,7 @@ impl SavedPlan {
                 replicas: entry.replicas,
                 from: from.transpose()?,
                 topic_id: row.optional_text("topicId", "the topic's id", MAX_NAME_BYTES)?.map(Into::into),
+                log_dirs: None,
             });
         }
         let cluster_id = root.optional_text("clusterId", "the cluster's id", MAX_NAME_BYTES)?;

@@ -50,8 +50,13 @@ class ApplyStep(Answer):
     """With the status `confirm`, the partitions that will be reassigned."""
     rollback: str | None = None
     """With the status `confirm`, the saved plan that undoes the run. Store it before the journal."""
+    creations: Rows[ClusterAction] = ()
+    """With the status `confirm`, the first actions that will create topics or partitions, for Kafka to validate."""
+    next_topics: tuple[str, ...] = ()
+    """If not empty, the next snapshot needs only these topics and those that are being reassigned."""
 
 
+@with_rows
 @dataclass(frozen=True, slots=True)
 class ApplyProgress:
     """The progress of a run."""
@@ -67,4 +72,23 @@ class ApplyProgress:
     bytes_left: int | None
     """The bytes still to copy, or `None` if a size is unknown."""
     seconds_left: int | None
-    """The estimated time left in seconds, from the throttle and the speed so far. `None` if unknown."""
+    """The estimated time left in seconds, from the throttle and the speed so far. `None` if unknown, or if a move makes
+    no progress."""
+    bytes_per_second: int | None = None
+    """The rate at which the bytes left have fallen since the driver started, or `None` if they have not."""
+    slowest: Rows[MoveProgress] = ()
+    """Up to three moves in progress: first those that make no progress, then those with the most bytes left."""
+
+
+@dataclass(frozen=True, slots=True)
+class MoveProgress:
+    """The progress of one move."""
+
+    topic: str
+    """The topic."""
+    partition: int
+    """The partition id."""
+    bytes_left: int | None
+    """The bytes still to copy, or `None` if unknown."""
+    problem: str | None
+    """Why the move makes no progress and what to do about it, or `None` if it does."""

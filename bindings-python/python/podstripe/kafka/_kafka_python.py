@@ -21,7 +21,14 @@ from kafka.errors import (
 from kafka.protocol.admin import DescribeConfigsRequest, DescribeLogDirsRequest
 
 from ._reader import CONFIGS, PROBES, RESTRICTED, Reader
-from ._requests import ConsumerGroupDescribeRequest, ask_brokers, describe_quorum, metadata_brokers, words_of
+from ._requests import (
+    ConsumerGroupDescribeRequest,
+    ask_brokers,
+    describe_quorum,
+    metadata_brokers,
+    refresh_brokers,
+    words_of,
+)
 
 THROTTLES = {
     "leader.replication.throttled.rate": "leaderRate",
@@ -57,6 +64,17 @@ class KafkaPython(Reader):
 
     @cached_property
     def _cluster(self) -> dict[str, Any]:
+        cluster = self._describe_cluster()
+        if not all(broker.get("is_fenced") or self._has_address(broker) for broker in cluster["brokers"]):
+            refresh_brokers(self.admin)
+        return cluster
+
+    def _has_address(self, broker: dict[str, Any]) -> bool:
+        """Returns whether the client knows where a broker listens now."""
+        known = self.admin._manager.cluster.broker_metadata(broker["broker_id"])
+        return known is not None and (known.host, known.port) == (broker["host"], broker["port"])
+
+    def _describe_cluster(self) -> dict[str, Any]:
         # The client's describe_cluster fails before 3.7, and shows no more than Metadata before 4.0.
         if self._version >= (4, 0):
             # In a half-upgraded cluster, the request may still reach such a broker.
@@ -128,7 +146,7 @@ class KafkaPython(Reader):
                 yield broker, response
 
     def topics(self) -> dict[str, Any]:
-        topics = self.admin.describe_topics()
+        topics = self._describe_topics()
         self._add_eligible(topics)
         wanted = [ConfigResource("TOPIC", topic["name"], dict.fromkeys(CONFIGS)) for topic in topics]
         configs = self.ask("configs", self.admin.describe_configs, wanted, config_filter="all")
@@ -143,6 +161,9 @@ class KafkaPython(Reader):
             "configs": configs,
             "reassignments": [{"topic": at.topic, "partition": at.partition, **moves} for at, moves in moving.items()],
         }
+
+    def _describe_topics(self) -> list[dict[str, Any]]:
+        return list(self.admin.describe_topics())
 
     def _reassignments(self) -> Any:
         # The client would keep asking a controller that has stopped.
@@ -198,7 +219,10 @@ class KafkaPython(Reader):
 
     def log_dirs(self) -> dict[str, Any]:
         # No list of topics asks for all, those that the metadata does not have too.
-        brokers = self._directories("logDirs", None)
+        return self._log_dirs(None)
+
+    def _log_dirs(self, topics: list[Any] | None) -> dict[str, Any]:
+        brokers = self._directories("logDirs", topics)
         found = [(broker["broker"], directory) for broker in brokers for directory in broker["log_dirs"]]
         self._topics_on_disk = {topic["name"] for _, directory in found for topic in directory["topics"]}
         disks = [

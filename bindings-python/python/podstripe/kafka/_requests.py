@@ -7,7 +7,7 @@ protocol (KIP-848) it cannot describe; `schemas/` has the two messages in the fo
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from kafka.errors import AuthorizationError, KafkaError, NodeNotReadyError, UnknownBrokerIdError, for_code
@@ -43,8 +43,24 @@ def words_of(error: Exception) -> str:
 def metadata_brokers(admin: Any) -> dict[str, Any]:
     """Returns the cluster id and the live brokers from a Metadata request, in the form of `describe_cluster`."""
     response = send(admin, MetadataRequest(topics=[], allow_auto_topic_creation=False))
-    brokers = [{"broker_id": broker.node_id, "rack": broker.rack} for broker in response.brokers]
+    brokers = [{"broker_id": it.node_id, "host": it.host, "port": it.port, "rack": it.rack} for it in response.brokers]
     return {"cluster_id": response.cluster_id, "brokers": brokers}
+
+
+def refresh_brokers(admin: Any) -> None:
+    """Updates the client's addresses. It forgets a broker that has stopped, and would not find it again for minutes."""
+    admin._manager.run(admin._manager.cluster.refresh_metadata)
+
+
+def replicas_on(admin: Any, broker: int, topics: Iterable[str]) -> dict[tuple[str, int], list[int]]:
+    """Returns the replicas of each partition of these topics, as one broker knows them."""
+    wanted = [MetadataRequest.MetadataRequestTopic(name=name) for name in topics]
+    response = send(admin, MetadataRequest(topics=wanted, allow_auto_topic_creation=False), broker)
+    return {
+        (topic.name, row.partition_index): list(row.replica_nodes)
+        for topic in response.topics
+        for row in topic.partitions
+    }
 
 
 def describe_quorum(admin: Any) -> dict[str, Any]:

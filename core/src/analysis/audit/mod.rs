@@ -3,4 +3,4 @@
 pub(super) mod broker_tally;
 pub(super) mod health;
 pub(super) mod report;
-mod throttles;
+pub(super) mod throttles;

@@ -281,7 +281,15 @@ impl<'a> Walk<'a> {
             );
             about.blocks(&Feasibility::in_flight(now, version, |id| self.judge.status(id)), version);
         }
-        if condition.under_min_isr() || condition.under_replicated() {
+        if condition.blocked_by_move() {
+            let what = format!(
+                "{} in sync, but a write needs {} while a replica is being added; set the topic's min.insync.replicas \
+                 to {0} until the move has finished",
+                condition.in_sync,
+                condition.needed()
+            );
+            about.add(FindingCode::UnderMinIsr, Severity::Error, what, &now.adding);
+        } else if condition.under_min_isr() || condition.under_replicated() {
             worst(&mut about, &condition, &lagging(now, is_live));
         }
         condition

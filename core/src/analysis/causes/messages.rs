@@ -34,6 +34,9 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::DiskNearlyFull => ("broker", "would use more than 90% of their disks"),
         FindingCode::DiskPeak => ("broker", "could run out of disk space if all moves run at once"),
         FindingCode::PlanStale => ("partition", "have changed since the plan was made"),
+        FindingCode::MoveBlocksWrites => {
+            ("partition", "would reject writes with acks=all while they are copied")
+        }
         FindingCode::MoveFailed => ("partition", "could not be changed as planned"),
         FindingCode::MoveUnsafe => ("partition", "would fall below min.insync.replicas"),
         FindingCode::ThrottleLeftBehind => ("topic", "have throttled replicas but no reassignment"),
@@ -89,6 +92,9 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::LeaderSkew => "reorder replicas to balance preferred leaders",
         FindingCode::ReplicaSkew => "move replicas to the brokers that have the fewest",
         FindingCode::LeadersNotPreferred => "elect the preferred leaders",
+        FindingCode::MoveBlocksWrites => {
+            "lower min.insync.replicas to the current replication factor until the moves have finished"
+        }
         FindingCode::MoveUnsafe => "keep more replicas, or lower min.insync.replicas first",
         FindingCode::UnknownPartition | FindingCode::PlanStale => {
             "regenerate the plan from the current assignment"

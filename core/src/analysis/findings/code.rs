@@ -23,6 +23,8 @@ codes! {
         CancelFirst = "CANCEL_FIRST",
         /// The rules of two pods match one partition.
         ConflictingPodRules = "CONFLICTING_POD_RULES",
+        /// The plan names log directories, but apply lets Kafka choose the directory of each new replica.
+        DirectoriesIgnored = "DIRECTORIES_IGNORED",
         /// The plan names log directories, but the current directories of the replicas are unknown.
         DirectoriesUnknown = "DIRECTORIES_UNKNOWN",
         /// A replica moves to another log directory of its broker.
@@ -69,6 +71,8 @@ codes! {
         MissingBrokerKept = "MISSING_BROKER_KEPT",
         /// Partitions of one topic have different replication factors.
         MixedReplicationFactors = "MIXED_REPLICATION_FACTORS",
+        /// Writes with acks=all fail during the copy, because the partition has fewer replicas than min.insync.replicas.
+        MoveBlocksWrites = "MOVE_BLOCKS_WRITES",
         /// Kafka rejected a change to a partition, or its move could not be cancelled.
         MoveFailed = "MOVE_FAILED",
         /// The move would leave a partition with fewer in-sync replicas than min.insync.replicas.
@@ -221,6 +225,7 @@ impl FindingCode {
             | Self::CanaryNotDeployed
             | Self::IsolationBroken
             | Self::KeptReplicaUnavailable
+            | Self::MoveBlocksWrites
             | Self::ObserversLost
             | Self::PartialView
             | Self::QuorumAtRisk
@@ -235,8 +240,8 @@ impl FindingCode {
             Self::DirectoriesUnknown | Self::ReassignmentInFlight | Self::ThrottleLeftBehind => {
                 &[Warning, Info]
             }
-            Self::DirectoryMove
-            | Self::ExposureBelowIntended
+            Self::DirectoryMove => &[Error, Info],
+            Self::ExposureBelowIntended
             | Self::Fragile
             | Self::LeadersNotPreferred
             | Self::LimitReached

@@ -157,7 +157,8 @@ pub(crate) fn needs_all_replicas(topic: &str, min_isr: u32, replicas: usize) -> 
     } else {
         format!(
             "{topic}: min.insync.replicas is {min_isr} but the replication factor is only {replicas}: writes \
-             with acks=all need every replica, and always fail before Kafka 4.0"
+             with acks=all need every replica, and always fail before Kafka 3.7. They also fail while a replica is \
+             being added, so lower min.insync.replicas before any move"
         )
     };
     Finding::new(FindingCode::MinIsrNeedsAllReplicas, Severity::Warning, message).with_topic(topic)

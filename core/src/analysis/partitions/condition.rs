@@ -14,8 +14,8 @@
 //! is taken at its word: every replica on a live broker. Replicas that a reassignment is adding do not count as missing,
 //! and neither do Confluent's observers, which do not join the ISR.
 //!
-//! A minimum above the number of replicas asks for all of them, no more: so do Kafka's brokers from 4.0 on, while
-//! `kafka-topics` compares with the setting. Both readings have a name here.
+//! Since Kafka 3.7, a broker caps min ISR at the number of replicas, including those being added. `kafka-topics` compares
+//! with the setting. Both readings have a name here.
 
 use alloc::{borrow::Cow, vec::Vec};
 use serde::Serialize;
@@ -59,6 +59,8 @@ pub struct Condition {
     pub reassigning: bool,
     /// Whether the leader is not the preferred leader. Always `false` during a reassignment.
     pub leader_not_preferred: bool,
+    /// Replicas that a reassignment is adding.
+    pub adding: usize,
 }
 
 impl Condition {
@@ -80,6 +82,7 @@ impl Condition {
             leaderless: now.leader == Leader::None,
             reassigning,
             leader_not_preferred: elsewhere && !reassigning,
+            adding: now.adding.len(),
         }
     }
 
@@ -100,10 +103,17 @@ impl Condition {
         Self { in_sync: self.in_sync.saturating_sub(lost), ..self }
     }
 
-    /// Returns the ISR size that an `acks=all` write requires: min ISR, capped at the replication factor.
+    /// Returns the ISR size that an `acks=all` write requires: min ISR, capped at the number of replicas, including those
+    /// being added.
     #[must_use]
     pub const fn needed(&self) -> usize {
-        if self.min_isr < self.assigned { self.min_isr } else { self.assigned }
+        let replicas = self.assigned.saturating_add(self.adding);
+        if self.min_isr < replicas { self.min_isr } else { replicas }
+    }
+
+    /// Returns whether `acks=all` writes fail only because replicas are being added.
+    pub(crate) const fn blocked_by_move(&self) -> bool {
+        self.under_min_isr() && !Self { adding: 0, ..*self }.under_min_isr()
     }
 
     /// Returns whether the partition is offline.

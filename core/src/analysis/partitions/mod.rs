@@ -1,5 +1,6 @@
 //! The per-partition decisions that all reports share: health, eligibility and reassignment.
 
+pub(super) mod blocked_writes;
 pub(super) mod checks;
 pub(super) mod condition;
 pub(super) mod coordinators;

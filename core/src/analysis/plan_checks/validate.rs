@@ -20,7 +20,7 @@ use crate::{
         Block, BlockKind, BrokerIndex, BrokerStatus, DirectoryMove, DirectoryMoves, Feasibility, Finding,
         FindingCode, Judge, KafkaVersion, Severity, Topics,
         balance::{Extent, SetCount},
-        located, min_isr,
+        blocked_writes, located, min_isr,
         partitions::checks::{
             self, About, PODLESS, marked_for_deletion, needs_all_replicas, skewed, unavailable,
         },
@@ -82,6 +82,10 @@ pub fn check_plan(
             unchanged += usize::from(!changes(&mut about, now, &feasibility, &mut directories));
             in_flight |= now.is_moving();
             ends(&mut about, now, &feasibility, min_isr, options.kafka_version);
+            let is_live = |id| status(id).is_live();
+            if let Some(what) = blocked_writes(now, row.replicas, min_isr, options.kafka_version, is_live) {
+                about.add(FindingCode::MoveBlocksWrites, Severity::Warning, what, &[]);
+            }
         }
     }
     let topics = topics.unwrap_or_default();

@@ -22,16 +22,22 @@ const FIELDS: &[Declared] = fields! {
     failures: "failures",
     /// The replication throttle in bytes per second.
     throttle: "wide",
-    /// The most replicas that a broker sends, and receives, at a time. Defaults to 5.
+    /// The most replicas that a broker sends, and receives, at a time. Defaults to 5, or more if they are small.
     max_moves_per_broker: "integer",
     /// The highest allowed disk use. Defaults to 90.
     max_disk_percent: "integer",
-    /// How long to wait while nothing can progress. Defaults to 900.
+    /// How long to wait while no move makes progress. Defaults to 900.
     max_wait_seconds: "integer",
     /// Whether a plan without a starting state may change replication factors.
     allow_replication_factor_change: "flag",
     /// Whether the plan may add replicas that break the rules.
     allow_isolation_violations: "flag",
+    /// Whether a move may block `acks=all` writes while it copies.
+    allow_blocked_writes: "flag",
+    /// Whether to remove, at the end, all throttles that no reassignment uses. The plan is then optional.
+    clear_throttles: "flag",
+    /// Whether to drop the throttle of the journal.
+    unthrottled: "flag",
 };
 
 pub(crate) const SIGNATURE: Signature = Signature {
@@ -68,6 +74,9 @@ impl ApplyRequest {
                 max_wait_seconds: number("maxWaitSeconds", i32::MAX)?,
                 allow_replication_factor_change: object.flag_or("allowReplicationFactorChange", false)?,
                 allow_isolation_violations: object.flag_or("allowIsolationViolations", false)?,
+                allow_blocked_writes: object.flag_or("allowBlockedWrites", false)?,
+                clear_throttles: object.flag_or("clearThrottles", false)?,
+                unthrottled: object.flag_or("unthrottled", false)?,
             })
         })
     }

@@ -3,8 +3,13 @@
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{
+    adopt::adopt,
+    create::creations,
+    directories::check_directories,
     journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun, VERSION},
+    leftovers::leftovers,
     outcome::progress,
+    pace::Pace,
     request::ApplyRequest,
     result::ApplyStep,
     survey::{same_brokers, survey, topic_of},
@@ -29,6 +34,7 @@ use crate::{
 
 const MOVES_PER_BROKER: u32 = 5;
 const DISK_PERCENT: u32 = 90;
+const CLEAR: &str = "remove the throttles that no reassignment uses";
 
 /// Starts a run. `earlier` is the closed run that had the same journal, if any.
 pub(super) fn begin(
@@ -52,38 +58,17 @@ pub(super) fn begin(
     let same_plan =
         earlier.filter(|run| run.plan == digest && run.cluster_id == observed.snapshot.cluster_id);
     let (targets, open) = resolve(plan, observed, same_plan, &mut findings);
-    if !findings.is_empty() {
+    findings.extend(check_directories(plan, observed)?);
+    if findings.iter().any(|finding| finding.severity == Severity::Error) {
         return Ok(ApplyStep::rejected(findings, None));
     }
-    let mut run = Run {
-        podstripe_apply: VERSION,
-        cluster_id: observed.snapshot.cluster_id.clone(),
-        plan: digest,
-        phase: Phase::Moving,
-        throttle: request.throttle,
-        max_moves_per_broker: request.max_moves_per_broker.unwrap_or(MOVES_PER_BROKER),
-        max_disk_percent: request
-            .max_disk_percent
-            .or((!request.cluster.disks.is_empty()).then_some(DISK_PERCENT)),
-        baseline: observed.health(),
-        bytes: None,
-        pace: None,
-        idle_since: None,
-        quiet: 0,
-        rates: earlier.map(|run| run.rates.clone()).unwrap_or_default(),
-        topics: targets.chunk_by(|left, right| left.topic == right.topic).filter_map(topic_run).collect(),
-    };
-    let sizes = Sizes::new(request.cluster.log_dirs.as_ref());
-    let mut progress = progress(&survey(&mut run.topics, observed), &sizes, request.throttle);
+    let (mut run, adopted) = new_run(request, observed, plan, &targets);
+    let (sizes, pace) = (Sizes::new(request.cluster.log_dirs.as_ref()), Pace::of(&run));
+    let mut progress = progress(&survey(&mut run.topics, observed), &sizes, request.throttle, pace);
     progress.bytes = progress.bytes_left;
     run.bytes = progress.bytes.and_then(|bytes| bytes.get().try_into().ok());
     if open.is_empty() {
-        return Ok(if run.rates.is_empty() {
-            ApplyStep { progress, ..ApplyStep::new(StepStatus::Done, "the cluster already matches the plan") }
-        } else {
-            let step = ApplyStep::new(StepStatus::Running, "restoring the throttles of the previous run");
-            ApplyStep { progress, journal: Some(ApplyJournal(run)), ..step }
-        });
+        return Ok(ApplyStep { progress, ..without_moves(request, observed, run) });
     }
     let (new, moved): (Vec<&Target>, Vec<&Target>) =
         open.iter().filter_map(|at| targets.get(*at)).partition(|target| target.is_new());
@@ -104,12 +89,19 @@ pub(super) fn begin(
         review.findings.extend(check_plan(&new_rows, Some(judge), None, options)?);
         // The window keeps every disk under the limit.
         review.findings.retain(|finding| finding.code != FindingCode::DiskPeak);
+        if adopted > 0 {
+            // The summary says that these moves are taken over.
+            review
+                .findings
+                .retain(|it| !matches!(it.code, FindingCode::NoOp | FindingCode::PlanChangesNothing));
+        }
         require_consent(&mut review.findings, request, plan, &targets, judge)?;
         review.findings.extend(unsafe_to_run(request, observed, &moved));
+        review.findings.append(&mut findings);
         let step = if review.findings.iter().any(|finding| finding.severity == Severity::Error) {
             ApplyStep::rejected(review.findings, Some(judge))
         } else {
-            ApplyStep::new(StepStatus::Confirm, summary(&moved, &new))
+            ApplyStep::new(StepStatus::Confirm, summary(&moved, &new, adopted, request.clear_throttles))
                 .with_findings(review.findings, Some(judge))
         };
         Ok(ApplyStep { not_checked: review.not_checked, disks: review.disks, progress, ..step })
@@ -120,9 +112,63 @@ pub(super) fn begin(
     Ok(ApplyStep {
         plan: (!rows.is_empty()).then(|| Plan::of(&rows)),
         rollback: (!rows.is_empty()).then(|| reversed(&targets, run.cluster_id.clone()).to_json()),
+        creations: creations(&mut survey(&mut run.topics.clone(), observed)),
         journal: Some(ApplyJournal(run)),
         ..step
     })
+}
+
+/// Creates the journal of a run, and returns it with the number of moves that are in progress already.
+pub(super) fn new_run(
+    request: &ApplyRequest,
+    observed: &Observed<'_>,
+    plan: &SavedPlan,
+    targets: &[Target],
+) -> (Run, usize) {
+    let mut topics: Vec<TopicRun> =
+        targets.chunk_by(|left, right| left.topic == right.topic).filter_map(topic_run).collect();
+    let adopted = topics.iter_mut().map(|topic| adopt(topic, observed)).sum();
+    let run = Run {
+        podstripe_apply: VERSION,
+        cluster_id: observed.snapshot.cluster_id.clone(),
+        plan: plan.digest(),
+        phase: Phase::Moving,
+        throttle: request.throttle,
+        max_moves_per_broker: request.max_moves_per_broker.unwrap_or(MOVES_PER_BROKER),
+        max_disk_percent: request
+            .max_disk_percent
+            .or((!request.cluster.disks.is_empty()).then_some(DISK_PERCENT)),
+        baseline: observed.health(),
+        bytes: None,
+        pace: None,
+        idle_since: None,
+        quiet: 0,
+        rates: request.journal.as_ref().map(|earlier| earlier.0.rates.clone()).unwrap_or_default(),
+        topics,
+        shares_slots: request.max_moves_per_broker.is_none(),
+        may_block_writes: request.allow_blocked_writes,
+        others: None,
+        quiet_since: None,
+        focused_since: None,
+        skipped_bytes: None,
+    };
+    (run, adopted)
+}
+
+/// Returns the first step of a run that has no partition to change.
+fn without_moves(request: &ApplyRequest, observed: &Observed<'_>, run: Run) -> ApplyStep {
+    let leftovers = leftovers(observed);
+    let step = if request.clear_throttles && !leftovers.is_empty() {
+        ApplyStep::new(StepStatus::Confirm, CLEAR).with_findings(leftovers, None)
+    } else if !run.rates.is_empty() {
+        ApplyStep::new(StepStatus::Running, "restoring the throttles of the previous run")
+    } else if request.plan.is_none() {
+        return ApplyStep::new(StepStatus::Done, "no unused throttle was found");
+    } else {
+        return ApplyStep::new(StepStatus::Done, "the cluster already matches the plan")
+            .with_findings(leftovers, None);
+    };
+    ApplyStep { journal: Some(ApplyJournal(run)), ..step }
 }
 
 /// Returns the targets that differ from their starting state, and the indexes of those not reached yet. Adds a finding
@@ -206,6 +252,8 @@ fn topic_run(targets: &[Target]) -> Option<TopicRun> {
         throttled: 0,
         failures: 0,
         error: None,
+        keeps_throttle: false,
+        low: None,
     };
     let moves = targets.iter().map(entry).collect();
     Some(TopicRun { name: first.topic.clone(), id: first.topic_id.clone(), throttled_before: None, moves })
@@ -235,6 +283,7 @@ fn require_consent(
                 let set = judge.set_for(&target.topic, target.partition)?;
                 request.allow_isolation_violations || judge.misplaced(set, &added).is_empty()
             }
+            (FindingCode::MoveBlocksWrites, _) => request.allow_blocked_writes,
             // Nothing can restore the observers afterwards.
             (FindingCode::ObserversLost, _) => false,
             _ => continue,
@@ -279,10 +328,12 @@ fn unsafe_to_run(request: &ApplyRequest, observed: &Observed<'_>, moved: &[&Targ
     findings
 }
 
-fn summary(moved: &[&Target], new: &[&Target]) -> String {
+fn summary(moved: &[&Target], new: &[&Target], adopted: usize, clears_throttles: bool) -> String {
     let mut parts = Vec::new();
     if !moved.is_empty() {
-        parts.push(format!("reassign {}", count_of("partition", moved.len())));
+        let running =
+            if adopted > 0 { format!(", including {adopted} already in progress") } else { String::new() };
+        parts.push(format!("reassign {}{running}", count_of("partition", moved.len())));
     }
     for topic in new.chunk_by(|left, right| left.topic == right.topic) {
         let Some(Target { topic: name, partition, .. }) = topic.first() else { continue };
@@ -292,6 +343,7 @@ fn summary(moved: &[&Target], new: &[&Target]) -> String {
             _ => format!("add {count} to topic {name}, which changes the partition of existing keys"),
         });
     }
+    parts.extend(clears_throttles.then(|| CLEAR.into()));
     parts.join("; ")
 }
 

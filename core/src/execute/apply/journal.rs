@@ -9,7 +9,7 @@ use crate::{
 };
 
 /// The format version.
-pub(super) const VERSION: u32 = 1;
+pub(super) const VERSION: u32 = 2;
 
 journal! {
     /// The state of a run of [`apply_step`](crate::api::apply_step), including the throttles to restore.
@@ -44,6 +44,24 @@ pub(super) struct Run {
     pub(super) quiet: u8,
     pub(super) rates: Vec<SavedRate>,
     pub(super) topics: Vec<TopicRun>,
+    /// Whether small moves share a slot. They do unless the user has set the limit.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub(super) shares_slots: bool,
+    /// Whether the user has accepted moves that block writes.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub(super) may_block_writes: bool,
+    /// The number of other people's reassignments, and the lowest sum of their backlogs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) others: Option<(u64, i64)>,
+    /// Since when the run has had nothing left to do.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) quiet_since: Option<u64>,
+    /// Since when the driver has been asked to read only some topics.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) focused_since: Option<u64>,
+    /// The bytes of the moves whose topics the driver has been asked to skip, or `None` if unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) skipped_bytes: Option<u64>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -105,6 +123,22 @@ pub(super) struct Move {
     /// Kafka's last error.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) error: Option<String>,
+    /// Whether the run found the move in progress with throttled replicas, which stay until it ends.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub(super) keeps_throttle: bool,
+    /// The progress of the copy, while it runs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) low: Option<Low>,
+}
+
+/// The lowest backlog of a move so far.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+pub(super) struct Low {
+    /// `None` while no size is known.
+    pub(super) bytes: Option<i64>,
+    /// When it was reached.
+    pub(super) at: u64,
 }
 
 /// How far the run has taken a move. `Submitted` and `Cancelled` are stored before the action, which may never happen.

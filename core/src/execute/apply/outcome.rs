@@ -1,29 +1,43 @@
 //! Reports the progress of a run, and what it left undone.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{
     journal::{Mark, Phase, Run},
+    leftovers::leftovers,
+    pace::Pace,
     result::{ApplyProgress, ApplyStep},
     survey::{Position, Tracked},
+    window::{Link, links},
 };
 use crate::{
-    analysis::{CopyMove, CopyRates, Finding, FindingCode, Severity, Sizes, copy_time, leader_of},
+    analysis::{
+        BrokerStatus, CopyMove, CopyRates, Finding, FindingCode, Severity, Sizes, copy_time, leader_of,
+        with_replicas,
+    },
     error::{count_of, named},
-    execute::StepStatus,
-    state::missing,
+    execute::{StepStatus, observed::Observed},
+    state::{Fact, missing},
     value::ToJson as _,
 };
 
-/// Counts the moves, and the bytes and the time that the unfinished ones need at the throttle's rate.
-pub(super) fn progress(moves: &[Tracked<'_, '_>], sizes: &Sizes, throttle: Option<u64>) -> ApplyProgress {
+/// Counts the moves, and the bytes and the time that the unfinished ones need under the run's limits.
+pub(super) fn progress(
+    moves: &[Tracked<'_, '_>],
+    sizes: &Sizes,
+    throttle: Option<u64>,
+    pace: Pace,
+) -> ApplyProgress {
+    let mut shares: BTreeMap<Link, u64> = BTreeMap::new();
     let count = |position| moves.iter().filter(|tracked| tracked.position == position).count() as u64;
     let (mut copies, mut is_known) = (Vec::new(), true);
     for tracked in moves.iter().filter(|it| matches!(it.position, Position::Pending | Position::Running)) {
         let Some((topic, now)) = tracked.current else { continue };
         let sizes = sizes.of(topic);
-        for dest in missing(&tracked.entry.to, &tracked.entry.from) {
-            let size = sizes.partition(now);
+        let (added, size) = (missing(&tracked.entry.to, &tracked.entry.from), sizes.partition(now));
+        links(now, &added)
+            .for_each(|(link, count)| *shares.entry(link).or_default() += count * pace.cost(size));
+        for dest in added {
             is_known &= size.is_some();
             let bytes = size.unwrap_or(0).saturating_sub(sizes.replica(now, dest).unwrap_or(0));
             copies.push(CopyMove {
@@ -35,22 +49,29 @@ pub(super) fn progress(moves: &[Tracked<'_, '_>], sizes: &Sizes, throttle: Optio
         }
     }
     let seconds = |rate| copy_time(&copies, CopyRates { leader: Some(rate), follower: Some(rate) }).seconds;
+    let rounds = pace.seconds(shares.into_values().max().unwrap_or(0));
     ApplyProgress {
         partitions: moves.len() as u64,
         done: count(Position::Done),
         moving: count(Position::Running),
         bytes: None,
         bytes_left: is_known.then(|| copies.iter().map(|copy| i128::from(copy.bytes)).sum::<i128>().into()),
-        seconds_left: throttle.filter(|_| is_known).and_then(seconds),
+        seconds_left: throttle
+            .filter(|_| is_known)
+            .and_then(seconds)
+            .map(|seconds| seconds.max(rounds.into())),
+        ..ApplyProgress::default()
     }
 }
 
-/// Adds the total bytes, and raises the time left if copying has been slower than the throttle.
+/// Adds the total bytes and the achieved rate, and raises the time left if copying has been slower than the throttle.
 pub(super) fn add_pace(progress: &mut ApplyProgress, run: &mut Run, now: u64) {
     progress.bytes = run.bytes.map(Into::into);
     let Some(left) = progress.bytes_left.and_then(|left| u64::try_from(left.get()).ok()) else { return };
     let (since, left_then) = *run.pace.get_or_insert((now, left));
     let elapsed = u128::from(now.saturating_sub(since));
+    let rate = left_then.saturating_sub(left).checked_div(now.saturating_sub(since));
+    progress.bytes_per_second = rate.filter(|rate| *rate > 0).map(Into::into);
     let seconds = (u128::from(left) * elapsed).checked_div(left_then.saturating_sub(left).into());
     let seconds = seconds.and_then(|seconds| u64::try_from(seconds).ok());
     progress.seconds_left = progress.seconds_left.max(seconds.map(Into::into));
@@ -63,7 +84,7 @@ pub(super) fn unfinished(moves: &[Tracked<'_, '_>]) -> Vec<Finding> {
         let replicas = tracked.current.map(|(_, now)| now.replicas.to_json());
         let error = entry.error.as_deref().unwrap_or("no reason given");
         let (code, what): (_, String) = match tracked.position {
-            Position::Done if entry.mark == Mark::Moved => (
+            Position::Done if entry.mark == Mark::Moved && entry.has_failed() => (
                 FindingCode::MoveFailed,
                 format!("moved, but its preferred leader could not be elected ({error})"),
             ),
@@ -104,26 +125,51 @@ pub(super) fn unfinished(moves: &[Tracked<'_, '_>]) -> Vec<Finding> {
     moves.iter().filter_map(finding).collect()
 }
 
-/// Returns the last step of a run.
-pub(super) fn conclusion(run: &Run, progress: &ApplyProgress, mut findings: Vec<Finding>) -> ApplyStep {
+/// Reports the rates that could not be restored, and forgets those of unregistered brokers. Returns whether the run
+/// fails for it, which it does unless the brokers are down and hold no replicas.
+fn report_unrestored(run: &mut Run, observed: &Observed<'_>, findings: &mut Vec<Finding>) -> bool {
     let mut brokers: Vec<_> = run.rates.iter().map(|rate| rate.broker).collect();
     brokers.sort_unstable();
     brokers.dedup();
-    if !brokers.is_empty() {
-        let message = format!(
-            "cannot reach {} to restore the throttle rates; apply or cancel again with this journal later",
-            named(&brokers)
-        );
+    let hosts = with_replicas(observed.state, brokers.iter());
+    let lists_all = observed.lacks(&[Fact::FencedBrokers]).is_none();
+    let (gone, down): (Vec<_>, Vec<_>) = brokers.into_iter().partition(|id| {
+        lists_all && observed.status(*id) == BrokerStatus::NotRegistered && !hosts.contains(id)
+    });
+    run.rates.retain(|rate| !gone.contains(&rate.broker));
+    let fails = down.iter().any(|id| hosts.contains(id) || observed.is_live(*id));
+    let remedies = [
+        (down, "apply or cancel again with this journal later"),
+        (gone, "if an unregistered broker returns, run podstripe apply --clear-throttles"),
+    ];
+    for (brokers, remedy) in remedies.into_iter().filter(|(brokers, _)| !brokers.is_empty()) {
+        let message = format!("cannot reach {} to restore the throttle rates; {remedy}", named(&brokers));
         findings.push(
             Finding::new(FindingCode::ThrottleLeftBehind, Severity::Warning, message).with_brokers(brokers),
         );
     }
-    let count =
-        format!("{} of {} reached the target", progress.done, count_of("partition", progress.partitions));
+    fails
+}
+
+/// Returns the last step of a run, whose `findings` are those of its unfinished moves.
+pub(super) fn conclusion(
+    run: &mut Run,
+    observed: &Observed<'_>,
+    progress: &ApplyProgress,
+    mut findings: Vec<Finding>,
+) -> ApplyStep {
+    let has_unfinished = !findings.is_empty();
+    let is_clean = !report_unrestored(run, observed, &mut findings) && !has_unfinished;
+    findings.extend(leftovers(observed));
+    let count = if progress.partitions == 0 {
+        "no partition had to change".into()
+    } else {
+        format!("{} of {} reached the target", progress.done, count_of("partition", progress.partitions))
+    };
     let (status, message) = match &run.phase {
         Phase::GivingUp(reason) => (StepStatus::Stopped, format!("{count}; gave up waiting: {reason}")),
-        Phase::Cancelling if findings.is_empty() => (StepStatus::Cancelled, count),
-        _ if findings.is_empty() && progress.done == progress.partitions => (StepStatus::Done, count),
+        Phase::Cancelling if is_clean => (StepStatus::Cancelled, count),
+        _ if is_clean && progress.done == progress.partitions => (StepStatus::Done, count),
         _ => (StepStatus::Stopped, count),
     };
     ApplyStep::new(status, message).with_findings(findings, None)

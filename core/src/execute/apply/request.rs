@@ -24,11 +24,12 @@ pub struct ApplyRequest {
     pub failures: Vec<ActionFailure>,
     /// The pods, racks and rules that the plan is validated against.
     pub rules: Option<RuledCluster>,
-    /// Whether to cancel the run.
+    /// Whether to cancel the run. Without an unfinished one, the moves in progress that match `plan` are cancelled.
     pub cancel: bool,
     /// The replication throttle in bytes per second. Defaults to that of the journal, or none.
     pub throttle: Option<u64>,
-    /// The most replicas that a broker sends, and receives, at a time. Defaults to that of the journal, or 5.
+    /// The most replicas that a broker sends, and receives, at a time. Defaults to that of the journal. Without
+    /// one, each broker has 5 slots, which small partitions share.
     pub max_moves_per_broker: Option<u32>,
     /// The highest allowed disk use. Defaults to that of the journal, or 90 if capacities are known.
     pub max_disk_percent: Option<u32>,
@@ -38,6 +39,12 @@ pub struct ApplyRequest {
     pub allow_replication_factor_change: bool,
     /// Whether the plan may add replicas that break the isolation rules.
     pub allow_isolation_violations: bool,
+    /// Whether a move may block `acks=all` writes while it copies.
+    pub allow_blocked_writes: bool,
+    /// Whether to remove, at the end, all throttles that no reassignment uses. The plan is then optional.
+    pub clear_throttles: bool,
+    /// Whether to drop the throttle of the journal. `throttle` takes precedence.
+    pub unthrottled: bool,
 }
 
 impl ApplyRequest {
@@ -59,6 +66,9 @@ impl ApplyRequest {
             max_wait_seconds: None,
             allow_replication_factor_change: false,
             allow_isolation_violations: false,
+            allow_blocked_writes: false,
+            clear_throttles: false,
+            unthrottled: false,
         }
     }
 }

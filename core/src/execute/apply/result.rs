@@ -45,6 +45,12 @@ pub struct ApplyStep {
     pub not_checked: Vec<NotChecked>,
     /// Before a run, the data and disk use of each broker that reported its log directories.
     pub disks: Vec<BrokerDisk>,
+    /// With the status `confirm`, the first actions that will create topics or partitions, for Kafka to validate.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub creations: Vec<ClusterAction>,
+    /// If not empty, the next snapshot needs only these topics and those that are being reassigned.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub next_topics: Vec<String>,
 }
 
 /// The progress of a run.
@@ -63,8 +69,31 @@ pub struct ApplyProgress {
     pub bytes: Option<Decimal>,
     /// The bytes still to copy, or `None` if a size is unknown.
     pub bytes_left: Option<Decimal>,
-    /// The estimated time left in seconds, from the throttle and the speed so far. `None` if unknown.
+    /// The estimated time left in seconds, from the throttle and the speed so far. `None` if unknown, or if a move
+    /// makes no progress.
     pub seconds_left: Option<Decimal>,
+    /// The rate at which the bytes left have fallen since the driver started, or `None` if they have not.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub bytes_per_second: Option<Decimal>,
+    /// Up to three moves in progress: first those that make no progress, then those with the most bytes left.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub slowest: Vec<MoveProgress>,
+}
+
+/// The progress of one move.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct MoveProgress {
+    /// The topic.
+    pub topic: String,
+    /// The partition id.
+    pub partition: i32,
+    /// The bytes still to copy, or `None` if unknown.
+    pub bytes_left: Option<Decimal>,
+    /// Why the move makes no progress and what to do about it, or `None` if it does.
+    pub problem: Option<String>,
 }
 
 impl ApplyStep {

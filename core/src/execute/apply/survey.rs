@@ -66,14 +66,19 @@ pub(super) fn same_brokers(left: &[BrokerId], right: &[BrokerId]) -> bool {
     left.len() == right.len() && missing(left, right).is_empty()
 }
 
+/// Errors that say nothing about the action. It is repeated until the run's wait is over.
+const RETRIABLE: [&str; 3] = ["THROTTLING_QUOTA_EXCEEDED", "REQUEST_TIMED_OUT", "NOT_CONTROLLER"];
+
 /// Counts the failures of the previous step against the moves that they affect.
 pub(super) fn count_failures(topics: &mut [TopicRun], failures: &[ActionFailure]) {
+    let is_final = |it: &&ActionFailure| !RETRIABLE.iter().any(|name| it.error.starts_with(name));
+    let failures: Vec<&ActionFailure> = failures.iter().filter(is_final).collect();
     if failures.is_empty() {
         return;
     }
     for topic in topics {
         let relevant = failures.iter().filter(|it| it.topic.as_ref().is_none_or(|name| *name == topic.name));
-        let relevant: Vec<&ActionFailure> = relevant.collect();
+        let relevant: Vec<&ActionFailure> = relevant.copied().collect();
         for entry in topic.moves.iter_mut().filter(|entry| !matches!(entry.mark, Mark::Planned | Mark::Done))
         {
             let failure = relevant.iter().find(|failure| match (failure.partition, failure.broker) {
@@ -97,7 +102,7 @@ pub(super) fn survey<'r, 'a>(topics: &'r mut [TopicRun], observed: &Observed<'a>
     let mut all = Vec::with_capacity(topics.iter().map(|topic| topic.moves.len()).sum());
     for TopicRun { name, id, moves, .. } in topics {
         let topic = topic_of(observed, name, id.as_ref());
-        let first_new = moves.iter().find(|entry| entry.from.is_empty()).map(|entry| entry.partition);
+        let mut first_new = moves.iter().find(|entry| entry.from.is_empty()).map(|entry| entry.partition);
         let count = i32::try_from(topic.map_or(0, |topic| topic.partitions.len())).ok();
         for entry in moves {
             let now = topic.and_then(|topic| partition(topic, entry.partition));
@@ -105,6 +110,10 @@ pub(super) fn survey<'r, 'a>(topics: &'r mut [TopicRun], observed: &Observed<'a>
                 Position::Pending if entry.has_failed() => Position::Failed,
                 position => position,
             };
+            if entry.from.is_empty() && position == Position::Done {
+                // A large topic is created in parts.
+                first_new = entry.partition.checked_add(1);
+            }
             let has_arrived = position == Position::Done && !matches!(entry.mark, Mark::Moved | Mark::Done);
             match (position, entry.mark) {
                 (Position::Running, Mark::Submitted) => entry.advance(Mark::Running),

@@ -21,7 +21,9 @@ use crate::{
     state::{Fact, THROTTLED_REPLICAS, missing},
 };
 
-const SIDES: [Side; 2] = [Side::Leader, Side::Follower];
+pub(super) const SIDES: [Side; 2] = [Side::Leader, Side::Follower];
+/// The longest config value that Kafka can store.
+pub(super) const MAX_LIST_BYTES: usize = 32_767;
 
 /// Returns a broker's rate, or `None` if it could not be read.
 #[expect(clippy::option_option, reason = "a rate that is not set differs from an unknown one")]
@@ -43,7 +45,7 @@ pub(super) fn unreadable<'i>(
         .collect()
 }
 
-fn set_rate(broker: BrokerId, side: Side, value: Option<u64>) -> ClusterAction {
+pub(super) fn set_rate(broker: BrokerId, side: Side, value: Option<u64>) -> ClusterAction {
     let name = match side {
         Side::Leader => "leader.replication.throttled.rate",
         Side::Follower => "follower.replication.throttled.rate",
@@ -103,14 +105,23 @@ pub(super) fn forget_restored(saved: &mut Vec<SavedRate>, observed: &Observed<'_
     saved.retain(|entry| !entry.ours.is_empty() && rate(observed, entry.broker, entry.side).is_none());
 }
 
-fn entries(entry: &Move, side: Side) -> impl Iterator<Item = String> + use<> {
+pub(super) fn entries(entry: &Move, side: Side) -> impl Iterator<Item = String> + use<> {
     let brokers = if side == Side::Leader { entry.from.clone() } else { missing(&entry.to, &entry.from) };
     let partition = entry.partition;
     brokers.into_iter().map(move |id| format!("{partition}:{id}"))
 }
 
-fn listed(text: &str) -> BTreeSet<String> {
+pub(super) fn listed(text: &str) -> BTreeSet<String> {
     text.split(',').map(str::trim).filter(|entry| !entry.is_empty()).map(Into::into).collect()
+}
+
+pub(super) fn set_list(topic: &str, name: &'static str, value: String) -> ClusterAction {
+    ClusterAction {
+        topic: Some(topic.into()),
+        name: Some(name),
+        value: Some(value).filter(|value| !value.is_empty()),
+        ..ClusterAction::new(ActionKind::SetConfig)
+    }
 }
 
 /// Makes a topic's throttled replicas list the `active` partitions, and none of the run's other moves.
@@ -147,11 +158,15 @@ pub(super) fn update_lists(
         if now.contains("*") {
             continue;
         }
-        let mut wanted = now.clone();
+        let (mut wanted, mut bytes) = (now.clone(), text.len());
         for entry in &owned {
             for item in entries(entry, side) {
                 if is_active(entry.partition) {
-                    wanted.insert(item);
+                    // The window leaves room for the moves that it starts, but adopted ones may not fit.
+                    if !wanted.contains(&item) && bytes + item.len() < MAX_LIST_BYTES {
+                        bytes += item.len() + 1;
+                        wanted.insert(item);
+                    }
                 } else if !before.contains(&item) && wanted.remove(&item) {
                     listed_still.insert(entry.partition);
                 }
@@ -159,12 +174,7 @@ pub(super) fn update_lists(
         }
         if wanted != now {
             let value = if wanted == before { original.clone() } else { Vec::from_iter(wanted).join(",") };
-            actions.push(ClusterAction {
-                topic: Some(run.name.clone()),
-                name: Some(name),
-                value: Some(value).filter(|value| !value.is_empty()),
-                ..ClusterAction::new(ActionKind::SetConfig)
-            });
+            actions.push(set_list(&run.name, name, value));
         }
     }
     for entry in owned {

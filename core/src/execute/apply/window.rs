@@ -7,29 +7,34 @@ use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 use core::cmp::Reverse;
 
 use super::{
-    journal::{Mark, Side},
+    create::creations,
+    journal::{Mark, Move, Side},
+    pace::Pace,
     survey::{Position, Tracked, can_finish},
-    throttles::unreadable,
+    throttles::{MAX_LIST_BYTES, SIDES, entries, unreadable},
 };
 use crate::{
-    analysis::{Feasibility, Ledger, Sizes, Transfer, known_min_isr, leader_of},
+    analysis::{Feasibility, Ledger, Sizes, Transfer, blocked_writes, known_min_isr, leader_of, min_isr},
     cluster::BrokerId,
     error::named,
-    execute::{ActionKind, ClusterAction, action::MAX_ACTIONS, observed::Observed},
+    execute::{ClusterAction, action::MAX_ACTIONS, observed::Observed},
     reassign::Urgency,
-    state::{PartitionState, TopicState, missing},
+    state::{PartitionState, THROTTLED_REPLICAS, TopicState, missing},
 };
 
-type Link = (BrokerId, Side);
+pub(super) type Link = (BrokerId, Side);
 
 /// The limits of a run, and the state that they are checked against.
 pub(super) struct Window<'o, 'a> {
     pub(super) observed: &'o Observed<'a>,
     pub(super) sizes: &'o Sizes,
     pub(super) ledger: Ledger,
-    pub(super) slots: u32,
+    pub(super) pace: Pace,
     pub(super) max_disk_percent: Option<u32>,
     pub(super) is_throttled: bool,
+    pub(super) may_block_writes: bool,
+    /// Whether to start only the moves that replace a replica on a broker that is down.
+    pub(super) repairs_only: bool,
 }
 
 /// The moves that a step starts, and why others wait.
@@ -50,7 +55,10 @@ struct Candidate<'t, 'r, 'a> {
 }
 
 /// Returns the number of replicas that a copy puts on each link.
-fn links<'c>(now: &PartitionState, adds: &'c [BrokerId]) -> impl Iterator<Item = (Link, u64)> + use<'c> {
+pub(super) fn links<'c>(
+    now: &PartitionState,
+    adds: &'c [BrokerId],
+) -> impl Iterator<Item = (Link, u64)> + use<'c> {
     let sender = leader_of(now, &now.replicas).filter(|_| !adds.is_empty());
     let sent = sender.map(|id| ((id, Side::Leader), adds.len() as u64));
     sent.into_iter().chain(adds.iter().map(|id| ((*id, Side::Follower), 1)))
@@ -59,28 +67,45 @@ fn links<'c>(now: &PartitionState, adds: &'c [BrokerId]) -> impl Iterator<Item =
 impl Window<'_, '_> {
     /// Starts the pending moves that fit. Their position becomes `Running`.
     pub(super) fn fill(mut self, moves: &mut [Tracked<'_, '_>]) -> Started {
-        let mut started = Started { actions: creations(moves), ..Started::default() };
+        let mut started = Started::default();
+        if !self.repairs_only {
+            started.actions = creations(moves);
+        }
         let mut used: BTreeMap<Link, u64> = BTreeMap::new();
-        for (_, now) in self.observed.partitions() {
+        for (topic, now) in self.observed.partitions() {
             if !now.adding.is_empty() && can_finish(self.observed, now) {
-                links(now, &now.adding).for_each(|(link, count)| *used.entry(link).or_default() += count);
+                let cost = self.pace.cost(self.sizes.of(topic).partition(now));
+                links(now, &now.adding)
+                    .for_each(|(link, count)| *used.entry(link).or_default() += count * cost);
             }
         }
+        let mut list_bytes: BTreeMap<&str, [usize; 2]> = BTreeMap::new();
         for Candidate { tracked, topic, now, transfer } in self.candidates(moves) {
+            let cost = self.pace.cost(transfer.size);
             let is_free = |(link, count): (Link, u64)| {
-                used.get(&link).is_none_or(|used| used + count <= self.slots.into())
+                used.get(&link).is_none_or(|used| used + count * cost <= self.pace.capacity())
             };
             if started.actions.len() >= MAX_ACTIONS || !links(now, &transfer.adds).all(is_free) {
                 started.is_queued = true;
-            } else if let Some(obstacle) = self.obstacle(topic, now, &tracked.entry.to, &transfer) {
-                started.obstacle.get_or_insert_with(|| format!("{}: {obstacle}", tracked.label()));
-            } else {
-                links(now, &transfer.adds).for_each(|(link, count)| *used.entry(link).or_default() += count);
-                self.ledger.start(&transfer);
-                tracked.entry.advance(Mark::Submitted);
-                tracked.position = Position::Running;
-                started.actions.push(ClusterAction::reassign(tracked.name, now.partition, &tracked.entry.to));
+                continue;
             }
+            let bytes = list_bytes
+                .entry(&topic.name)
+                .or_insert_with(|| THROTTLED_REPLICAS.map(|name| topic.config(name).map_or(0, str::len)));
+            let obstacle = self.obstacle(topic, now, &tracked.entry.to, &transfer);
+            let is_listed = self.is_throttled && !transfer.adds.is_empty();
+            if let Some(obstacle) =
+                obstacle.or_else(|| is_listed.then(|| reserve_entries(bytes, tracked.entry))?)
+            {
+                started.obstacle.get_or_insert_with(|| format!("{}: {obstacle}", tracked.label()));
+                continue;
+            }
+            links(now, &transfer.adds)
+                .for_each(|(link, count)| *used.entry(link).or_default() += count * cost);
+            self.ledger.start(&transfer);
+            tracked.entry.advance(Mark::Submitted);
+            tracked.position = Position::Running;
+            started.actions.push(ClusterAction::reassign(tracked.name, now.partition, &tracked.entry.to));
         }
         started
     }
@@ -92,6 +117,11 @@ impl Window<'_, '_> {
         for tracked in moves.iter_mut().filter(|tracked| tracked.position == Position::Pending) {
             let Some((topic, now)) = tracked.current else { continue };
             let transfer = Transfer::new(self.sizes, topic, now, &tracked.entry.to);
+            let drops_stopped =
+                || missing(&now.replicas, &tracked.entry.to).iter().any(|id| !self.observed.is_live(*id));
+            if self.repairs_only && (transfer.adds.is_empty() || !drops_stopped()) {
+                continue;
+            }
             for (link, count) in links(now, &transfer.adds) {
                 *left.entry(link).or_default() += i128::from(count) * i128::from(transfer.size.unwrap_or(1));
             }
@@ -130,6 +160,11 @@ impl Window<'_, '_> {
         if let Some(shortfall) = shortfall(observed, topic, now, to, transfer.adds.len()) {
             return Some(shortfall);
         }
+        let blocked =
+            blocked_writes(now, to, min_isr(topic, None), observed.version, |id| observed.is_live(id));
+        if blocked.is_some() && !self.may_block_writes {
+            return blocked;
+        }
         if self.is_throttled && !transfer.adds.is_empty() {
             let hidden = unreadable(observed, now.replicas.iter().chain(&transfer.adds));
             if !hidden.is_empty() {
@@ -165,22 +200,18 @@ pub(super) fn shortfall(
     }
 }
 
-/// Returns one action for the pending new partitions of each topic.
-fn creations(moves: &mut [Tracked<'_, '_>]) -> Vec<ClusterAction> {
-    let mut actions: Vec<ClusterAction> = Vec::new();
-    for Tracked { name, entry, position, .. } in moves {
-        if *position != Position::Pending || !entry.from.is_empty() {
-            continue;
-        }
-        if actions.last().is_none_or(|last| last.topic.as_deref() != Some(name)) {
-            let kind = if entry.partition == 0 { ActionKind::CreateTopic } else { ActionKind::AddPartitions };
-            actions.push(ClusterAction::on(kind, name, entry.partition));
-        }
-        if let Some(action) = actions.last_mut() {
-            action.assignment.push(entry.to.clone());
-        }
-        entry.advance(Mark::Submitted);
-        *position = Position::Running;
+/// Adds a move's entries to the lengths of its topic's throttled replicas, or explains that they do not fit.
+fn reserve_entries(bytes: &mut [usize; 2], entry: &Move) -> Option<String> {
+    let mut after = *bytes;
+    for (side, bytes) in SIDES.into_iter().zip(&mut after) {
+        *bytes += entries(entry, side).map(|item| item.len() + 1).sum::<usize>();
     }
-    actions
+    if after.iter().any(|bytes| *bytes > MAX_LIST_BYTES) {
+        return Some(format!(
+            "its topic's throttled replicas would exceed Kafka's limit of {MAX_LIST_BYTES} bytes; remove the unused \
+             ones with podstripe apply --clear-throttles"
+        ));
+    }
+    *bytes = after;
+    None
 }

@@ -8,7 +8,7 @@ use podstripe::{
 use super::{driver::Driver, simulator::Kafka};
 
 /// Returns a run that moves three partitions of 1,000 bytes from broker 3 to broker 4, one at a time.
-fn drain() -> Driver {
+pub(super) fn drain() -> Driver {
     let kafka = Kafka::new(5).with("t", &[&[1, 2, 3], &[3, 1, 2], &[2, 3, 1], &[5, 1, 2]], 1_000);
     let mut driver = Driver::moving(kafka, &[(0, &[1, 2, 4]), (1, &[4, 1, 2]), (2, &[2, 4, 1])]);
     driver.request.max_moves_per_broker = Some(1);
@@ -19,7 +19,7 @@ pub(super) fn messages(step: &ApplyStep) -> Vec<&str> {
     step.findings.iter().map(|finding| finding.message.as_str()).collect()
 }
 
-fn moving(driver: &Driver) -> Vec<usize> {
+pub(super) fn moving(driver: &Driver) -> Vec<usize> {
     driver.kafka.partitions().enumerate().filter(|(_, it)| it.is_moving()).map(|(at, _)| at).collect()
 }
 
@@ -212,6 +212,7 @@ fn an_error_for_one_partition_is_reported_and_does_not_hold_up_the_others() {
 fn space_is_freed_before_it_is_filled() {
     let mut kafka = Kafka::new(3).with("t", &[&[1], &[2]], 800);
     kafka.node(2).capacity = 1_000;
+    kafka.topic("t").min_isr = 1;
     let mut driver = Driver::moving(kafka, &[(0, &[2]), (1, &[3])]);
     driver.steps(2);
     assert_eq!(moving(&driver), [1]);
@@ -238,4 +239,41 @@ fn nothing_is_decided_without_the_list_of_reassignments() {
     let step = driver.decide();
     assert_eq!((step.status, step.actions.len()), (StepStatus::Waiting, 0));
     assert_eq!(step.message, "cannot read reassignments in progress (timed out)");
+}
+
+#[test]
+fn a_drain_goes_on_when_the_drained_broker_dies() {
+    let mut driver = drain();
+    driver.steps(3);
+    driver.kafka.stop(3);
+    let step = driver.finish();
+    assert_eq!((step.status, step.progress.done), (StepStatus::Done, 3));
+    assert!(messages(&step)[0].starts_with("cannot reach broker 3 to restore"));
+}
+
+#[test]
+fn other_moves_wait_until_a_stopped_broker_is_drained() {
+    let kafka = Kafka::new(6).with("t", &[&[1, 2, 3], &[1, 2, 3], &[5, 1, 2]], 1_000);
+    let mut driver = Driver::moving(kafka, &[(0, &[1, 2, 4]), (1, &[1, 2, 4]), (2, &[5, 1, 6])]);
+    driver.step();
+    driver.kafka.stop(3);
+    driver.step();
+    assert_eq!(moving(&driver), [0, 1]);
+    assert_eq!(driver.finish().status, StepStatus::Done);
+}
+
+#[test]
+fn a_broker_whose_metadata_lags_does_not_stop_a_run() {
+    // The small partition moves between two snapshots of the lagging broker.
+    for (size, is_steady) in [(1_000, true), (1_000, false), (150, true), (150, false)] {
+        let mut driver = drain();
+        driver.kafka.topic("t").partitions.iter_mut().for_each(|partition| partition.size = size);
+        let mut steps = (0..500).map(|at| {
+            driver.lag = if is_steady || at % 3 > 0 { 10 } else { 0 };
+            driver.step()
+        });
+        let step = steps.find(|step| step.status.is_final()).unwrap();
+        assert_eq!((step.status, messages(&step)), (StepStatus::Done, vec![]));
+        assert_eq!(driver.kafka.topic("t").partitions[1].leader, Some(4));
+    }
 }

@@ -1,15 +1,19 @@
 //! `apply_step`, `deploy_step` and the probe, driven against a simulated cluster.
 
 mod apply;
+mod blocked_writes;
 mod deploy;
 mod deployer;
 mod driver;
 mod gates;
+mod pacing;
 mod plans;
 mod probe;
 mod probed_deploy;
 mod random_runs;
+mod recovery;
 mod simulator;
 mod soaks;
+mod stalls;
 mod stored;
 mod undo;

@@ -164,3 +164,22 @@ fn stored_journals_open_whole() {
     let text = files::read("tests/compat/deploy-journal-1.json");
     assert_eq!(DeployJournal::from_text(&text).unwrap().to_text(), text.trim_end());
 }
+
+#[test]
+fn log_directories_are_ignored_unless_a_replica_would_have_to_change_its_own() {
+    for (replicas, dirs, status, code) in [
+        ([1, 4], ["/a", "/b"], StepStatus::Confirm, "DIRECTORIES_IGNORED"),
+        ([1, 4], ["/b", "any"], StepStatus::Rejected, "DIRECTORY_MOVE"),
+        ([1, 2], ["/a", "/b"], StepStatus::Rejected, "DIRECTORY_MOVE"),
+    ] {
+        let mut named = plan("t", &[(0, &replicas)]);
+        named.entries[0].log_dirs = Some(dirs.map(Into::into).into());
+        let mut driver = Driver::new(cluster(), SavedPlan::new(named).unwrap());
+        let snapshot = podstripe::formats::snapshot_json(&driver.kafka.snapshot());
+        let snapshot = snapshot.replace(r#""logDir":"""#, r#""logDir":"/a""#);
+        let request = Value::from_json("", &json!({"cluster": snapshot, "now": 0}).to_string()).unwrap();
+        driver.request.cluster = podstripe::api::ApplyRequest::from_value(&request).unwrap().cluster;
+        let step = driver.decide();
+        assert_eq!((step.status, step.findings.last().unwrap().code.name()), (status, code), "{step:?}");
+    }
+}

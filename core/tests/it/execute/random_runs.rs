@@ -9,7 +9,7 @@ use podstripe::{
 };
 
 use super::{
-    driver::{Driver, saved},
+    driver::{Driver, MAX_LAG, saved},
     simulator::{Kafka, Partition, Topic},
 };
 
@@ -81,10 +81,16 @@ fn mess_up(dice: &mut Dice, kafka: &mut Kafka, plan: &Plan) {
 fn inject_fault(dice: &mut Dice, kafka: &mut Kafka, plan: &Plan) {
     let ids: Vec<i32> = kafka.nodes.keys().copied().collect();
     let (broker, name) = (ids[dice.below(ids.len())], ["a", "b", "c", "d"][dice.below(4)]);
-    let kind = dice.below(10);
+    let kind = dice.below(13);
     match (kind, kafka.topics.get_mut(name)) {
         (0..=1, _) => kafka.stop(broker),
         (2..=4, _) => kafka.nodes.values_mut().for_each(|node| node.up = true),
+        (10, _) => kafka.node(broker).has_failed_dir = dice.chance(50),
+        (11, Some(topic)) => {
+            let at = dice.below(topic.partitions.len());
+            topic.partitions[at].write_rate = [0, 1, 120][dice.below(3)];
+        }
+        (12, Some(topic)) => topic.min_isr = 1 + dice.below(3),
         (5, Some(_)) => drop(kafka.topics.remove(name)),
         (_, None) => {
             let partitions = vec![Partition::new(&ids[..2], 0)];
@@ -150,24 +156,26 @@ fn every_run_is_safe_ends_with_a_reason_and_restores_the_throttles() {
         let brokers = 4 + i32::try_from(dice.below(5)).unwrap();
         let (mut kafka, plan) = case(dice, brokers, 6, 40);
         mess_up(dice, &mut kafka, &plan);
+        if seed % 100 == 1 {
+            // On a cluster of this size, most steps read only some topics.
+            kafka = kafka.with("idle", &vec![&[1, 2][..]; 1_000], 0);
+        }
         let (rates, lists) = kafka.throttles();
         let mut driver = Driver::new(kafka.clone(), saved(plan.clone(), &kafka));
-        driver.request.max_moves_per_broker = Some(1 + u32::try_from(dice.below(4)).unwrap());
+        driver.request.max_moves_per_broker = [None, Some(1), Some(2), Some(3), Some(4)][dice.below(5)];
         driver.step();
         let faults = [0, 3, 10][dice.below(3)];
         let step = run(dice, &mut driver, &plan, faults);
         *outcomes.entry(format!("{:?}", step.status)).or_default() += 1;
-        let is_explained = step.message.contains("gave up waiting: ") || !step.findings.is_empty();
+        let is_explained = step.message.contains("gave up waiting: ")
+            || step.findings.iter().any(|it| !it.message.contains("--clear-throttles"));
         assert!(is_explained || matches!(step.status, StepStatus::Done | StepStatus::Cancelled), "{step:?}");
         if faults == 0 && step.status == StepStatus::Done {
-            for PlanEntry { topic, partition, replicas, .. } in &plan.entries {
-                let now = &driver.kafka.topics[topic].partitions[partition.unsigned_abs() as usize];
-                assert_eq!((&now.replicas, now.leader), (replicas, Some(replicas[0])));
-            }
+            assert_matches(&driver.kafka, &plan);
         } else if faults == 0 {
             assert!(step.message.contains("of its disk"), "{step:?}");
         }
-        if step.findings.iter().any(|finding| finding.code.name() == "THROTTLE_LEFT_BEHIND") {
+        if step.findings.iter().any(|finding| finding.message.starts_with("cannot reach")) {
             driver.kafka.nodes.values_mut().for_each(|node| node.up = true);
             driver.request.cancel = true;
             assert_eq!(run(dice, &mut driver, &plan, 0).status, StepStatus::Cancelled);
@@ -183,6 +191,55 @@ fn every_run_is_safe_ends_with_a_reason_and_restores_the_throttles() {
         ["Done", "Stopped", "Cancelled"].iter().all(|status| outcomes[*status] > runs(300) / 50),
         "{outcomes:?}"
     );
+}
+
+#[test]
+fn every_run_completes_although_brokers_lag() {
+    for seed in 0..runs(100) {
+        let _context = Seed(seed);
+        let dice = &mut Dice::new(seed);
+        let (kafka, plan) = case(dice, 6, 6, 40);
+        let mut driver = Driver::new(kafka.clone(), saved(plan.clone(), &kafka));
+        let (lag, percent) = (1 + dice.below(MAX_LAG), [20, 80, 100][dice.below(3)]);
+        let mut steps = (0..2_000).map(|_| {
+            driver.lag = if dice.chance(percent) { lag } else { 0 };
+            driver.step()
+        });
+        let step = steps.find(|step| step.status.is_final()).unwrap();
+        assert_eq!(step.status, StepStatus::Done, "{step:?}");
+        assert_matches(&driver.kafka, &plan);
+        assert_eq!(driver.kafka.throttles(), kafka.throttles());
+    }
+}
+
+#[test]
+fn no_throttle_is_left_in_silence_although_journals_are_lost() {
+    for seed in 0..runs(100) {
+        let _context = Seed(seed);
+        let dice = &mut Dice::new(seed);
+        let (kafka, plan) = case(dice, 6, 6, 40);
+        let mut driver = Driver::new(kafka.clone(), saved(plan.clone(), &kafka));
+        for _ in 0..3 {
+            driver.steps(1 + dice.below(6));
+            driver.restart();
+            driver.journal = None;
+        }
+        driver.request.cancel = dice.chance(30);
+        let step = driver.finish();
+        assert!(matches!(step.status, StepStatus::Done | StepStatus::Cancelled), "{step:?}");
+        assert!(!driver.kafka.partitions().any(Partition::is_moving));
+        assert_eq!(step.findings.is_empty(), driver.kafka.throttles() == kafka.throttles(), "{step:?}");
+        driver.request.clear_throttles = true;
+        assert_eq!(driver.finish().findings, []);
+        assert_eq!(driver.kafka.throttles(), kafka.throttles());
+    }
+}
+
+fn assert_matches(kafka: &Kafka, plan: &Plan) {
+    for PlanEntry { topic, partition, replicas, .. } in &plan.entries {
+        let now = &kafka.topics[topic].partitions[partition.unsigned_abs() as usize];
+        assert_eq!((&now.replicas, now.leader), (replicas, Some(replicas[0])));
+    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! A Kafka controller and its brokers, written independently of the library. Time passes in ticks.
 //!
-//! It panics if an action of the driver takes a partition below min ISR or a disk over its limit.
+//! It panics if an action of the driver takes a partition below min ISR, blocks its writes without consent, or takes a disk
+//! over its limit.
 
 use std::collections::BTreeMap;
 
@@ -8,8 +9,8 @@ use podstripe::{
     cluster::Broker,
     execute::{ActionKind, ClusterAction},
     state::{
-        BrokerThrottle, ClusterState, DiskCapacity, Leader, LogDir, LogDirs, PartitionState, Quorum,
-        ReplicaSize, Snapshot, TopicState,
+        BrokerThrottle, ClusterState, DiskCapacity, FailedLogDir, Leader, LogDir, LogDirs, PartitionState,
+        Quorum, ReplicaSize, Snapshot, TopicState,
     },
 };
 
@@ -27,6 +28,8 @@ pub(super) struct Node {
     pub(super) pod: Option<&'static str>,
     pub(super) capacity: u64,
     pub(super) rates: [Option<u64>; 2],
+    /// Whether the directory that new replicas are assigned to has failed.
+    pub(super) has_failed_dir: bool,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -37,6 +40,8 @@ pub(super) struct Partition {
     pub(super) isr: Vec<i32>,
     pub(super) leader: Option<i32>,
     pub(super) size: u64,
+    /// The bytes that producers add in each tick.
+    pub(super) write_rate: u64,
     /// The bytes of each new replica so far.
     copied: BTreeMap<i32, u64>,
     /// Whether the driver started the reassignment in progress.
@@ -60,6 +65,7 @@ pub(super) struct Kafka {
     /// Before 4.3, a reassignment waits for all its targets.
     pub(super) is_old: bool,
     pub(super) max_disk_percent: u64,
+    pub(super) may_block_writes: bool,
     pub(super) now: u64,
 }
 
@@ -71,6 +77,11 @@ impl Partition {
 
     pub(super) fn is_moving(&self) -> bool {
         !self.adding.is_empty() || !self.removing.is_empty()
+    }
+
+    /// The leader caps min ISR at the number of replicas, including those being added.
+    pub(super) fn accepts_writes(&self, min_isr: usize) -> bool {
+        self.leader.is_some() && self.isr.len() >= min_isr.min(self.replicas.len())
     }
 
     pub(super) fn reassign(&mut self, target: &[i32]) {
@@ -107,7 +118,7 @@ fn without(ids: &[i32], others: &[i32]) -> Vec<i32> {
 impl Kafka {
     /// Creates brokers 1 to `brokers` with large disks.
     pub(super) fn new(brokers: i32) -> Self {
-        let node = Node { up: true, pod: None, capacity: 1 << 40, rates: [None; 2] };
+        let node = Node { up: true, pod: None, capacity: 1 << 40, rates: [None; 2], has_failed_dir: false };
         let nodes = (1..=brokers).map(|id| (id, node.clone())).collect();
         Self {
             id: "c",
@@ -116,6 +127,7 @@ impl Kafka {
             voters: Vec::new(),
             is_old: false,
             max_disk_percent: 90,
+            may_block_writes: false,
             now: 0,
         }
     }
@@ -184,7 +196,9 @@ impl Kafka {
             let mut users: BTreeMap<(i32, usize), u64> = BTreeMap::new();
             for (at, (_, partition)) in partitions.iter().enumerate() {
                 for (id, copied) in &partition.copied {
-                    let Some(leader) = partition.leader.filter(|_| nodes[id].up && *copied < partition.size)
+                    let Some(leader) = partition
+                        .leader
+                        .filter(|_| nodes[id].up && !nodes[id].has_failed_dir && *copied < partition.size)
                     else {
                         continue;
                     };
@@ -215,7 +229,10 @@ impl Kafka {
             } else {
                 let mut joining = without(&partition.replicas, &partition.isr);
                 joining.retain(|id| nodes[id].up && partition.on_disk(*id) == partition.size);
+                joining.retain(|id| !(nodes[id].has_failed_dir && partition.adding.contains(id)));
                 partition.isr.extend(joining);
+                partition.copied.retain(|id, _| !partition.isr.contains(id));
+                partition.size += partition.write_rate;
             }
             let Partition { adding, removing, isr, .. } = &*partition;
             let waits_for_all = self.is_old || adding.len() < removing.len();
@@ -248,10 +265,17 @@ impl Kafka {
             }
             self.topics.insert(name.into(), Topic { id: 7, min_isr: 1, ..Topic::default() });
         }
-        let before = (action.kind == ActionKind::Reassign).then(|| self.clone());
+        let has_room = |(id, node): (&i32, &Node)| {
+            (*id, (node.capacity * self.max_disk_percent / 100).checked_sub(self.committed(*id)))
+        };
+        let room: BTreeMap<i32, Option<u64>> =
+            self.nodes.iter().filter(|(id, _)| action.replicas.contains(id)).map(has_room).collect();
         let Topic { lists, partitions, min_isr, .. } =
             self.topics.get_mut(name).ok_or("UNKNOWN_TOPIC_OR_PARTITION")?;
         match action.kind {
+            ActionKind::SetConfig if action.value.as_ref().is_some_and(|value| value.len() > 32_767) => {
+                panic!("Kafka cannot store a config of this length")
+            }
             ActionKind::SetConfig => lists[side] = action.value.clone().unwrap_or_default(),
             ActionKind::CreateTopic | ActionKind::AddPartitions if partitions.len() != id => {
                 return Err("INVALID_PARTITIONS");
@@ -260,13 +284,17 @@ impl Kafka {
                 partitions.extend(action.assignment.iter().map(|replicas| Partition::new(replicas, 0)));
             }
             ActionKind::Reassign => {
-                let (partition, before) = (&mut partitions[id], before.unwrap());
+                let partition = &mut partitions[id];
                 assert!(!partition.is_moving(), "replaces a reassignment: {partition:?}");
+                let accepted_writes = partition.accepts_writes(*min_isr);
                 partition.reassign(&action.replicas);
+                assert!(
+                    self.may_block_writes || !accepted_writes || partition.accepts_writes(*min_isr),
+                    "blocks writes: {partition:?}"
+                );
                 partition.is_ours = partition.is_moving();
                 for id in partition.adding.iter().filter(|_| partition.size > 0) {
-                    let limit = before.nodes[id].capacity * before.max_disk_percent / 100;
-                    assert!(before.committed(*id) + partition.size <= limit, "overfills broker {id}");
+                    assert!(room[id] >= Some(partition.size), "overfills broker {id}");
                 }
             }
             ActionKind::Cancel if !partitions[id].is_moving() => return Err("NO_REASSIGNMENT_IN_PROGRESS"),
@@ -300,13 +328,16 @@ impl Kafka {
         for (name, topic) in &self.topics {
             let mut partitions = Vec::new();
             for (partition, now) in (0..).zip(&topic.partitions) {
-                dirs.sizes.extend(now.replicas.iter().filter(|id| self.nodes[id].up).map(|id| ReplicaSize {
-                    topic: name.clone(),
-                    partition,
-                    broker: *id,
-                    size: now.on_disk(*id).try_into().unwrap(),
-                    ..ReplicaSize::default()
-                }));
+                let is_lost = |id: &i32| self.nodes[id].has_failed_dir && now.copied.get(id) == Some(&0);
+                dirs.sizes.extend(now.replicas.iter().filter(|id| self.nodes[id].up && !is_lost(id)).map(
+                    |id| ReplicaSize {
+                        topic: name.clone(),
+                        partition,
+                        broker: *id,
+                        size: now.on_disk(*id).try_into().unwrap(),
+                        ..ReplicaSize::default()
+                    },
+                ));
                 partitions.push(PartitionState {
                     partition,
                     leader: now.leader.map_or(Leader::None, Leader::Broker),
@@ -330,6 +361,10 @@ impl Kafka {
             snapshot.disks.push(DiskCapacity::new(*id, "", node.capacity, free));
             dirs.brokers.push(*id);
             dirs.dirs.push(LogDir { broker: *id, log_dir: String::new() });
+            if node.has_failed_dir {
+                dirs.dirs.push(LogDir { broker: *id, log_dir: "/b".into() });
+                dirs.failed.push(FailedLogDir { broker: *id, log_dir: "/b".into(), error: "I/O".into() });
+            }
             let mut throttle = BrokerThrottle::new(*id);
             [throttle.leader_rate, throttle.follower_rate] = node.rates.map(|rate| rate.map(Into::into));
             snapshot.throttles.push(throttle);

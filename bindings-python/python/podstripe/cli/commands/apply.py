@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
+import typer
+
 from ..errors import FOUND, CommandError, naming
-from ..framework.options import LIMITS, argument, file, number, option, rate, seconds
+from ..framework.options import LIMITS, argument, bytes_of, file, number, option, seconds
 from ..framework.session import Session, changing, resumable
 from ..io.files import STANDARD_INPUT, name_of, read_text
 from ..layout.grid import counted
@@ -17,25 +20,50 @@ if TYPE_CHECKING:
     from ...kafka import Part
 
 PARTS: tuple[Part, ...] = ("brokers", "topics", "log_dirs")
+UNTHROTTLED = -1
+"""The value of `--throttle none`."""
+
+
+def _required(context: typer.Context, plan: Path | None) -> Path | None:
+    if plan is None and not (context.params.get("clear_throttles") or context.resilient_parsing):
+        context.fail("Missing argument 'PLAN'")
+    return plan
+
+
+def _rate(text: str) -> int:
+    return UNTHROTTLED if text == "none" else bytes_of(text)
 
 
 @changing
 def apply(
-    plan: Annotated[Path, argument("Plan from --save, the JSON of place, or a plan for Kafka's tool.")],
+    plan: Annotated[
+        Path | None, argument("Plan from --save, the JSON of place, or a plan for Kafka's tool.", callback=_required)
+    ] = None,
     *,
     throttle: Annotated[
-        int | None, rate("--throttle", "Replication throttle per broker, such as 50MB. [default: none]", LIMITS)
+        int | None,
+        option(
+            "--throttle",
+            "Replication throttle per broker, such as 50MB, or none. [default: none]",
+            LIMITS,
+            metavar="BYTES_PER_SECOND",
+            parser=_rate,
+        ),
     ] = None,
     max_moves_per_broker: Annotated[
         int | None,
-        number("--max-moves-per-broker", "Replicas that a broker sends, and receives, at a time. [default: 5]", LIMITS),
+        number(
+            "--max-moves-per-broker",
+            "Replicas that a broker sends, and receives, at a time. [default: 5, or more if they are small]",
+            LIMITS,
+        ),
     ] = None,
     max_disk_percent: Annotated[
         int | None, number("--max-disk-percent", "Highest allowed disk use. [default: 90]", LIMITS)
     ] = None,
     max_wait_seconds: Annotated[
         int | None,
-        seconds("--max-wait", "Give up and clean up when no move can progress for this long. [default: 15m]", LIMITS),
+        seconds("--max-wait", "Give up and clean up when no move has progressed for this long. [default: 15m]", LIMITS),
     ] = None,
     cancel: Annotated[bool, option("--cancel", "Cancel this run's moves and restore the throttles.")] = False,
     journal: Annotated[
@@ -50,6 +78,15 @@ def apply(
     topic_config: Annotated[
         list[str] | None, option("--topic-config", "Config for created topics. Can be repeated.", metavar="NAME=VALUE")
     ] = None,
+    allow_blocked_writes: Annotated[
+        bool, option("--allow-blocked-writes", "Let moves block acks=all writes while they copy.")
+    ] = False,
+    clear_throttles: Annotated[
+        bool,
+        option(
+            "--clear-throttles", "Finally remove all throttles that no reassignment uses. Needs no plan.", is_eager=True
+        ),
+    ] = False,
     session: Session,
 ) -> int:
     """Execute a plan, or create placed topics.
@@ -69,13 +106,17 @@ def apply(
     """
     from ..reports.execution import ApplyLog
 
-    if journal is None and (plan == STANDARD_INPUT or not plan.is_file()) and not cancel:
+    if plan is not None and journal is None and (plan == STANDARD_INPUT or not plan.is_file()) and not cancel:
         read_text("", plan)
         raise CommandError("a plan from a pipe needs --journal, so that the run can be resumed")
-    journal = journal or plan.with_name(f"{plan.name.removesuffix('.json')}.journal")
-    text, configs = None if cancel else read_text("", plan), _configs(topic_config or [])
+    journal = journal or (
+        Path("throttles.journal") if plan is None else plan.with_name(f"{plan.name.removesuffix('.json')}.journal")
+    )
+    text = None if plan is None else _plan_for_cancel(plan) if cancel else read_text("", plan)
+    configs = _configs(topic_config or [])
+    throttle, unthrottled = (None, True) if throttle == UNTHROTTLED else (throttle, False)
     log = ApplyLog(session.as_json)
-    names = {"plan": name_of(plan), "journal": str(journal)}
+    names = {"journal": str(journal)} | ({} if plan is None else {"plan": name_of(plan)})
     with resumable(journal, lambda: _state(log.last)), naming(names), session.connect(PARTS) as (cluster, shared):
         from ...kafka import apply as run
         from ...kafka._execute.apply import rollback_path
@@ -100,6 +141,10 @@ def apply(
             max_wait_seconds=max_wait_seconds,
             allow_replication_factor_change=allow_replication_factor_change,
             allow_isolation_violations=allow_isolation_violations,
+            allow_blocked_writes=allow_blocked_writes,
+            clear_throttles=clear_throttles,
+            unthrottled=unthrottled,
+            warn=say,
             **shared,
         )
         if step.status != "confirm":
@@ -110,6 +155,13 @@ def apply(
         say("nothing was changed")
         return FOUND if step.status == "rejected" or not session.dry_run else 0
     return 0 if step.status == ("cancelled" if cancel else "done") else FOUND
+
+
+def _plan_for_cancel(plan: Path) -> str | None:
+    """Returns the plan if it can be read. Cancelling needs it only if the journal is unusable."""
+    with suppress(CommandError):
+        return read_text("", plan) if plan.is_file() else None
+    return None
 
 
 def _configs(texts: list[str]) -> dict[str, str]:

@@ -25,10 +25,12 @@ ProbedStep = TypeVar("ProbedStep", DeployStep, ProbeStep)
 CheckedStep = ApplyStep | DeployStep
 
 HEARTBEAT_SECONDS = 15
+INDENT = " " * len("00:00:00  ")
 TONES = {"done": Tone.GOOD, "waiting": Tone.WARNING, "stopped": Tone.BAD, "rejected": Tone.BAD}
 CONSENT = {
     "REPLICATION_FACTOR_CHANGE": "--allow-replication-factor-change if the change is intended",
     "ISOLATION_BROKEN": "--allow-isolation-violations if that is intended",
+    "MOVE_BLOCKS_WRITES": "--allow-blocked-writes if these writes may fail during the copy",
     "DISK_FULL": "--max-disk-percent to raise the limit",
     "RESTART_NEEDS_DOWNTIME": "--allow-downtime to restart them anyway",
     "NO_ISOLATED_PARTITION": "--allow-uncontained to deploy anyway",
@@ -122,8 +124,21 @@ class ApplyLog(_Log[ApplyStep]):
         yield f"{progress.done} of {progress.partitions} done"
         if progress.bytes_left:
             yield f"{size_text(self._page, progress.bytes_left)} left"
+            if progress.bytes_per_second:
+                yield f"{size_text(self._page, progress.bytes_per_second)}/s"
         if progress.seconds_left and step.status == "running":
             yield f"about {timed(progress.seconds_left)}"
+
+    def _write_details(self, step: ApplyStep) -> None:
+        sizes = []
+        for move in step.progress.slowest:
+            name = f"{move.topic}-{move.partition}"
+            if move.problem is not None and not step.message.endswith(f"{name}: {move.problem}"):
+                self._page.paragraph(f"{INDENT}{name}: {move.problem}", Tone.WARNING)
+            elif move.problem is None and move.bytes_left:
+                sizes.append(f"{name} ({size_text(self._page, move.bytes_left)} left)")
+        if sizes:
+            self._page.paragraph(f"{INDENT}slowest: {', '.join(sizes)}", Tone.QUIET)
 
 
 class _ProbedLog(_Log[ProbedStep]):

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from kafka import TopicPartition
 from kafka.admin import AlterConfigOp, ConfigResourceType
 from kafka.errors import ElectionNotNeededError, NoReassignmentInProgressError, for_code
-from kafka.protocol.admin import ElectionType, IncrementalAlterConfigsRequest
+from kafka.protocol.admin import AlterPartitionReassignmentsRequest, ElectionType, IncrementalAlterConfigsRequest
 
 from .._requests import send
 
@@ -50,12 +50,22 @@ def _by_partition(actions: Sequence[ClusterAction]) -> dict[Any, ClusterAction]:
 
 
 def reassign(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:
-    """Starts or cancels reassignments."""
+    """Starts or cancels reassignments. The client's own call drops Kafka's error messages."""
     wanted = _by_partition(actions)
-    results = admin.alter_partition_reassignments({at: action.replicas or None for at, action in wanted.items()})
-    for at, error in results.items():
-        if error not in (None, NoReassignmentInProgressError):
-            yield wanted[at], error()
+    topic = AlterPartitionReassignmentsRequest.ReassignableTopic
+    topics: dict[str, list[Any]] = {}
+    for at, action in wanted.items():
+        row = topic.ReassignablePartition(partition_index=at.partition, replicas=list(action.replicas) or None)
+        topics.setdefault(at.topic, []).append(row)
+    request = AlterPartitionReassignmentsRequest(
+        timeout_ms=admin.config["request_timeout_ms"],
+        topics=[topic(name=name, partitions=rows) for name, rows in topics.items()],
+    )
+    response = admin._manager.run(admin._send_request_to_controller, request, lambda it: [for_code(it.error_code)])
+    for results in response.responses:
+        for result in results.partitions:
+            if result.error_code not in (0, NoReassignmentInProgressError.errno):
+                yield wanted[results.name, result.partition_index], _error(result)
 
 
 def elect(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:

@@ -3,20 +3,25 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Mapping
+import warnings
+from collections.abc import Callable, Collection, Mapping
 from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from ... import PlacementError
 from ..._calls import apply_step
 from .cluster import Cluster
-from .journal import opened, write_durably
+from .error import ExecutionError
+from .journal import Journal, opened, write_durably
 
 if TYPE_CHECKING:
     from ... import ApplyStep
     from ...typing import PlanLike
 
 ACTIVE = ("confirm", "running", "waiting")
+LAG_SECONDS = 15
+"""How long a rejected plan is validated again while the brokers disagree about its partitions."""
 
 
 def rollback_path(journal: Path) -> Path:
@@ -34,28 +39,38 @@ def apply(
     dry_run: bool = False,
     topic_configs: Mapping[str, str] | None = None,
     timeout: float = 30,
+    warn: Callable[[str], None] = warnings.warn,
     **options: Any,
 ) -> ApplyStep:
     """Executes a plan, or creates the partitions of a placement, through a kafka-python `KafkaAdminClient`.
 
     Returns the last step, whose `status` is `"done"` on success. The `options` are those of `podstripe.apply_step`,
-    such as `throttle`. With `cancel=True`, `plan` may be `None`.
+    such as `throttle`. With `cancel=True` or `clear_throttles=True`, `plan` may be `None`. Given the plan, a run can be
+    cancelled even if its journal is lost, damaged or not writable.
 
     The state of the run is kept in the file `journal`, and a call with the same file resumes it. Before the first
     change, the rollback is written next to it: `plan.rollback.json` for `plan.journal`.
 
     `confirm` receives the validated plan of a new run and may decline it; `progress` receives every later step. With
     `dry_run`, the first step is returned and nothing is written or changed. `topic_configs` apply to created topics.
+    `warn` receives a message for each input that is not used.
 
     Raises `ExecutionError` without a permission, or if the cluster does not respond for `timeout` seconds.
     """
     cluster = Cluster(admin, timeout, topic_configs)
-    with opened(Path(journal), read_only=dry_run) as stored:
+    is_cancelling = bool(options.get("cancel"))
+    tolerate = warn if is_cancelling and plan is not None else None
+    with opened(Path(journal), read_only=dry_run, tolerate=tolerate) as stored:
 
-        def decide(**given: Any) -> ApplyStep:
-            return apply_step(cluster.observe(sizes=True), int(time.time()), journal=stored.text, **options, **given)
+        def decide(only: Collection[str] = (), **given: Any) -> ApplyStep:
+            snapshot = cluster.observe(sizes=True, only=only)
+            return apply_step(snapshot, int(time.time()), journal=stored.text, **options, **given)
 
-        step = decide(plan=plan, first=True)
+        if is_cancelling:
+            step = _begin_cancelling(decide, plan, stored, warn)
+        else:
+            step = _validate(decide, plan, cluster)
+            _check_topic_configs(step, cluster, warn)
         if dry_run:
             return step
         if step.status == "confirm":
@@ -76,4 +91,52 @@ def apply(
                 progress(step)
             failures = cluster.perform(step.actions)
             cluster.pause()
-            step = decide(failures=failures)
+            step = decide(step.next_topics, failures=failures)
+
+
+def _validate(decide: Callable[..., ApplyStep], plan: PlanLike | None, cluster: Cluster) -> ApplyStep:
+    """Returns the first step. A broker that lags can make a valid plan look stale."""
+    deadline = time.monotonic() + LAG_SECONDS
+    while True:
+        step = decide(plan=plan, first=True)
+        topics = {row.topic for row in step.findings if row.topic is not None and row.severity == "error"}
+        if step.status != "rejected" or time.monotonic() >= deadline or not cluster.is_disputed(topics):
+            return step
+        cluster.pause()
+
+
+def _begin_cancelling(
+    decide: Callable[..., ApplyStep], plan: PlanLike | None, stored: Journal, warn: Callable[[str], None]
+) -> ApplyStep:
+    """Returns the first step. Either the journal or the plan is enough to find the moves."""
+    if plan is None:
+        return decide(first=True)
+    try:
+        return decide(plan=plan, first=True)
+    except PlacementError as error:
+        if stored.text is None:
+            raise
+        problem = error
+    try:
+        step = decide(first=True)
+    except PlacementError as error:
+        stored.text = None
+        step = decide(plan=plan, first=True)
+        stored.detach(f"{stored.path}: {str(error).removeprefix('journal: ')}")
+    else:
+        warn(f"{problem}; going on without the plan")
+    return step
+
+
+def _check_topic_configs(step: ApplyStep, cluster: Cluster, warn: Callable[[str], None]) -> None:
+    """Has Kafka validate the topic configs of a new run, and reports those that would have no effect."""
+    if not cluster.topic_configs or step.status not in ("confirm", "done"):
+        return
+    topics = [action for action in step.creations if action.kind == "createTopic"]
+    unused = "topic configs apply only to new topics; use kafka-configs for those that exist"
+    if step.status == "confirm" and not step.creations:
+        raise ExecutionError(f"the plan creates no topic, and {unused}")
+    if topics:
+        cluster.validate_creation(topics[0])
+    if step.plan is not None or len(topics) < len(step.creations) or not topics:
+        warn(unused)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from itertools import groupby
@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 from kafka.errors import AuthorizationError, KafkaError, NotControllerError
 
 from .._connection.bootstrap import security_failure
+from .._connection.oauth import NO_TOKEN
 from .._kafka_python import is_transient
 from .._reader import within
 from .._requests import words_of
@@ -57,12 +58,15 @@ class Cluster:
             "addPartitions": actions.add_partitions,
         }
 
-    def observe(self, *, sizes: bool) -> str:
-        """Returns a snapshot. The first one is retried until it is complete, because a run is validated against it."""
+    def observe(self, *, sizes: bool, only: Collection[str] = ()) -> str:
+        """Returns a snapshot. The first one is retried until it is complete, because a run is validated against it.
+
+        With `only`, it may leave out all other topics that are not being reassigned.
+        """
         deadline, is_first = time.monotonic() + self.timeout, self.observer is None
 
         def read(admin: Any) -> tuple[Observer, float, str]:
-            observer = Observer(admin, self.observer)
+            observer = Observer(admin, self.observer, only)
             return observer, time.monotonic(), observer.snapshot(sizes=sizes)
 
         while True:
@@ -71,6 +75,23 @@ class Cluster:
                 self.observer, self._read_seconds = observer, time.monotonic() - started
                 return snapshot
             time.sleep(PAUSE_SECONDS / 2)
+
+    def is_disputed(self, topics: Collection[str]) -> bool:
+        """Returns whether the brokers disagree with the latest snapshot about the replicas of these topics."""
+        observer = self.observer
+        return bool(topics) and observer is not None and self.ask(lambda _: observer.is_disputed(topics))
+
+    def validate_creation(self, action: ClusterAction) -> None:
+        """Has Kafka check a topic with its configs, without creating it."""
+
+        def validate(admin: Any) -> list[tuple[ClusterAction, Exception]]:
+            return list(actions.create_topics(admin, [action], self.topic_configs, validate_only=True))
+
+        for _, error in self.ask(validate, _permission(action)):
+            if isinstance(error, AuthorizationError):
+                raise _denied(_permission(action)) from error
+            if not is_transient(error):
+                raise ExecutionError(f"Kafka would not create topic {action.topic}: {_described(error)}") from error
 
     def ask(self, job: Callable[[Any], Result], permission: str = DESCRIBE) -> Result:
         """Calls a function with the admin client, and again after a transient error."""
@@ -105,8 +126,7 @@ class Cluster:
                 if isinstance(error, AuthorizationError):
                     raise _denied(_permission(action)) from error
                 where = {"broker": action.broker, "topic": action.topic, "partition": action.partition}
-                detail = str(error.args[0])[:500] if error.args else ""
-                failures.append({**where, "error": ": ".join(filter(None, (getattr(error, "message", ""), detail)))})
+                failures.append({**where, "error": _described(error)})
             if failures and kind == "setConfig":
                 # The moves would run without their throttle.
                 break
@@ -128,13 +148,20 @@ class Cluster:
             # The client's way to say that the controller has moved twice.
             raise _Transient(words_of(NotControllerError(str(error)))) from error
         except (KafkaError, OSError) as error:
-            if (failure := security_failure(error)) or not is_transient(error):
+            # The credentials have worked before, so a token endpoint that fails is only down.
+            if NO_TOKEN not in str(error) and ((failure := security_failure(error)) or not is_transient(error)):
                 raise ExecutionError(failure or f"Kafka rejected a request: {words_of(error)}") from error
             raise _Transient(words_of(error)) from error
 
 
 class _Transient(Exception):
     """A request failed, but a later one may succeed."""
+
+
+def _described(error: Exception) -> str:
+    """Returns the name of Kafka's error, followed by its message."""
+    detail = str(error.args[0])[:500] if error.args else ""
+    return ": ".join(filter(None, (getattr(error, "message", ""), detail)))
 
 
 def _permission(action: ClusterAction) -> str:

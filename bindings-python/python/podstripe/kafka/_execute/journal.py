@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import os
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import BinaryIO
@@ -15,20 +15,37 @@ from .error import ExecutionError
 
 
 class Journal:
-    """A journal file. `text` is `None` until there is one."""
+    """A journal file. `text` is `None` until there is one.
 
-    def __init__(self, path: Path) -> None:
-        self.path = path
+    With `tolerate`, a file that cannot be read or written is reported to that function, and the journal is kept in
+    memory from then on.
+    """
+
+    def __init__(self, path: Path, tolerate: Callable[[str], None] | None = None) -> None:
+        self.path, self._tolerate, self._is_detached = path, tolerate, False
+        self.text: str | None = None
         try:
             self.text = text_of(path) if path.exists() else None
         except (OSError, EOFError, UnicodeError) as error:
-            raise ExecutionError(f"cannot read {path}: {getattr(error, 'strerror', None) or error}") from error
+            self.detach(f"cannot read {path}: {getattr(error, 'strerror', None) or error}")
 
     def store(self, text: str | None) -> None:
         """Writes the journal if it has changed."""
         if text is not None and text != self.text:
-            write_durably(self.path, text)
+            try:
+                if not self._is_detached:
+                    write_durably(self.path, text)
+            except ExecutionError as error:
+                self.detach(str(error))
             self.text = text
+
+    def detach(self, problem: str) -> None:
+        """Stops using the file, or raises `ExecutionError` if the journal needs it."""
+        if self._tolerate is None:
+            raise ExecutionError(problem)
+        if not self._is_detached:
+            self._is_detached = True
+            self._tolerate(f"{problem}; going on without this file")
 
 
 def write_durably(path: Path, text: str) -> None:
@@ -47,22 +64,27 @@ def write_durably(path: Path, text: str) -> None:
 
 
 @contextmanager
-def opened(path: Path, *, read_only: bool) -> Iterator[Journal]:
+def opened(path: Path, *, read_only: bool, tolerate: Callable[[str], None] | None = None) -> Iterator[Journal]:
     """Opens a journal for one driver. The system releases the lock when the process ends, however it ends."""
     if read_only:
-        yield Journal(path)
+        yield Journal(path, tolerate)
         return
     target = path.resolve()
     try:
         lock = target.with_name(f".{target.name}.lock").open("ab")
     except OSError as error:
-        raise ExecutionError(f"cannot write {path}: {error.strerror}") from error
+        journal = Journal(path, tolerate)
+        journal.detach(f"cannot write {path}: {error.strerror}")
+        lock = None
+    if lock is None:
+        yield journal
+        return
     with lock:
         try:
             _acquire(lock)
         except OSError as error:
             raise ExecutionError(f"{path} is in use by another process; wait for it, or stop it first") from error
-        yield Journal(path)
+        yield Journal(path, tolerate)
 
 
 def _acquire(file: BinaryIO) -> None:

@@ -2,23 +2,29 @@
 
 from __future__ import annotations
 
+import random
+from collections.abc import Collection
 from operator import itemgetter
 from typing import Any
 
 from kafka.admin import ConfigSourceType
+from kafka.protocol.admin import DescribeLogDirsRequest
 
 from ... import _native
 from .._kafka_python import KafkaPython
+from .._requests import refresh_brokers, replicas_on
 
 _Visibility = tuple[set[str], set[str], list[dict[str, str]]]
 """The visible topics, the hidden ones, and the notes that there may be others."""
+
+WITNESSES = 3
+"""The number of brokers whose metadata is compared with a snapshot."""
 
 
 def _refresh(admin: Any) -> None:
     # The client would repeat a broker's rejected login forever, without connecting again.
     admin._manager._auth_failures.clear()
-    # It also forgets a broker that has stopped, and would not find it again for minutes.
-    admin._manager.run(admin._manager.cluster.refresh_metadata)
+    refresh_brokers(admin)
 
 
 class ProbeObserver:
@@ -41,10 +47,14 @@ class ProbeObserver:
 
 
 class Observer(KafkaPython):
-    """Takes one snapshot. `previous` is the observer of the one before."""
+    """Takes one snapshot. `previous` is the observer of the one before.
 
-    def __init__(self, admin: Any, previous: Observer | None) -> None:
+    With `only`, the snapshot may leave out all other topics that are not being reassigned.
+    """
+
+    def __init__(self, admin: Any, previous: Observer | None, only: Collection[str] = ()) -> None:
         super().__init__(admin)
+        self._only = set(only)
         self._visibility: _Visibility | None = previous._visibility if previous else None
         self._cordons: dict[str, Any] | None = previous._cordons if previous else None
         """The empty log directories, which are read once. The probe cannot use a cordoned broker."""
@@ -62,9 +72,24 @@ class Observer(KafkaPython):
         self._topics = request["topics"]
         if not sizes and self._cordons is None:
             self._cordons = self.empty_log_dirs()
-        request |= self.log_dirs() if sizes else self._cordons or {}
+        if self._only:
+            # A reassignment of another topic may have started after the topics were read.
+            request["reassignments"] = [row for row in request["reassignments"] if row["topic"] in self._only]
+        request |= self._log_dirs(self._wanted_logs()) if sizes else self._cordons or {}
         text: str = _native.call("snapshot", {**request, "unknown": self.unknown})
         return text
+
+    def is_disputed(self, names: Collection[str]) -> bool:
+        """Returns whether a broker lists other replicas for these topics than the snapshot does."""
+        seen = {
+            (topic["name"], row["partition_index"]): row["replica_nodes"]
+            for topic in self._topics
+            if topic["name"] in names
+            for row in topic["partitions"]
+        }
+        live = [broker for broker in self._live() if broker not in self.unreachable]
+        witnesses = random.sample(live, min(WITNESSES, len(live)))
+        return any(self.ask(None, replicas_on, self.admin, broker, names) not in (None, seen) for broker in witnesses)
 
     def has_topic(self, name: str) -> bool:
         """Returns whether the snapshot has this topic."""
@@ -84,6 +109,25 @@ class Observer(KafkaPython):
             "leader_epochs": {name: each for name, each in epochs.items() if min(each, default=-1) >= 0},
         }
 
+    def _describe_topics(self) -> list[dict[str, Any]]:
+        if self._only and self._visibility is not None:
+            self._only |= {at.topic for at in self._moving_before}
+            topics = list(self.admin.describe_topics(sorted(self._only)))
+            # Only a full read tells a deleted topic from a hidden one.
+            if all(topic["partitions"] for topic in topics):
+                return topics
+        self._only = set()
+        return super()._describe_topics()
+
+    def _wanted_logs(self) -> list[Any] | None:
+        logs = DescribeLogDirsRequest.DescribableLogDirTopic
+        if not self._only:
+            return None
+        return [
+            logs(topic=topic["name"], partitions=[row["partition_index"] for row in topic["partitions"]])
+            for topic in self._topics
+        ]
+
     def _reassignments(self) -> Any:
         # One that ends while the topics are read would otherwise look like a partition with too many replicas.
         return self._moving_before | super()._reassignments()
@@ -97,6 +141,9 @@ class Observer(KafkaPython):
 
     def _hidden_topics(self, visible: set[str]) -> set[str]:
         """Checks again only when a topic has disappeared, because the check is costly and may be logged as denied."""
+        if self._visibility is not None and self._only:
+            self.unknown += self._visibility[2]
+            return self._visibility[1] - visible
         if self._visibility is not None and self._visibility[0] <= visible and not self._visibility[1] & visible:
             _, hidden, unknown = self._visibility
             self.unknown += unknown

@@ -1,0 +1,157 @@
+"""The driver of `apply` on a mock admin client: damaged journals, lagging brokers, and what it reads."""
+
+import json
+from types import SimpleNamespace
+
+import pytest
+from kafka import TopicPartition
+from kafka.errors import InvalidConfigurationError, SaslAuthenticationFailedError, UnknownBrokerIdError
+from kafka_admins import kafka_python
+
+from podstripe import PlacementError, apply_step
+from podstripe.kafka import ExecutionError, apply, read
+from podstripe.kafka._connection.oauth import NO_TOKEN
+from podstripe.kafka._execute import cluster
+from podstripe.kafka._execute.cluster import Cluster
+
+
+@pytest.fixture(autouse=True)
+def no_pauses(monkeypatch):
+    monkeypatch.setattr(cluster.time, "sleep", lambda _: None)
+
+
+def topic(name, replicas, isr=None):
+    row = {"partition_index": 0, "leader_id": replicas[0], "replica_nodes": replicas, "isr_nodes": isr or replicas}
+    return {"error_code": 0, "name": name, "partitions": [row]}
+
+
+def plan(replicas, start, name="orders"):
+    row = {"topic": name, "partition": 0, "replicas": replicas, "from": start}
+    return json.dumps({"version": 1, "podstripePlan": 1, "partitions": [row]})
+
+
+def admin_with(**answers):
+    idle = {"list_partition_reassignments": {}, "alter_partition_reassignments": {}}
+    admin = kafka_python(**idle | answers)
+    admin.answers["describe_topic_partitions"] = {"topics": [], "next_cursor": None}
+    return admin
+
+
+def moving_admin():
+    """Moves orders-0 from broker 1 to brokers 1 and 2, until that is cancelled."""
+
+    def cancel(request):
+        assert request.topics[0].partitions[0].replicas is None
+        admin.answers.update(describe_topics=[topic("orders", [1])], list_partition_reassignments={})
+        return SimpleNamespace(responses=[])
+
+    move = {"replicas": [1, 2], "adding_replicas": [2], "removing_replicas": []}
+    admin = admin_with(
+        describe_topics=[topic("orders", [1, 2], [1])],
+        list_partition_reassignments={TopicPartition("orders", 0): move},
+        AlterPartitionReassignmentsRequest=cancel,
+    )
+    return admin
+
+
+@pytest.mark.parametrize("content", [b'{"podstripeApply":2,"clu', b"", b"\xff\xfe\xfd", b'{"podstripeApply":9}'])
+def test_a_run_is_cancelled_although_its_journal_is_damaged(content, tmp_path):
+    journal, warnings, admin = tmp_path / "plan.journal", [], moving_admin()
+    journal.write_bytes(content)
+    for given, cancel in [(plan([1, 2], [1]), False), (None, True)]:
+        with pytest.raises((PlacementError, ExecutionError)):
+            apply(admin, given, journal, cancel=cancel)
+    assert apply(admin, plan([1, 2], [1]), journal, cancel=True, warn=warnings.append).status == "cancelled"
+    assert admin.asked.count("AlterPartitionReassignmentsRequest") == 1
+    assert [str(journal) in warning for warning in warnings] == [True]
+    assert journal.read_bytes() == content
+
+
+def test_a_run_is_cancelled_although_its_journal_cannot_be_written(tmp_path):
+    journal, warnings, admin = tmp_path / "missing" / "plan.journal", [], moving_admin()
+    with pytest.raises(ExecutionError, match="cannot write"):
+        apply(admin, plan([1, 2], [1]), journal)
+    assert apply(admin, plan([1, 2], [1]), journal, cancel=True, warn=warnings.append).status == "cancelled"
+    assert (admin.asked.count("AlterPartitionReassignmentsRequest"), len(warnings)) == (1, 1)
+
+
+def test_a_run_is_cancelled_although_its_plan_is_damaged(tmp_path):
+    journal, warnings, admin = tmp_path / "plan.journal", [], moving_admin()
+    journal.write_text(apply_step(read(admin, ["brokers", "topics"]), 0, plan=plan([1, 2], [1])).journal)
+    assert apply(admin, '{"partitions": [', journal, cancel=True, warn=warnings.append).status == "cancelled"
+    assert warnings[0].endswith("going on without the plan")
+
+
+@pytest.mark.parametrize(("current", "status", "reads"), [([1, 2], "confirm", 2), ([2], "rejected", 1)])
+def test_a_rejected_plan_is_validated_again_if_the_brokers_disagree(current, status, reads, tmp_path):
+    seen = iter([[2], current])
+    row = SimpleNamespace(partition_index=0, replica_nodes=current)
+    admin = admin_with(
+        describe_topics=lambda *names: [] if names else [topic("orders", next(seen))],
+        MetadataRequest=SimpleNamespace(topics=[SimpleNamespace(name="orders", partitions=[row])]),
+    )
+    assert apply(admin, plan([2, 1], [1, 2]), tmp_path / "plan.journal", dry_run=True).status == status
+    assert admin.asked.count("describe_cluster") == reads
+
+
+def test_topic_configs_are_validated_and_never_ignored_in_silence(tmp_path):
+    def dry_run(plan):
+        return apply(admin, plan, tmp_path / "j", dry_run=True, topic_configs={"x": "1"}, warn=warnings.append)
+
+    rejected = {"name": "new", "error_code": InvalidConfigurationError.errno, "error_message": "Unknown config: x"}
+    admin, warnings = admin_with(create_topics={"topics": [rejected]}), []
+    with pytest.raises(ExecutionError, match="would not create topic new: INVALID_CONFIG: Unknown config: x"):
+        dry_run(plan([1, 2], [], "new"))
+    with pytest.raises(ExecutionError, match="the plan creates no topic"):
+        dry_run(plan([2, 1], [1, 2]))
+    assert (dry_run(plan([1, 2], [])).status, len(warnings)) == ("done", 1)
+
+
+@pytest.mark.parametrize(("only", "expected"), [(["orders"], ["orders"]), (["deleted"], ["orders", "other"])])
+def test_a_step_reads_only_its_topics_unless_one_is_missing(only, expected):
+    def describe(names=("orders", "other")):
+        return [topic(name, [1, 2]) | ({"partitions": []} if name == "deleted" else {}) for name in names]
+
+    admin, logs = admin_with(describe_topics=describe), []
+    send = admin._manager.send
+
+    def record(request, node_id=None):
+        if type(request).__name__ == "DescribeLogDirsRequest":
+            logs.append(request.topics and [(it.topic, it.partitions) for it in request.topics])
+        return send(request, node_id)
+
+    admin._manager.send = record
+    live = Cluster(admin, 5)
+    live.observe(sizes=True)
+    assert [it["name"] for it in json.loads(live.observe(sizes=True, only=only))["topics"]] == expected
+    assert logs[-1] == ([("orders", [0])] if expected == only else None)
+
+
+def test_a_broker_that_has_returned_is_read():
+    admin = admin_with()
+    send, addresses = admin._manager.send, admin._manager.cluster.addresses
+    addresses[1] = SimpleNamespace(host="k1", port=9092)
+
+    def send_to_known(request, node_id=None):
+        if node_id is not None and node_id not in addresses:
+            raise UnknownBrokerIdError(node_id)
+        return send(request, node_id)
+
+    admin._manager.send = send_to_known
+    assert json.loads(read(admin, ["brokers", "log_dirs"]))["unknown"] == []
+
+
+def test_a_token_endpoint_that_is_down_is_waited_for_but_a_rejected_login_is_not():
+    def ask(problem):
+        outcomes = [SaslAuthenticationFailedError(problem)]
+
+        def job(_):
+            if outcomes:
+                raise outcomes.pop()
+            return "answer"
+
+        return Cluster(admin_with(), 5).ask(job)
+
+    assert ask(f"{NO_TOKEN}: Connection refused") == "answer"
+    with pytest.raises(ExecutionError, match="authentication failed"):
+        ask("invalid credentials")

@@ -1,0 +1,43 @@
+//! Checks a plan that names log directories, as the rollback that Kafka's tool prints does.
+
+use alloc::vec::Vec;
+
+use crate::{
+    analysis::{Finding, FindingCode, PlanOptions, Severity, check_plan},
+    error::{Error, count_of},
+    execute::{SavedPlan, observed::Observed, saved_plan::Target},
+    state::{Plan, PlanEntry, Sizes},
+};
+
+/// Returns an error for each replica that would have to change its directory, or else a warning that they are ignored.
+pub(super) fn check_directories(plan: &SavedPlan, observed: &Observed<'_>) -> Result<Vec<Finding>, Error> {
+    let entry = |target: &Target| PlanEntry {
+        topic: target.topic.clone(),
+        partition: target.partition,
+        replicas: target.replicas.clone(),
+        log_dirs: target.log_dirs.clone(),
+    };
+    let named =
+        Plan { entries: plan.partitions.iter().filter(|it| it.log_dirs.is_some()).map(entry).collect() };
+    if named.entries.is_empty() {
+        return Ok(Vec::new());
+    }
+    let shown = Sizes::new(observed.snapshot.log_dirs.as_ref()).shown_for(&named, observed.state);
+    let current = shown.as_ref().unwrap_or(observed.state);
+    let mut findings = check_plan(&named.rows(), None, Some(current), PlanOptions::default())?;
+    findings.retain(|finding| finding.code == FindingCode::DirectoryMove);
+    for finding in &mut findings {
+        finding.severity = Severity::Error;
+        finding
+            .message
+            .push_str(", which apply does not do; remove log_dirs, or use kafka-reassign-partitions");
+    }
+    if findings.is_empty() {
+        let message = format_args!(
+            "the log directories of {} are ignored: Kafka chooses the directory of each new replica",
+            count_of("partition", named.entries.len())
+        );
+        findings.push(Finding::new(FindingCode::DirectoriesIgnored, Severity::Warning, message));
+    }
+    Ok(findings)
+}
