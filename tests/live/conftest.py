@@ -1,6 +1,6 @@
 """One cluster serves all tests.
 
-Each begins with all brokers up, no topic but Kafka's own, and those led by their preferred leaders.
+Each begins with all brokers up, no throttle, no topic but Kafka's own, and those led by their preferred leaders.
 """
 
 from __future__ import annotations
@@ -53,4 +53,6 @@ def shell(cluster: Cluster) -> Iterator[Shell]:
         shell(f"kafka-topics.sh --delete --topic '{topic}' --bootstrap-server $KAFKA")
     until("the topics are deleted", lambda: not shell(listing).split())
     shell.wait_for_replicas()
+    if shell.has_throttled:
+        shell("podstripe apply --clear-throttles --yes --bootstrap-server $KAFKA")
     shell("kafka-leader-election.sh --election-type preferred --all-topic-partitions --bootstrap-server $KAFKA")

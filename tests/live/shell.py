@@ -22,6 +22,7 @@ class Shell:
     def __init__(self, cluster: Cluster, folder: Path) -> None:
         self.cluster = cluster
         self.folder = folder
+        self.has_throttled = False
         (folder / "pods.json").write_text(json.dumps(PODS))
         command = cluster.home / "bin/deploy-broker"
         # Returns at once. Shell.serve_restarts does the work.
@@ -29,6 +30,7 @@ class Shell:
         command.chmod(0o755)
 
     def __call__(self, command: str, **options: Any) -> str:
+        self.has_throttled |= "--throttle" in command
         return self.cluster.run(command, folder=self.folder, **options)
 
     def serve_restarts(self, new_build: Callable[[int], dict[str, str]] = lambda _: {}) -> list[int]:
