@@ -31,9 +31,9 @@ def by_name(name: str) -> Callable[[dict[str, Any]], Any]:
     def call(request: dict[str, Any]) -> Any:
         fields = {snake(field): value for field, value in request.items()}
         try:
-            inspect.signature(function).bind(**fields)
+            bound = inspect.signature(function).bind(**fields)
         except TypeError:
             return _native.call(name, request)
-        return function(**fields)
+        return _native.call(name, request) if "unlisted" in bound.arguments else function(**fields)
 
     return call
