@@ -244,3 +244,10 @@ def test_a_cluster_is_freed_without_the_garbage_collector():
         assert results[1].verdict == "findings"
     finally:
         gc.enable()
+
+
+def test_audit_names_a_throttle_rate_that_no_reassignment_uses():
+    throttled = SMALL_POD | {"throttles": [{"broker": 1, "leaderRate": "1000"}, {"broker": 2}]}
+    found = [finding for finding in load(throttled).audit().findings if finding.code == "THROTTLE_LEFT_BEHIND"]
+    assert [finding.brokers for finding in found] == [(1,)]
+    assert "THROTTLE_LEFT_BEHIND" not in codes(load(TEXT).audit())

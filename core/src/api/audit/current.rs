@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use crate::{
-    analysis::{self, Audit, InputFindings, KafkaVersion},
+    analysis::{self, Audit, Finding, InputFindings, KafkaVersion, Severity, leftover_rates},
     api::{
         model::{
             cluster::ClusterModel,
@@ -64,6 +64,9 @@ impl ClusterModel<'_> {
             kafka_version: self.kafka_version(),
         };
         let mut audit = cluster.judged(|judge| analysis::audit(current, judge, options))?;
+        // A rate may be a standing policy, which a snapshot does not tell from a leftover.
+        let rates = leftover_rates(current, &self.details.throttles);
+        audit.findings.extend(rates.map(|finding| Finding { severity: Severity::Info, ..finding }));
         (audit.verdict, audit.counts) = InputFindings::take(&mut notes, &cluster.cluster)
             .explained_in(&mut audit.causes)
             .add_to(&mut audit.findings);
