@@ -105,6 +105,8 @@ export interface BalanceLeadersRequest {
   kafkaVersion?: string | null;
   /** The `min.insync.replicas` of topics that do not show their own. Defaults to 1. */
   minInsyncReplicas?: number | null;
+  /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
+  logDirs?: LogDirsLike | null;
   /** The topics to change. Defaults to all that are not internal. */
   topics?: readonly string[] | null;
   /** The topics to leave unchanged. */
@@ -448,6 +450,8 @@ export interface PlannerOptions {
   kafkaVersion?: string | null;
   /** The `min.insync.replicas` of topics that do not show their own. Defaults to 1. */
   minInsyncReplicas?: number | null;
+  /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
+  logDirs?: LogDirsLike | null;
   /** The topics to change. Defaults to all that are not internal. */
   topics?: readonly string[] | null;
   /** The topics to leave unchanged. */
@@ -560,6 +564,8 @@ export interface ReassignRequest {
    * an error.
    */
   maxDiskPercent?: number | null;
+  /** Whether `rebalance` also copies partitions above the median size to spread their topics. */
+  spreadTopics?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
   /** Further isolation rules. */

@@ -153,6 +153,7 @@ export type FindingCode =
   | "DIRECTORIES_IGNORED"
   | "DIRECTORIES_UNKNOWN"
   | "DIRECTORY_MOVE"
+  | "DIRECTORY_SKEW"
   | "DISK_FULL"
   | "DISK_NEARLY_FULL"
   | "DISK_PEAK"
@@ -191,6 +192,7 @@ export type FindingCode =
   | "OFFLINE_PARTITION"
   | "ORDINARY_INSIDE_POD"
   | "PARTIAL_VIEW"
+  | "PLACEMENT_CONSTRAINT"
   | "PLAN_CHANGES_NOTHING"
   | "PLAN_NOT_JSON"
   | "PLAN_STALE"
@@ -210,6 +212,7 @@ export type FindingCode =
   | "RACKS_UNKNOWN"
   | "REASSIGNMENT_IN_FLIGHT"
   | "REASSIGNMENT_STUCK"
+  | "REDUNDANCY_REDUCED"
   | "REPLICAS_LAGGING"
   | "REPLICATION_FACTOR"
   | "REPLICATION_FACTOR_CHANGE"
@@ -218,8 +221,10 @@ export type FindingCode =
   | "RESTART_NEEDS_DOWNTIME"
   | "RULE_IGNORED"
   | "RUN_UNFINISHED"
+  | "SHARED_TOPIC_ISOLATED"
   | "SIMILAR_LABELS"
   | "THROTTLE_LEFT_BEHIND"
+  | "TIERED_FOLLOWERS"
   | "TOO_FEW_BROKERS"
   | "TOPIC_MARKED_FOR_DELETION"
   | "UNAVAILABLE_BROKER"
@@ -953,7 +958,7 @@ export interface Reassigned {
   notChecked: NotChecked[];
   /** The data and disk use of each broker that reported its log directories. */
   disks: BrokerDisk[];
-  /** For `rebalance`, the balance before the plan and after each tenth of its moves, most useful first. */
+  /** For `rebalance`, the balance before the plan, and with up to ten budgets of moves that end with the whole plan. */
   progress?: BalanceStep[];
   /** One row per partition of the plan, for tables and data frames. */
   moves: PartitionMove[];

@@ -237,6 +237,7 @@ def isolate(
     partial: bool | None = None,
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
+    spread_topics: bool | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -266,6 +267,7 @@ def isolate(
         require_racks: Whether unknown racks are an error.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
+        spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -299,6 +301,7 @@ def drain(
     partial: bool | None = None,
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
+    spread_topics: bool | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -328,6 +331,7 @@ def drain(
         require_racks: Whether unknown racks are an error.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
+        spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -361,6 +365,7 @@ def fill(
     partial: bool | None = None,
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
+    spread_topics: bool | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -391,6 +396,7 @@ def fill(
         require_racks: Whether unknown racks are an error.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
+        spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -422,6 +428,7 @@ def fix(
     partial: bool | None = None,
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
+    spread_topics: bool | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -448,6 +455,7 @@ def fix(
         require_racks: Whether unknown racks are an error.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
+        spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -478,6 +486,7 @@ def change_replication_factor(
     partial: bool | None = None,
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
+    spread_topics: bool | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -505,6 +514,7 @@ def change_replication_factor(
         require_racks: Whether unknown racks are an error.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
+        spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -528,6 +538,7 @@ def balance_leaders(
     broker_ids: IdsLike | None = None,
     kafka_version: str | None = None,
     min_insync_replicas: int | None = None,
+    log_dirs: LogDirsLike | None = None,
     topics: Sequence[str] | None = None,
     exclude_topics: Sequence[str] | None = None,
     internal_topics: bool | None = None,
@@ -549,6 +560,8 @@ def balance_leaders(
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
+        log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
+            snapshot.
         topics: The topics to change. Defaults to all that are not internal.
         exclude_topics: The topics to leave unchanged.
         internal_topics: Whether to change Kafka's internal topics too.
@@ -583,6 +596,7 @@ def rebalance(
     partial: bool | None = None,
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
+    spread_topics: bool | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -611,6 +625,7 @@ def rebalance(
         require_racks: Whether unknown racks are an error.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
+        spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.

@@ -150,6 +150,7 @@ class Methods(Loaded):
         partial: bool | None = None,
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
+        spread_topics: bool | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
@@ -174,6 +175,7 @@ class Methods(Loaded):
             require_racks: Whether unknown racks are an error.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
                 warning and over 100 an error.
+            spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -199,6 +201,7 @@ class Methods(Loaded):
         partial: bool | None = None,
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
+        spread_topics: bool | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
@@ -223,6 +226,7 @@ class Methods(Loaded):
             require_racks: Whether unknown racks are an error.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
                 warning and over 100 an error.
+            spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -248,6 +252,7 @@ class Methods(Loaded):
         partial: bool | None = None,
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
+        spread_topics: bool | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
@@ -273,6 +278,7 @@ class Methods(Loaded):
             require_racks: Whether unknown racks are an error.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
                 warning and over 100 an error.
+            spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -295,6 +301,7 @@ class Methods(Loaded):
         partial: bool | None = None,
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
+        spread_topics: bool | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
@@ -316,6 +323,7 @@ class Methods(Loaded):
             require_racks: Whether unknown racks are an error.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
                 warning and over 100 an error.
+            spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -339,6 +347,7 @@ class Methods(Loaded):
         partial: bool | None = None,
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
+        spread_topics: bool | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
@@ -361,6 +370,7 @@ class Methods(Loaded):
             require_racks: Whether unknown racks are an error.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
                 warning and over 100 an error.
+            spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -420,6 +430,7 @@ class Methods(Loaded):
         partial: bool | None = None,
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
+        spread_topics: bool | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
@@ -443,6 +454,7 @@ class Methods(Loaded):
             require_racks: Whether unknown racks are an error.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
                 warning and over 100 an error.
+            spread_topics: Whether `rebalance` also copies partitions above the median size to spread their topics.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.

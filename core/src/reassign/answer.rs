@@ -67,7 +67,7 @@ pub struct Reassigned {
     pub not_checked: Vec<NotChecked>,
     /// The data and disk use of each broker that reported its log directories.
     pub disks: Vec<BrokerDisk>,
-    /// For `rebalance`, the balance before the plan and after each tenth of its moves, most useful first.
+    /// For `rebalance`, the balance before the plan, and with up to ten budgets of moves that end with the whole plan.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub progress: Vec<BalanceStep>,
     /// One row per partition of the plan, for tables and data frames.

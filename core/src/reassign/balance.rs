@@ -6,12 +6,18 @@ use super::{
     answer::BalanceStep,
     change::{Change, Slot},
     goal::Access,
+    leaders::Givers,
     level::{Share, level},
     planner::Planner,
     search::{fill::fill, improve::Search, rebalance::rebalance, setup::Scope},
     urgency::Urgency,
 };
-use crate::{cluster::BrokerId, error::Error, state::repeated};
+use crate::{
+    analysis::Sizes,
+    cluster::BrokerId,
+    error::Error,
+    state::{NO_SIZES, repeated},
+};
 
 impl Planner<'_> {
     /// Gives these sorted brokers their share.
@@ -34,13 +40,18 @@ impl Planner<'_> {
             }
             is_healthy
         });
-        let progress = self.search(Scope::WithinPods, rebalance);
+        let spreads_large = self.limits.spread_topics;
+        let progress = self.search(Scope::WithinPods, |board| rebalance(board, spreads_large));
+        if self.fullness.has_sizes() {
+            self.changes.iter_mut().for_each(|change| change.prefer_whole_logs(self.judge));
+            self.weigh_leaders(self.sizes, Givers::Overloaded);
+        }
         self.keep_changed();
         Ok(progress)
     }
 
-    /// Reorders replicas until brokers are preferred leaders equally often. The sorted `demoted` brokers go last.
-    pub(super) fn balance_leaders(&mut self, demoted: &[BrokerId]) -> Result<(), Error> {
+    /// Reorders replicas to even out the preferred leaders. The sorted `demoted` brokers go last.
+    pub(super) fn balance_leaders(&mut self, demoted: &[BrokerId], sizes: &Sizes) -> Result<(), Error> {
         self.collect_free()?;
         for (_, now) in self.partitions(Access::Internal) {
             let are_demoted_last = now.target().is_sorted_by_key(|id| demoted.binary_search(id).is_ok());
@@ -62,15 +73,11 @@ impl Planner<'_> {
             change.promote(leader);
             self.pools.recount(&change.before(), &change.slots);
         }
-        level(self.judge, &mut self.pools, &mut self.changes, Share::Leaders);
-        for change in &self.changes {
-            self.fullness.apply(change, 1, 1);
+        if sizes.mean().is_some() {
+            self.weigh_leaders(sizes, Givers::All);
+        } else {
+            self.count_leaders();
         }
-        self.search(Scope::Leaders, |board| {
-            let mut search = Search::new(board);
-            search.spread();
-            search.spread_topics();
-        });
         for change in &mut self.changes {
             let leader = change.slots.first().copied();
             change.slots = change.before();
@@ -78,6 +85,23 @@ impl Planner<'_> {
         }
         self.keep_changed();
         Ok(())
+    }
+
+    /// Makes the leader counts as even as possible with few changes, and then spreads the leaders of each topic.
+    fn count_leaders(&mut self) {
+        level(self.judge, &mut self.pools, &mut self.changes, Share::Leaders);
+        // The sampled search only improves a plan that is needed anyway. On its own it would never settle.
+        if self.changes.iter().any(Change::differs) {
+            for change in &self.changes {
+                self.fullness.apply(change, 1, 1);
+            }
+            self.search(Scope::Leaders, |board| {
+                let mut search = Search::new(board);
+                search.spread();
+                search.spread_topics();
+            });
+        }
+        self.weigh_leaders(&NO_SIZES, Givers::All);
     }
 
     /// Starts an empty change for each partition that a plan may name.
@@ -122,7 +146,7 @@ impl Planner<'_> {
 
     fn keep_changed(&mut self) {
         self.changes.retain_mut(|change| {
-            change.prefer_whole_logs();
+            change.prefer_whole_logs(self.judge);
             change.differs()
                 && self.obstacles.can_finish(
                     change,
@@ -132,5 +156,9 @@ impl Planner<'_> {
                 )
         });
         self.changes.shrink_to_fit();
+        let follows = |change: &&Change<'_>| {
+            change.moves() > 0 && change.moves() < change.slots.len() && change.is_tiered()
+        };
+        self.obstacles.tiered_followers = self.changes.iter().filter(follows).count() as u64;
     }
 }

@@ -142,14 +142,22 @@ impl Change<'_> {
         }
     }
 
-    /// A new replica may start with a part of the log: in a topic with tiered storage it is not the preferred leader if
-    /// another one stays.
-    pub(super) fn prefer_whole_logs(&mut self) {
-        let mut configs = self.topic.configs.iter().flatten();
-        let is_tiered = configs.any(|(name, value)| name == "remote.storage.enable" && value == "true");
-        let first_kept = self.slots.iter().position(|slot| !slot.is_new());
-        if let Some(up_to_it) = first_kept.filter(|_| is_tiered).and_then(|at| self.slots.get_mut(..=at)) {
-            up_to_it.rotate_right(1);
+    /// Returns whether the topic uses tiered storage.
+    pub(super) fn is_tiered(&self) -> bool {
+        self.topic.config("remote.storage.enable").is_some_and(|value| value.eq_ignore_ascii_case("true"))
+    }
+
+    /// A new replica of a tiered topic may start with only part of the log, so it is not the preferred leader if a
+    /// replica that stays can lead.
+    pub(super) fn prefer_whole_logs(&mut self, judge: &Judge<'_>) {
+        if !self.slots.first().is_some_and(|slot| slot.is_new()) || !self.is_tiered() {
+            return;
+        }
+        let is_live =
+            |id| judge.broker(id).is_some_and(|broker| !broker.fenced && !broker.in_controlled_shutdown);
+        let can_lead = |slot: &Slot| matches!(*slot, Slot::Kept(id) if is_live(id) && self.is_in_sync(id));
+        if let Some(slots) = self.slots.iter().position(can_lead).and_then(|at| self.slots.get_mut(..=at)) {
+            slots.rotate_right(1);
         }
     }
 }

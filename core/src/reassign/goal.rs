@@ -39,6 +39,8 @@ pub struct Limits {
     pub internal_topics: bool,
     /// Whether to plan for the partitions that can reach the goal if others cannot.
     pub partial: bool,
+    /// Whether `rebalance` also copies partitions above the median size to spread their topics.
+    pub spread_topics: bool,
 }
 
 /// Whether a plan may change a topic.

@@ -48,6 +48,8 @@ pub(super) struct Obstacles {
     pub(super) internal: u64,
     /// Partitions that a limit leaves for another plan.
     pub(super) remaining: u64,
+    /// Partitions of tiered topics whose new replicas only follow.
+    pub(super) tiered_followers: u64,
 }
 
 impl Obstacles {
@@ -157,6 +159,14 @@ impl Obstacles {
         if let Some(whose) = &self.narrow {
             let message = format!("too few racks: {whose}: no broker in another rack can accept a replica");
             findings.push(Finding::new(FindingCode::RacksNarrow, Severity::Warning, message));
+        }
+        if self.tiered_followers > 0 {
+            let message = format!(
+                "new replicas do not lead {} of tiered topics, because they may start with only part of the local \
+                 log. Balance leaders once their local logs have filled",
+                count_of("partition", self.tiered_followers)
+            );
+            findings.push(Finding::new(FindingCode::TieredFollowers, Severity::Info, message));
         }
         if self.internal > 0 {
             let message = format!(

@@ -77,7 +77,7 @@ impl<'a> Planner<'a> {
 
     /// Takes a change into the plan, if nothing is in its way.
     fn accept(&mut self, mut change: Change<'a>) {
-        change.prefer_whole_logs();
+        change.prefer_whole_logs(self.judge);
         // Which live brokers get the new replicas makes no difference to whether it can finish.
         let Some(target) = self.pools.complete(&change) else {
             self.obstacles.lack_brokers(&change);

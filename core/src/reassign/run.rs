@@ -11,6 +11,7 @@ use super::{
     load::Loads,
     obstacles::Obstacles,
     planner::Planner,
+    podless::podless_replicas,
     pools::Pools,
     search::{removals::polish, setup::Scope},
 };
@@ -97,7 +98,7 @@ pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigne
     match goal {
         _ if input.rebalances => progress = planner.rebalance()?,
         Goal::Fill(brokers) => planner.fill(brokers)?,
-        Goal::BalanceLeaders => planner.balance_leaders(excluded)?,
+        Goal::BalanceLeaders => planner.balance_leaders(excluded, input.sizes)?,
         _ => {
             planner.replace(goal)?;
             if !input.counts_only {
@@ -112,7 +113,13 @@ pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigne
     }
     let rows = result.plan.rows();
     let mut review = Review::new(&rows, Some(judge), Some(current), options)?;
+    if input.rebalances {
+        review.findings.extend(ledger.uneven_directories());
+    }
     review.check_disks(&rows, current, sizes, ledger);
+    if *goal == Goal::Isolate {
+        result.findings.extend(podless_replicas(judge, current, &result.plan)?);
+    }
     if *goal == Goal::BalanceLeaders && excluded.is_empty() {
         result.findings.extend(leaders_left_skewed(&rows, judge, current)?);
     }

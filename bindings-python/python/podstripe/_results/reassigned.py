@@ -53,7 +53,8 @@ class Reassigned(WithPlan, Answer):
     disks: Rows[BrokerDisk] = NOT_SET
     """The data and disk use of each broker that reported its log directories."""
     progress: Rows[BalanceStep] = ()
-    """For `rebalance`, the balance before the plan and after each tenth of its moves, most useful first."""
+    """For `rebalance`, the balance before the plan, and with up to ten budgets of moves that end with the whole
+    plan."""
     moves: Rows[PartitionMove] = NOT_SET
     """One row per partition of the plan, for tables and data frames."""
 

@@ -30,6 +30,9 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::TopicMarkedForDeletion => ("topic", "in the plan are marked for deletion"),
         FindingCode::DirectoryMove => ("partition", "have replicas that move to another log directory"),
         FindingCode::SimilarLabels => ("name", "of pods or racks are blank or look like another name"),
+        FindingCode::DirectorySkew => ("broker", "have a nearly full log directory and room in another"),
+        FindingCode::PlacementConstraint => ("topic", "have placement constraints that the plan may break"),
+        FindingCode::SharedTopicIsolated => ("topic", "that every pod depends on move into an isolated pod"),
         FindingCode::DiskFull => ("broker", "would run out of disk space"),
         FindingCode::DiskNearlyFull => ("broker", "would use more than 90% of their disks"),
         FindingCode::DiskPeak => ("broker", "could run out of disk space if all moves run at once"),
@@ -102,6 +105,14 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::LeavesPod => "specify the canary pod and interval, or other rules",
         FindingCode::TopicMarkedForDeletion | FindingCode::NoOp => "leave them out of the plan",
         FindingCode::ObserversLost => "leave partitions with observers out of the plan",
+        FindingCode::DirectorySkew => {
+            "move replicas between the directories with kafka-reassign-partitions; no planner does"
+        }
+        FindingCode::PlacementConstraint => {
+            "check the new replicas against the constraints, or leave the topic out"
+        }
+        FindingCode::RedundancyReduced => "give every pod brokers in each rack",
+        FindingCode::SharedTopicIsolated => "exempt the topic from the rule",
         FindingCode::DirectoriesUnknown => "provide the output of kafka-log-dirs",
         FindingCode::PlanChangesNothing => "check that this is the proposed plan",
         FindingCode::ReassignmentInFlight => "wait for the reassignment to finish",

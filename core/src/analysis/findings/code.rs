@@ -29,6 +29,8 @@ codes! {
         DirectoriesUnknown = "DIRECTORIES_UNKNOWN",
         /// A replica moves to another log directory of its broker.
         DirectoryMove = "DIRECTORY_MOVE",
+        /// One log directory of a broker is nearly full while another has room.
+        DirectorySkew = "DIRECTORY_SKEW",
         /// The plan takes a broker's disk over its capacity, or over the given limit.
         DiskFull = "DISK_FULL",
         /// The plan takes a broker's disk over 90%, and no limit is given.
@@ -105,6 +107,8 @@ codes! {
         OrdinaryInsidePod = "ORDINARY_INSIDE_POD",
         /// Topics or their settings may be missing from the input, so the result does not cover the whole cluster.
         PartialView = "PARTIAL_VIEW",
+        /// The plan may break the Confluent placement constraints of a topic.
+        PlacementConstraint = "PLACEMENT_CONSTRAINT",
         /// The plan changes no partition. It may be a saved copy of the current assignment.
         PlanChangesNothing = "PLAN_CHANGES_NOTHING",
         /// The plan file has text before its JSON, so kafka-reassign-partitions rejects it.
@@ -143,6 +147,8 @@ codes! {
         ReassignmentInFlight = "REASSIGNMENT_IN_FLIGHT",
         /// Partitions are in a reassignment that cannot finish.
         ReassignmentStuck = "REASSIGNMENT_STUCK",
+        /// The plan leaves partitions in fewer racks, or less able to survive the failure of one.
+        RedundancyReduced = "REDUNDANCY_REDUCED",
         /// Replicas on live brokers are not in sync.
         ReplicasLagging = "REPLICAS_LAGGING",
         /// Partitions of a topic have the wrong replication factor.
@@ -159,10 +165,14 @@ codes! {
         RuleIgnored = "RULE_IGNORED",
         /// The journal holds another plan or deployment that has not ended.
         RunUnfinished = "RUN_UNFINISHED",
+        /// The plan moves partitions of a topic that every pod depends on into an isolated pod.
+        SharedTopicIsolated = "SHARED_TOPIC_ISOLATED",
         /// Names of pods or racks are blank or look alike, but count as separate pods or racks.
         SimilarLabels = "SIMILAR_LABELS",
         /// Replication is throttled although no reassignment needs it, so replicas may catch up slowly.
         ThrottleLeftBehind = "THROTTLE_LEFT_BEHIND",
+        /// New replicas of tiered topics only follow, so leaders need balancing later.
+        TieredFollowers = "TIERED_FOLLOWERS",
         /// Partitions have too few eligible brokers to reach the goal or satisfy their rule.
         TooFewBrokers = "TOO_FEW_BROKERS",
         /// A topic in the plan is marked for deletion.
@@ -250,6 +260,7 @@ impl FindingCode {
             | Self::PlanWithheld
             | Self::PodIdle
             | Self::RacksUnknown
+            | Self::TieredFollowers
             | Self::UnavailableBrokerKept => &[Info],
             _ => &[Warning],
         }

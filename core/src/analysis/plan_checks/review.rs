@@ -57,6 +57,7 @@ impl Review {
             let Some((topic, now)) = located(&topics, row) else { continue };
             let transfer = Transfer::new(sizes, topic, now, row.replicas);
             ledger.start(&transfer);
+            ledger.directories.reassign(sizes.of(topic), now, row.replicas, row.log_dirs);
             frees.extend(transfer.frees);
         }
         ledger.finish(&frees);

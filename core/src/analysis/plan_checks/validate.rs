@@ -24,6 +24,8 @@ use crate::{
         partitions::checks::{
             self, About, PODLESS, marked_for_deletion, needs_all_replicas, skewed, unavailable,
         },
+        redundancy::reduced_redundancy,
+        special_topics::special_topics,
         topics_of,
     },
     cluster::{Broker, BrokerId},
@@ -91,6 +93,10 @@ pub fn check_plan(
     let topics = topics.unwrap_or_default();
     mixed_factors(plan, &topics, findings);
     of_topics(plan, &topics, options.min_isr, findings);
+    findings.extend(special_topics(plan, judge, &topics)?);
+    if let Some(judge) = judge {
+        findings.extend(reduced_redundancy(plan, judge, &topics, options.min_isr)?);
+    }
     if let Some(judge) = judge.filter(|judge| judge.eligibility().active_rules().is_empty()) {
         leaves_pods(plan, judge, &topics, findings);
     }

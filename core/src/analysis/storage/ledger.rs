@@ -4,7 +4,10 @@
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 use serde::Serialize;
 
-use super::capacity::{DiskLimits, Volumes, broker_volumes};
+use super::{
+    capacity::{DiskLimits, Volumes, broker_volumes},
+    directories::Directories,
+};
 use crate::{
     analysis::{Finding, FindingCode, NotChecked, Severity, Share},
     cluster::BrokerId,
@@ -73,6 +76,7 @@ struct Account {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Ledger {
     accounts: BTreeMap<BrokerId, Account>,
+    pub(crate) directories: Directories,
     max_percent: Option<u32>,
     lacks_sizes: bool,
     lacks_capacity: bool,
@@ -97,7 +101,8 @@ impl Ledger {
                 }
             }
         }
-        Self { accounts, max_percent: limits.max_percent, ..Self::default() }
+        let directories = Directories::new(sizes, &limits.capacities);
+        Self { accounts, directories, max_percent: limits.max_percent, ..Self::default() }
     }
 
     /// Returns the disk use to stay below where possible, in percent.
@@ -239,7 +244,18 @@ impl Ledger {
                 Finding::new(code, severity, format!("broker {id} {text}. {fix}")).with_brokers([*id].into()),
             )
         };
-        self.accounts.iter().filter_map(finding).collect()
+        let most_severe = |(id, account): (&BrokerId, &Account)| {
+            let of_volume =
+                self.directories.finding(*id, self.allowed_percent(), self.preferred_percent(), is_ordered);
+            // Among equals the last one wins, which is that of the whole broker.
+            of_volume.into_iter().chain(finding((id, account))).max_by_key(|finding| finding.severity)
+        };
+        self.accounts.iter().filter_map(most_severe).collect()
+    }
+
+    /// Returns a finding for each broker with one nearly full volume and room on another.
+    pub(crate) fn uneven_directories(&self) -> impl Iterator<Item = Finding> {
+        self.directories.uneven(self.preferred_percent())
     }
 
     /// Returns one row per broker, sorted by id.

@@ -65,6 +65,8 @@ options! {
     /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
     /// error.
     max_disk_percent: Option<u32> = DISK_PERCENT,
+        /// Whether `rebalance` also copies partitions above the median size to spread their topics.
+        spread_topics: bool = FLAG,
     }
 }
 
@@ -114,6 +116,7 @@ pub(crate) const BALANCE_LEADERS: Signature = Signature {
         parts::SELECTION,
         parts::KAFKA_VERSION,
         parts::MIN_ISR,
+        parts::LOG_DIRS,
         PlanOptions::FIELDS.split_at(3).0,
         parts::RULES,
         parts::RACK_AWARE,
@@ -261,6 +264,7 @@ impl ClusterModel<'_> {
             exclude_topics: sorted("excludeTopics", &options.exclude_topics)?,
             internal_topics: options.internal_topics,
             partial: options.partial,
+            spread_topics: options.spread_topics,
         };
         self.check_byte_limit(options.max_bytes)?;
         Ok(Task {
@@ -304,9 +308,7 @@ impl ClusterModel<'_> {
             }
             reassign::plan(judge, &input)
         })?;
-        // Leader balancing does not use sizes.
-        let parts = if *goal == Goal::BalanceLeaders { &[Part::Topics, Part::Brokers][..] } else { &PARTS };
-        planned.notes.splice(..0, self.notes_on(parts));
+        planned.notes.splice(..0, self.notes_on(&PARTS));
         (planned.verdict, planned.counts) = InputFindings::take(&mut planned.notes, &cluster.cluster)
             .explained_in(&mut planned.causes)
             .add_to(&mut planned.findings);

@@ -97,8 +97,12 @@ impl Splitter<'_> {
         };
         let mut jobs: Vec<Job> = entries.iter().enumerate().map(job).collect();
         jobs.sort_by_cached_key(|job| (job.is_late, job.urgency, job.exceeds(limits), Reverse(job.bytes())));
-        let Schedule { groups, ledger, .. } =
+        let Schedule { groups, mut ledger, .. } =
             Schedule::best(&jobs, &Ledger::new(current, sizes, disks), limits);
+        let in_order = groups.iter().flat_map(|group| &group.jobs).filter_map(|job| entries.get(job.entry));
+        for (entry, (topic, now)) in in_order {
+            ledger.directories.reassign(sizes.of(topic), now, &entry.replicas, entry.log_dirs.as_deref());
+        }
 
         let mut notes = Vec::new();
         for (why, is_unknown) in [("more than the limits allow", false), ("of unknown size", true)] {

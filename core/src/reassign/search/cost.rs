@@ -6,7 +6,7 @@ use core::ops::AddAssign;
 use super::board::{Board, Freedom, Hop};
 use crate::reassign::dense::{Index, NONE, Table as _, index};
 
-/// The net changes of a step, by key. Two hops change at most four keys.
+/// The net changes of a step, by key. Two relocations change at most four keys.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Net<K, V> {
     changes: [(K, V); 4],

@@ -121,19 +121,23 @@ fn construct(board: &mut Board, seed: i64) -> (usize, usize) {
 fn give(search: &mut Search<'_>, deck: &mut Vec<Index>, to: Index) -> Result<(), Refusal> {
     let (mut best, mut refusal) = (None, Refusal::Class);
     for at in 0..deck.len() {
-        if at >= sample(search.board) && best.is_some() {
+        let samples = |(is_leader, ..): (bool, _, _)| sample(search.board) * if is_leader { 4 } else { 1 };
+        if best.is_some_and(|best| at >= samples(best)) {
             break;
         }
         let drawn = at + search.below(deck.len() - at) as usize;
         deck.swap(at, drawn);
         let (board, hop) = (&*search.board, Hop { replica: deck.at(index(at)), to });
         if board.allows(hop) && board.effect(&[hop]).is_some() {
-            best = best.into_iter().chain([(board.cost(&[hop]), at)]).min();
+            best = best
+                .into_iter()
+                .chain([(board.replicas.at(hop.replica).is_kept_leader, board.cost(&[hop]), at)])
+                .min();
         } else if board.suits(hop) {
             refusal = Refusal::Taker;
         }
     }
-    let (_, at) = best.ok_or(refusal)?;
+    let (.., at) = best.ok_or(refusal)?;
     search.board.apply(Hop { replica: deck.swap_remove(at), to });
     Ok(())
 }

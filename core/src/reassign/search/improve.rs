@@ -50,21 +50,12 @@ pub(crate) struct Search<'b> {
     emptiest: Vec<Vec<Index>>,
     /// The lowest and highest level of each broker that spreading may cause.
     bands: Vec<(i128, i128)>,
-    /// The replicas in the order in which they were relocated.
-    pub(super) history: Vec<Index>,
 }
 
 impl<'b> Search<'b> {
     pub(crate) fn new(board: &'b mut Board) -> Self {
         let emptiest = board.takers.clone();
-        Self {
-            board,
-            random: JavaRandom::new(0),
-            may_remove_leaders: false,
-            emptiest,
-            bands: Vec::new(),
-            history: Vec::new(),
-        }
+        Self { board, random: JavaRandom::new(0), may_remove_leaders: false, emptiest, bands: Vec::new() }
     }
 
     /// Creates a search that may remove leaders to even out bytes.
@@ -270,7 +261,6 @@ impl<'b> Search<'b> {
         is_better.then(|| {
             for hop in step {
                 self.board.apply(*hop);
-                self.history.push(hop.replica);
             }
         })
     }

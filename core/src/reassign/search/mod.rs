@@ -1,13 +1,15 @@
 //! Chooses among the plans that have the fewest moves, by local search.
 //!
-//! A [`board::Board`] holds the replicas that a plan may move. `fill` and `rebalance` construct a first plan on it, and
+//! A [`board::Board`] holds the replicas that a plan may move. `fill` constructs a first plan on it, and
 //! `improve` then applies steps of one or two relocations that lower the [`cost::Cost`]. Candidates are sampled from a
 //! stream with a fixed seed, over a canonical order, so the result depends on neither chance nor the order of the input.
+//! `rebalance` uses the board without sampling.
 
 pub(super) mod board;
 mod cost;
 pub(super) mod fill;
 pub(super) mod improve;
+mod progress;
 pub(super) mod rebalance;
 pub(super) mod removals;
 pub(super) mod setup;

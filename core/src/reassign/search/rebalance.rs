@@ -1,190 +1,253 @@
-//! Evens out bytes and then topics within each pod. The most useful moves come first, so a budget cuts off the others.
+//! Evens out bytes and then topics within each pod.
+//!
+//! ```text
+//! repeat until nothing moves:
+//!     while a broker is outside the tolerance: move a replica from the fullest broker that can give one
+//!     for each small replica of a crowded topic: move or exchange it, if that stays within the tolerance
+//! ```
+//!
+//! Whether a step is taken depends only on where the replicas are, and not on earlier steps or on chance. A second run
+//! therefore finds nothing, and a run with a budget makes the first moves of a run without one.
 
 use alloc::{
     collections::{BTreeMap, BTreeSet},
+    vec,
     vec::Vec,
 };
 use core::cmp::Reverse;
 
-use super::{
-    board::{Board, Hop},
-    improve::Search,
-};
-use crate::{
-    analysis::Share,
-    reassign::{
-        answer::BalanceStep,
-        dense::{Index, Table as _},
-        fullness::{Disk, EVEN},
-    },
+use super::board::{Board, Hop};
+use crate::reassign::{
+    answer::BalanceStep,
+    dense::{Index, Table as _, index},
+    fullness::{Disk, EVEN},
 };
 
-/// Brokers that differ by less than one part in this many are even. Smaller differences would come back within hours.
-const TOLERANCE: i128 = 50;
+/// The mean load of a pod, and the loads between which a broker needs no move.
+const MEAN: i128 = EVEN as i128;
+const HIGHEST: i128 = MEAN + MEAN / 80;
+const LOWEST: i128 = MEAN - MEAN / 20;
+/// Data moves only to a broker that is at least this much emptier.
+const MIN_GAP: i128 = MEAN / 100;
 /// The takers per rack, the takers in all, and the replicas on either side of the ideal size that a move is chosen from.
 const TAKERS_PER_RACK: usize = 3;
 const TAKERS: usize = 12;
 const NEIGHBOURS: usize = 8;
-/// The number of steps in the reported progress.
-const STEPS: usize = 10;
+const MAX_ROUNDS: usize = 50;
 
-/// Makes the moves, and returns the balance after each tenth of them.
-pub(crate) fn rebalance(board: &mut Board) -> Vec<BalanceStep> {
-    let mut search = Search::new(board);
-    while shed(&mut search) {}
-    search.even_bytes();
-    let mut order = fullest_first(search.board);
-    search.history.clear();
-    search.spread();
-    search.spread_topics();
-    order.append(&mut search.history);
-    progress(board, &order)
+/// A rebalance in progress.
+pub(super) struct Rebalancer<'b> {
+    pub(super) board: &'b mut Board,
+    /// The brokers that take part, by pod.
+    pub(super) pods: BTreeMap<Index, BTreeSet<Index>>,
+    /// The mean level of each broker's pod, or 0 if it takes no part.
+    pub(super) means: Vec<i128>,
+    pub(super) steps: Vec<Vec<Hop>>,
+    budget: i64,
 }
 
-/// Returns the brokers that take part, by pod.
-fn pods(board: &Board) -> BTreeMap<Index, BTreeSet<Index>> {
-    let mut pods: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
-    for broker in board.takers.iter().flatten() {
-        pods.entry(board.nodes.at(*broker).pod).or_default().insert(*broker);
+/// Makes the moves, and returns the balance along the way. Unless `spreads_large` is set, no partition above the median
+/// size moves for the sake of its topic.
+pub(crate) fn rebalance(board: &mut Board, spreads_large: bool) -> Vec<BalanceStep> {
+    let median = board.partitions.at(index(board.partitions.len() / 2)).size;
+    let first_small = if spreads_large { 0 } else { board.first_up_to(median.into()) };
+    let mut rebalancer = Rebalancer::new(board);
+    while rebalancer.shed() {}
+    let byte_moves = rebalancer.moves();
+    // The widest gaps close first, in case the budget ends.
+    for gap in [8, 4] {
+        rebalancer.spread_topics(first_small, gap);
     }
-    pods
-}
-
-fn mean_level(board: &Board, brokers: &BTreeSet<Index>) -> i128 {
-    let disks = brokers.iter().map(|broker| board.nodes.at(*broker).disk);
-    let sum =
-        |sum: Disk, disk: Disk| Disk { used: sum.used + disk.used, share: sum.share + disk.share, ..sum };
-    disks.fold(Disk::default(), sum).level(0).max(1)
-}
-
-/// Repeatedly relieves the broker that is furthest above its pod's mean. Returns whether anything moved.
-fn shed(search: &mut Search<'_>) -> bool {
-    let pods = pods(search.board);
-    let means: BTreeMap<_, _> =
-        pods.iter().map(|(pod, brokers)| (*pod, mean_level(search.board, brokers))).collect();
-    let key = |board: &Board, broker: Index| {
-        (
-            board.level(broker) * i128::from(EVEN) / means.get(&board.nodes.at(broker).pod).unwrap_or(&1),
-            broker,
-        )
-    };
-    let mut all: BTreeSet<_> = pods.values().flatten().map(|broker| key(search.board, *broker)).collect();
-    let (mut givers, mut has_moved) = (all.clone(), false);
-    while let Some((level, giver)) = givers.pop_last().filter(|_| search.board.moves_left > 0) {
-        let (pod, mut racks) = (search.board.nodes.at(giver).pod, Vec::new());
-        let emptier = all.range(..(level - level / TOLERANCE, 0)).map(|(_, taker)| *taker).filter(|taker| {
-            let node = search.board.nodes.at(*taker);
-            let is_wanted = node.pod == pod
-                && node.quota > 0
-                && racks.iter().filter(|rack| **rack == node.rack).count() < TAKERS_PER_RACK;
-            racks.extend(is_wanted.then_some(node.rack));
-            is_wanted
-        });
-        let takers: Vec<Index> = emptier.take(TAKERS).collect();
-        let Some(hop) = best_hop(search, giver, &takers) else { continue };
-        for broker in [giver, hop.to] {
-            all.remove(&key(search.board, broker));
-            givers.remove(&key(search.board, broker));
+    for _ in 0..MAX_ROUNDS {
+        let has_spread = rebalancer.spread_topics(first_small, 2);
+        if !rebalancer.shed() && !has_spread {
+            break;
         }
-        search.board.apply(hop);
-        all.extend([giver, hop.to].map(|broker| key(search.board, broker)));
-        givers.extend([giver, hop.to].map(|broker| key(search.board, broker)));
-        has_moved = true;
     }
-    has_moved
+    rebalancer.progress(byte_moves)
 }
 
-/// Returns the hop from a giver that evens out bytes most.
-fn best_hop(search: &mut Search<'_>, giver: Index, takers: &[Index]) -> Option<Hop> {
-    let mut hops = Vec::new();
-    for &to in takers {
-        let drawn = search.below(search.board.replicas.len());
-        let (board, held) = (&*search.board, search.board.held.get(giver as usize)?);
-        let disk = board.nodes.at(to).disk;
-        let ideal =
-            board.surplus(giver, to).min(board.bytes_left).min(disk.ceiling.saturating_sub(disk.used));
-        let start = if board.has_sizes { board.first_up_to(ideal) } else { drawn };
-        let allowed = |replica: &Index| Some(Hop { replica: *replica, to }).filter(|hop| board.allows(*hop));
-        let smaller = held.range(start..).take(8 * NEIGHBOURS).filter_map(allowed).take(NEIGHBOURS);
-        let larger = held.range(..start).rev().take(8 * NEIGHBOURS).filter_map(allowed).take(NEIGHBOURS);
-        for hop in smaller.chain(larger) {
-            let Some(effect) = board.effect(&[hop]) else { continue };
-            // Shuffling tiny replicas around one that is too large to move would take many moves for nothing.
-            let typical = effect.peak.0 / i128::from(board.nodes.at(giver).replicas.max(1));
-            if effect.unevenness < 0 && effect.peak.0 - effect.peak.1 > (typical / 8).min(effect.peak.0 / 200)
+impl<'b> Rebalancer<'b> {
+    fn new(board: &'b mut Board) -> Self {
+        let mut pods: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
+        for broker in board.takers.iter().flatten() {
+            pods.entry(board.nodes.at(*broker).pod).or_default().insert(*broker);
+        }
+        let mut means = vec![0; board.nodes.len()];
+        for brokers in pods.values() {
+            let add = |sum: Disk, disk: Disk| Disk {
+                used: sum.used + disk.used,
+                share: sum.share + disk.share,
+                ..sum
+            };
+            let total = brokers.iter().map(|broker| board.nodes.at(*broker).disk).fold(Disk::default(), add);
+            brokers.iter().for_each(|broker| means.update(*broker, |mean| *mean = total.level(0).max(1)));
+        }
+        Self { budget: board.moves_left, board, pods, means, steps: Vec::new() }
+    }
+
+    pub(super) const fn moves(&self) -> u64 {
+        (self.budget - self.board.moves_left).unsigned_abs()
+    }
+
+    /// Returns a broker's level after adding bytes, relative to `MEAN`.
+    pub(super) fn load(&self, broker: Index, added: i128) -> i128 {
+        (self.board.nodes.at(broker).disk.level(added) * MEAN / self.means.at(broker).max(1)).min(1 << 40)
+    }
+
+    /// Returns the bytes that a broker holds beyond a load, which are negative if it holds less.
+    fn bytes_above(&self, broker: Index, load: i128) -> i128 {
+        let disk = self.board.nodes.at(broker).disk;
+        disk.used - disk.share.saturating_mul(self.means.at(broker) * load / MEAN) / MEAN
+    }
+
+    /// Returns the hops that put a replica on a broker, if the rules allow it.
+    ///
+    /// If another replica of the partition has left that broker, it returns, and this one takes its place.
+    fn route(&self, hop: Hop) -> Option<Vec<Hop>> {
+        let span = self.board.partition_of(hop.replica).replicas;
+        let siblings = span.of(&self.board.replicas);
+        (siblings.iter().all(|other| other.broker != hop.to) && self.board.suits(hop)).then_some(())?;
+        Some(
+            match siblings.iter().zip(span.0..).find(|(other, at)| other.home == hop.to && *at != hop.replica)
             {
-                hops.push((effect.unevenness, hop));
+                Some((other, at)) => vec![Hop { replica: at, to: hop.to }, Hop { to: other.broker, ..hop }],
+                None => vec![hop],
+            },
+        )
+    }
+
+    fn take(&mut self, step: Vec<Hop>) {
+        step.iter().for_each(|hop| self.board.apply(*hop));
+        self.steps.push(step);
+    }
+
+    /// Repeatedly relieves the broker that is furthest above its pod's mean. Returns whether anything moved.
+    fn shed(&mut self) -> bool {
+        let mut all: BTreeSet<_> = self.pods.values().flatten().map(|at| (self.load(*at, 0), *at)).collect();
+        let (mut givers, steps) = (all.clone(), self.steps.len());
+        while let Some((load, giver)) = givers.pop_last().filter(|_| self.board.moves_left > 0) {
+            let (pod, mut racks) = (self.board.nodes.at(giver).pod, Vec::new());
+            let below = if load > HIGHEST { load - MIN_GAP } else { LOWEST.min(load - MIN_GAP) };
+            let emptier = all.range(..(below, 0)).map(|(_, taker)| *taker).filter(|taker| {
+                let node = self.board.nodes.at(*taker);
+                let is_wanted = node.pod == pod
+                    && node.quota > 0
+                    && racks.iter().filter(|rack| **rack == node.rack).count() < TAKERS_PER_RACK;
+                racks.extend(is_wanted.then_some(node.rack));
+                is_wanted
+            });
+            let takers: Vec<Index> = emptier.take(TAKERS).collect();
+            let Some((taker, step)) = self.best_step(giver, &takers) else { continue };
+            for broker in [giver, taker] {
+                all.remove(&(self.load(broker, 0), broker));
+                givers.remove(&(self.load(broker, 0), broker));
+            }
+            self.take(step);
+            all.extend([giver, taker].map(|broker| (self.load(broker, 0), broker)));
+            givers.extend([giver, taker].map(|broker| (self.load(broker, 0), broker)));
+        }
+        self.steps.len() > steps
+    }
+
+    /// Returns the taker and the step that even out bytes most, without copying much more than the tolerance requires.
+    fn best_step(&self, giver: Index, takers: &[Index]) -> Option<(Index, Vec<Hop>)> {
+        let (board, held) = (&*self.board, self.board.held.get(giver as usize)?);
+        let mut steps = Vec::new();
+        for &to in takers {
+            let disk = board.nodes.at(to).disk;
+            let needed =
+                self.bytes_above(giver, HIGHEST - MIN_GAP / 2).max(-self.bytes_above(to, LOWEST + MIN_GAP));
+            let ideal = board.surplus(giver, to).min(needed);
+            let start =
+                board.first_up_to(ideal.min(board.bytes_left).min(disk.ceiling.saturating_sub(disk.used)));
+            let route = |replica: &Index| Some((*replica, self.route(Hop { replica: *replica, to })?));
+            let smaller = held.range(start..).filter_map(route).take(NEIGHBOURS);
+            let larger = held.range(..start).rev().filter_map(route).take(NEIGHBOURS);
+            for (replica, step) in smaller.chain(larger) {
+                let Some(effect) = board.effect(&step) else { continue };
+                let size = i128::from(board.partition_of(replica).size);
+                let relief = effect.peak.0 - effect.peak.1;
+                // Shuffling tiny replicas around one that is too large to move would take many moves for nothing.
+                let typical = effect.peak.0 / i128::from(board.nodes.at(giver).replicas.max(1));
+                let copied = board.level(giver) - board.nodes.at(giver).disk.level(-size);
+                if effect.unevenness < 0 && relief > (typical / 8).min(effect.peak.0 / 200).max(copied / 8) {
+                    let rank = (board.replicas.at(replica).is_kept_leader, size > 2 * needed);
+                    steps.push((rank, effect.unevenness, replica, to, step));
+                }
             }
         }
+        // Among nearly equal steps, the other objectives decide.
+        let (rank, best) = steps.iter().map(|(rank, gain, ..)| (*rank, *gain)).min()?;
+        let good = steps.into_iter().filter(|step| step.0 == rank && step.1 <= best - best / 16);
+        good.min_by_key(|(_, gain, replica, to, _)| {
+            (board.cost(&[Hop { replica: *replica, to: *to }]), *gain, Reverse(*replica))
+        })
+        .map(|(.., to, step)| (to, step))
     }
-    // Among nearly equal hops, the other objectives decide.
-    let best = hops.iter().map(|(gain, _)| *gain).min()?;
-    let good = hops.into_iter().filter(|(gain, _)| *gain <= best - best / 16);
-    good.min_by_key(|(gain, hop)| (search.board.cost(&[*hop]), *gain, Reverse(hop.replica)))
-        .map(|(_, hop)| hop)
-}
 
-/// Returns the moved replicas in the order that relieves the fullest brokers first.
-fn fullest_first(board: &Board) -> Vec<Index> {
-    let means: BTreeMap<_, _> =
-        pods(board).iter().map(|(pod, brokers)| (*pod, mean_level(board, brokers))).collect();
-    let (mut nodes, mut ranked) = (board.nodes.clone(), Vec::new());
-    // Undoing the moves from the smallest up gives each giver's level before each of them.
-    for at in board.moved.iter().flatten().collect::<BTreeSet<_>>().into_iter().rev() {
-        nodes.update(board.replicas.at(*at).home, |node| {
-            node.disk.used += i128::from(board.partition_of(*at).size);
-            ranked.push((
-                Reverse(node.disk.level(0) * i128::from(EVEN) / means.get(&node.pod).unwrap_or(&1)),
-                *at,
-            ));
-        });
-    }
-    ranked.sort_unstable();
-    ranked.into_iter().map(|(_, at)| at).collect()
-}
-
-/// Replays the moves in this order, and measures the balance along the way.
-fn progress(board: &mut Board, order: &[Index]) -> Vec<BalanceStep> {
-    let mut hops = Vec::new();
-    for &at in order {
-        let replica = board.replicas.at(at);
-        if replica.is_moved() {
-            hops.push(Hop { replica: at, to: replica.broker });
-            board.apply(Hop { replica: at, to: replica.home });
+    /// Moves replicas from `first` on, smallest first, to brokers that have at least `gap` fewer of their topic. Returns
+    /// whether anything moved.
+    fn spread_topics(&mut self, first: Index, gap: i32) -> bool {
+        let steps = self.steps.len();
+        for replica in (first..index(self.board.replicas.len())).rev() {
+            if self.board.moves_left > 0
+                && let Some(step) = self.topic_step(replica, first, gap)
+            {
+                self.take(step);
+            }
         }
+        self.steps.len() > steps
     }
-    let (pods, mut moves, mut bytes) = (pods(board), 0, 0);
-    let step = |hops: &[Hop]| {
-        for hop in hops {
-            board.apply(*hop);
-            bytes += i128::from(board.partition_of(hop.replica).size);
-        }
-        moves += hops.len() as u64;
-        let above_mean = |brokers: &BTreeSet<Index>| {
-            let mean = mean_level(board, brokers);
-            Share::of_wide(brokers.iter().map(|broker| board.level(*broker) - mean).max().unwrap_or(0), mean)
-        };
-        let worst = pods.values().map(above_mean).max_by_key(|share| share.part).unwrap_or_default();
-        let (bytes, surplus_replicas) =
-            (board.has_sizes.then(|| bytes.into()), surplus_replicas(board, &pods));
-        BalanceStep { moves, bytes, percent_above_mean: worst.percent(), surplus_replicas }
-    };
-    [&[][..]].into_iter().chain(hops.chunks(hops.len().div_ceil(STEPS).max(1))).map(step).collect()
-}
 
-/// Counts the replicas beyond an even share of their topic within their pod.
-fn surplus_replicas(board: &Board, pods: &BTreeMap<Index, BTreeSet<Index>>) -> u64 {
-    let (mut surplus, mut totals) = (0, alloc::vec![0; board.nodes.len()]);
-    for topic in &board.topic_replicas.0 {
-        let counts = topic.iter().filter_map(|(broker, count)| {
-            Some((board.nodes.get(*broker as usize)?.pod, u64::from(count.unsigned_abs())))
-        });
-        counts.clone().for_each(|(pod, _)| totals.update(pod, |total| *total = 0));
-        counts.clone().for_each(|(pod, count)| totals.update(pod, |total| *total += count));
-        let over = |(pod, count): (Index, u64)| {
-            Some(count.saturating_sub(u64::div_ceil(totals.at(pod), pods.get(&pod)?.len() as u64)))
-        };
-        surplus += counts.filter_map(over).sum::<u64>();
+    fn topic_step(&self, at: Index, first: Index, gap: i32) -> Option<Vec<Hop>> {
+        let board = &*self.board;
+        let (replica, partition, has) = (board.replicas.at(at), board.partition_of(at), board.siblings(at));
+        let from = replica.broker;
+        (has >= gap && self.means.at(from) > 0 && !replica.is_kept_leader).then_some(())?;
+        // Large clusters try fewer takers per replica, and each partition tries different ones.
+        let (takers, tries) =
+            (board.takers_of(partition.set), (1_000_000 / board.replicas.len()).clamp(2, 32));
+        let start = (u64::from(replica.partition) * 31 + u64::from(from)).checked_rem(takers.len() as u64)?;
+        let (earlier, later) = takers.split_at_checked(usize::try_from(start).ok()?)?;
+        let lead =
+            |topic, from, to| board.topic_replicas.get(topic, from) - board.topic_replicas.get(topic, to);
+        let mut routes: Vec<_> = (later.iter().chain(earlier).take(tries))
+            .map(|to| (lead(partition.topic, from, *to), *to))
+            .filter(|(lead, _)| *lead >= gap + has / 10)
+            .filter_map(|(lead, to)| Some((Reverse(lead), to, self.route(Hop { replica: at, to })?)))
+            .collect();
+        routes.sort_by_key(|(lead, to, _)| (*lead, board.level(*to)));
+        let size = i128::from(partition.size);
+        let single = routes
+            .iter()
+            .find(|(_, to, step)| self.stays_even(from, *to, size) && board.effect(step).is_some());
+        single.map(|(.., step)| step.clone()).or_else(|| {
+            routes.iter().find_map(|(Reverse(gain), to, step)| {
+                let (held, middle) = (board.held.get(*to as usize)?, partition.replicas.0);
+                let nearest = held
+                    .range(middle..)
+                    .take(4 * tries)
+                    .chain(held.range(first..middle).rev().take(4 * tries));
+                nearest.copied().find_map(|partner| {
+                    let other = board.partition_of(partner);
+                    let is_useful = other.topic != partition.topic
+                        && !board.replicas.at(partner).is_kept_leader
+                        && gain + lead(other.topic, *to, from) > 2
+                        && self.stays_even(from, *to, size - i128::from(other.size));
+                    let back = is_useful.then(|| self.route(Hop { replica: partner, to: from }))??;
+                    Some([step.as_slice(), &back].concat()).filter(|both| board.effect(both).is_some())
+                })
+            })
+        })
     }
-    surplus
+
+    /// Returns whether moving bytes takes two brokers no further outside the tolerance.
+    fn stays_even(&self, from: Index, to: Index, bytes: i128) -> bool {
+        let outside = |broker, added| {
+            let load = self.load(broker, added);
+            (load - HIGHEST).max(LOWEST - load).max(0).pow(2)
+        };
+        outside(from, -bytes) + outside(to, bytes) <= outside(from, 0) + outside(to, 0)
+    }
 }

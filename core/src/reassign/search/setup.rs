@@ -165,7 +165,14 @@ impl Setup<'_> {
                 Scope::WithinPods if !self.judge.is_up(id) => (broker, Freedom::Fixed),
                 Scope::Towards(_) | Scope::WithinPods => (broker, Freedom::Copy),
             };
-            let is_kept_leader = change.may_choose && freedom != Freedom::Fixed && change.is_led_by(id);
+            // A new replica of a tiered topic does not lead, so moving the leader would also promote another one.
+            let is_tiered_leader = freedom == Freedom::Copy
+                && home != NONE
+                && planned.len() > 1
+                && planned.first() == Some(&id)
+                && change.is_tiered();
+            let is_kept_leader =
+                is_tiered_leader || (change.may_choose && freedom != Freedom::Fixed && change.is_led_by(id));
             board.replicas.push(Replica {
                 partition: index(board.partitions.len()),
                 broker,

@@ -1,0 +1,103 @@
+"""Planners on their own results and on each other's, and the balance of leaders by size."""
+
+from collections import Counter
+from dataclasses import replace
+from statistics import median
+
+import pytest
+from sized_cluster import JOBS, Cluster
+
+import podstripe
+
+SEEDS = range(4)
+
+
+def run(cluster, call, sized=True, **options):
+    """Returns the cluster after a planner's plan, and the planner's result."""
+    request = cluster.request() | ({} if sized else {"log_dirs": None})
+    planned = call(**request, **options)
+    return replace(cluster, rows=cluster.after(planned.plan)), planned
+
+
+def grown(seed):
+    """Returns a cluster with three empty brokers."""
+    return replace(Cluster.generate("fill", 15, seed, topics_per_broker=5), job="rebalance")
+
+
+def most_led(cluster):
+    """Returns the most bytes that a stable broker leads, divided by the mean."""
+    led = Counter()
+    for key, replicas in cluster.rows.items():
+        led[replicas[0]] += cluster.sizes[key]
+    stable = [led[id] for id, pod in cluster.pods.items() if pod == "stable"]
+    return max(stable) * len(stable) / sum(stable)
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("job", [job for job in JOBS if job != "fill"])
+def test_a_second_run_is_empty(job, seed):
+    cluster = Cluster.generate(job, 12, seed)
+    cluster.rows = cluster.after(cluster.plan(max_moves=None).plan)
+    assert not cluster.plan(max_moves=None).plan.partitions
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+@pytest.mark.parametrize("sized", [True, False])
+def test_rebalance_and_leader_balancing_do_not_undo_each_other(sized, seed):
+    cluster, planned = run(grown(seed), podstripe.rebalance, sized)
+    assert planned.plan.partitions
+    cluster, _ = run(cluster, podstripe.balance_leaders, sized)
+    for call in (podstripe.rebalance, podstripe.balance_leaders):
+        assert not run(cluster, call, sized)[1].plan.partitions
+
+
+@pytest.mark.parametrize("seed", SEEDS[:2])
+def test_the_budget_table_predicts_runs_with_a_budget(seed):
+    cluster = grown(seed)
+    _, *steps, _ = run(cluster, podstripe.rebalance)[1].progress
+    assert len(steps) > 4
+    for step in steps[:5]:
+        assert run(cluster, podstripe.rebalance, max_moves=step.moves)[1].progress[-1] == step
+
+
+@pytest.mark.parametrize("seed", SEEDS[:2])
+def test_runs_with_a_budget_end_near_one_run_without(seed):
+    cluster = grown(seed)
+    whole, _ = run(cluster, podstripe.rebalance)
+    for _ in range(40):
+        cluster, planned = run(cluster, podstripe.rebalance, max_moves=25)
+        if not planned.plan.partitions:
+            break
+    assert not planned.plan.partitions
+    assert cluster.fullest(cluster.rows, "stable") <= 1.02 * whole.fullest(whole.rows, "stable")
+
+
+def test_large_partitions_spread_their_topics_only_on_request():
+    rows = {(name, at): [id] for name, id in (("a", 0), ("b", 1)) for at in range(4)}
+    rows |= {(f"small{at}", 0): [at % 2] for at in range(10)}
+    sizes = {key: 10**6 if key[0].startswith("small") else 10**10 for key in rows}
+    ids = (0, 1)
+    cluster = Cluster(
+        "rebalance", dict.fromkeys(ids, "a"), dict.fromkeys(ids, "stable"), rows, sizes, dict.fromkeys(ids, 10**12), []
+    )
+    assert median(sizes.values()) == 10**6 and not cluster.plan(canary=None).plan.partitions
+    after = cluster.after(cluster.plan(canary=None, spread_topics=True).plan)
+    assert Counter(after[name, at][0] for name, at in rows if name == "a") == {0: 2, 1: 2}
+
+
+def test_busy_leaders_are_shared_although_the_counts_are_even():
+    ids = (0, 1, 2)
+    rows = {(f"t{at}", 0): [(at // 6 + shift) % 3 for shift in ids] for at in range(18)}
+    sizes = {key: 10**11 if replicas[0] == 0 else 10**6 for key, replicas in rows.items()}
+    cluster = Cluster(
+        "rebalance", dict.fromkeys(ids, "a"), dict.fromkeys(ids, "stable"), rows, sizes, dict.fromkeys(ids, 10**13), []
+    )
+    after, planned = run(cluster, podstripe.balance_leaders)
+    assert most_led(after) < 1.01 and [broker.leaders_after for broker in planned.brokers] == [6, 6, 6]
+    assert most_led(run(cluster, podstripe.rebalance)[0]) < 1.01
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_leaders_do_not_pile_up_on_partly_filled_brokers(seed):
+    cluster, _ = run(grown(seed), podstripe.fill, broker_ids=[0, 1, 2], max_moves=60)
+    assert most_led(run(cluster, podstripe.balance_leaders)[0]) <= max(1.08, most_led(cluster))

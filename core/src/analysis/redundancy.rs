@@ -1,0 +1,90 @@
+//! Compares the rack redundancy of each partition before and after a plan.
+//!
+//! `RACKS_NARROW` measures a partition against the racks that its rule allows, so it is silent when the rule itself
+//! removes racks. This check measures it against its current replicas, and skips what `RACKS_NARROW` reports.
+
+use alloc::{format, string::String, vec::Vec};
+
+use crate::{
+    analysis::{Condition, Finding, FindingCode, Judge, PartitionHealth, Severity, Topics, located, min_isr},
+    cluster::BrokerId,
+    error::{Error, count_of, listed},
+    state::Row,
+    value::brief,
+};
+
+/// How well a replica list survives the failure of one rack.
+struct Redundancy {
+    racks: usize,
+    /// The state after the rack with the most replicas has failed. Under-replication is expected, and so counts as best.
+    after_failure: PartitionHealth,
+}
+
+impl Redundancy {
+    fn of(judge: &Judge<'_>, replicas: &[BrokerId], min_isr: u32) -> Self {
+        let per_rack = judge.per_rack(&judge.located(replicas));
+        let lost = per_rack.last().copied().unwrap_or(0);
+        let health = Condition::of_replicas(replicas, min_isr, |_| true).without(lost).health();
+        Self { racks: per_rack.len(), after_failure: health.max(PartitionHealth::UnderReplicated) }
+    }
+}
+
+/// Returns a finding if partitions would span fewer racks, or be hit harder by the failure of one.
+///
+/// What follows from a lower replication factor alone is left to `REPLICATION_FACTOR_CHANGE`.
+pub(super) fn reduced_redundancy(
+    plan: &[Row<'_>],
+    judge: &Judge<'_>,
+    topics: &Topics<'_>,
+    default_min_isr: Option<u32>,
+) -> Result<Option<Finding>, Error> {
+    let (mut names, mut narrower, mut offline, mut under_min_isr) = (Vec::new(), 0, 0, 0);
+    for row in plan.iter().filter(|_| judge.knows_racks()) {
+        let Some((topic, now)) = located(topics, row) else { continue };
+        let current = now.target();
+        if has_same_racks(judge, &current, row.replicas) {
+            continue;
+        }
+        let set = judge.set_for(row.topic, row.partition)?;
+        if judge.narrow(set, row.replicas).or_else(|| judge.crowded(set, row.replicas)).is_some() {
+            continue;
+        }
+        let min_isr = min_isr(topic, default_min_isr);
+        let [before, after] = [&*current, row.replicas].map(|ids| Redundancy::of(judge, ids, min_isr));
+        let is_narrower = after.racks < before.racks.min(row.replicas.len());
+        let is_weaker = after.after_failure > before.after_failure
+            && (is_narrower || row.replicas.len() >= current.len());
+        if is_narrower || is_weaker {
+            names.push(format!("{}-{}", brief(row.topic), row.partition));
+        }
+        narrower += u64::from(is_narrower);
+        offline += u64::from(is_weaker && after.after_failure == PartitionHealth::Offline);
+        under_min_isr += u64::from(is_weaker && after.after_failure == PartitionHealth::UnderMinIsr);
+    }
+    let effects = [
+        (narrower, "would span fewer racks"),
+        (offline, "could now go offline if one rack fails"),
+        (under_min_isr, "could now fall below min.insync.replicas if one rack fails"),
+    ];
+    let effects: Vec<String> = (effects.iter().filter(|(count, _)| *count > 0))
+        .map(|(count, effect)| format!("{} {effect}", count_of("partition", *count)))
+        .collect();
+    Ok((!names.is_empty()).then(|| {
+        let message = format!("{}: {}", effects.join(", and "), listed(&names));
+        Finding::new(FindingCode::RedundancyReduced, Severity::Warning, message)
+    }))
+}
+
+/// Returns whether two replica lists have the same number of replicas in each rack.
+pub(super) fn has_same_racks(judge: &Judge<'_>, left: &[BrokerId], right: &[BrokerId]) -> bool {
+    let rack = |id: &BrokerId| judge.rack_number(*id);
+    if left.iter().map(rack).eq(right.iter().map(rack)) {
+        return true;
+    }
+    let [left, right] = [left, right].map(|ids| {
+        let mut racks: Vec<_> = ids.iter().map(rack).collect();
+        racks.sort_unstable();
+        racks
+    });
+    left == right
+}

@@ -1,0 +1,201 @@
+//! The use of each volume on brokers that have several.
+//!
+//! Kafka puts a new replica in the directory with the fewest logs, whatever their size (`LogManager.nextLogDirs`), so one
+//! volume can fill up while the broker has room. The prediction assumes that replicas are created in the order of the
+//! plan, before any old one is deleted.
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
+    vec,
+    vec::Vec,
+};
+
+use super::{capacity::is_one_volume, sizes::TopicSizes};
+use crate::{
+    analysis::{Finding, FindingCode, Severity, Share},
+    cluster::BrokerId,
+    state::{DiskCapacity, PartitionState, Sizes},
+    value::brief,
+};
+
+#[derive(Clone, Debug)]
+struct Directory {
+    path: String,
+    logs: u64,
+    /// An index into the broker's volumes.
+    volume: usize,
+}
+
+/// One volume, in bytes.
+#[derive(Clone, Debug, Default)]
+struct Volume {
+    /// The first of its directories.
+    path: String,
+    total: i128,
+    used: i128,
+    received: i128,
+    freed: i128,
+}
+
+impl Volume {
+    const fn after(&self) -> i128 {
+        self.used + self.received - self.freed
+    }
+
+    fn exceeds(&self, bytes: i128, percent: u32) -> bool {
+        bytes * 100 > self.total * i128::from(percent)
+    }
+
+    fn percent(&self, bytes: i128) -> String {
+        Share::of_wide(bytes, self.total).percent()
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+struct Broker {
+    directories: Vec<Directory>,
+    volumes: Vec<Volume>,
+}
+
+impl Broker {
+    fn find(&self, path: Option<&str>) -> Option<usize> {
+        self.directories.iter().position(|directory| Some(directory.path.as_str()) == path)
+    }
+
+    fn volume(&mut self, directory: Option<usize>) -> Option<&mut Volume> {
+        self.volumes.get_mut(self.directories.get(directory?)?.volume)
+    }
+
+    /// Adds a replica to the named directory, or else to the one that Kafka would choose.
+    fn receive(&mut self, named: Option<usize>, size: u64) {
+        let fewest = self.directories.iter().enumerate().min_by_key(|(_, directory)| directory.logs);
+        let chosen = named.or(fewest.map(|(at, _)| at));
+        if let Some(directory) = chosen.and_then(|at| self.directories.get_mut(at)) {
+            directory.logs += 1;
+        }
+        if let Some(volume) = self.volume(chosen) {
+            volume.received += i128::from(size);
+        }
+    }
+}
+
+/// The brokers with several volumes, all of known capacity.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Directories(BTreeMap<BrokerId, Broker>);
+
+impl Directories {
+    pub(super) fn new(sizes: &Sizes, capacities: &[DiskCapacity]) -> Self {
+        let failed: BTreeSet<_> = sizes.failed.iter().map(|dir| (dir.broker, &dir.log_dir)).collect();
+        let capacities: BTreeMap<_, _> = (capacities.iter().filter(|dir| dir.total_bytes.get() > 0))
+            .map(|dir| ((dir.broker, &dir.log_dir), (dir.total_bytes.get(), dir.usable_bytes.get())))
+            .collect();
+        let mut listed: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for (at, (dir, bytes)) in sizes.dir_bytes().enumerate() {
+            let key = (dir.broker, &dir.log_dir);
+            if !failed.contains(&key) {
+                listed.entry(dir.broker).or_default().push((capacities.get(&key), &dir.log_dir, at, bytes));
+            }
+        }
+        listed.retain(|_, dirs| dirs.len() > 1 && dirs.iter().all(|(capacity, ..)| capacity.is_some()));
+        if listed.is_empty() {
+            return Self::default();
+        }
+        let mut logs = vec![0; sizes.dirs.len()];
+        for log in sizes.topics().flat_map(|(_, logs)| logs) {
+            logs.get_mut(log.dir as usize).into_iter().for_each(|count| *count += 1);
+        }
+        let mut brokers = BTreeMap::new();
+        for (id, mut dirs) in listed {
+            let mut broker = Broker::default();
+            dirs.sort_unstable();
+            for alike in dirs.chunk_by(|left, right| left.0 == right.0) {
+                let is_shared = is_one_volume(alike.iter().map(|(.., bytes)| *bytes));
+                for (position, &(capacity, path, at, _)) in alike.iter().enumerate() {
+                    if let Some(&(total, free)) = capacity.filter(|_| position == 0 || !is_shared) {
+                        let used = (total - free).max(0);
+                        broker.volumes.push(Volume { path: path.clone(), total, used, ..Volume::default() });
+                    }
+                    let (logs, volume) = (logs.get(at).copied().unwrap_or(0), broker.volumes.len() - 1);
+                    broker.directories.push(Directory { path: path.clone(), logs, volume });
+                }
+            }
+            brokers.extend((broker.volumes.len() > 1).then_some((id, broker)));
+        }
+        Self(brokers)
+    }
+
+    /// Accounts for the reassignment of a partition. `paths` are the directories that the plan names, if any.
+    pub(crate) fn reassign(
+        &mut self,
+        sizes: TopicSizes<'_>,
+        now: &PartitionState,
+        target: &[BrokerId],
+        paths: Option<&[String]>,
+    ) {
+        let removed = now.replicas.iter().filter(|id| !target.contains(id));
+        for (at, id) in target.iter().chain(removed).enumerate() {
+            let Some(broker) = self.0.get_mut(id) else { continue };
+            let current = broker.find(sizes.directory(now, *id));
+            let named = broker.find(paths.and_then(|paths| paths.get(at)).map(String::as_str));
+            let changes_directory = named.is_some() && named != current;
+            if changes_directory || !now.replicas.contains(id) {
+                broker.receive(named, sizes.partition(now).unwrap_or(0));
+            }
+            if let Some(volume) = broker.volume(current).filter(|_| changes_directory || at >= target.len()) {
+                volume.freed += i128::from(sizes.replica(now, *id).unwrap_or(0));
+            }
+        }
+    }
+
+    /// Returns the most severe finding for the volumes of a broker that received data. The peak of an ordered plan
+    /// depends on its batches, so only its end state is checked.
+    pub(super) fn finding(
+        &self,
+        id: BrokerId,
+        allowed: u32,
+        preferred: u32,
+        is_ordered: bool,
+    ) -> Option<Finding> {
+        let check = |volume: &Volume| {
+            let (after, peak) = (volume.after(), volume.used + volume.received);
+            let (rank, code, severity, bytes, when) = if volume.exceeds(after, allowed) {
+                (2, FindingCode::DiskFull, Severity::Error, after, "")
+            } else if !is_ordered && volume.exceeds(peak, allowed) {
+                (1, FindingCode::DiskPeak, Severity::Warning, peak, " if all moves run at once")
+            } else if volume.exceeds(after, preferred) && after - volume.used > volume.total / 1000 {
+                (0, FindingCode::DiskNearlyFull, Severity::Warning, after, "")
+            } else {
+                return None;
+            };
+            let message = format!(
+                "log directory {} of broker {id} would reach {}% of its volume{when}. Kafka puts a new replica in \
+                 the directory with the fewest logs, unless the plan names another in log_dirs",
+                brief(&volume.path),
+                volume.percent(bytes)
+            );
+            Some((rank, Finding::new(code, severity, message).with_brokers([id].into())))
+        };
+        let findings = self.0.get(&id)?.volumes.iter().filter(|volume| volume.received > 0).filter_map(check);
+        findings.max_by_key(|(rank, _)| *rank).map(|(_, finding)| finding)
+    }
+
+    /// Returns a finding for each broker with one volume above `percent` and another below it.
+    pub(super) fn uneven(&self, percent: u32) -> impl Iterator<Item = Finding> {
+        self.0.iter().filter_map(move |(id, broker)| {
+            let level = |volume: &&Volume| volume.after() * 1000 / volume.total;
+            let (fullest, emptiest) =
+                broker.volumes.iter().max_by_key(level).zip(broker.volumes.iter().min_by_key(level))?;
+            let [is_full, has_no_room] =
+                [fullest, emptiest].map(|volume| volume.exceeds(volume.after(), percent));
+            let [fullest, emptiest] = [fullest, emptiest]
+                .map(|volume| format!("{} is {}% full", brief(&volume.path), volume.percent(volume.after())));
+            let message = format!("on broker {id}, log directory {fullest} while {emptiest}");
+            (is_full && !has_no_room).then(|| {
+                Finding::new(FindingCode::DirectorySkew, Severity::Warning, message)
+                    .with_brokers([*id].into())
+            })
+        })
+    }
+}

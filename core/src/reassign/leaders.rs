@@ -1,0 +1,287 @@
+//! Chooses preferred leaders by the bytes and the number of partitions that each broker leads.
+//!
+//! # Goals
+//! 1. Every broker leads within 2% of its pod's mean bytes. Size stands in for traffic, which is not known.
+//! 2. Brokers lead equally many partitions.
+//! 3. The leaders of each topic are spread out.
+//!
+//! The first two form one cost, in which bytes weigh far more. Small partitions can therefore even out the counts even
+//! if the bytes cannot be even. The third goal only decides between steps that leave the cost equal.
+//!
+//! # Algorithm
+//! ```text
+//! repeat until a pass changes nothing:
+//!     for each partition, largest first:
+//!         give it to the replica that lowers the cost most,
+//!         or else exchange it for a partition of similar size on the same two brokers
+//! ```
+//!
+//! The steps that are tried depend on neither the order of replicas nor earlier steps, so a second run finds none.
+
+use alloc::{vec, vec::Vec};
+use core::cmp::Reverse;
+
+use super::{
+    change::Slot,
+    dense::{Index, NONE, Table as _, Tally, index},
+    planner::Planner,
+};
+use crate::{analysis::Sizes, cluster::BrokerId};
+
+/// The mean load of a pod, as a fixed-point number.
+const MEAN: i128 = 1 << 24;
+const TOLERANCE: i128 = MEAN / 50;
+/// The load above which `Givers::Overloaded` applies.
+const OVERLOAD: i128 = MEAN + MEAN / 20;
+/// The cost of a deviation in bytes, relative to the same deviation in counts.
+const BYTES_WEIGHT: i128 = 32;
+/// The weight of an empty partition, so that a few kilobytes in an idle cluster decide nothing.
+const BASE_BYTES: u64 = 1 << 20;
+/// The partitions on either side in size that are tried for an exchange.
+const PARTNERS: usize = 16;
+/// The replicas per partition that take part in exchanges, whose pairs are indexed.
+const PAIRED_REPLICAS: usize = 5;
+const MAX_PASSES: usize = 100;
+
+/// The brokers that may give up leaders.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Givers {
+    All,
+    /// Those that lead over 5% more bytes than the mean. Tiered topics are left alone.
+    Overloaded,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Broker {
+    /// Its pod as an index, or `None` if it may not lead.
+    pod: Option<Index>,
+    bytes: i128,
+    count: i128,
+}
+
+/// The totals of a pod.
+#[derive(Clone, Copy, Debug, Default)]
+struct Pod {
+    brokers: i128,
+    bytes: i128,
+    count: i128,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Partition {
+    change: Index,
+    topic: Index,
+    size: u64,
+    leader: Index,
+    /// The brokers that may lead it, as a range of `Leaders::candidates`.
+    candidates: (Index, Index),
+}
+
+struct Leaders {
+    brokers: Vec<Broker>,
+    pods: Vec<Pod>,
+    /// Sorted by descending size.
+    partitions: Vec<Partition>,
+    candidates: Vec<Index>,
+    /// Each pair of candidates with its partition, sorted.
+    pairs: Vec<(Index, Index, Index)>,
+    by_topic: Tally,
+    givers: Givers,
+}
+
+impl Planner<'_> {
+    /// Reorders the replicas of the changes. Without sizes, only counts and topics are balanced.
+    pub(super) fn weigh_leaders(&mut self, sizes: &Sizes, givers: Givers) {
+        let mut leaders = self.leaders(sizes, givers);
+        for _ in 0..MAX_PASSES {
+            if !leaders.pass() {
+                break;
+            }
+        }
+        for partition in &leaders.partitions {
+            let leader = self.judge.index().ids().get(partition.leader as usize);
+            if let Some((change, leader)) = self.changes.get_mut(partition.change as usize).zip(leader) {
+                change.promote(*leader);
+            }
+        }
+    }
+
+    fn leaders(&self, sizes: &Sizes, givers: Givers) -> Leaders {
+        let mean = sizes.mean();
+        let weight =
+            |size: Option<u64>| mean.map_or(0, |mean| size.unwrap_or(mean).saturating_add(BASE_BYTES));
+        let at = |id: BrokerId| self.fullness.index(id);
+        let (groups, mut brokers) = (self.pools.groups(), vec![Broker::default(); self.fullness.disks.len()]);
+        let mut pods = vec![Pod::default(); groups.len()];
+        for (group, pod) in groups.iter().zip(0..) {
+            group.iter().for_each(|id| brokers.update(at(*id), |broker| broker.pod = Some(pod)));
+            pods.update(pod, |pod| pod.brokers = group.len() as i128);
+        }
+        let mut order: Vec<_> = self.changes.iter().zip(0..).collect();
+        order.sort_unstable_by_key(|(change, _)| (change.topic_index, change.now.partition));
+        let mut changes = order.into_iter().peekable();
+        let (mut partitions, mut candidates) = (Vec::new(), Vec::new());
+        let mut by_topic = Tally::new(self.topics.len());
+        for (state, topic) in self.topics.iter().zip(0..) {
+            let sizes = sizes.of(state);
+            for now in &state.partitions {
+                let size = weight(sizes.partition(now));
+                let change = changes.next_if(|(change, _)| core::ptr::eq(change.now, now));
+                let first = change.map_or_else(
+                    || now.target().first().copied(),
+                    |(change, _)| change.slots.first()?.broker(),
+                );
+                let leader = first.map_or(NONE, at);
+                by_topic.add(topic, leader, 1);
+                brokers.update(leader, |broker| {
+                    (broker.bytes, broker.count) = (broker.bytes + i128::from(size), broker.count + 1)
+                });
+                // Leadership never leaves a pod, so these totals are the same in every run.
+                let Some(pod) = brokers.at(leader).pod else { continue };
+                pods.update(pod, |pod| {
+                    (pod.bytes, pod.count) = (pod.bytes + i128::from(size), pod.count + 1)
+                });
+                let Some((change, position)) =
+                    change.filter(|(change, _)| givers == Givers::All || !change.is_tiered())
+                else {
+                    continue;
+                };
+                let may_lead = |slot: &Slot| {
+                    slot.broker().filter(|id| slot.is_new() || self.pools.may_lead(change, *id))
+                };
+                let start = candidates.len();
+                candidates.extend(
+                    change
+                        .slots
+                        .iter()
+                        .filter_map(may_lead)
+                        .map(at)
+                        .filter(|other| brokers.at(*other).pod == Some(pod)),
+                );
+                candidates.get_mut(start..).unwrap_or_default().sort_unstable();
+                let candidates = (index(start), index(candidates.len()));
+                partitions.push(Partition { change: position, topic, size, leader, candidates });
+            }
+        }
+        partitions.sort_by_key(|partition| Reverse(partition.size));
+        let mut leaders =
+            Leaders { brokers, pods, partitions, candidates, pairs: Vec::new(), by_topic, givers };
+        if givers == Givers::All {
+            leaders.pairs = leaders.pairs();
+        }
+        leaders
+    }
+}
+
+impl Leaders {
+    fn candidates_of(&self, partition: Partition) -> &[Index] {
+        self.candidates
+            .get(partition.candidates.0 as usize..partition.candidates.1 as usize)
+            .unwrap_or_default()
+    }
+
+    fn pairs(&self) -> Vec<(Index, Index, Index)> {
+        let mut pairs = Vec::new();
+        for (partition, at) in self.partitions.iter().zip(0..) {
+            let candidates = self.candidates_of(*partition).iter().take(PAIRED_REPLICAS);
+            for (position, low) in candidates.clone().enumerate() {
+                pairs.extend(candidates.clone().skip(position + 1).map(|high| (*low, *high, at)));
+            }
+        }
+        pairs.sort_unstable();
+        pairs
+    }
+
+    /// Returns the bytes that a broker would lead after a change, relative to `MEAN`.
+    fn load(&self, broker: Index, added: i128) -> i128 {
+        let broker = self.brokers.at(broker);
+        let pod = self.pods.at(broker.pod.unwrap_or(NONE));
+        ((broker.bytes + added) * MEAN).saturating_mul(pod.brokers).checked_div(pod.bytes).unwrap_or(MEAN)
+    }
+
+    /// Returns the change in cost if bytes and leaders pass between two brokers of a pod.
+    fn cost(&self, from: Index, to: Index, bytes: i128, count: i128) -> i128 {
+        let deviation = |broker, added| ((self.load(broker, added) - MEAN).abs() - TOLERANCE).max(0).pow(2);
+        let by_bytes = deviation(from, -bytes) + deviation(to, bytes) - deviation(from, 0) - deviation(to, 0);
+        let (from, to) = (self.brokers.at(from), self.brokers.at(to));
+        let pod = self.pods.at(from.pod.unwrap_or(NONE));
+        let per_leader = (MEAN * pod.brokers / pod.count.max(1)).max(1);
+        BYTES_WEIGHT * by_bytes + 2 * count * (to.count - from.count + count) * per_leader.pow(2)
+    }
+
+    /// Returns how many more leaders of a partition's topic its leader has than another broker.
+    fn topic_gap(&self, partition: Partition, to: Index) -> i32 {
+        self.by_topic.get(partition.topic, partition.leader) - self.by_topic.get(partition.topic, to)
+    }
+
+    fn is_topic_crowded(&self, partition: Partition, to: Index) -> bool {
+        self.topic_gap(partition, to) >= 2 + self.by_topic.get(partition.topic, partition.leader) / 10
+    }
+
+    /// Tries to improve each partition. Returns whether any changed.
+    fn pass(&mut self) -> bool {
+        let mut has_changed = false;
+        for at in 0..index(self.partitions.len()) {
+            let partition = self.partitions.at(at);
+            let from = partition.leader;
+            if self.givers == Givers::Overloaded && self.load(from, 0) <= OVERLOAD {
+                continue;
+            }
+            let others = self.candidates_of(partition).iter().copied().filter(|to| *to != from);
+            let steps = others.clone().map(|to| (self.cost(from, to, partition.size.into(), 1), to));
+            let spreads_topic = |to| self.givers == Givers::All && self.is_topic_crowded(partition, to);
+            if let Some((_, to)) =
+                steps.filter(|(cost, to)| *cost < 0 || (*cost == 0 && spreads_topic(*to))).min()
+            {
+                self.transfer(at, to);
+            } else if let Some((partner, to)) =
+                others.clone().find_map(|to| Some((self.partner(at, to)?, to)))
+            {
+                self.transfer(at, to);
+                self.transfer(partner, from);
+            } else {
+                continue;
+            }
+            has_changed = true;
+        }
+        has_changed
+    }
+
+    /// Returns a partition that `to` leads and that is worth exchanging for this one.
+    fn partner(&self, at: Index, to: Index) -> Option<Index> {
+        let partition = self.partitions.at(at);
+        let (from, is_crowded) = (partition.leader, self.is_topic_crowded(partition, to));
+        if !is_crowded && self.load(from, 0) <= self.load(to, 0).max(MEAN) + TOLERANCE {
+            return None;
+        }
+        let key = (from.min(to), from.max(to), at);
+        let (larger, smaller) = self.pairs.split_at_checked(self.pairs.binary_search(&key).ok()?)?;
+        let nearest = smaller.iter().skip(1).take(PARTNERS).chain(larger.iter().rev().take(PARTNERS));
+        nearest.filter(|pair| (pair.0, pair.1) == (key.0, key.1)).map(|pair| pair.2).find(|other| {
+            let other = self.partitions.at(*other);
+            other.leader == to && {
+                let cost = self.cost(from, to, i128::from(partition.size) - i128::from(other.size), 0);
+                let spreads_topics = is_crowded
+                    && other.topic != partition.topic
+                    && self.topic_gap(partition, to) + self.topic_gap(other, from) > 2;
+                // Two leader changes must shift more than a trifle.
+                let is_worthwhile = self.load(from, 0)
+                    - self.load(from, i128::from(other.size) - i128::from(partition.size))
+                    > TOLERANCE / 4;
+                (cost < 0 && is_worthwhile) || (cost <= 0 && spreads_topics)
+            }
+        })
+    }
+
+    fn transfer(&mut self, at: Index, to: Index) {
+        let Partition { topic, size, leader, .. } = self.partitions.at(at);
+        for (broker, sign) in [(leader, -1), (to, 1)] {
+            self.by_topic.add(topic, broker, sign);
+            self.brokers.update(broker, |broker| {
+                broker.bytes += i128::from(sign) * i128::from(size);
+                broker.count += i128::from(sign);
+            });
+        }
+        self.partitions.update(at, |partition| partition.leader = to);
+    }
+}
