@@ -10,7 +10,7 @@ from typing import Annotated, Any
 from ... import Cluster, Reassigned
 from ..._answer import unbuilt
 from ..errors import CommandError
-from ..framework.cluster import ClusterOptions, GroupsFile, LogDirsFile, MinIsr
+from ..framework.cluster import ClusterOptions, GroupsFile, MinIsr
 from ..framework.command import FINDINGS, AsPlan, AsRollback, Result, SaveFile, command
 from ..framework.groups import Without
 from ..framework.options import FILTERS, LIMITS, number, option
@@ -87,7 +87,7 @@ def _plan(
     from ..reports.reassign import without_plan, write_plan_report
     from ..reports.sections.findings import finding_lines
 
-    cluster = options.cluster.load(run, ("brokers", "topics"), ("log_dirs",) if moves else (), also=("log_dirs",))
+    cluster = options.cluster.load(run, ("brokers", "topics"), ("log_dirs",), also=("log_dirs",))
     topics, throttle = options.topics, options.throttle
     if topics.topic or topics.topic_regex:
         goal["topics"] = topics.names({"current": cluster})["current"]
@@ -157,7 +157,13 @@ def fill(run: Run, options: PlannerOptions, selection: BrokerSelection) -> Resul
 
 
 @_planner()
-def rebalance(run: Run, options: PlannerOptions) -> Result:
+def rebalance(
+    run: Run,
+    options: PlannerOptions,
+    spread_topics: Annotated[
+        bool, option("--spread-topics", "Also copy partitions above the median size to spread their topics.")
+    ] = False,
+) -> Result:
     """Even out bytes and topics within each pod.
 
     Makes the most useful moves first, and shows what each part of the budget achieves. Set the budget with --max-moves
@@ -167,7 +173,7 @@ def rebalance(run: Run, options: PlannerOptions) -> Result:
     Examples:
       podstripe rebalance --bootstrap-server b:9092 --max-bytes 500GB
     """
-    return _plan(run, options, Cluster.rebalance)
+    return _plan(run, options, Cluster.rebalance, spread_topics=spread_topics)
 
 
 @_planner(FEW_MOVES)
@@ -210,12 +216,13 @@ def change_replication_factor(
 @_planner()
 def balance_leaders(
     run: Run,
-    options: Annotated[PlannerOptions, Without(Limits, Throttle, LogDirsFile, MinIsr)],
+    options: Annotated[PlannerOptions, Without(Limits, Throttle, MinIsr)],
     selection: BrokerSelection,
 ) -> Result:
     """Balance preferred leaders.
 
-    Only reorders replicas, so no data is copied. The change takes effect after a leader election; see podstripe elect.
+    Only reorders replicas, so no data is copied. With sizes, it also balances the bytes that each broker leads. The
+    change takes effect after a leader election; see podstripe elect.
     Brokers selected with --broker-list, --pod or --rack are demoted to the end of every replica list.
 
     \b
