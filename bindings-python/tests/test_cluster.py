@@ -95,6 +95,7 @@ def test_capacities_in_a_log_dirs_file_survive_every_reader():
     assert [disk.total_bytes for disk in podstripe.parse(sizes).disks] == [13 * GB] * 2
     for cluster in (
         load(brokers, topics, sizes),
+        load([brokers, topics.encode(), sizes]),
         load(podstripe.merge([sizes, brokers, topics]).snapshot),
         load(f"{brokers}\n{topics}\n{sizes}\n"),
         load(brokers, topics, log_dirs=podstripe.parse(sizes)),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from io import BytesIO
+from os import PathLike
 from typing import Any
 
 from . import _deprecated, _native
@@ -32,7 +33,16 @@ def call(name: str, arguments: dict[str, Any]) -> Any:
 
 def prepared(request: dict[str, Any]) -> dict[str, Any]:
     """Returns a request in which bytes stand for the contents of a file."""
-    return {key: [*map(_opened, value)] if key == "inputs" else _opened(value) for key, value in request.items()}
+    return {key: _inputs(value) if key == "inputs" else _opened(value) for key, value in request.items()}
+
+
+def _inputs(arguments: tuple[Any, ...]) -> list[Any]:
+    """Returns the inputs of `load`. A list of texts or paths is several inputs, and any other is decoded JSON."""
+    inputs: list[Any] = []
+    for each in arguments:
+        is_several = isinstance(each, list | tuple) and any(isinstance(it, str | bytes | PathLike) for it in each)
+        inputs += map(_opened, each if is_several else [each])
+    return inputs
 
 
 def _opened(value: Any) -> Any:
