@@ -114,7 +114,9 @@ impl Planner<'_> {
         let (groups, mut brokers) = (self.pools.groups(), vec![Broker::default(); self.fullness.disks.len()]);
         let mut pods = vec![Pod::default(); groups.len()];
         for (group, pod) in groups.iter().zip(0..) {
-            group.iter().for_each(|id| brokers.update(at(*id), |broker| broker.pod = Some(pod)));
+            for id in group {
+                brokers.update(at(*id), |broker| broker.pod = Some(pod));
+            }
             pods.update(pod, |pod| pod.brokers = group.len() as i128);
         }
         let mut order: Vec<_> = self.changes.iter().zip(0..).collect();
@@ -134,12 +136,12 @@ impl Planner<'_> {
                 let leader = first.map_or(NONE, at);
                 by_topic.add(topic, leader, 1);
                 brokers.update(leader, |broker| {
-                    (broker.bytes, broker.count) = (broker.bytes + i128::from(size), broker.count + 1)
+                    (broker.bytes, broker.count) = (broker.bytes + i128::from(size), broker.count + 1);
                 });
                 // Leadership never leaves a pod, so these totals are the same in every run.
                 let Some(pod) = brokers.at(leader).pod else { continue };
                 pods.update(pod, |pod| {
-                    (pod.bytes, pod.count) = (pod.bytes + i128::from(size), pod.count + 1)
+                    (pod.bytes, pod.count) = (pod.bytes + i128::from(size), pod.count + 1);
                 });
                 let Some((change, position)) =
                     change.filter(|(change, _)| givers == Givers::All || !change.is_tiered())

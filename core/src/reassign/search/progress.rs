@@ -43,7 +43,9 @@ impl Rebalancer<'_> {
         }
         let mut progress = vec![self.balance()];
         for step in steps {
-            step.iter().for_each(|hop| self.board.apply(*hop));
+            for hop in &step {
+                self.board.apply(*hop);
+            }
             let moves = self.moves();
             if moves < total && marks.first().is_some_and(|mark| *mark <= moves) {
                 marks.retain(|mark| *mark > moves);

@@ -81,7 +81,9 @@ impl<'b> Rebalancer<'b> {
                 ..sum
             };
             let total = brokers.iter().map(|broker| board.nodes.at(*broker).disk).fold(Disk::default(), add);
-            brokers.iter().for_each(|broker| means.update(*broker, |mean| *mean = total.level(0).max(1)));
+            for broker in brokers {
+                means.update(*broker, |mean| *mean = total.level(0).max(1));
+            }
         }
         Self { budget: board.moves_left, board, pods, means, steps: Vec::new() }
     }
@@ -118,7 +120,9 @@ impl<'b> Rebalancer<'b> {
     }
 
     fn take(&mut self, step: Vec<Hop>) {
-        step.iter().for_each(|hop| self.board.apply(*hop));
+        for hop in &step {
+            self.board.apply(*hop);
+        }
         self.steps.push(step);
     }
 
