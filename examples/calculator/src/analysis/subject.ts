@@ -66,10 +66,8 @@ export function viewed(cluster: Cluster): Subject {
 }
 
 const projected = memo((subject: Subject, plan: Plan, phase: "duringPlan" | "afterPlan", view: string): Subject => {
-  const model =
-    phase === "afterPlan"
-      ? subject.model.after(plan)
-      : load(snapshot({ snapshot: subject.model.toJson(), duringPlan: plan }));
-  const { topics = [] } = JSON.parse(model.toJson()) as Snapshot;
+  // Unlike `after`, this also shows a plan that Kafka would reject.
+  const text = snapshot({ snapshot: subject.model.toJson(), [phase]: plan });
+  const [model, { topics = [] }] = [load(text), JSON.parse(text) as Snapshot];
   return { ...subject, name: nameOf(subject.settings.brokers, topics, view), topics, model };
 });
