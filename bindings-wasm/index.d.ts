@@ -15,6 +15,7 @@ import type {
   ProbeStepRequest,
   ProbeVerdictRequest,
   ReassignRequest,
+  RecommendRequest,
   RolloutRequest,
   SavePlanRequest,
   StraysRequest,
@@ -58,6 +59,7 @@ import type {
   ProbeVerdict,
   ReadableFormat,
   Reassigned,
+  Recommendation,
   Results,
   Rollout,
   Snapshot,
@@ -252,6 +254,7 @@ export interface Cluster {
   /** Returns the cluster as a snapshot, which has its pods but not its rules. `redact` replaces names, for sharing. */
   toJson(options?: { redact?: boolean | null } | null): string;
   audit(options?: OptionsOf<AuditRequest>): Audit;
+  recommend(options?: OptionsOf<RecommendRequest>): Recommendation;
   preflight(options?: OptionsOf<PreflightRequest>): Preflight;
   blastRadius(options?: OptionsOf<BlastRadiusRequest>): BlastRadius;
   rollout(options?: OptionsOf<RolloutRequest>): Rollout;
@@ -554,6 +557,9 @@ export interface WhatIfChoices {
   intervals?: readonly number[] | null;
   podSizes?: readonly number[] | null;
 }
+
+/** Recommends the brokers of the canary pod and the interval, with alternatives. */
+export function recommend(request: RecommendRequest): Recommendation;
 
 /** Predicts problems during topic creation or a canary deployment. */
 export function preflight(request: PreflightRequest): Preflight;

@@ -111,7 +111,7 @@ export interface BalanceLeadersRequest {
   topics?: readonly string[] | null;
   /** The topics to leave unchanged. */
   excludeTopics?: readonly string[] | null;
-  /** Whether to change Kafka's internal topics too. */
+  /** Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them. */
   internalTopics?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
@@ -456,7 +456,7 @@ export interface PlannerOptions {
   topics?: readonly string[] | null;
   /** The topics to leave unchanged. */
   excludeTopics?: readonly string[] | null;
-  /** Whether to change Kafka's internal topics too. */
+  /** Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them. */
   internalTopics?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
@@ -547,7 +547,7 @@ export interface ReassignRequest {
   topics?: readonly string[] | null;
   /** The topics to leave unchanged. */
   excludeTopics?: readonly string[] | null;
-  /** Whether to change Kafka's internal topics too. */
+  /** Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them. */
   internalTopics?: boolean | null;
   /** The maximum number of replica moves. */
   maxMoves?: number | null;
@@ -572,6 +572,45 @@ export interface ReassignRequest {
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
+}
+
+export interface RecommendRequest {
+  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  brokers: BrokersLike;
+  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  current: CurrentLike;
+  /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
+  logDirs?: LogDirsLike | null;
+  /** The highest acceptable share of partitions with a replica in the canary pod, in percent. Defaults to 10. */
+  maxExposurePercent?: number | null;
+  /** The brokers that must be in the pod. */
+  include?: readonly number[] | string | null;
+  /** The brokers that must not be in the pod. */
+  exclude?: readonly number[] | string | null;
+  /** The name of the canary pod. Defaults to that of the cluster's rule, or else to `canary`. */
+  pod?: string | null;
+  /** The only interval to consider. */
+  interval?: number | null;
+  /** The only pod size to consider. */
+  podSize?: number | null;
+  /**
+   * The topics that stay out of the pod. Defaults to Kafka's internal topics, those of shared services such as
+   * Kafka Connect, and those that the cluster's rule exempts.
+   */
+  exempt?: Exemptions | null;
+  /**
+   * The highest allowed disk use in percent. Needs disk capacities. By default, choices stay below 90 if they can,
+   * and never exceed 100.
+   */
+  maxDiskPercent?: number | null;
+  /** The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot. */
+  voters?: readonly number[] | string | null;
+  /** Whether replicas are spread over racks. Defaults to true. */
+  rackAware?: boolean | null;
+  /** The `min.insync.replicas` of topics that do not show their own. Defaults to 1. */
+  minInsyncReplicas?: number | null;
+  /** The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest known. */
+  kafkaVersion?: string | null;
 }
 
 export interface RolloutRequest {

@@ -159,6 +159,7 @@ export type FindingCode =
   | "DISK_PEAK"
   | "DUPLICATE_REPLICA"
   | "EXPOSURE_BELOW_INTENDED"
+  | "EXPOSURE_CAN_GROW"
   | "EXPOSURE_TOO_HIGH"
   | "FENCED_BROKERS_NEEDED"
   | "FRAGILE"
@@ -186,6 +187,7 @@ export type FindingCode =
   | "NO_OTHER_LEADER"
   | "NO_SPARE_BROKER"
   | "NO_SPARE_RACK"
+  | "NO_WORKING_POD"
   | "OBSERVERS"
   | "OBSERVERS_LOST"
   | "OFFLINE_BROKER"
@@ -236,6 +238,11 @@ export type FindingCode =
   | "UNKNOWN_POD"
   | "VACUOUS_ISOLATION"
   | "WRONG_CLUSTER";
+/** What a choice is best at. */
+export type Tradeoff = "evenLoad" | "mostTopics" | "fewestBytes" | "spareBroker" | "lowestExposure";
+/** Why a pod size and interval do not work. */
+export type Obstacle =
+  "members" | "replicationFactor" | "racks" | "quorum" | "noCanary" | "exposure" | "disks" | "plan";
 /** The health of a partition: the worst state that applies. */
 export type PartitionHealth = "inSync" | "underReplicated" | "underMinIsr" | "offline";
 /** The status of a run after a step. All but `confirm`, `running` and `waiting` are final. */
@@ -301,6 +308,7 @@ export interface Results {
   audit: Audit;
   preflight: Preflight;
   compare: Comparison;
+  recommend: Recommendation;
   rollout: Rollout;
   blastRadius: BlastRadius;
   explain: Explanation;
@@ -1447,6 +1455,102 @@ export interface ChoiceOutcome {
   /** The data and disk use of the pod and of the other brokers after the plan. Empty without replica sizes. */
   disks: PodDisk[];
 }
+/** The recommended canary pod and interval, with alternatives. */
+export interface Recommendation {
+  /** The overall result: fine if a choice works and the input is complete. */
+  verdict: "fine" | "findings";
+  /** The number of findings of each severity. */
+  counts: Counts;
+  /** Problems with the input, and if no choice works, the reason and the remedy. Each choice has its own findings. */
+  findings: Finding[];
+  /** The name of the canary pod. */
+  pod: string;
+  /** The highest acceptable share of partitions with a replica in the pod, in percent. */
+  maxExposurePercent: number;
+  /** The topics that stay out of the pod in every choice. */
+  exempt: ExemptTopics;
+  /** The choices that work: the best one, and then alternatives. Empty if none works. */
+  choices: RecommendedChoice[];
+  /** If no choice works, the closest one that can be planned. Otherwise `null`. */
+  nearest: RecommendedChoice | null;
+  /** Which pod sizes work with which intervals, for a chart. Cells other than those of `choices` are estimates. */
+  grid: GridCell[];
+  /** The checks that were skipped for lack of input. */
+  notChecked: NotChecked[];
+  /** Notes about the input. */
+  notes: Note[];
+}
+/** The topics that a canary rule does not apply to, in the form that its `exempt` accepts. */
+export interface ExemptTopics {
+  /** The topics that are exempt by name, sorted. */
+  topics: string[];
+  /** The prefixes of exempt topic names, sorted. */
+  prefixes: string[];
+  /** Whether Kafka's internal topics are exempt. */
+  internal: boolean;
+}
+/** A canary pod and interval, with the outcome and cost of the plan that `isolate` makes for them. */
+export interface RecommendedChoice {
+  /** What the choice is best at. */
+  tradeoff: Tradeoff;
+  /** The canary interval: every Nth partition is a canary. */
+  interval: number;
+  /** The brokers in the pod, sorted by id. */
+  podBrokers: number[];
+  /** Number of racks in the pod, or `null` if racks are unknown. */
+  podRacks: number | null;
+  /** What a bad build on these brokers can reach today. */
+  before: PodExposure;
+  /** What it can reach after the plan. */
+  after: PodExposure;
+  /** Number of new replicas to copy. */
+  replicasMoved: number;
+  /** Bytes to copy, or `null` if no size is known. */
+  bytesMoved: string | null;
+  /** Number of moved partitions of unknown size, which the byte total excludes. */
+  sizesUnknown: number;
+  /** The fullest disk after the plan among those of known use, or `null` if there is none. */
+  fullestDisk: FullestDisk | null;
+  /** The data on an average pod broker as a percentage of that on another broker. Without sizes, this counts replicas. */
+  podLoadPercent: string;
+  /** The topics that are not exempt and get no canary partition, sorted. */
+  topicsWithout: string[];
+  /** The first error or warning of each kind that `preflight` and `isolate` report for the choice. */
+  findings: Finding[];
+  /** The contents of `pods.json`, which assigns every broker to a pod. */
+  podsJson: string;
+  /** The contents of `podstripe.toml`, which sets the rule and names `pods.json`. */
+  settingsToml: string;
+}
+/** The partitions that a bad build in the pod can reach. */
+export interface PodExposure {
+  /** The partitions with a replica in the pod. */
+  partitions: Share;
+  /** The bytes in those partitions, or `null` if no size is known. */
+  bytes: string | null;
+  /** Their share of the bytes in all partitions in percent, or `null` if no partition is known to hold data. */
+  bytesPercent: string | null;
+  /** Number of partitions that go offline if the whole pod fails. */
+  offline: number;
+}
+/** The broker whose disk is fullest. */
+export interface FullestDisk {
+  /** The broker id. */
+  broker: number;
+  /** Its disk use in percent, including other files. */
+  percent: string;
+}
+/** Whether a pod size works with an interval. */
+export interface GridCell {
+  /** Number of brokers in the pod. */
+  podSize: number;
+  /** The canary interval. */
+  interval: number;
+  /** Why it does not work, or `null` if it does. */
+  obstacle: Obstacle | null;
+  /** The reason or the outcome, as a sentence. */
+  message: string;
+}
 /** The restart order for a deployment. */
 export interface Rollout {
   /** Brokers that cannot be restarted yet, sorted by id. */
@@ -2040,6 +2144,8 @@ export interface ReachCounts {
     /** Bytes in partitions that fall below min ISR if the broker set fails. */
     belowMinIsr: string;
   } | null;
+  /** Number of partitions that go offline if the broker set fails, because it has all their live in-sync replicas. */
+  offline: number;
 }
 /** Compliance with the isolation rules. */
 export interface CanaryCheck {

@@ -30,6 +30,7 @@ export const {
   audit,
   preflight,
   compare,
+  recommend,
   rollout,
   blastRadius,
   explain,

@@ -28,6 +28,7 @@ export const CALLS = {
   audit: "data",
   preflight: "data",
   compare: "data",
+  recommend: "data",
   rollout: "data",
   blastRadius: "data",
   explain: "data",

@@ -18,6 +18,7 @@ export const METHODS = {
   audit: [],
   preflight: [],
   compare: ["choices"],
+  recommend: [],
   rollout: [],
   blastRadius: [],
   impact: ["plan"],

@@ -20,6 +20,8 @@ pub(crate) fn call(name: &str, arguments: &[Value]) -> Result<Reply, Error> {
         "toReassignmentJson" => api::reassignment_json(argument(0)),
         #[cfg(feature = "place")]
         "toReplicaAssignment" => api::replica_assignment(argument(0), argument(1)),
+        #[cfg(feature = "place")]
+        "toClientCall" => api::client_call(argument(0), argument(1), argument(2)),
         #[cfg(feature = "blast-radius")]
         "blastRadius" => api::BlastRadiusRequest::from_objects(argument(0))
             .and_then(|it| api::blast_radius(&it))

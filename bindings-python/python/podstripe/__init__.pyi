@@ -23,6 +23,7 @@ from ._calls import (
     probe_step as probe_step,
     probe_verdict as probe_verdict,
     rebalance as rebalance,
+    recommend as recommend,
     rollback as rollback,
     rollout as rollout,
     save_plan as save_plan,
@@ -224,6 +225,14 @@ from ._results.reassigned import (
     PartitionMove as PartitionMove,
     Reassigned as Reassigned,
     Unreachable as Unreachable,
+)
+from ._results.recommendation import (
+    ExemptTopics as ExemptTopics,
+    FullestDisk as FullestDisk,
+    GridCell as GridCell,
+    PodExposure as PodExposure,
+    Recommendation as Recommendation,
+    RecommendedChoice as RecommendedChoice,
 )
 from ._results.rollback import Rollback as Rollback
 from ._results.rollout import Rollout as Rollout, WaitingBroker as WaitingBroker

@@ -32,6 +32,9 @@ if TYPE_CHECKING:
     )
     from ._results.probe_step import ProbeStep
     from ._results.reassigned import Reassigned
+    from ._results.recommendation import (
+        Recommendation,
+    )
     from ._results.rollback import Rollback
     from ._results.rollout import Rollout
     from ._results.strays import Strays
@@ -258,7 +261,7 @@ def isolate(
             snapshot.
         topics: The topics to change. Defaults to all that are not internal.
         exclude_topics: The topics to leave unchanged.
-        internal_topics: Whether to change Kafka's internal topics too.
+        internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -322,7 +325,7 @@ def drain(
             snapshot.
         topics: The topics to change. Defaults to all that are not internal.
         exclude_topics: The topics to leave unchanged.
-        internal_topics: Whether to change Kafka's internal topics too.
+        internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -387,7 +390,7 @@ def fill(
             snapshot.
         topics: The topics to change. Defaults to all that are not internal.
         exclude_topics: The topics to leave unchanged.
-        internal_topics: Whether to change Kafka's internal topics too.
+        internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -446,7 +449,7 @@ def fix(
             snapshot.
         topics: The topics to change. Defaults to all that are not internal.
         exclude_topics: The topics to leave unchanged.
-        internal_topics: Whether to change Kafka's internal topics too.
+        internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -505,7 +508,7 @@ def change_replication_factor(
             snapshot.
         topics: The topics to change. Defaults to all that are not internal.
         exclude_topics: The topics to leave unchanged.
-        internal_topics: Whether to change Kafka's internal topics too.
+        internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -564,7 +567,7 @@ def balance_leaders(
             snapshot.
         topics: The topics to change. Defaults to all that are not internal.
         exclude_topics: The topics to leave unchanged.
-        internal_topics: Whether to change Kafka's internal topics too.
+        internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -616,7 +619,7 @@ def rebalance(
             snapshot.
         topics: The topics to change. Defaults to all that are not internal.
         exclude_topics: The topics to leave unchanged.
-        internal_topics: Whether to change Kafka's internal topics too.
+        internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -907,6 +910,61 @@ def compare(
     [(True, (6, 3)), (False, None)]
     """
     result: Comparison = call("compare", locals())
+    return result
+
+
+def recommend(
+    brokers: BrokersLike,
+    current: CurrentLike,
+    *,
+    log_dirs: LogDirsLike | None = None,
+    max_exposure_percent: int | None = None,
+    include: IdsLike | None = None,
+    exclude: IdsLike | None = None,
+    pod: str | None = None,
+    interval: int | None = None,
+    pod_size: int | None = None,
+    exempt: Exemptions | Mapping[str, Any] | None = None,
+    max_disk_percent: int | None = None,
+    voters: Sequence[int] | TextLike | None = None,
+    rack_aware: bool | None = None,
+    min_insync_replicas: int | None = None,
+    kafka_version: str | None = None,
+) -> Recommendation:
+    """Recommend the brokers of the canary pod and the interval, with alternatives.
+
+    `choices` has the best choice first. In each, both pods span the racks and hold every replication factor, the disks
+    fit, and the quorum keeps its majority without the pod. If it is empty, `findings` says why and what would help.
+
+    Args:
+        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
+        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
+            snapshot.
+        max_exposure_percent: The highest acceptable share of partitions with a replica in the canary pod, in percent.
+            Defaults to 10.
+        include: The brokers that must be in the pod.
+        exclude: The brokers that must not be in the pod.
+        pod: The name of the canary pod. Defaults to that of the cluster's rule, or else to `canary`.
+        interval: The only interval to consider.
+        pod_size: The only pod size to consider.
+        exempt: The topics that stay out of the pod. Defaults to Kafka's internal topics, those of shared services such
+            as Kafka Connect, and those that the cluster's rule exempts.
+        max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, choices stay below
+            90 if they can, and never exceed 100.
+        voters: The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot.
+        rack_aware: Whether replicas are spread over racks. Defaults to true.
+        min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
+        kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
+            known.
+
+    >>> brokers = [{"id": id, "rack": "abc"[id % 3]} for id in range(6)]
+    >>> rows = [{"partition": at, "replicas": [at % 6, (at + 1) % 6, (at + 2) % 6]} for at in range(20)]
+    >>> best = recommend(brokers, [{"name": "t", "partitions": rows}]).choices[0]
+    >>> best.pod_racks, best.after.partitions.percent
+    (3, '10')
+    """
+    result: Recommendation = call("recommend", locals())
     return result
 
 

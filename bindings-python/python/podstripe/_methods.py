@@ -25,6 +25,9 @@ if TYPE_CHECKING:
         Preflight,
     )
     from ._results.reassigned import Reassigned
+    from ._results.recommendation import (
+        Recommendation,
+    )
     from ._results.rollback import Rollback
     from ._results.rollout import Rollout
     from ._results.strays import Strays
@@ -166,7 +169,8 @@ class Methods(Loaded):
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
             topics: The topics to change. Defaults to all that are not internal.
             exclude_topics: The topics to leave unchanged.
-            internal_topics: Whether to change Kafka's internal topics too.
+            internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt
+                them.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -217,7 +221,8 @@ class Methods(Loaded):
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
             topics: The topics to change. Defaults to all that are not internal.
             exclude_topics: The topics to leave unchanged.
-            internal_topics: Whether to change Kafka's internal topics too.
+            internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt
+                them.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -269,7 +274,8 @@ class Methods(Loaded):
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
             topics: The topics to change. Defaults to all that are not internal.
             exclude_topics: The topics to leave unchanged.
-            internal_topics: Whether to change Kafka's internal topics too.
+            internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt
+                them.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -314,7 +320,8 @@ class Methods(Loaded):
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
             topics: The topics to change. Defaults to all that are not internal.
             exclude_topics: The topics to leave unchanged.
-            internal_topics: Whether to change Kafka's internal topics too.
+            internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt
+                them.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -361,7 +368,8 @@ class Methods(Loaded):
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
             topics: The topics to change. Defaults to all that are not internal.
             exclude_topics: The topics to leave unchanged.
-            internal_topics: Whether to change Kafka's internal topics too.
+            internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt
+                them.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -407,7 +415,8 @@ class Methods(Loaded):
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
             topics: The topics to change. Defaults to all that are not internal.
             exclude_topics: The topics to leave unchanged.
-            internal_topics: Whether to change Kafka's internal topics too.
+            internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt
+                them.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -445,7 +454,8 @@ class Methods(Loaded):
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
             topics: The topics to change. Defaults to all that are not internal.
             exclude_topics: The topics to leave unchanged.
-            internal_topics: Whether to change Kafka's internal topics too.
+            internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt
+                them.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -662,6 +672,47 @@ class Methods(Loaded):
                 latest known.
         """
         result: Comparison = call("compare", locals())
+        return result
+
+    def recommend(
+        self,
+        *,
+        max_exposure_percent: int | None = None,
+        include: IdsLike | None = None,
+        exclude: IdsLike | None = None,
+        pod: str | None = None,
+        interval: int | None = None,
+        pod_size: int | None = None,
+        exempt: Exemptions | Mapping[str, Any] | None = None,
+        max_disk_percent: int | None = None,
+        rack_aware: bool | None = None,
+        min_insync_replicas: int | None = None,
+        kafka_version: str | None = None,
+    ) -> Recommendation:
+        """Recommend the brokers of the canary pod and the interval, with alternatives.
+
+        `choices` has the best choice first. In each, both pods span the racks and hold every replication factor, the
+        disks fit, and the quorum keeps its majority without the pod. If it is empty, `findings` says why and what would
+        help.
+
+        Args:
+            max_exposure_percent: The highest acceptable share of partitions with a replica in the canary pod, in
+                percent. Defaults to 10.
+            include: The brokers that must be in the pod.
+            exclude: The brokers that must not be in the pod.
+            pod: The name of the canary pod. Defaults to that of the cluster's rule, or else to `canary`.
+            interval: The only interval to consider.
+            pod_size: The only pod size to consider.
+            exempt: The topics that stay out of the pod. Defaults to Kafka's internal topics, those of shared services
+                such as Kafka Connect, and those that the cluster's rule exempts.
+            max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, choices stay
+                below 90 if they can, and never exceed 100.
+            rack_aware: Whether replicas are spread over racks. Defaults to true.
+            min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
+            kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
+                latest known.
+        """
+        result: Recommendation = call("recommend", locals())
         return result
 
     def rollout(

@@ -8,6 +8,7 @@ export {
   place,
   placeFlat,
   placeJson,
+  toClientCall,
   toReassignmentJson,
   toReplicaAssignment,
 } from "../index.js";

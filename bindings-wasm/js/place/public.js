@@ -4,4 +4,4 @@ import { api } from "./placer.js";
 export { PlacementError } from "../error.js";
 export { engine } from "../instance.js";
 export { initSync } from "./placer.js";
-export const { place, placeJson, placeFlat, toReassignmentJson, toReplicaAssignment } = api;
+export const { place, placeJson, placeFlat, toReassignmentJson, toReplicaAssignment, toClientCall } = api;

@@ -12,7 +12,7 @@ use crate::{
 
 /// The error type of this crate.
 ///
-/// The message is Kafka's where Kafka has one. The crate `podstripe` maps these errors to Kafka's error codes. See
+/// The message is Kafka's where Kafka has one that applies. The crate `podstripe` maps these errors to Kafka's error codes. See
 /// [`PlacerError`] for replica placer failures.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Error {
@@ -146,7 +146,7 @@ impl fmt::Display for Error {
             Self::Unplaceable { cause, partition, eligible, rule } => {
                 let brokers = if *eligible == 1 { "broker" } else { "brokers" };
                 match rule {
-                    MatchedRule::NoneCounts => {}
+                    MatchedRule::NoneCounts => return cause.fmt(to),
                     MatchedRule::Unmatched => {
                         write!(to, "partition {partition} (no rule, {eligible} eligible {brokers}): ")?;
                     }
@@ -155,7 +155,15 @@ impl fmt::Display for Error {
                         write!(to, "partition {partition} (pod {pod}, {eligible} eligible {brokers}): ")?;
                     }
                 }
-                cause.fmt(to)
+                match cause {
+                    // Kafka's sentence would say that only the eligible brokers are registered.
+                    PlacerError::TooFewBrokers { .. } => write!(
+                        to,
+                        "too few for a replication factor of {}; lower it, or add brokers there",
+                        cause.numbers().0.unwrap_or(0)
+                    ),
+                    _ => cause.fmt(to),
+                }
             }
             Self::Internal(what) => write!(to, "a bug in podstripe, please report it: {what}"),
         }

@@ -42,7 +42,7 @@ pub use blast_radius::report::{BlastRadius, FailingSet, SetKind};
 pub use blast_radius::topic_conditions::{TopicConditions, topic_conditions};
 pub(crate) use brokers::by_label::{NamedBrokers, brokers_by_pod, brokers_by_rack, unknown_name};
 pub use brokers::load::{BrokerIndex, BrokerLoad};
-pub(crate) use brokers::pod_choice::with_pod_of;
+pub(crate) use brokers::pod_choice::{with_members, with_pod_of};
 pub(crate) use brokers::similar_labels::similar_labels;
 pub use bytes::Bytes;
 pub use causes::grouping::Cause;
@@ -93,6 +93,7 @@ pub use replication::follower::{
 pub use rollout::{BlockedCreation, GroupRule, Rollout, RolloutOptions, RolloutStep, WaitingBroker};
 pub(crate) use rollout::{Safeguards, canary_brokers};
 pub use share::Share;
+pub(crate) use special_topics::is_shared;
 pub use storage::{capacity::DiskLimits, ledger::BrokerDisk, pods::PodDisk};
 pub(crate) use storage::{
     ledger::{Ledger, Transfer},

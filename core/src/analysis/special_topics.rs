@@ -28,6 +28,11 @@ fn service_of(topic: &str) -> Option<&'static str> {
     }
 }
 
+/// Returns whether the users of a service in every pod depend on a topic.
+pub(crate) fn is_shared(topic: &str) -> bool {
+    service_of(topic).is_some()
+}
+
 /// Returns a finding for each shared topic that the plan moves into an isolated pod, and for each constrained topic
 /// whose racks it may change.
 pub(super) fn special_topics(

@@ -32,6 +32,7 @@
 //! | [`diff`](diff()) | [`DiffRequest`] | [`Diff`](crate::analysis::Diff) |
 //! | [`impact`](impact()) | [`ImpactRequest`] | [`Impact`](crate::analysis::impact::Impact) |
 //! | [`compare`](compare()) | [`CompareRequest`] | [`Comparison`] |
+//! | [`ClusterModel::recommend`] | [`RecommendOptions`](options::RecommendOptions) | [`Recommendation`] |
 //! | [`preflight`](preflight()) | [`PreflightRequest`] | [`Preflight`](crate::analysis::Preflight) |
 //! | [`rollout`](rollout()) | [`RolloutRequest`] | [`Rollout`](crate::analysis::Rollout) |
 //! | [`partition_for`](partition_for()) | [`PartitionForRequest`] | [`KeyPartitions`] |
@@ -65,6 +66,7 @@ pub mod options;
 mod placement;
 mod plan_checks;
 mod reassign;
+mod recommend;
 mod reply;
 mod request;
 mod strays;
@@ -91,6 +93,9 @@ pub use crate::planning::place::result::{Placement, Spec};
 pub use crate::planning::place::run::{place, place_with};
 pub use crate::planning::place::topic::{TopicAnswer, TopicPlacement};
 pub use crate::planning::place::warning::{PlacementWarning, WarningCode};
+pub use crate::planning::recommend::result::{
+    ExemptTopics, FullestDisk, GridCell, Obstacle, PodExposure, Recommendation, RecommendedChoice, Tradeoff,
+};
 pub use crate::planning::ruled_cluster::RuledCluster;
 pub use audit::current::{AuditRequest, audit};
 pub use audit::preflight::{PreflightRequest, preflight};

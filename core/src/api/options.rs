@@ -7,5 +7,6 @@ pub use super::{
     placement::generate::GenerateOptions,
     plan_checks::validate::ValidateOptions,
     reassign::{batches::BatchesOptions, planners::PlanOptions},
+    recommend::RecommendOptions,
     strays::StraysOptions,
 };

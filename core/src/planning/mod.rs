@@ -6,4 +6,5 @@ pub(crate) mod compare;
 pub(crate) mod explain;
 pub(crate) mod generate;
 pub(crate) mod place;
+pub(crate) mod recommend;
 pub(crate) mod ruled_cluster;

@@ -22,7 +22,7 @@ use crate::{
     },
     cluster::BrokerId,
     error::{Error, are, count_of, named},
-    state::{ClusterState, NO_SIZES, Plan, Row, missing},
+    state::{ClusterState, NO_SIZES, Plan, Row, is_internal, missing},
     value::{Note, NoteCode},
 };
 
@@ -72,6 +72,11 @@ impl<'a> PlanInput<'a> {
 pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigned, Error> {
     let PlanInput { current, goal, limits, sizes, kafka_version, min_isr, .. } = *input;
     let options = PlanOptions { min_isr, kafka_version };
+    // A rule that exempts the internal topics asks for them to be kept out of its pod.
+    let mut internal = current.topics.iter().filter(|topic| is_internal(&topic.name));
+    let moves_internal =
+        *goal == Goal::Isolate && internal.all(|topic| judge.eligibility().exempts(&topic.name));
+    let limits = &Limits { internal_topics: limits.internal_topics || moves_internal, ..limits.clone() };
     let (excluded, sizes, positions) = match goal {
         Goal::Drain(brokers) => (brokers.as_slice(), sizes, usize::MAX),
         Goal::BalanceLeaders => (input.demote, &NO_SIZES, 1),

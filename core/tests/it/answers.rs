@@ -52,8 +52,17 @@ fn each_row_has_its_name_and_every_case_call_and_file_has_rows() {
     for case in cases.map(String::from).into_iter().chain(plans) {
         assert!(names.iter().any(|name| name.starts_with(&case)), "{case}");
     }
-    let reports =
-        ["audit", "preflight", "compare", "blastRadius", "rollout", "explain", "impact", "findStrays"];
+    let reports = [
+        "audit",
+        "preflight",
+        "compare",
+        "recommend",
+        "blastRadius",
+        "rollout",
+        "explain",
+        "impact",
+        "findStrays",
+    ];
     let smaller = [
         "topicHash",
         "topicHashes",

@@ -48,6 +48,7 @@ fn arguments(call: &str, request: &Value) -> Vec<value::Value> {
         | "audit"
         | "preflight"
         | "compare"
+        | "recommend"
         | "blastRadius"
         | "rollout"
         | "isolate"

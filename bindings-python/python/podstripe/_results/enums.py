@@ -160,6 +160,7 @@ FindingCode = Literal[
     "DISK_PEAK",
     "DUPLICATE_REPLICA",
     "EXPOSURE_BELOW_INTENDED",
+    "EXPOSURE_CAN_GROW",
     "EXPOSURE_TOO_HIGH",
     "FENCED_BROKERS_NEEDED",
     "FRAGILE",
@@ -187,6 +188,7 @@ FindingCode = Literal[
     "NO_OTHER_LEADER",
     "NO_SPARE_BROKER",
     "NO_SPARE_RACK",
+    "NO_WORKING_POD",
     "OBSERVERS",
     "OBSERVERS_LOST",
     "OFFLINE_BROKER",
@@ -257,6 +259,12 @@ PodState = Literal["now", "allFenced", "allShuttingDown"]
 
 Outcome = Literal["confined", "fails", "spills"]
 """The outcome of placing new partitions."""
+
+Tradeoff = Literal["evenLoad", "mostTopics", "fewestBytes", "spareBroker", "lowestExposure"]
+"""What a choice is best at."""
+
+Obstacle = Literal["members", "replicationFactor", "racks", "quorum", "noCanary", "exposure", "disks", "plan"]
+"""Why a pod size and interval do not work."""
 
 GroupRule = Literal["exact", "strict"]
 """The rule for grouping brokers into a restart step."""

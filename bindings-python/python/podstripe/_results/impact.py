@@ -323,6 +323,8 @@ class BrokersReach:
     """Number of partitions that fall below min ISR if the broker set fails."""
     bytes: BytesReach | None = None
     """The blast radius in bytes, or `None` if no size is known."""
+    offline: int = NOT_SET
+    """Number of partitions that go offline if the broker set fails, because it has all their live in-sync replicas."""
 
 
 @with_rows

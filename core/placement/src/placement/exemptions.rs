@@ -42,6 +42,24 @@ impl Exemptions {
         self
     }
 
+    /// Returns the topics that are exempt by name, sorted.
+    #[must_use]
+    pub fn topics(&self) -> &[String] {
+        &self.topics
+    }
+
+    /// Returns the prefixes of exempt topic names, sorted.
+    #[must_use]
+    pub fn prefixes(&self) -> &[String] {
+        &self.prefixes
+    }
+
+    /// Returns whether Kafka's internal topics are exempt.
+    #[must_use]
+    pub const fn has_internal(&self) -> bool {
+        self.internal
+    }
+
     /// Returns whether a topic is exempt.
     #[must_use]
     pub fn contains(&self, topic: &str) -> bool {

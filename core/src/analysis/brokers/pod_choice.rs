@@ -38,10 +38,14 @@ fn choose_pod(brokers: &[Broker], pod: &str, size: usize) -> Option<Vec<BrokerId
     Some(chosen)
 }
 
-/// The same brokers with a pod of this size; none if fewer can take replicas. A broker without a pod belongs to every
-/// pod, so the others get one too, unless they have another already.
+/// Returns the brokers with a pod of this size, or `None` if fewer can take replicas.
 pub(crate) fn with_pod_of(brokers: &[Broker], pod: &str, size: usize) -> Option<Vec<Broker>> {
-    let chosen = choose_pod(brokers, pod, size)?;
+    Some(with_members(brokers, pod, &choose_pod(brokers, pod, size)?))
+}
+
+/// Returns the brokers with exactly the `chosen` ones, which are sorted, in the pod. A broker without a pod belongs to
+/// every pod, so the others get one too, unless they have another already.
+pub(crate) fn with_members(brokers: &[Broker], pod: &str, chosen: &[BrokerId]) -> Vec<Broker> {
     let others: String = if pod == OTHERS { format!("not {pod}") } else { OTHERS.to_string() };
     let placed = brokers.iter().map(|broker| {
         let mut broker = broker.clone();
@@ -52,7 +56,7 @@ pub(crate) fn with_pod_of(brokers: &[Broker], pod: &str, size: usize) -> Option<
         }
         broker
     });
-    Some(placed.collect())
+    placed.collect()
 }
 
 /// The pod of the brokers that are in no other.

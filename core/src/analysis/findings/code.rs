@@ -41,6 +41,8 @@ codes! {
         DuplicateReplica = "DUPLICATE_REPLICA",
         /// Topics have a smaller share of partitions in the canary pod than the interval implies.
         ExposureBelowIntended = "EXPOSURE_BELOW_INTENDED",
+        /// The interval alone does not keep exposure within the limit, so it rises as topics are added.
+        ExposureCanGrow = "EXPOSURE_CAN_GROW",
         /// A bad build on the canary brokers could reach a larger share of partitions than the given limit.
         ExposureTooHigh = "EXPOSURE_TOO_HIGH",
         /// A pod has enough brokers for new topics only if fenced brokers are counted.
@@ -95,6 +97,8 @@ codes! {
         NoSpareBroker = "NO_SPARE_BROKER",
         /// Topic creation fails while a whole rack is unavailable.
         NoSpareRack = "NO_SPARE_RACK",
+        /// No canary pod and interval meet the requirements of a recommendation.
+        NoWorkingPod = "NO_WORKING_POD",
         /// Partitions are skipped because a plan would turn their observers into ordinary replicas.
         Observers = "OBSERVERS",
         /// The plan turns a partition's observers into ordinary replicas.
@@ -217,6 +221,7 @@ impl FindingCode {
             | Self::ExposureTooHigh
             | Self::MoveFailed
             | Self::MoveUnsafe
+            | Self::NoWorkingPod
             | Self::PlanStale
             | Self::RunUnfinished
             | Self::WrongCluster
@@ -252,6 +257,7 @@ impl FindingCode {
             }
             Self::DirectoryMove => &[Error, Info],
             Self::ExposureBelowIntended
+            | Self::ExposureCanGrow
             | Self::Fragile
             | Self::LeadersNotPreferred
             | Self::LimitReached

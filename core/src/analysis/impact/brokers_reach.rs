@@ -43,6 +43,8 @@ pub struct BrokersReach {
     pub below_min_isr: u64,
     /// The blast radius in bytes, or `None` if no size is known.
     pub bytes: Option<BytesReach>,
+    /// Number of partitions that go offline if the broker set fails, because it has all their live in-sync replicas.
+    pub offline: u64,
 }
 
 /// The blast radius of a broker set before and after a plan.
@@ -67,6 +69,7 @@ pub(super) struct Hold {
     pub(super) leader: bool,
     pub(super) all_replicas: bool,
     pub(super) below_min_isr: bool,
+    pub(super) offline: bool,
 }
 
 impl BrokersReach {
@@ -77,6 +80,7 @@ impl BrokersReach {
         self.leader += u64::from(hold.leader);
         self.all_replicas += u64::from(hold.all_replicas);
         self.below_min_isr += u64::from(hold.below_min_isr);
+        self.offline += u64::from(hold.offline);
         if let Some(bytes) = bytes {
             self.bytes.get_or_insert_default().add(hold, bytes);
         }

@@ -252,6 +252,7 @@ impl Walk<'_> {
             leader: leader.is_some_and(|leader| is_exposed(&leader)),
             all_replicas: exposed == replicas.len(),
             below_min_isr: condition.without(lost).under_min_isr() && !condition.under_min_isr(),
+            offline: condition.without(lost).offline() && !condition.offline(),
         }
     }
 

@@ -113,11 +113,17 @@ impl ClusterModel<'_> {
         self.estimate(plan, true, options)
     }
 
-    pub(crate) fn estimate(
+    /// Returns the figures of [`impact`](Self::impact), for a plan that has been validated.
+    pub(crate) fn costs(&self, plan: &Plan, options: &ImpactOptions) -> Result<Impact, Error> {
+        self.with_input(plan, true, options, analysis::impact::impact)
+    }
+
+    fn with_input(
         &self,
         plan: &Plan,
         names_rows: bool,
         options: &ImpactOptions,
+        act: impl FnOnce(&Input<'_>) -> Result<Impact, Error>,
     ) -> Result<Impact, Error> {
         let (ruled, current) = (self.listed_brokers()?, self.current()?);
         let view = ruled.view();
@@ -140,7 +146,20 @@ impl ClusterModel<'_> {
             cancels: options.cancel,
             last_tiered: options.last_tiered_enabled,
         };
-        let mut found = analysis::impact::impact(&input).map_err(|error| match error.code() {
+        act(&input)
+    }
+
+    pub(crate) fn estimate(
+        &self,
+        plan: &Plan,
+        names_rows: bool,
+        options: &ImpactOptions,
+    ) -> Result<Impact, Error> {
+        self.with_input(plan, names_rows, options, |input| self.reviewed(input, options))
+    }
+
+    fn reviewed(&self, input: &Input<'_>, options: &ImpactOptions) -> Result<Impact, Error> {
+        let mut found = analysis::impact::impact(input).map_err(|error| match error.code() {
             ErrorCode::ConflictingPodRules => error.with_field("rules"),
             _ => error,
         })?;
@@ -150,11 +169,11 @@ impl ClusterModel<'_> {
             }
         }
         if !options.cancel {
-            self.add_review(&input, options, &mut found)?;
+            self.add_review(input, options, &mut found)?;
         }
         found.notes.splice(..0, self.notes_on(&Part::ALL));
         (found.verdict, found.counts) =
-            InputFindings::take(&mut found.notes, &ruled.cluster).add_to(&mut found.findings);
+            InputFindings::take(&mut found.notes, input.cluster).add_to(&mut found.findings);
         Ok(found)
     }
 

@@ -50,7 +50,7 @@ options! {
         topics: Option<Vec<String>> = NAMES,
         /// The topics to leave unchanged.
         exclude_topics: Vec<String> = NAMES,
-        /// Whether to change Kafka's internal topics too.
+        /// Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
         internal_topics: bool = FLAG,
         /// The maximum number of replica moves.
         max_moves: Option<u32> = COUNT,

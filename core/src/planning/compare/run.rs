@@ -72,8 +72,8 @@ pub(crate) fn compare_on(request: &CompareRequest, sizes: &Sizes) -> Result<Comp
     })
 }
 
-/// In how many racks some brokers are, no rack being one; none if racks are unknown.
-fn racks_of(cluster: &Cluster, wanted: impl Fn(&Broker) -> bool) -> Option<u64> {
+/// Returns the number of racks of the wanted brokers, or `None` if racks are unknown. No rack counts as one.
+pub(crate) fn racks_of(cluster: &Cluster, wanted: impl Fn(&Broker) -> bool) -> Option<u64> {
     let mut racks: Vec<Option<&str>> =
         cluster.brokers().iter().filter(|broker| wanted(broker)).map(|broker| broker.rack.name()).collect();
     racks.sort_unstable();

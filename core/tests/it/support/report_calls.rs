@@ -139,6 +139,13 @@ fn comparisons(calls: &mut Calls) {
     calls.add("snapshot.json with other pods, internal topics too", "compare", request);
     let request = json!({"brokers": file("list-endpoints.txt"), "current": file("describe.txt"), "choices": [{"interval": 2, "podSize": 3}]});
     calls.add("describe.txt with a pod, without sizes", "compare", request);
+    let request = json!({"current": file("snapshot.json"), "maxExposurePercent": 20});
+    calls.add("snapshot.json with a recommended pod", "recommend", request.clone());
+    calls.add(
+        "snapshot.json with too low a limit",
+        "recommend",
+        with(&request, "maxExposurePercent", json!(1)),
+    );
 }
 
 /// C01's cluster, as a request of `place`.

@@ -1,0 +1,188 @@
+//! Recommends the canary pod and interval.
+
+mod trial;
+
+use alloc::{format, string::String, vec::Vec};
+
+use crate::{
+    analysis::{InputFindings, NotChecked, is_shared},
+    api::{
+        model::{
+            cluster::ClusterModel,
+            options::{COUNT, DISK_PERCENT, IDS, Kind, PERCENT, options},
+        },
+        request::{declared::Signature, parts, place::exemptions_in},
+    },
+    cluster::BrokerId,
+    error::{Error, ErrorCode, are, named},
+    limits::MAX_NAME_BYTES,
+    placement::{DEFAULT_CANARY_POD, Exemptions, IsolationRule},
+    planning::recommend::{
+        result::{ExemptTopics, Recommendation},
+        search::recommend,
+        survey::{Problem, is_healthy},
+    },
+    spelling::Name,
+    state::{NO_SIZES, Part},
+};
+
+const DEFAULT_EXPOSURE_PERCENT: u32 = 10;
+
+options! {
+    /// Options for [`ClusterModel::recommend`].
+    pub struct RecommendOptions {
+        /// The highest acceptable share of partitions with a replica in the canary pod, in percent. Defaults to 10.
+        max_exposure_percent: Option<u32> = PERCENT,
+        /// The brokers that must be in the pod.
+        include: Vec<BrokerId> = IDS,
+        /// The brokers that must not be in the pod.
+        exclude: Vec<BrokerId> = IDS,
+        /// The name of the canary pod. Defaults to that of the cluster's rule, or else to `canary`.
+        pod: Option<String> = Kind::new("text", |field, _| field.text("the pod", MAX_NAME_BYTES).map(String::from)),
+        /// The only interval to consider.
+        interval: Option<u32> = COUNT,
+        /// The only pod size to consider.
+        pod_size: Option<u32> = COUNT,
+        /// The topics that stay out of the pod. Defaults to Kafka's internal topics, those of shared services such as
+        /// Kafka Connect, and those that the cluster's rule exempts.
+        exempt: Option<Exemptions> = Kind::new("exemptions", |_, reading| exemptions_in(&reading.object)),
+        /// The highest allowed disk use in percent. Needs disk capacities. By default, choices stay below 90 if they can,
+        /// and never exceed 100.
+        max_disk_percent: Option<u32> = DISK_PERCENT,
+    }
+}
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a recommend request",
+    groups: &[
+        parts::BROKERS,
+        parts::CURRENT,
+        parts::LOG_DIRS,
+        RecommendOptions::FIELDS,
+        parts::VOTERS,
+        parts::RACK_AWARE,
+        parts::MIN_ISR,
+        parts::KAFKA_VERSION,
+    ],
+    required: &["brokers", "current"],
+};
+
+impl ClusterModel<'_> {
+    /// Recommends the brokers of the canary pod and the interval, with alternatives.
+    ///
+    /// Every choice has been planned with [`isolate`](Self::isolate) and checked with [`preflight`](Self::preflight), and
+    /// has the figures of [`impact`](Self::impact). Among the choices that work, it prefers room on the disks, then even
+    /// load, and then the fewest bytes copied.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` without brokers or partitions, for a cluster with several rules, or for a required broker
+    /// that is down or also excluded; `BROKER_ID_NOT_REGISTERED` for an unknown broker.
+    pub fn recommend(&self, options: &RecommendOptions) -> Result<Recommendation, Error> {
+        let (ruled, current) = (self.ruled_brokers()?, self.partitions()?);
+        let sizes = self.sizes().unwrap_or(&NO_SIZES);
+        self.check_options(options)?;
+        let rule = self.only_rule()?;
+        let is_declared =
+            self.brokers().iter().any(|broker| broker.pod.as_deref() == Some(DEFAULT_CANARY_POD));
+        let default_pod =
+            rule.map_or(if is_declared { DEFAULT_CANARY_POD } else { "canary" }, |rule| &rule.pod);
+        let pod = options.pod.as_deref().unwrap_or(default_pod);
+        let exemptions = options.exempt.clone().unwrap_or_else(|| self.default_exemptions(rule));
+        let exempt = ExemptTopics {
+            topics: exemptions.topics().to_vec(),
+            prefixes: exemptions.prefixes().to_vec(),
+            internal: exemptions.has_internal(),
+        };
+        let max_exposure_percent = options.max_exposure_percent.unwrap_or(DEFAULT_EXPOSURE_PERCENT);
+        let setup = trial::Setup {
+            pod,
+            exemptions: &exemptions,
+            exempt: &exempt,
+            max_disk_percent: options.max_disk_percent,
+        };
+        let mut found = ruled.judged(|judge| {
+            let problem = Problem {
+                judge,
+                current,
+                sizes,
+                disks: &self.disk_limits(options.max_disk_percent),
+                quorum: self.details.quorum.as_ref(),
+                exempt: &exemptions,
+                max_exposure_percent,
+                include: &options.include,
+                exclude: &options.exclude,
+                interval: options.interval,
+                pod_size: options.pod_size,
+            };
+            recommend(&problem, &|members, interval| self.trial(&setup, members, interval))
+        })?;
+        let lacks = [
+            (ruled.rack_aware && ruled.cluster.racks_unknown(), NotChecked::RACKS),
+            (sizes.count() == 0, NotChecked::SIZES),
+            (sizes.count() > 0 && self.details.disks.is_empty(), NotChecked::CAPACITY),
+            (self.details.quorum.is_none(), NotChecked::QUORUM),
+        ];
+        found.not_checked = lacks.into_iter().filter(|(lacks, _)| *lacks).map(|(_, check)| check).collect();
+        found.notes = self.notes_on(&[Part::Topics, Part::Brokers, Part::LogDirs]);
+        (found.verdict, found.counts) =
+            InputFindings::take(&mut found.notes, &ruled.cluster).add_to(&mut found.findings);
+        Ok(Recommendation { pod: pod.into(), max_exposure_percent, exempt, ..found })
+    }
+
+    /// Returns the rule that the recommendation replaces.
+    fn only_rule(&self) -> Result<Option<&IsolationRule>, Error> {
+        match self.cluster.rules.as_slice() {
+            rules @ ([] | [_]) => Ok(rules.first()),
+            _ => Err(invalid(
+                "rules",
+                "a recommendation is for a single canary pod, but the cluster has several rules",
+            )),
+        }
+    }
+
+    fn default_exemptions(&self, rule: Option<&IsolationRule>) -> Exemptions {
+        let none = Exemptions::NONE;
+        let given = rule.map_or(&none, |rule| rule.matcher.exemptions());
+        let names = self.topics().into_iter().flat_map(|state| &state.topics).map(|topic| &topic.name);
+        let topics: Vec<&str> =
+            names.filter(|name| is_shared(name)).chain(given.topics()).map(String::as_str).collect();
+        let prefixes: Vec<&str> = given.prefixes().iter().map(String::as_str).collect();
+        Exemptions::INTERNAL.with_topics(&topics).with_prefixes(&prefixes)
+    }
+
+    fn check_options(&self, options: &RecommendOptions) -> Result<(), Error> {
+        let RecommendOptions { include, exclude, .. } = options;
+        let broker = |id: &BrokerId| self.brokers().iter().find(|broker| broker.id == *id);
+        let reject = |field, ids: &[BrokerId], is_wrong: &dyn Fn(&BrokerId) -> bool, code, what: &str| {
+            let ids: Vec<BrokerId> = ids.iter().copied().filter(is_wrong).collect();
+            let Some(first) = ids.first() else { return Ok(()) };
+            let message = format!("{}: {} {} {what}", Name(field), named(&ids), are(ids.len()));
+            Err(Error::new(code, message).with_field(Name(field)).with_value(first))
+        };
+        for (field, ids) in [("include", include), ("exclude", exclude)] {
+            reject(
+                field,
+                ids,
+                &|id| broker(id).is_none(),
+                ErrorCode::BrokerIdNotRegistered,
+                "not registered",
+            )?;
+        }
+        reject("include", include, &|id| exclude.contains(id), ErrorCode::InvalidRequest, "also excluded")?;
+        let is_down =
+            |id: &BrokerId| broker(id).is_some_and(|it| !is_healthy(it, self.sizes().unwrap_or(&NO_SIZES)));
+        let down = "down, shutting down, cordoned or missing a log directory";
+        reject("include", include, &is_down, ErrorCode::InvalidRequest, down)?;
+        if options.interval == Some(0) {
+            Err(invalid("interval", "expected at least 1"))
+        } else if options.pod.as_ref().is_some_and(|pod| pod.trim().is_empty()) {
+            Err(invalid("pod", "the name is blank"))
+        } else {
+            Ok(())
+        }
+    }
+}
+
+fn invalid(field: &'static str, what: &str) -> Error {
+    Error::new(ErrorCode::InvalidRequest, format!("{}: {what}", Name(field))).with_field(Name(field))
+}

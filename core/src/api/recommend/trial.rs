@@ -1,0 +1,139 @@
+//! Plans one pod and interval with the calls that a user would make next.
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
+    vec::Vec,
+};
+use core::cmp::Reverse;
+
+use crate::{
+    analysis::{
+        BrokerDisk, Finding, FindingCode, Ledger, Severity, Share,
+        impact::{BrokersReach, Impact},
+        with_members,
+    },
+    api::{
+        model::cluster::ClusterModel,
+        options::{ImpactOptions, PlanOptions, PreflightOptions},
+    },
+    cluster::{BrokerId, Cluster},
+    error::Error,
+    placement::{Exemptions, IsolationRule, IsolationRules, Matcher},
+    planning::{
+        compare::run::racks_of,
+        recommend::{
+            files::{pods_json, settings_toml},
+            result::{ExemptTopics, FullestDisk, Obstacle, PodExposure, RecommendedChoice, Tradeoff},
+            search::Trial,
+        },
+    },
+    state::{ClusterState, NO_SIZES},
+    value::Decimal,
+};
+
+/// What all choices have in common.
+pub(super) struct Setup<'a> {
+    pub(super) pod: &'a str,
+    pub(super) exemptions: &'a Exemptions,
+    pub(super) exempt: &'a ExemptTopics,
+    pub(super) max_disk_percent: Option<u32>,
+}
+
+impl ClusterModel<'_> {
+    /// Returns the outcome of isolating these brokers, which are sorted. The search fills in the trade-off and the load.
+    pub(super) fn trial(
+        &self,
+        setup: &Setup<'_>,
+        members: &[BrokerId],
+        interval: u32,
+    ) -> Result<Trial, Error> {
+        let Setup { pod, max_disk_percent, .. } = *setup;
+        let matcher = Matcher::interval(interval).with_exemptions(setup.exemptions.clone());
+        let rules = IsolationRules::new([IsolationRule { pod: pod.into(), matcher }].into())?;
+        let mut model = self.borrowed().with_rules(rules);
+        model.cluster.cluster = Cluster::new(with_members(self.brokers(), pod, members))?;
+        let preflight = model.preflight(&PreflightOptions::default().max_disk_percent(max_disk_percent))?;
+        let planned = model.isolate(&PlanOptions::default().max_disk_percent(max_disk_percent))?;
+        let options = ImpactOptions::default().exposed_brokers(members.to_vec());
+        let Impact { exposure, moves, bytes, .. } = model.costs(&planned.plan, &options)?;
+        let exposure = exposure.unwrap_or_default();
+        let findings = summarized(planned.findings.into_iter().chain(preflight.findings));
+        let without =
+            preflight.exposure.into_iter().filter(|topic| !topic.exempt && topic.isolated.part == 0);
+        let current = self.current()?;
+        let names: BTreeSet<&str> = current.topics.iter().map(|topic| topic.name.as_str()).collect();
+        let mut topics_without: Vec<String> =
+            without.map(|topic| topic.topic).filter(|name| names.contains(name.as_str())).collect();
+        topics_without.sort_unstable();
+        let failure =
+            findings.iter().filter_map(|it| Some((obstacle(it)?, it.message.clone()))).min_by_key(|it| it.0);
+        let choice = RecommendedChoice {
+            tradeoff: Tradeoff::EvenLoad,
+            interval,
+            pod_brokers: members.to_vec(),
+            pod_racks: racks_of(&model.cluster.cluster, |broker| members.binary_search(&broker.id).is_ok()),
+            before: exposure_of(exposure.before),
+            after: exposure_of(exposure.after),
+            replicas_moved: moves.replica_adds,
+            bytes_moved: if moves.replica_adds == 0 { Some(Decimal::default()) } else { bytes.full_local },
+            sizes_unknown: bytes.unknown.len() as u64,
+            fullest_disk: self.fullest(&planned.disks),
+            pod_load_percent: String::new(),
+            topics_without,
+            findings,
+            pods_json: pods_json(model.brokers().iter().filter_map(|it| Some((it.pod.as_deref()?, it.id)))),
+            settings_toml: settings_toml(pod, interval, setup.exempt),
+        };
+        Ok(Trial { choice, failure })
+    }
+
+    /// Returns the fullest disk after a plan.
+    fn fullest(&self, disks: &[BrokerDisk]) -> Option<FullestDisk> {
+        let sizes = self.sizes().unwrap_or(&NO_SIZES);
+        let today = Ledger::new(&ClusterState::default(), sizes, &self.disk_limits(None));
+        let known = disks.iter().filter_map(|disk| {
+            let (used, capacity) = today.usage(disk.broker)?;
+            let share = Share::of_wide(used - disk.bytes_before.get() + disk.bytes_after?.get(), capacity?);
+            Some((share.part, FullestDisk { broker: disk.broker, percent: disk.percent_after.clone()? }))
+        });
+        known.min_by_key(|(share, _)| Reverse(*share)).map(|(_, disk)| disk)
+    }
+}
+
+fn exposure_of(reach: BrokersReach) -> PodExposure {
+    let with_data = reach.bytes.filter(|bytes| bytes.total.get() > 0);
+    PodExposure {
+        partitions: Share { part: reach.any_replica, whole: reach.partitions },
+        bytes: reach.bytes.map(|bytes| bytes.any_replica),
+        bytes_percent: with_data.map(|it| Share::of_wide(it.any_replica.get(), it.total.get()).percent()),
+        offline: reach.offline,
+    }
+}
+
+/// Returns the first error or warning of each code, errors first. Those about the input are reported once for all choices.
+fn summarized(findings: impl Iterator<Item = Finding>) -> Vec<Finding> {
+    let mut firsts: BTreeMap<_, (Finding, u64)> = BTreeMap::new();
+    for finding in findings.filter(|finding| finding.severity != Severity::Info) {
+        if !matches!(finding.code, FindingCode::PartialView | FindingCode::SimilarLabels) {
+            firsts.entry((Reverse(finding.severity), finding.code)).or_insert((finding, 0)).1 += 1;
+        }
+    }
+    let counted = |(finding, count): (Finding, u64)| match count {
+        1 => finding,
+        _ => Finding { message: format!("{} (and {} more like it)", finding.message, count - 1), ..finding },
+    };
+    firsts.into_values().map(counted).collect()
+}
+
+/// Returns what a finding rules out. Lost rack spread is only a warning in a plan, but a recommendation must not cause it.
+fn obstacle(finding: &Finding) -> Option<Obstacle> {
+    match (finding.code, finding.severity) {
+        (FindingCode::RedundancyReduced | FindingCode::PodRacksNarrow, _) => Some(Obstacle::Racks),
+        (FindingCode::DiskFull, _) => Some(Obstacle::Disks),
+        (FindingCode::PodTooSmall | FindingCode::TooFewBrokers, _) => Some(Obstacle::ReplicationFactor),
+        (_, Severity::Error) => Some(Obstacle::Plan),
+        _ => None,
+    }
+}

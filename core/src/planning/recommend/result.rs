@@ -1,0 +1,176 @@
+//! The result of `recommend`.
+
+use alloc::{string::String, vec::Vec};
+use serde::Serialize;
+
+use crate::{
+    analysis::{Counts, Finding, NotChecked, Share, Verdict},
+    cluster::BrokerId,
+    value::{Decimal, Note},
+};
+
+/// The recommended canary pod and interval, with alternatives.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Recommendation {
+    /// The overall result: fine if a choice works and the input is complete.
+    pub verdict: Verdict,
+    /// The number of findings of each severity.
+    pub counts: Counts,
+    /// Problems with the input, and if no choice works, the reason and the remedy. Each choice has its own findings.
+    pub findings: Vec<Finding>,
+    /// The name of the canary pod.
+    pub pod: String,
+    /// The highest acceptable share of partitions with a replica in the pod, in percent.
+    pub max_exposure_percent: u32,
+    /// The topics that stay out of the pod in every choice.
+    pub exempt: ExemptTopics,
+    /// The choices that work: the best one, and then alternatives. Empty if none works.
+    pub choices: Vec<RecommendedChoice>,
+    /// If no choice works, the closest one that can be planned. Otherwise `None`.
+    pub nearest: Option<RecommendedChoice>,
+    /// Which pod sizes work with which intervals, for a chart. Cells other than those of `choices` are estimates.
+    pub grid: Vec<GridCell>,
+    /// The checks that were skipped for lack of input.
+    pub not_checked: Vec<NotChecked>,
+    /// Notes about the input.
+    pub notes: Vec<Note>,
+}
+
+/// The topics that a canary rule does not apply to, in the form that its `exempt` accepts.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[non_exhaustive]
+pub struct ExemptTopics {
+    /// The topics that are exempt by name, sorted.
+    pub topics: Vec<String>,
+    /// The prefixes of exempt topic names, sorted.
+    pub prefixes: Vec<String>,
+    /// Whether Kafka's internal topics are exempt.
+    pub internal: bool,
+}
+
+/// A canary pod and interval, with the outcome and cost of the plan that `isolate` makes for them.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct RecommendedChoice {
+    /// What the choice is best at.
+    pub tradeoff: Tradeoff,
+    /// The canary interval: every Nth partition is a canary.
+    pub interval: u32,
+    /// The brokers in the pod, sorted by id.
+    pub pod_brokers: Vec<BrokerId>,
+    /// Number of racks in the pod, or `None` if racks are unknown.
+    pub pod_racks: Option<u64>,
+    /// What a bad build on these brokers can reach today.
+    pub before: PodExposure,
+    /// What it can reach after the plan.
+    pub after: PodExposure,
+    /// Number of new replicas to copy.
+    pub replicas_moved: u64,
+    /// Bytes to copy, or `None` if no size is known.
+    pub bytes_moved: Option<Decimal>,
+    /// Number of moved partitions of unknown size, which the byte total excludes.
+    pub sizes_unknown: u64,
+    /// The fullest disk after the plan among those of known use, or `None` if there is none.
+    pub fullest_disk: Option<FullestDisk>,
+    /// The data on an average pod broker as a percentage of that on another broker. Without sizes, this counts replicas.
+    pub pod_load_percent: String,
+    /// The topics that are not exempt and get no canary partition, sorted.
+    pub topics_without: Vec<String>,
+    /// The first error or warning of each kind that `preflight` and `isolate` report for the choice.
+    pub findings: Vec<Finding>,
+    /// The contents of `pods.json`, which assigns every broker to a pod.
+    pub pods_json: String,
+    /// The contents of `podstripe.toml`, which sets the rule and names `pods.json`.
+    pub settings_toml: String,
+}
+
+/// What a choice is best at.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum Tradeoff {
+    /// The brokers in the pod and outside it have the most similar load.
+    EvenLoad,
+    /// The most topics get a canary partition.
+    MostTopics,
+    /// The plan copies the fewest bytes.
+    FewestBytes,
+    /// The pod has more brokers than the replication factor, so topics can be created while one restarts.
+    SpareBroker,
+    /// The fewest partitions are exposed.
+    LowestExposure,
+}
+
+/// The partitions that a bad build in the pod can reach.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct PodExposure {
+    /// The partitions with a replica in the pod.
+    pub partitions: Share,
+    /// The bytes in those partitions, or `None` if no size is known.
+    pub bytes: Option<Decimal>,
+    /// Their share of the bytes in all partitions in percent, or `None` if no partition is known to hold data.
+    pub bytes_percent: Option<String>,
+    /// Number of partitions that go offline if the whole pod fails.
+    pub offline: u64,
+}
+
+/// The broker whose disk is fullest.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[non_exhaustive]
+pub struct FullestDisk {
+    /// The broker id.
+    pub broker: BrokerId,
+    /// Its disk use in percent, including other files.
+    pub percent: String,
+}
+
+/// Whether a pod size works with an interval.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct GridCell {
+    /// Number of brokers in the pod.
+    pub pod_size: u32,
+    /// The canary interval.
+    pub interval: u32,
+    /// Why it does not work, or `None` if it does.
+    pub obstacle: Option<Obstacle>,
+    /// The reason or the outcome, as a sentence.
+    pub message: String,
+}
+
+/// Why a pod size and interval do not work.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum Obstacle {
+    /// The pod cannot have this size with the brokers that are live, required and allowed.
+    Members,
+    /// The pod or the other brokers are too few for a replication factor.
+    ReplicationFactor,
+    /// The pod or the other brokers span too few racks.
+    Racks,
+    /// The controller quorum has no majority without the pod.
+    Quorum,
+    /// No topic has enough partitions to get a canary.
+    NoCanary,
+    /// More partitions are exposed than the limit allows.
+    Exposure,
+    /// The data does not fit on the disks.
+    Disks,
+    /// The plan has another error.
+    Plan,
+}

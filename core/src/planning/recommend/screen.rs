@@ -1,0 +1,148 @@
+//! Finds the most promising pods for each size and interval.
+
+use alloc::{collections::BTreeMap, vec, vec::Vec};
+
+use super::{
+    estimate::{Candidate, flaw, price},
+    result::Obstacle,
+    survey::{Demand, Membership, Survey},
+};
+
+/// With at most this many optional brokers, every pod is estimated.
+const EXHAUSTIVE: usize = 12;
+
+/// Every pod size up to this one is tried. Above it, each is about 6% larger than the last.
+const DENSE_SIZES: usize = 32;
+
+/// The candidates of a cluster.
+#[derive(Debug, Default)]
+pub(super) struct Screened {
+    /// The sizes that were tried, with what rules each out at every interval.
+    pub(super) sizes: BTreeMap<usize, Option<Obstacle>>,
+    /// For each size and interval, the best pods.
+    pub(super) candidates: Vec<Candidate>,
+}
+
+pub(super) fn screen(survey: &Survey, pod_size: Option<u32>) -> Screened {
+    let [required, optional] = [Membership::Required, Membership::Optional].map(|wanted| {
+        let nodes = survey.nodes.iter().enumerate();
+        nodes.filter(|(_, node)| node.membership == wanted).map(|(at, _)| at).collect::<Vec<_>>()
+    });
+    let sizes =
+        pod_size.map_or_else(|| sizes_of(survey, required.len(), optional.len()), |size| vec![size as usize]);
+    let mut screened = Screened {
+        sizes: sizes.iter().map(|size| (*size, Some(Obstacle::Members))).collect(),
+        candidates: Vec::new(),
+    };
+    let mut every_pod = BTreeMap::new();
+    if optional.len() <= EXHAUSTIVE {
+        for pod in subsets(&required, &optional).filter(|pod| screened.admit(survey, pod)) {
+            every_pod.entry(pod.len()).or_insert_with(Vec::new).push(pod);
+        }
+    }
+    for (at, demand) in survey.demands.iter().enumerate() {
+        let orders = (optional.len() > EXHAUSTIVE).then(|| orders(survey, demand, &required, &optional));
+        for size in &sizes {
+            let estimate = |pod| Candidate::new(survey, pod, at, demand);
+            let mut found: Vec<Candidate> =
+                every_pod.get(size).into_iter().flatten().cloned().map(estimate).collect();
+            for order in orders.iter().flatten().filter(|_| *size >= required.len()) {
+                let Some(mut pod) = order.get(..*size).map(<[usize]>::to_vec) else { continue };
+                pod.sort_unstable();
+                if found.iter().all(|other| other.pod != pod && other.excess(survey) > 0)
+                    && screened.admit(survey, &pod)
+                {
+                    found.push(estimate(pod));
+                }
+            }
+            screened.keep_best(survey, found);
+        }
+    }
+    screened
+}
+
+impl Screened {
+    /// Returns whether a pod can work, and records how close its size has come.
+    fn admit(&mut self, survey: &Survey, pod: &[usize]) -> bool {
+        let Some(closest) = self.sizes.get_mut(&pod.len()) else { return false };
+        let flaw = flaw(survey, pod);
+        *closest = closest.zip(flaw).map(|(old, new)| old.max(new));
+        flaw.is_none()
+    }
+
+    /// Keeps the preferred pod, and the one with the most room in case the planner cannot fit the first.
+    fn keep_best(&mut self, survey: &Survey, found: Vec<Candidate>) {
+        let best = found.iter().min_by_key(|it| it.rank(survey)).cloned();
+        let roomiest = found.into_iter().min_by_key(|it| (it.disk_percent(), it.rank(survey)));
+        let other = roomiest.filter(|it| best.as_ref().is_some_and(|best| best.pod != it.pod));
+        self.candidates.extend(best.into_iter().chain(other));
+    }
+}
+
+/// Returns the pod sizes to try. Large ones are multiples of the rack count, because others have uneven load.
+fn sizes_of(survey: &Survey, required: usize, optional: usize) -> Vec<usize> {
+    let racks = survey.racks.len().clamp(1, DENSE_SIZES);
+    let next = |size: &usize| {
+        Some(if *size < DENSE_SIZES { size + 1 } else { (size + size / 16).next_multiple_of(racks) })
+    };
+    let largest = (required + optional).min(survey.nodes.len().saturating_sub(1)).max(required).max(1);
+    core::iter::successors(Some(required.max(1)), next).take_while(|size| *size <= largest).collect()
+}
+
+/// Returns every pod with the required nodes, each sorted.
+fn subsets<'a>(required: &'a [usize], optional: &'a [usize]) -> impl Iterator<Item = Vec<usize>> + 'a {
+    (0..1_u32 << optional.len()).map(move |mask| {
+        let chosen =
+            optional.iter().enumerate().filter(|(bit, _)| mask >> bit & 1 == 1).map(|(_, node)| node);
+        let mut pod: Vec<usize> = required.iter().chain(chosen).copied().collect();
+        pod.sort_unstable();
+        pod
+    })
+}
+
+/// Returns orders of the nodes, whose prefixes are pods: cheapest first, and then the fallbacks for the quorum and disks.
+fn orders(survey: &Survey, demand: &Demand, required: &[usize], optional: &[usize]) -> [Vec<usize>; 4] {
+    // Whether voters come last, and the sign of the capacity in the sort key.
+    [(false, 0), (true, 0), (true, -1), (true, 1)].map(|(avoids_voters, sign)| {
+        let mut sorted = optional.to_vec();
+        sorted.sort_by_cached_key(|at| {
+            let first = survey
+                .nodes
+                .get(*at)
+                .map(|node| (avoids_voters && node.is_voter, sign * node.disk.map_or(0, |disk| disk.1)));
+            (first, price(survey, demand, *at))
+        });
+        by_turns(survey, required, sorted)
+    })
+}
+
+/// Lets the racks take turns. Nodes that the quorum or the other side cannot spare come last.
+fn by_turns(survey: &Survey, required: &[usize], mut waiting: Vec<usize>) -> Vec<usize> {
+    let (all, mut inside) = (survey.per_rack(&survey.nodes), survey.per_rack(survey.members(required)));
+    let racks_outside = all.iter().zip(&inside).filter(|(all, inside)| all > inside).count();
+    let mut spare_racks = racks_outside.saturating_sub(survey.racks_for(survey.factor));
+    let voters = survey.members(required).filter(|node| node.is_voter).count();
+    let mut spare_voters = survey.spare_voters.saturating_sub(voters);
+    let (mut order, mut needed) = (required.to_vec(), Vec::new());
+    for turn in 0.. {
+        if waiting.is_empty() {
+            break;
+        }
+        waiting.retain(|at| {
+            let Some(node) = survey.nodes.get(*at) else { return false };
+            let Some(count) = inside.get_mut(node.rack).filter(|count| **count <= turn) else { return true };
+            let is_last = all.get(node.rack) == Some(&(*count + 1));
+            if (is_last && spare_racks == 0) || (node.is_voter && spare_voters == 0) {
+                needed.push(*at);
+            } else {
+                *count += 1;
+                spare_racks -= usize::from(is_last);
+                spare_voters -= usize::from(node.is_voter);
+                order.push(*at);
+            }
+            false
+        });
+    }
+    order.append(&mut needed);
+    order
+}

@@ -1,0 +1,199 @@
+//! Plans the most promising candidates until one works, and then looks for alternatives.
+
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+
+use super::{
+    advice::{over_limit, why_none},
+    estimate::Candidate,
+    grid::grid,
+    result::{Obstacle, Recommendation, RecommendedChoice, Tradeoff},
+    screen::screen,
+    survey::{Demand, Problem, Survey},
+};
+use crate::{
+    analysis::{Finding, FindingCode, Severity, Share},
+    cluster::BrokerId,
+    error::Error,
+};
+
+/// The partitions that one search may plan in all its attempts, unless that is fewer than [`FEWEST_ATTEMPTS`].
+const PLANNING_BUDGET: u64 = 200_000;
+const FEWEST_ATTEMPTS: u64 = 4;
+const MOST_ATTEMPTS: u64 = 200;
+
+/// The attempts that go to avoiding a nearly full disk once a choice works, and to each alternative.
+const OPTIONAL_ATTEMPTS: u64 = 3;
+
+const ALTERNATIVES: [Tradeoff; 4] =
+    [Tradeoff::MostTopics, Tradeoff::FewestBytes, Tradeoff::SpareBroker, Tradeoff::LowestExposure];
+const MOST_CHOICES: usize = 4;
+
+/// The outcome of planning a pod and interval.
+#[derive(Clone, Debug)]
+pub(crate) struct Trial {
+    pub(crate) choice: RecommendedChoice,
+    /// Why the choice does not work, if it does not.
+    pub(crate) failure: Option<(Obstacle, String)>,
+}
+
+/// Plans a pod, whose brokers are sorted, with an interval.
+pub(crate) type Planner<'a> = &'a dyn Fn(&[BrokerId], u32) -> Result<Trial, Error>;
+
+/// The trials so far, by the index of the candidate.
+pub(super) type Trials = BTreeMap<usize, Trial>;
+
+struct Search<'a> {
+    survey: &'a Survey,
+    candidates: &'a [Candidate],
+    planner: Planner<'a>,
+    trials: Trials,
+}
+
+/// Returns the choices, the grid, and the finding that explains why there is no choice.
+pub(crate) fn recommend(problem: &Problem<'_>, planner: Planner<'_>) -> Result<Recommendation, Error> {
+    let survey = Survey::new(problem);
+    let mut screened = screen(&survey, problem.pod_size);
+    screened.candidates.sort_by_cached_key(|candidate| candidate.rank(&survey));
+    let mut search =
+        Search { survey: &survey, candidates: &screened.candidates, planner, trials: Trials::new() };
+    let mut found = Recommendation::default();
+    let attempts = (PLANNING_BUDGET / survey.partitions.max(1)).clamp(FEWEST_ATTEMPTS, MOST_ATTEMPTS);
+    let viable = search.select(|it, demand| !it.overflows && !survey.is_over_limit(demand.exposure));
+    if let Some(best) = search.first_working(&viable, attempts)? {
+        found.choices = search.with_alternatives(best, &viable)?;
+    } else {
+        let nearest = search.nearest()?;
+        let reason = why_none(problem, &survey, &screened, &search.trials, nearest);
+        found.findings.push(Finding::new(FindingCode::NoWorkingPod, Severity::Error, reason));
+        found.nearest = nearest.and_then(|at| search.trials.get(&at)).map(|trial| trial.choice.clone());
+    }
+    found.grid = grid(&survey, &screened, &search.trials, &found.choices);
+    Ok(found)
+}
+
+impl Search<'_> {
+    fn get(&self, at: usize) -> Option<(&Candidate, &Demand)> {
+        let candidate = self.candidates.get(at)?;
+        Some((candidate, self.survey.demands.get(candidate.demand)?))
+    }
+
+    /// Returns the wanted candidates that have a canary partition, best first.
+    fn select(&self, wanted: impl Fn(&Candidate, &Demand) -> bool) -> Vec<usize> {
+        let is_wanted =
+            |at: &usize| self.get(*at).is_some_and(|(it, demand)| demand.topics > 0 && wanted(it, demand));
+        (0..self.candidates.len()).filter(is_wanted).collect()
+    }
+
+    /// Plans a candidate, once.
+    fn trial(&mut self, at: usize) -> Result<&Trial, Error> {
+        if !self.trials.contains_key(&at) {
+            let (candidate, demand) = self.get(at).ok_or_else(|| Error::internal("no such candidate"))?;
+            let survey = self.survey;
+            let pod: Vec<BrokerId> = survey.members(&candidate.pod).map(|node| node.id).collect();
+            let mut trial = (self.planner)(&pod, demand.interval)?;
+            let (inside, outside) = (pod.len() as i128, (survey.nodes.len() - pod.len()) as i128);
+            trial.choice.pod_load_percent =
+                Share::of_wide(demand.weight * outside, (survey.weight - demand.weight) * inside).percent();
+            let exposure = trial.choice.after.partitions;
+            if trial.failure.is_none() && survey.is_over_limit(exposure) {
+                trial.failure = Some((Obstacle::Exposure, over_limit(survey, exposure)));
+            }
+            if demand.interval.saturating_mul(survey.max_exposure_percent) < 100 {
+                let message = format!(
+                    "exposure is low only because many topics are short or exempt. It approaches {}% as topics of {} or \
+                     more partitions are added",
+                    Share { part: 1, whole: demand.interval.into() }.percent(),
+                    demand.interval
+                );
+                let finding = Finding::new(FindingCode::ExposureCanGrow, Severity::Info, message);
+                trial.choice.findings.extend(trial.failure.is_none().then_some(finding));
+            }
+            self.trials.insert(at, trial);
+        }
+        self.trials.get(&at).ok_or_else(|| Error::internal("no such trial"))
+    }
+
+    /// Returns the first candidate that works. One that nearly fills a disk gives way to a close follower that does not.
+    fn first_working(&mut self, order: &[usize], mut attempts: u64) -> Result<Option<usize>, Error> {
+        let (mut fallback, mut failures) = (None, BTreeMap::new());
+        for at in order.iter().copied() {
+            let Some((candidate, _)) = self.get(at).filter(|_| attempts > 0) else { break };
+            let (demand, is_roomy) = (candidate.demand, candidate.excess(self.survey) == 0);
+            if fallback.is_some() && !is_roomy {
+                break;
+            }
+            // An error such as an offline canary partition follows the interval to every pod.
+            if failures.get(&demand).is_some_and(|count| *count >= OPTIONAL_ATTEMPTS) {
+                continue;
+            }
+            attempts -= 1;
+            let trial = self.trial(at)?;
+            match &trial.failure {
+                None if !is_nearly_full(trial) => return Ok(Some(at)),
+                None if fallback.is_none() => {
+                    (fallback, attempts) = (Some(at), attempts.min(OPTIONAL_ATTEMPTS));
+                }
+                Some((Obstacle::Plan, _)) => *failures.entry(demand).or_insert(0_u64) += 1,
+                _ => {}
+            }
+        }
+        Ok(fallback)
+    }
+
+    /// Returns the best choice, and alternatives that are each clearly better at a trade-off than those before them.
+    fn with_alternatives(&mut self, best: usize, viable: &[usize]) -> Result<Vec<RecommendedChoice>, Error> {
+        let mut chosen = Vec::from([(Tradeoff::EvenLoad, best)]);
+        let survey = self.survey;
+        for tradeoff in ALTERNATIVES {
+            let score =
+                |at: usize| self.get(at).map_or(0, |(it, demand)| penalty(survey, tradeoff, it, demand));
+            let least = chosen.iter().map(|(_, at)| score(*at)).min().unwrap_or(0);
+            let is_alternative = |at: &usize| {
+                self.get(*at).zip(self.get(best)).is_some_and(|((new, _), (best, _))| {
+                    (tradeoff == Tradeoff::SpareBroker || new.imbalance <= best.imbalance * 2)
+                        && new.excess(survey) <= best.excess(survey)
+                        && score(*at) < least - least.abs() / 10
+                })
+            };
+            let mut order: Vec<usize> = viable.iter().copied().filter(is_alternative).collect();
+            order.sort_by_key(|at| score(*at));
+            if chosen.len() < MOST_CHOICES {
+                chosen.extend(self.first_working(&order, OPTIONAL_ATTEMPTS)?.map(|at| (tradeoff, at)));
+            }
+        }
+        let choice =
+            |(tradeoff, at)| Some(RecommendedChoice { tradeoff, ..self.trials.get(&at)?.choice.clone() });
+        Ok(chosen.into_iter().filter_map(choice).collect())
+    }
+
+    /// Returns the candidate that a higher limit on exposure would admit, or else the one with the most room on its disks.
+    fn nearest(&mut self) -> Result<Option<usize>, Error> {
+        let survey = self.survey;
+        let mut order = self.select(|it, demand| !it.overflows && survey.is_over_limit(demand.exposure));
+        order.sort_by_key(|at| self.get(*at).map(|(it, demand)| (it.excess(survey), demand.exposure.part)));
+        for at in order.into_iter().zip(0..OPTIONAL_ATTEMPTS).map(|(at, _)| at) {
+            if matches!(self.trial(at)?.failure, Some((Obstacle::Exposure, _))) {
+                return Ok(Some(at));
+            }
+        }
+        let closest = self.select(|_, _| true).into_iter().min_by_key(|at| {
+            self.get(*at).map(|(it, demand)| (survey.is_over_limit(demand.exposure), it.excess(survey)))
+        });
+        closest.map(|at| self.trial(at).map(|_| at)).transpose()
+    }
+}
+
+/// Returns how bad a candidate is at a trade-off.
+fn penalty(survey: &Survey, tradeoff: Tradeoff, candidate: &Candidate, demand: &Demand) -> i128 {
+    match tradeoff {
+        Tradeoff::EvenLoad => candidate.imbalance,
+        Tradeoff::MostTopics => -i128::from(demand.topics),
+        Tradeoff::FewestBytes => candidate.cost,
+        Tradeoff::SpareBroker => (candidate.pod.len() <= survey.pod_factor).into(),
+        Tradeoff::LowestExposure => demand.exposure.part.into(),
+    }
+}
+
+fn is_nearly_full(trial: &Trial) -> bool {
+    trial.choice.findings.iter().any(|finding| finding.code == FindingCode::DiskNearlyFull)
+}

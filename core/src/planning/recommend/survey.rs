@@ -1,0 +1,245 @@
+//! Reduces a cluster to the sums that the search needs.
+
+use alloc::{collections::BTreeMap, string::String, vec, vec::Vec};
+
+use crate::{
+    analysis::{DiskLimits, Judge, Ledger, QuorumReach, Share, largest_factor},
+    cluster::{Broker, BrokerId},
+    placement::{Exemptions, Matcher},
+    state::{ClusterState, Quorum, Sizes},
+};
+
+/// Every interval up to this one is tried. Above it, each is about 6% larger than the last.
+const DENSE_INTERVALS: u32 = 256;
+
+/// A cluster, and the caller's constraints on its pod.
+pub(crate) struct Problem<'a> {
+    pub(crate) judge: &'a Judge<'a>,
+    pub(crate) current: &'a ClusterState,
+    pub(crate) sizes: &'a Sizes,
+    pub(crate) disks: &'a DiskLimits,
+    pub(crate) quorum: Option<&'a Quorum>,
+    pub(crate) exempt: &'a Exemptions,
+    pub(crate) max_exposure_percent: u32,
+    pub(crate) include: &'a [BrokerId],
+    pub(crate) exclude: &'a [BrokerId],
+    pub(crate) interval: Option<u32>,
+    pub(crate) pod_size: Option<u32>,
+}
+
+/// Whether a broker can be in the pod.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Membership {
+    Required,
+    Optional,
+    Excluded,
+}
+
+/// A broker that is live and accepts replicas.
+#[derive(Clone, Debug)]
+pub(super) struct Node {
+    pub(super) id: BrokerId,
+    /// An index into [`Survey::racks`].
+    pub(super) rack: usize,
+    pub(super) membership: Membership,
+    /// Whether it is a healthy voter of the controller quorum.
+    pub(super) is_voter: bool,
+    /// The weight of its replicas.
+    pub(super) weight: i128,
+    /// The bytes in use and the capacity of its disks, if they are known.
+    pub(super) disk: Option<(i128, i128)>,
+}
+
+/// The canary partitions of one interval.
+#[derive(Clone, Debug)]
+pub(super) struct Demand {
+    pub(super) interval: u32,
+    /// Their share of all partitions.
+    pub(super) exposure: Share,
+    /// Number of topics that have one.
+    pub(super) topics: u64,
+    /// The weight of all their replicas.
+    pub(super) weight: i128,
+    /// The part of it that each node holds today.
+    pub(super) on_node: Vec<i128>,
+}
+
+/// The sums of a cluster. The weight of a replica is its size, or the mean if that is unknown, or 1 without any sizes.
+#[derive(Clone, Debug)]
+pub(super) struct Survey {
+    /// Sorted by id.
+    pub(super) nodes: Vec<Node>,
+    /// The names of the racks, including those whose brokers are all down. One `None` if racks do not count.
+    pub(super) racks: Vec<Option<String>>,
+    /// Sorted by interval.
+    pub(super) demands: Vec<Demand>,
+    /// The weight of all replicas.
+    pub(super) weight: i128,
+    pub(super) partitions: u64,
+    /// The largest replication factor of a topic that is not exempt.
+    pub(super) pod_factor: usize,
+    /// The largest replication factor of any topic.
+    pub(super) factor: usize,
+    /// The replication factor of most partitions.
+    pub(super) usual_factor: usize,
+    /// The most healthy voters that the quorum can lose.
+    pub(super) spare_voters: usize,
+    pub(super) max_exposure_percent: u32,
+    pub(super) preferred_percent: u32,
+    pub(super) allowed_percent: u32,
+}
+
+impl Survey {
+    pub(super) fn new(problem: &Problem<'_>) -> Self {
+        let Problem { judge, current, sizes, exempt, .. } = *problem;
+        let ledger = Ledger::new(current, sizes, problem.disks);
+        let (mut nodes, racks) = nodes_of(problem, &ledger);
+        let ruled = || current.topics.iter().filter(|topic| !exempt.contains(&topic.name));
+        let longest = ruled().filter_map(|topic| topic.partitions.last()).map(|last| last.partition).max();
+        let longest = longest.map_or(0, |last| last.unsigned_abs() + 1);
+        let partitions = current.topics.iter().map(|topic| topic.partitions.len() as u64).sum();
+        // The interval after the longest topic has no canary, and ends the grid.
+        let intervals = problem.interval.map_or_else(|| intervals_up_to(longest), |interval| vec![interval]);
+        let empty = |interval| Demand {
+            interval,
+            exposure: Share { part: 0, whole: partitions },
+            topics: 0,
+            weight: 0,
+            on_node: vec![0; nodes.len()],
+        };
+        let mut demands: Vec<Demand> = intervals.into_iter().map(empty).collect();
+        let (mean, mut weight, mut factors) = (sizes.mean().unwrap_or(1), 0, BTreeMap::new());
+        // For each partition id, the demands that it is a canary of.
+        let mut matching: BTreeMap<i32, Vec<usize>> = BTreeMap::new();
+        let mut counted = vec![usize::MAX; demands.len()];
+        for (number, topic) in current.topics.iter().enumerate() {
+            let (sizes, is_exempt) = (sizes.of(topic), exempt.contains(&topic.name));
+            for now in &topic.partitions {
+                let (size, target) = (i128::from(sizes.partition(now).unwrap_or(mean).max(1)), now.target());
+                let places: Vec<usize> = target.iter().filter_map(|id| place_of(&nodes, *id)).collect();
+                weight += size * target.len() as i128;
+                *factors.entry(target.len()).or_insert(0_u64) += 1;
+                for place in &places {
+                    nodes.get_mut(*place).into_iter().for_each(|node| node.weight += size);
+                }
+                if is_exempt {
+                    continue;
+                }
+                for at in
+                    &*matching.entry(now.partition).or_insert_with(|| demands_of(&demands, now.partition))
+                {
+                    let Some((demand, last_topic)) = demands.get_mut(*at).zip(counted.get_mut(*at)) else {
+                        continue;
+                    };
+                    demand.exposure.part += 1;
+                    demand.topics += u64::from(core::mem::replace(last_topic, number) != number);
+                    demand.weight += size * target.len() as i128;
+                    for place in &places {
+                        demand.on_node.get_mut(*place).into_iter().for_each(|sum| *sum += size);
+                    }
+                }
+            }
+        }
+        let voters: Vec<BrokerId> = nodes.iter().filter(|node| node.is_voter).map(|node| node.id).collect();
+        Self {
+            spare_voters: problem.quorum.map_or(0, |quorum| spare_voters(judge, current, quorum, &voters)),
+            nodes,
+            racks,
+            demands,
+            weight,
+            partitions,
+            pod_factor: ruled().map(largest_factor).max().unwrap_or(1).max(1),
+            factor: current.topics.iter().map(largest_factor).max().unwrap_or(1).max(1),
+            usual_factor: factors
+                .into_iter()
+                .max_by_key(|(_, count)| *count)
+                .map_or(1, |(factor, _)| factor.max(1)),
+            max_exposure_percent: problem.max_exposure_percent,
+            preferred_percent: ledger.preferred_percent(),
+            allowed_percent: ledger.allowed_percent(),
+        }
+    }
+
+    /// Returns the racks that a set of brokers must span so that no partition of this factor loses one.
+    pub(super) fn racks_for(&self, factor: usize) -> usize {
+        self.racks.len().min(factor)
+    }
+
+    /// Returns the number of nodes in each rack.
+    pub(super) fn per_rack<'n>(&self, nodes: impl IntoIterator<Item = &'n Node>) -> Vec<usize> {
+        let mut counts = vec![0; self.racks.len()];
+        for node in nodes {
+            counts.get_mut(node.rack).into_iter().for_each(|count| *count += 1);
+        }
+        counts
+    }
+
+    /// Returns the nodes at these indexes.
+    pub(super) fn members<'s>(&'s self, pod: &'s [usize]) -> impl Iterator<Item = &'s Node> + Clone {
+        pod.iter().filter_map(|at| self.nodes.get(*at))
+    }
+
+    pub(super) fn is_over_limit(&self, exposure: Share) -> bool {
+        exposure.part * 100 > exposure.whole * u64::from(self.max_exposure_percent)
+    }
+}
+
+/// Returns whether a broker can take the replicas of a new pod.
+pub(crate) fn is_healthy(broker: &Broker, sizes: &Sizes) -> bool {
+    broker.is_usable() && !broker.fenced && sizes.failed.iter().all(|dir| dir.broker != broker.id)
+}
+
+fn nodes_of(problem: &Problem<'_>, ledger: &Ledger) -> (Vec<Node>, Vec<Option<String>>) {
+    let judge = problem.judge;
+    let mut brokers: Vec<&Broker> = judge.cluster().brokers().iter().collect();
+    brokers.sort_unstable_by_key(|broker| broker.id);
+    brokers.retain(|broker| !judge.located(&[broker.id]).is_empty());
+    let rack_of = |broker: &Broker| broker.rack.name().filter(|_| judge.knows_racks()).map(String::from);
+    let mut racks: Vec<_> = brokers.iter().map(|broker| rack_of(broker)).collect();
+    racks.sort_unstable();
+    racks.dedup();
+    let voters =
+        problem.quorum.map(|quorum| judge.healthy_voters(problem.current, quorum)).unwrap_or_default();
+    let node = |broker: &Broker| Node {
+        id: broker.id,
+        rack: racks.binary_search(&rack_of(broker)).unwrap_or(0),
+        membership: if problem.include.contains(&broker.id) {
+            Membership::Required
+        } else if problem.exclude.contains(&broker.id) || !is_healthy(broker, problem.sizes) {
+            Membership::Excluded
+        } else {
+            Membership::Optional
+        },
+        is_voter: voters.contains(&broker.id),
+        weight: 0,
+        disk: ledger.usage(broker.id).and_then(|(used, total)| Some((used, total?))),
+    };
+    let nodes = brokers.into_iter().filter(|broker| broker.is_usable() && !broker.fenced).map(node).collect();
+    (nodes, racks)
+}
+
+fn place_of(nodes: &[Node], id: BrokerId) -> Option<usize> {
+    nodes.binary_search_by_key(&id, |node| node.id).ok()
+}
+
+fn demands_of(demands: &[Demand], partition: i32) -> Vec<usize> {
+    let matches = |demand: &Demand| Matcher::interval(demand.interval).matches(partition.unsigned_abs());
+    demands.iter().enumerate().filter(|(_, demand)| matches(demand)).map(|(at, _)| at).collect()
+}
+
+/// Returns the intervals from 2 to one more than the longest topic.
+fn intervals_up_to(longest: u32) -> Vec<u32> {
+    let next =
+        |interval: &u32| interval.checked_add(if *interval < DENSE_INTERVALS { 1 } else { interval / 16 });
+    let smaller = core::iter::successors(Some(2), next).take_while(|interval| *interval < longest);
+    smaller.chain([longest, longest.saturating_add(1).max(2)]).filter(|interval| *interval >= 2).collect()
+}
+
+/// Returns how many of these voters can fail while the quorum is known to keep its majority.
+fn spare_voters(judge: &Judge<'_>, current: &ClusterState, quorum: &Quorum, voters: &[BrokerId]) -> usize {
+    let survives = |count: &usize| {
+        let fails = |id| voters.iter().take(*count).any(|voter| *voter == id);
+        QuorumReach::new(judge, current, quorum, fails).keeps_majority == Some(true)
+    };
+    (1..=voters.len()).take_while(survives).count()
+}
