@@ -1,6 +1,7 @@
 //! A validated list of brokers.
 
-use alloc::{collections::BTreeSet, vec::Vec};
+use alloc::{vec, vec::Vec};
+use core::mem::replace;
 
 use super::{Broker, ClusterView, Rack};
 use crate::{
@@ -48,8 +49,14 @@ impl Cluster {
                 return Err(Error::NameTooLong { index, name: BrokerName::Pod });
             }
         }
-        let mut ids = BTreeSet::new();
-        match brokers.iter().enumerate().find(|(_, broker)| !ids.insert(broker.id)) {
+        // A set of ids would add a kilobyte to the smallest WebAssembly module.
+        let mut ids: Vec<_> = brokers.iter().map(|broker| broker.id).collect();
+        ids.sort_unstable();
+        let mut seen = vec![false; ids.len()];
+        let mut is_repeated = |id| {
+            seen.get_mut(ids.partition_point(|other| *other < id)).is_some_and(|seen| replace(seen, true))
+        };
+        match brokers.iter().enumerate().find(|(_, broker)| is_repeated(broker.id)) {
             Some((index, &Broker { id, .. })) => Err(Error::RepeatedBrokerId { index, id }),
             None => Ok(Self { brokers }),
         }

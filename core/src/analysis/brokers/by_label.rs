@@ -34,7 +34,8 @@ pub(crate) fn brokers_by_rack(brokers: &[Broker]) -> Vec<NamedBrokers<'_>> {
     by_name(brokers, |broker| broker.rack.name())
 }
 
-fn by_name<'b>(brokers: &'b [Broker], name: impl Fn(&'b Broker) -> Option<&'b str>) -> Vec<NamedBrokers<'b>> {
+/// Takes a function pointer, so that the WebAssembly modules have one copy.
+fn by_name(brokers: &[Broker], name: fn(&Broker) -> Option<&str>) -> Vec<NamedBrokers<'_>> {
     let mut named: BTreeMap<&str, Vec<&Broker>> = BTreeMap::new();
     let mut nameless = Vec::new();
     for broker in brokers {

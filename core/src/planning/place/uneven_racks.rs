@@ -1,7 +1,7 @@
 //! The warning that racks are uneven. Kafka's placer keeps racks apart first and brokers even second, so the brokers of
 //! a small rack carry more: with racks of two, two and one, the one has a replica of every partition.
 
-use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 
 use super::{
     request::{Algorithm, PlaceRequest},
@@ -9,7 +9,7 @@ use super::{
     warning::{PlacementWarning, WarningCode},
 };
 use crate::{
-    analysis::{BrokerIndex, set_words, times},
+    analysis::{BrokerIndex, brokers_by_rack, set_words, times},
     cluster::BrokerId,
     error::{count_of, plural},
     placement::EligibleSet,
@@ -27,17 +27,15 @@ pub(crate) fn uneven_racks(
     topics: &[TopicAnswer],
 ) -> Option<PlacementWarning> {
     let index = BrokerIndex::new(set.brokers.iter().copied());
-    // By rack, none first: its brokers, ascending.
-    let mut racks: BTreeMap<Option<&str>, Vec<BrokerId>> = BTreeMap::new();
-    for broker in request.brokers.iter().filter(|broker| index.place(broker.id).is_some()) {
-        racks.entry(broker.rack.name()).or_default().push(broker.id);
+    let mut racks = brokers_by_rack(&request.brokers);
+    for rack in &mut racks {
+        rack.brokers.retain(|broker| index.place(broker.id).is_some());
     }
-    for ids in racks.values_mut() {
-        ids.sort_unstable();
-    }
-    // Of equals the first small one, and the last large one.
-    let (smallest, few) = racks.iter().min_by_key(|(_, ids)| ids.len())?;
-    let (largest, many) = racks.iter().max_by_key(|(_, ids)| ids.len())?;
+    // Among equals, the first small rack and the last large one, where "no rack" comes first.
+    let racks = racks.iter().filter(|rack| !rack.brokers.is_empty());
+    let smallest = racks.clone().min_by_key(|rack| (rack.brokers.len(), rack.name))?;
+    let largest = racks.max_by_key(|rack| (rack.brokers.len(), rack.name))?;
+    let (few, many) = (smallest.ids(), &largest.brokers);
     // A difference of less than a quarter drowns in what chance does to brokers anyway.
     if (many.len() - few.len()) * 4 < many.len() {
         return None;
@@ -71,14 +69,14 @@ pub(crate) fn uneven_racks(
         "{}racks are uneven, {} has {} and {} has {}; broker {most_at} ({}) hosts {most} of {partitions} \
          partition{}, {less}: rack spread takes priority over broker balance",
         set_words(set, several),
-        rack_name(*smallest),
+        rack_name(smallest.name),
         count_of("broker", few.len()),
-        rack_name(*largest),
+        rack_name(largest.name),
         count_of("broker", many.len()),
         rack_of(*most_at),
         plural(usize::try_from(partitions).unwrap_or(usize::MAX)),
     );
-    let warning = PlacementWarning::new(WarningCode::UnevenRacks, message).with_brokers(few.clone());
+    let warning = PlacementWarning::new(WarningCode::UnevenRacks, message).with_brokers(few);
     Some(match &set.pod {
         Some(pod) => warning.with_pod(pod),
         None => warning,
