@@ -23,7 +23,7 @@ pub(super) struct Candidate {
     pub(super) cost: i128,
     /// The brokers whose disks end up fullest, or `None` if no capacity is known.
     pub(super) tightest: Option<DiskGroup>,
-    /// Whether the data exceeds the disks of the pod or of the rest, however it is spread.
+    /// Whether the data exceeds the disks of the pod, of the rest, or of a rack that it cannot leave.
     pub(super) overflows: bool,
 }
 
@@ -34,6 +34,8 @@ pub(super) struct DiskGroup {
     pub(super) rack: Option<usize>,
     pub(super) brokers: i128,
     pub(super) used: i128,
+    /// The part of it that could go to another group.
+    loose: i128,
     pub(super) capacity: i128,
 }
 
@@ -50,7 +52,10 @@ impl Candidate {
         let overflows = sides.iter().any(|groups| {
             let (used, capacity) =
                 groups.iter().fold((0, 0), |sum, it| (sum.0 + it.used, sum.1 + it.capacity));
-            used * 100 > capacity * i128::from(survey.allowed_percent)
+            let exceeds =
+                |used: i128, capacity: i128| used * 100 > capacity * i128::from(survey.allowed_percent);
+            exceeds(used, capacity)
+                || groups.iter().any(|it| !it.is_pod && exceeds(it.used - it.loose, it.capacity))
         });
         let tightest = sides.into_iter().flatten().max_by_key(DiskGroup::percent);
         Self { imbalance: imbalance(survey, &pod, demand), pod, demand: at, cost, tightest, overflows }
@@ -114,7 +119,7 @@ fn disk_groups(survey: &Survey, pod: &[usize], demand: &Demand, is_pod: bool) ->
     let mut groups = vec![DiskGroup { is_pod, ..DiskGroup::default() }; survey.racks.len()];
     let mut members = pod.iter().peekable();
     for (at, (node, canary)) in survey.nodes.iter().zip(&demand.on_node).enumerate() {
-        let (Node { rack, weight, disk, .. }, is_member) = (node, members.next_if_eq(&&at).is_some());
+        let (Node { rack, weight, loose, disk, .. }, is_member) = (node, members.next_if_eq(&&at).is_some());
         let Some(group) = groups.get_mut(*rack) else { continue };
         if is_member == is_pod {
             let Some((used, capacity)) = disk else { return Vec::new() };
@@ -123,6 +128,7 @@ fn disk_groups(survey: &Survey, pod: &[usize], demand: &Demand, is_pod: bool) ->
                 (group.brokers + 1, group.capacity + capacity, Some(*rack));
         } else if is_member {
             group.used += weight - canary;
+            group.loose += loose.min(&(weight - canary));
         }
     }
     let racks = groups.iter().filter(|group| group.brokers > 0).count();

@@ -5,11 +5,14 @@ use alloc::{collections::BTreeMap, vec, vec::Vec};
 use super::{
     estimate::{Candidate, flaw, price},
     result::Obstacle,
-    survey::{Demand, Membership, Survey},
+    survey::{Demand, Membership, Node, Survey},
 };
 
-/// With at most this many optional brokers, every pod is estimated.
+/// With at most this many optional brokers, every pod is considered.
 const EXHAUSTIVE: usize = 12;
+
+/// Disks count as equal if their space is the same in this many steps of the largest.
+const SPACE_STEPS: i128 = 64;
 
 /// Every pod size up to this one is tried. Above it, each is about 6% larger than the last.
 const DENSE_SIZES: usize = 32;
@@ -34,18 +37,21 @@ pub(super) fn screen(survey: &Survey, pod_size: Option<u32>) -> Screened {
         sizes: sizes.iter().map(|size| (*size, Some(Obstacle::Members))).collect(),
         candidates: Vec::new(),
     };
-    let mut every_pod = BTreeMap::new();
+    let mut every_pod: BTreeMap<usize, BTreeMap<_, Vec<Vec<usize>>>> = BTreeMap::new();
     if optional.len() <= EXHAUSTIVE {
         for pod in subsets(&required, &optional).filter(|pod| screened.admit(survey, pod)) {
-            every_pod.entry(pod.len()).or_insert_with(Vec::new).push(pod);
+            every_pod.entry(pod.len()).or_default().entry(shape(survey, &pod)).or_default().push(pod);
         }
     }
     for (at, demand) in survey.demands.iter().enumerate() {
         let orders = (optional.len() > EXHAUSTIVE).then(|| orders(survey, demand, &required, &optional));
+        let prices: Vec<i128> = (0..survey.nodes.len()).map(|node| price(survey, demand, node)).collect();
         for size in &sizes {
             let estimate = |pod| Candidate::new(survey, pod, at, demand);
+            let cost = |pod: &&Vec<usize>| pod.iter().filter_map(|node| prices.get(*node)).sum::<i128>();
+            let shapes = every_pod.get(size).into_iter().flat_map(BTreeMap::values);
             let mut found: Vec<Candidate> =
-                every_pod.get(size).into_iter().flatten().cloned().map(estimate).collect();
+                shapes.filter_map(|pods| pods.iter().min_by_key(cost)).cloned().map(estimate).collect();
             for order in orders.iter().flatten().filter(|_| *size >= required.len()) {
                 let Some(mut pod) = order.get(..*size).map(<[usize]>::to_vec) else { continue };
                 pod.sort_unstable();
@@ -87,6 +93,16 @@ fn sizes_of(survey: &Survey, required: usize, optional: usize) -> Vec<usize> {
     };
     let largest = (required + optional).min(survey.nodes.len().saturating_sub(1)).max(required).max(1);
     core::iter::successors(Some(required.max(1)), next).take_while(|size| *size <= largest).collect()
+}
+
+/// Returns the rack and approximate disk space of each member. Pods of one shape differ only in their cost.
+fn shape(survey: &Survey, pod: &[usize]) -> Vec<(usize, Option<i128>)> {
+    let space = |node: &Node| node.disk.map(|(used, capacity)| capacity - used + node.weight);
+    let most = survey.nodes.iter().filter_map(space).max().unwrap_or(0).max(1);
+    let mut shape: Vec<_> =
+        survey.members(pod).map(|node| (node.rack, space(node).map(|it| it * SPACE_STEPS / most))).collect();
+    shape.sort_unstable();
+    shape
 }
 
 /// Returns every pod with the required nodes, each sorted.

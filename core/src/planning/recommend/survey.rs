@@ -46,6 +46,8 @@ pub(super) struct Node {
     pub(super) is_voter: bool,
     /// The weight of its replicas.
     pub(super) weight: i128,
+    /// The part of it that can leave its rack without a partition losing one.
+    pub(super) loose: i128,
     /// The bytes in use and the capacity of its disks, if they are known.
     pub(super) disk: Option<(i128, i128)>,
 }
@@ -119,8 +121,11 @@ impl Survey {
                 let places: Vec<usize> = target.iter().filter_map(|id| place_of(&nodes, *id)).collect();
                 weight += size * target.len() as i128;
                 *factors.entry(target.len()).or_insert(0_u64) += 1;
+                let is_pinned = has_one_per_rack(&nodes, &places, racks.len());
                 for place in &places {
-                    nodes.get_mut(*place).into_iter().for_each(|node| node.weight += size);
+                    let Some(node) = nodes.get_mut(*place) else { continue };
+                    node.weight += size;
+                    node.loose += if is_pinned { 0 } else { size };
                 }
                 if is_exempt {
                     continue;
@@ -212,6 +217,7 @@ fn nodes_of(problem: &Problem<'_>, ledger: &Ledger) -> (Vec<Node>, Vec<Option<St
         },
         is_voter: voters.contains(&broker.id),
         weight: 0,
+        loose: 0,
         disk: ledger.usage(broker.id).and_then(|(used, total)| Some((used, total?))),
     };
     let nodes = brokers.into_iter().filter(|broker| broker.is_usable() && !broker.fenced).map(node).collect();
@@ -220,6 +226,17 @@ fn nodes_of(problem: &Problem<'_>, ledger: &Ledger) -> (Vec<Node>, Vec<Option<St
 
 fn place_of(nodes: &[Node], id: BrokerId) -> Option<usize> {
     nodes.binary_search_by_key(&id, |node| node.id).ok()
+}
+
+/// Returns whether these nodes are one from every rack.
+fn has_one_per_rack(nodes: &[Node], places: &[usize], racks: usize) -> bool {
+    let mut rest = places.iter().filter_map(|at| nodes.get(*at)).map(|node| node.rack);
+    while let Some(rack) = rest.next() {
+        if rest.clone().any(|other| other == rack) {
+            return false;
+        }
+    }
+    places.len() == racks
 }
 
 fn demands_of(demands: &[Demand], partition: i32) -> Vec<usize> {
