@@ -173,7 +173,7 @@ test-go: go
 test-jvm: jvm
 	mvn -q -B -f bindings-wasm/jvm/pom.xml surefire:test
 
-# Dask, Ray, and the comparison with kafka-assigner.
+# Dask, Ray, the comparison with kafka-assigner, and `recommend` on 200 clusters and against exhaustive search.
 test-fleet: $(VENV)/integration.group python python-release
 	$(WITH_RELEASE) $(BIN)/pytest -q -m integration bindings-python/tests
 

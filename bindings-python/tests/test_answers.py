@@ -18,7 +18,7 @@ TABLE = [json.loads(line) for line in LINES]
 TEXTS = ("convert", "generateText", "savePlan", "snapshot", "toReassignmentJson", "toReplicaAssignment")
 FUNCTIONS = (
     *("parse", "convert", "generate", "generateText", "diff", "validate"),
-    *("audit", "preflight", "compare", "blastRadius", "rollout", "explain", "impact", "findStrays"),
+    *("audit", "preflight", "compare", "recommend", "blastRadius", "rollout", "explain", "impact", "findStrays"),
     *("merge", "savePlan", "applyStep", "deployStep", "probeStep", "probeVerdict"),
     # Those of a single hash give a number.
     *("topicHashes", "followerStart", "copyTime", "partitionFor", "keyGrowth", "assignPartitions"),

@@ -33,7 +33,10 @@ CALLS: dict[str, Any] = {
     **{name: by_name(name) for name in ("isolate", "drain", "fill", "fix", "changeReplicationFactor")},
     **{name: by_name(name) for name in ("balanceLeaders", "rebalance", "batches", "rollback", "elect")},
     **{name: by_name(name) for name in ("topicHash", "topicHashes", "groupHash")},
-    **{name: by_name(name) for name in ("merge", "savePlan", "applyStep", "deployStep", "probeStep", "probeVerdict")},
+    **{
+        name: by_name(name)
+        for name in ("merge", "recommend", "savePlan", "applyStep", "deployStep", "probeStep", "probeVerdict")
+    },
     # Methods of a placement, which cannot be had wrong.
     "toClientCall": lambda request: _native.call("toClientCall", *parts(request, "placement", "client", "call")),
     "toReassignmentJson": lambda request: _native.call("toReassignmentJson", *parts(request, "placement")),

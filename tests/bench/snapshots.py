@@ -24,6 +24,7 @@ COMMANDS = {
     "audit": ("audit", *RULE),
     "drain of one broker": ("drain", "--broker-list", "50"),
     "isolate": ("isolate", *RULE),
+    "recommend": ("recommend",),
     "snapshot --redact": ("snapshot", "--redact", "-o", "redacted.json"),
 }
 APPLY_STEP = """

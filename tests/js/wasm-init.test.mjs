@@ -7,7 +7,7 @@ import { REPORTS } from "./contract/calls.mjs";
 import { small } from "./contract/requests.mjs";
 import { packageFile } from "./data.mjs";
 
-const PLACER = ["place", "placeJson", "placeFlat", "toReassignmentJson", "toReplicaAssignment"];
+const PLACER = ["place", "placeJson", "placeFlat", "toReassignmentJson", "toReplicaAssignment", "toClientCall"];
 const WHOLE = [...PLACER, "readBrokers", "readMetadata", "snapshot", ...REPORTS];
 
 for (const [name, entry, wasm, calls] of [

@@ -22,6 +22,7 @@ CALLS = {
     "blastRadius": (None, {"pod": "canary"}, ["blast-radius", "--pod", "canary"]),
     "rollout": (None, {}, ["rollout"]),
     "compare": ("choices", {"choices": [{"interval": 2}, {"interval": 6}], "pod": "canary"}, None),
+    "recommend": (None, {"maxExposurePercent": 30, "interval": 4}, ["recommend", "--max-exposure", "30"]),
     "findStrays": (None, {}, ["strays"]),
     "topicHashes": (None, {}, None),
     "isolate": (None, {}, ["isolate"]),

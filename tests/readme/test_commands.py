@@ -13,7 +13,7 @@ COMMANDS = (
     *("place", "snapshot", "generate", "show", "convert", "diff", "validate"),
     *("isolate", "drain", "fill", "fix", "change-replication-factor", "balance-leaders"),
     *("batches", "rollback", "elect"),
-    *("audit", "preflight", "blast-radius", "rollout"),
+    *("recommend", "audit", "preflight", "blast-radius", "rollout"),
     *("explain", "impact", "fleet", "strays", "topic-hash"),
     *("partition-for", "assign"),
 )

@@ -3,6 +3,7 @@ export const REPORTS = [
   "audit",
   "preflight",
   "compare",
+  "recommend",
   "blastRadius",
   "rollout",
   "isolate",

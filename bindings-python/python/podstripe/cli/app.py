@@ -22,7 +22,7 @@ PLANNERS = ("isolate", "drain", "fill", "rebalance", "fix", "change-replication-
 GROUPS = {
     "Inspect a cluster": ("snapshot", "audit", "blast-radius", "strays", "topic-hash"),
     "Place new topics": ("place", "explain"),
-    "Prepare a canary deployment": ("preflight", "fleet", "rollout"),
+    "Prepare a canary deployment": ("recommend", "preflight", "fleet", "rollout"),
     "Plan a reassignment": (*PLANNERS, "generate"),
     "Review a plan": ("validate", "diff", "impact"),
     "Change a cluster": ("apply", "enforce", "deploy", "probe"),

@@ -129,7 +129,7 @@ def command(*output_options: object) -> Callable[[Callable[..., Result]], Callab
         def invoke(values: Mapping[str, Any]) -> int:
             output = OutputOptions(**{each.name: values[each.name] for each in shared})
             choose_colours(output.color)
-            run = Run(function.__name__.replace("_", "-"), output.format(), output.save)
+            run = Run(function.__name__.replace("_", "-"), output.format(), output.save, output.output)
             files = {each: path for each in options if isinstance(path := values[each.name], Path)}
             inputs = [path for each, path in files.items() if declaration(each).rich_help_panel != OUTPUT]
             outputs = {

@@ -17,8 +17,12 @@ if TYPE_CHECKING:
 class Run:
     """The requested output, and what the command has read so far."""
 
-    def __init__(self, name: str = "", format: str | None = None, save: Path | None = None) -> None:
+    def __init__(
+        self, name: str = "", format: str | None = None, save: Path | None = None, output: Path | None = None
+    ) -> None:
         self.name = name
+        self.output = output
+        """The file of --output."""
         self.format = format
         """The flag of the requested format, or `None` for the report."""
         self.saved_as = None if save in (None, STANDARD_INPUT) else str(save)

@@ -67,9 +67,14 @@ def write_findings(page: Page, judged: Judged | Diff | Generated) -> None:
             about="cause",
         )
         page.lines([BLANK])
+    write_finding_rows(page, unbuilt(judged, "findings"))
+
+
+def write_finding_rows(page: Page, findings: Sequence[Finding]) -> None:
+    """Writes a row for each finding."""
     write_listing(
         page,
-        unbuilt(judged, "findings"),
+        findings,
         lambda rows: [
             Column("severity", [_severity(page, row) for row in rows]),
             Column("code", [Span(row.code, TONES[row.severity]) for row in rows]),

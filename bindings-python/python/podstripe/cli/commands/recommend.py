@@ -1,0 +1,120 @@
+"""`podstripe recommend`."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Mapping
+from pathlib import Path
+from typing import Annotated
+
+from ... import Canary
+from ..errors import CommandError
+from ..framework.cluster import ClusterOptions, GroupsFile
+from ..framework.command import FINDINGS, Result, command
+from ..framework.completion import broker_ids
+from ..framework.groups import Without
+from ..framework.options import OUTPUT, number, option, percentage
+from ..framework.rules import IgnoreUnknownPod, Rule, RulesFile
+from ..framework.run import Run
+from ..framework.shared import MaxDiskPercent, Voters
+from ..framework.topic_filter import TopicFilter
+from ..io.output import check_outputs
+from ..io.settings import DEFAULT, is_typed
+
+PODS = Path("pods.json")
+
+MaxExposure = Annotated[
+    int | None,
+    percentage("--max-exposure", "Highest acceptable share of partitions with a replica in the pod. [default: 10]"),
+]
+Write = Annotated[
+    bool, option("--write", "Write pods.json and podstripe.toml to the working directory. Never overwrites.", OUTPUT)
+]
+Choice = Annotated[int | None, number("--choice", "The choice to show in full and to write. [default: 1]", OUTPUT)]
+
+
+@command(*FINDINGS)
+def recommend(
+    run: Run,
+    options: Annotated[ClusterOptions, Without(GroupsFile, TopicFilter, Rule, RulesFile, IgnoreUnknownPod)],
+    max_exposure_percent: MaxExposure = None,
+    include: Annotated[
+        list[int] | None, broker_ids("--include", "Brokers that must be in the pod, such as 1,2.")
+    ] = None,
+    exclude: Annotated[list[int] | None, broker_ids("--exclude", "Brokers that must not be in the pod.")] = None,
+    pod_size: Annotated[int | None, number("--pod-size", "Consider only pods of this size.")] = None,
+    voters: Voters = None,
+    max_disk_percent: MaxDiskPercent = None,
+    choice: Choice = None,
+    write: Write = False,
+) -> Result:
+    """Recommend the canary pod and interval.
+
+    Shows the best choice and alternatives, each with its exposure, the bytes to copy and the fullest disk. In every
+    choice, both pods span the racks and hold every replication factor, the disks fit, and the quorum keeps its majority
+    without the pod. If nothing works, it says what would help. --canary-interval limits the search to one interval.
+    Internal and shared topics are always exempt. Use - as a FILE to read standard input.
+
+    \b
+    Examples:
+      podstripe recommend --bootstrap-server b:9092
+      podstripe recommend --snapshot cluster.json --max-exposure 5 --exclude 1,2
+      podstripe recommend --snapshot cluster.json --choice 2 --write
+    \b
+    Exit codes: 0 success, 1 nothing works or warnings (see --fail-on), 2 bad input.
+    """
+    from ..reports.recommend import write_recommendation
+
+    if write:
+        check_outputs({"--output": run.output, "--write": PODS}, ())
+        check_outputs({"--output": run.output, "--write": DEFAULT}, ())
+    rules = options.rules
+    # A rule on the cluster adds its exemptions to the default ones. Its interval has no effect.
+    exempt = rules.exempt.exemptions()
+    cluster = options.load(
+        run,
+        ("brokers", "topics"),
+        also=("log_dirs",),
+        rules={"canary": Canary(rules.canary_name or "canary", 1, exempt)} if exempt else {},
+        voters=voters,
+    )
+    found = cluster.recommend(
+        max_exposure_percent=max_exposure_percent,
+        include=include,
+        exclude=exclude,
+        pod=rules.canary_name,
+        interval=rules.canary_interval if is_typed("--canary-interval") else None,
+        pod_size=pod_size,
+        max_disk_percent=max_disk_percent,
+        rack_aware=False if rules.disable_rack_aware else None,
+    )
+    at = 0 if choice is None else choice - 1
+    if found.choices and not 0 <= at < len(found.choices):
+        raise CommandError(f"--choice {choice}: expected a number from 1 to {len(found.choices)}")
+    if write and found.choices:
+        _create({PODS: found.choices[at].pods_json, DEFAULT: found.choices[at].settings_toml})
+    return Result(
+        found, lambda page: write_recommendation(page, found, at, is_written=write), failed=write and not found.choices
+    )
+
+
+def _create(files: Mapping[Path, str]) -> None:
+    """Creates all of the files or none. One that already has the same text stays as it is."""
+    created: list[Path] = []
+    for path, text in files.items():
+        try:
+            if (
+                os.path.isfile(path)
+                and path.stat().st_size == len(text.encode())
+                and path.read_bytes() == text.encode()
+            ):
+                continue
+            with path.open("xb") as file:
+                created.append(path)
+                file.write(text.encode())
+        except OSError as error:
+            for each in created:
+                each.unlink()
+            exists = isinstance(error, FileExistsError)
+            reason = "already exists; move it away first" if exists else f"cannot be written: {error.strerror}"
+            raise CommandError(f"--write: {path} {reason}. No file was changed") from error

@@ -1,0 +1,101 @@
+"""The report of `podstripe recommend`: one choice in full, and then all of them in a table."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from ... import PodExposure, Recommendation, RecommendedChoice
+from ..layout.byte_counts import size_cell, size_text
+from ..layout.grid import GAP, Column, counted, write_table
+from ..layout.listing import ids, numbers
+from ..layout.page import BLANK, Page, Span, Tone
+from ..layout.summary import Fact, write_summary, write_title
+from .sections.findings import write_finding_rows, write_not_checked
+
+TRADEOFFS = {
+    "evenLoad": "even load",
+    "mostTopics": "more topics",
+    "fewestBytes": "fewer bytes",
+    "spareBroker": "spare broker",
+    "lowestExposure": "less exposure",
+}
+NAMED_TOPICS = 5
+
+
+def write_recommendation(page: Page, found: Recommendation, at: int, *, is_written: bool) -> None:
+    """Writes the report, with the choice at index `at` in full."""
+    if not found.choices:
+        page.paragraph("no canary pod works on this cluster", Tone.BAD)
+        write_not_checked(page, found.not_checked)
+        page.lines([BLANK])
+        write_finding_rows(page, found.findings)
+        return
+    choice = found.choices[at]
+    page.paragraph(f"pod {found.pod}: brokers {ids(choice.pod_brokers)}, interval {choice.interval}", Tone.TITLE)
+    page.lines([BLANK])
+    write_summary(page, _facts(page, found, choice))
+    write_not_checked(page, found.not_checked)
+    if findings := [*found.findings, *choice.findings]:
+        page.lines([BLANK])
+        write_finding_rows(page, findings)
+    if len(found.choices) > 1:
+        write_title(page, "choices", "select one with --choice")
+        write_table(page, _columns(page, found.choices))
+    if is_written:
+        write_title(page, "wrote pods.json and podstripe.toml", "commands in this directory now use them")
+        page.lines([(GAP, Span("next: podstripe isolate ... --save plan.json, and then podstripe apply plan.json"))])
+    else:
+        page.lines([BLANK])
+        page.paragraph("pass --write to save this choice as pods.json and podstripe.toml", Tone.QUIET)
+
+
+def _facts(page: Page, found: Recommendation, choice: RecommendedChoice) -> list[Fact]:
+    copied = counted("replica", choice.replicas_moved)
+    if choice.bytes_moved is not None:
+        copied += f", {'at least ' * bool(choice.sizes_unknown)}{size_text(page, choice.bytes_moved)}"
+    disk, without, exempt = choice.fullest_disk, choice.topics_without, found.exempt
+    exempted = [*["internal topics"] * exempt.internal, *exempt.topics, *(f"{each}*" for each in exempt.prefixes)]
+    return [
+        Fact("today", _exposure(choice.before)),
+        Fact("after the plan", _exposure(choice.after), Tone.GOOD),
+        Fact("to copy", copied),
+        Fact("fullest disk", f"{disk.percent}% on broker {disk.broker}" if disk else "unknown"),
+        Fact("pod load", f"a pod broker holds {choice.pod_load_percent}% of what another broker does"),
+        Fact("no canary", f"{counted('topic', len(without))}: {_some(without)}" if without else "none"),
+        Fact("exempt", _some(exempted) or "none"),
+    ]
+
+
+def _exposure(exposure: PodExposure) -> str:
+    share = exposure.partitions
+    data = "" if exposure.bytes_percent is None else f" with {exposure.bytes_percent}% of the bytes"
+    return (
+        f"a bad build reaches {share.part} of {counted('partition', share.whole)} ({share.percent}%){data}, "
+        f"and can take {exposure.offline} offline"
+    )
+
+
+def _some(names: Sequence[str]) -> str:
+    more = len(names) - NAMED_TOPICS
+    return ", ".join(names[:NAMED_TOPICS]) + (f" and {more} more" if more > 0 else "")
+
+
+def _percent(text: str | None) -> Span:
+    return Span("?" if text is None else f"{text}%")
+
+
+def _columns(page: Page, rows: Sequence[RecommendedChoice]) -> list[Column]:
+    copied = [Span("?" if row.bytes_moved is None else size_cell(page, row.bytes_moved)) for row in rows]
+    disks = [_percent(row.fullest_disk.percent if row.fullest_disk else None) for row in rows]
+    return [
+        Column("#", numbers(range(1, len(rows) + 1)), right=True),
+        Column("best for", [Span(TRADEOFFS[row.tradeoff]) for row in rows]),
+        Column("pod size", numbers(len(row.pod_brokers) for row in rows), right=True),
+        Column("interval", numbers(row.interval for row in rows), right=True),
+        Column("exposed", [_percent(row.after.partitions.percent) for row in rows], right=True),
+        Column("to copy", copied, right=True),
+        Column("no canary", numbers(len(row.topics_without) for row in rows), right=True),
+        Column("pod load", [_percent(row.pod_load_percent) for row in rows], right=True, optional=True),
+        Column("fullest", disks, right=True, optional=True),
+        Column("brokers", [Span(ids(row.pod_brokers), Tone.LEADER) for row in rows], optional=True),
+    ]

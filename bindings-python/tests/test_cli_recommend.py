@@ -1,0 +1,91 @@
+"""`podstripe recommend`, and the commands that use the files it writes."""
+
+import json
+from dataclasses import astuple
+from pathlib import Path
+
+import pytest
+from stock_clusters import Stock
+from test_cli import podstripe as run
+from test_cli_terminal import on_terminal, plain
+
+from podstripe import load
+
+SOURCE = ("--snapshot", "cluster.json")
+FILES = ("pods.json", "podstripe.toml")
+
+
+def podstripe(*arguments):
+    return astuple(run(*arguments))
+
+
+@pytest.fixture(autouse=True)
+def cluster(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    snapshot = Stock(1, (3, 3, 3, 3), topics=30, names=["connect-offsets"]).snapshot()
+    Path("cluster.json").write_text(snapshot)
+    return load(snapshot)
+
+
+def test_it_gives_the_result_of_the_library_and_writes_nothing(cluster):
+    code, out, _ = podstripe("recommend", *SOURCE, "--max-exposure", "5%", "--exclude", "1,2", "--json")
+    assert (code, out.strip()) == (0, cluster.recommend(max_exposure_percent=5, exclude=[1, 2]).to_json())
+    assert not any(Path(name).exists() for name in FILES)
+
+
+def test_the_written_files_make_isolate_plan_the_choice(cluster):
+    choice = cluster.recommend().choices[1]
+    assert podstripe("recommend", *SOURCE, "--choice", 2, "--write")[0] == 0
+    assert [Path(name).read_text() for name in FILES] == [choice.pods_json, choice.settings_toml]
+    plan = json.loads(podstripe("isolate", *SOURCE, "--json")[1])
+    assert sum(int(move["bytes"]) for move in plan["moves"]) == choice.bytes_moved
+    # The settings neither fix the interval nor keep the same choice from being written again.
+    assert podstripe("recommend", *SOURCE, "--json")[1].strip() == cluster.recommend().to_json()
+    assert podstripe("recommend", *SOURCE, "--choice", 2, "--write")[0] == 0
+
+
+@pytest.mark.parametrize("name", FILES)
+def test_it_overwrites_neither_file(name):
+    Path(name).write_text("# mine\n")
+    code, _, err = podstripe("recommend", *SOURCE, "--write")
+    assert code == 2 and f"{name} already exists" in err
+    assert {path.name for path in Path().iterdir()} == {"cluster.json", name}
+    assert Path(name).read_text() == "# mine\n"
+
+
+def test_it_does_not_write_through_a_dangling_link():
+    Path("pods.json").symlink_to("elsewhere.json")
+    assert podstripe("recommend", *SOURCE, "--write")[0] == 2
+    assert not Path("elsewhere.json").exists()
+
+
+def test_the_report_of_one_choice_does_not_replace_a_written_file():
+    code, _, err = podstripe("recommend", *SOURCE, "--write", "--output", "pods.json")
+    assert code == 2 and "also another output" in err
+    assert not Path("pods.json").exists()
+
+
+def test_nothing_is_written_if_nothing_works():
+    Path("cluster.json").write_text(Stock(1, (5, 5, 1)).snapshot())
+    code, out, _ = podstripe("recommend", *SOURCE, "--write", "--fail-on", "never")
+    assert code == 1 and "Add 1 broker in rack c" in out
+    assert not any(Path(name).exists() for name in FILES)
+
+
+@pytest.mark.parametrize("number", [0, 9])
+def test_a_choice_that_does_not_exist(number):
+    code, _, err = podstripe("recommend", *SOURCE, "--choice", number)
+    assert code == 2 and f"--choice {number}: expected a number from 1 to" in err
+
+
+def test_rule_options_fix_the_name_and_interval_and_add_exemptions():
+    options = ("--canary-name", "first", "--canary-interval", 12, "--exempt-topic", "topic-1")
+    found = json.loads(podstripe("recommend", *SOURCE, *options, "--json")[1])
+    assert (found["pod"], {choice["interval"] for choice in found["choices"]}) == ("first", {12})
+    assert found["exempt"] == {"topics": ["connect-offsets", "topic-1"], "prefixes": [], "internal": True}
+
+
+def test_the_report_fits_a_terminal():
+    lines = plain(on_terminal("recommend", *SOURCE)).splitlines()
+    assert lines[0].startswith("pod canary: brokers ") and any("spare broker" in line for line in lines)
+    assert max(map(len, lines)) <= 80
