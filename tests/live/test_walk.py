@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
+import json
 import re
 
 from builds import QUICK
 from cluster import ROOT
 from records import Member, Writer, count
-from shell import PODS, Shell
+from shell import Shell
 
 PAGE = (ROOT / "docs/tutorial.md").read_text(encoding="utf-8")
 STEPS: list[tuple[str, str]] = re.findall(r"^```sh\n(.*?)^```$(?:\n\n```text\n(.*?)^```$)?", PAGE, re.M | re.S)
 # The test machine's own disk may be nearly full, and a short soak without a warm-up is enough here.
 CHANGES = {
     "podstripe apply": "podstripe apply --max-disk-percent 100",
+    "podstripe recommend": "podstripe recommend --max-disk-percent 100",
     "--soak 10m": f"--soak 3s {QUICK}",
     "--soak 1m": f"--soak 0 {QUICK}",
 }
@@ -36,6 +38,7 @@ def words(text: str) -> list[str]:
 
 def test_the_walk_through_a_canary_rollout(shell: Shell) -> None:
     create, *steps = STEPS
+    (shell.folder / "pods.json").unlink()
     run(shell, create[0])
     deployed = []
     bootstrap = shell.cluster.bootstrap
@@ -48,4 +51,5 @@ def test_the_walk_through_a_canary_rollout(shell: Shell) -> None:
     assert writer.failures == []
     assert len(writer.written) == 20
     assert count(bootstrap, "orders", 20) == writer.written
-    assert deployed == PODS["canary"] + PODS["stable"]
+    pods = json.loads(shell.read("pods.json"))
+    assert deployed[:3] == pods["canary"] and sorted(deployed[3:]) == pods["stable"]

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from runner import ROOT, with_output
 
-PAGES = ("clients", "commands", "fleet", "hosts", "how-to", "jobs")
+PAGES = ("clients", "commands", "fleet", "hosts", "how-to", "jobs", "recommend")
 
 
 @pytest.mark.parametrize("name", ["README.md", *(f"docs/{page}.md" for page in PAGES)])
