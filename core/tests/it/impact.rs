@@ -203,6 +203,7 @@ fn beyond(answer: &mut Value) -> Vec<Value> {
     }
     for side in ["before", "after"] {
         take(&mut answer["exposure"][side], "bytes");
+        take(&mut answer["exposure"][side], "offline");
     }
     take(&mut answer["moves"], "replicaContinues");
     for name in ["groupCoordinators", "transactionCoordinators", "shareCoordinators"] {
