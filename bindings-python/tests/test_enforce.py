@@ -64,7 +64,8 @@ def test_without_consent_it_only_reports_and_writes_no_file(cluster):
     assert (cluster.statuses(), cluster.changes, list(cluster.journal.parent.iterdir())) == (["planned"], [], [])
     line = json.loads(event.to_json())
     assert (line["violations"], line["bytes"]) == (1, 700)
-    assert line["moves"] == [{"topic": "new", "partition": 0, "replicas": [1, 2, 3]}]
+    # Broker 1 already leads the other topic.
+    assert line["moves"] == [{"topic": "new", "partition": 0, "replicas": [2, 1, 3]}]
     cluster.journal.touch()
     assert (cluster.once(yes=False).status, cluster.changes) == ("planned", [])
 

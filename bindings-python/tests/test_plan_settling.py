@@ -34,7 +34,7 @@ def most_led(cluster):
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-@pytest.mark.parametrize("job", [job for job in JOBS if job != "fill"])
+@pytest.mark.parametrize("job", JOBS)
 def test_a_second_run_is_empty(job, seed):
     cluster = Cluster.generate(job, 12, seed)
     cluster.rows = cluster.after(cluster.plan(max_moves=None).plan)
@@ -101,3 +101,48 @@ def test_busy_leaders_are_shared_although_the_counts_are_even():
 def test_leaders_do_not_pile_up_on_partly_filled_brokers(seed):
     cluster, _ = run(grown(seed), podstripe.fill, broker_ids=[0, 1, 2], max_moves=60)
     assert most_led(run(cluster, podstripe.balance_leaders)[0]) <= max(1.08, most_led(cluster))
+
+
+def one_pod(rows, sizes, brokers, job="rebalance", named=()):
+    ids = range(brokers)
+    return Cluster(
+        job, dict.fromkeys(ids, "a"), dict.fromkeys(ids, "stable"), rows, sizes, dict.fromkeys(ids, 10**13), list(named)
+    )
+
+
+def test_fill_does_not_overshoot_in_runs_with_a_budget():
+    rows = {(f"t{at % 6}", at // 6): [at % 3] for at in range(48)}
+    cluster = one_pod(rows, {key: (1 + at % 4) * 10**10 for at, key in enumerate(rows)}, 4, "fill", [3])
+    for _ in range(4):
+        cluster.rows = cluster.after(cluster.plan(canary=None, max_moves=3).plan)
+    used = cluster.used(cluster.rows)
+    assert sum(ids == [3] for ids in cluster.rows.values()) == 12
+    assert max(used.values()) <= 1.04 * used.total() / 4
+
+
+@pytest.mark.parametrize("size", [0, 10**9])
+def test_fill_evens_out_counts_although_the_bytes_are_even(size):
+    rows = {("small", at): [0] for at in range(8)} | {("large", 0): [0], ("large", 1): [1]}
+    cluster = one_pod(rows, {key: size if key[0] == "large" else 0 for key in rows}, 2, "fill", [1])
+    assert [broker.replicas_after for broker in cluster.plan(canary=None).brokers] == [5, 5]
+
+
+@pytest.mark.parametrize("job", ["drain", "fix"])
+def test_a_new_replica_does_not_lead_if_its_broker_leads_the_most_bytes(job):
+    # Broker 2 must take both replicas of broker 0. It leads fewer partitions than broker 1, but far more bytes.
+    rows = {("busy", 0): [2, 1], ("idle", 0): [1, 2], ("idle", 1): [1, 2], ("moved", 0): [0, 1], ("moved", 1): [0, 1]}
+    cluster = one_pod(
+        rows, {key: {"busy": 10**11, "idle": 10**6, "moved": 10**10}[key[0]] for key in rows}, 3, job, [0]
+    )
+    if job == "fix":
+        del cluster.capacity[0]
+    for options, replicas in (({}, (1, 2)), ({"log_dirs": None}, (2, 1))):
+        planned = cluster.plan(canary=None, **options)
+        assert [(row.topic, row.replicas) for row in planned.plan.partitions] == [("moved", replicas)] * 2
+
+
+def test_fill_shares_the_bytes_led_with_the_partitions_that_it_moves():
+    rows = {("t", at): [0, 1] for at in range(30)}
+    planned = one_pod(rows, dict.fromkeys(rows, 10**10), 3, "fill", [2]).plan(canary=None)
+    assert all(9 <= broker.leaders_after <= 11 for broker in planned.brokers)
+    assert len(planned.plan.partitions) == planned.summary.replicas_added == 20

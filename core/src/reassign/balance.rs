@@ -27,6 +27,7 @@ impl Planner<'_> {
         let left = self.search(Scope::Towards(brokers), |board| fill(board, is_limited));
         self.obstacles.remaining += left as u64;
         self.keep_changed();
+        self.weigh_changed_leaders(Givers::Filled);
         Ok(())
     }
 

@@ -117,6 +117,11 @@ impl Change<'_> {
         self.now.leader == Leader::Broker(broker) || self.now.target().first() == Some(&broker)
     }
 
+    /// Returns whether the replica of the current preferred leader is removed.
+    pub(super) fn loses_leader(&self) -> bool {
+        self.now.target().first().is_some_and(|id| self.place(*id).is_none())
+    }
+
     /// Where a broker stands among the replicas.
     pub(super) fn place(&self, broker: BrokerId) -> Option<usize> {
         self.slots.iter().position(|slot| slot.broker() == Some(broker))

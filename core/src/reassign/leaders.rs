@@ -22,7 +22,7 @@ use alloc::{vec, vec::Vec};
 use core::cmp::Reverse;
 
 use super::{
-    change::Slot,
+    change::{Change, Slot},
     dense::{Index, NONE, Table as _, Tally, index},
     planner::Planner,
 };
@@ -49,6 +49,22 @@ pub(super) enum Givers {
     All,
     /// Those that lead over 5% more bytes than the mean. Tiered topics are left alone.
     Overloaded,
+    /// Those that a plan made the preferred leader in place of a replica that it removes.
+    Replaced,
+    /// Like `Replaced`, and a leader that stays may also yield to a new replica.
+    Filled,
+}
+
+impl Givers {
+    /// Returns whether the preferred leader of a partition may change.
+    fn includes(self, change: &Change<'_>) -> bool {
+        match self {
+            Self::All => true,
+            Self::Overloaded => !change.is_tiered(),
+            Self::Replaced => change.loses_leader(),
+            Self::Filled => change.loses_leader() || (change.moves() > 0 && !change.is_tiered()),
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, Default)]
@@ -106,6 +122,13 @@ impl Planner<'_> {
         }
     }
 
+    /// Evens out the bytes led, if sizes are known, with the partitions that a plan already changes.
+    pub(super) fn weigh_changed_leaders(&mut self, givers: Givers) {
+        if self.fullness.has_sizes() && !self.changes.is_empty() {
+            self.weigh_leaders(self.sizes, givers);
+        }
+    }
+
     fn leaders(&self, sizes: &Sizes, givers: Givers) -> Leaders {
         let mean = sizes.mean();
         let weight =
@@ -143,13 +166,15 @@ impl Planner<'_> {
                 pods.update(pod, |pod| {
                     (pod.bytes, pod.count) = (pod.bytes + i128::from(size), pod.count + 1);
                 });
-                let Some((change, position)) =
-                    change.filter(|(change, _)| givers == Givers::All || !change.is_tiered())
-                else {
+                let Some((change, position)) = change.filter(|(change, _)| givers.includes(change)) else {
                     continue;
                 };
-                let may_lead = |slot: &Slot| {
-                    slot.broker().filter(|id| slot.is_new() || self.pools.may_lead(change, *id))
+                let (may_be_new, is_open) =
+                    (!change.is_tiered(), givers != Givers::Filled || change.loses_leader());
+                let may_lead = |slot: &Slot| match *slot {
+                    Slot::New(id) => id.filter(|_| may_be_new),
+                    Slot::Kept(id) => Some(id)
+                        .filter(|id| (is_open || first == Some(*id)) && self.pools.may_lead(change, *id)),
                 };
                 let start = candidates.len();
                 candidates.extend(
@@ -201,10 +226,15 @@ impl Leaders {
         ((broker.bytes + added) * MEAN).saturating_mul(pod.brokers).checked_div(pod.bytes).unwrap_or(MEAN)
     }
 
+    /// Returns the change in the squared deviations from the tolerance if bytes pass between two brokers of a pod.
+    fn byte_cost(&self, from: Index, to: Index, bytes: i128) -> i128 {
+        let deviation = |broker, added| ((self.load(broker, added) - MEAN).abs() - TOLERANCE).max(0).pow(2);
+        deviation(from, -bytes) + deviation(to, bytes) - deviation(from, 0) - deviation(to, 0)
+    }
+
     /// Returns the change in cost if bytes and leaders pass between two brokers of a pod.
     fn cost(&self, from: Index, to: Index, bytes: i128, count: i128) -> i128 {
-        let deviation = |broker, added| ((self.load(broker, added) - MEAN).abs() - TOLERANCE).max(0).pow(2);
-        let by_bytes = deviation(from, -bytes) + deviation(to, bytes) - deviation(from, 0) - deviation(to, 0);
+        let by_bytes = self.byte_cost(from, to, bytes);
         let (from, to) = (self.brokers.at(from), self.brokers.at(to));
         let pod = self.pods.at(from.pod.unwrap_or(NONE));
         let per_leader = (MEAN * pod.brokers / pod.count.max(1)).max(1);
@@ -229,7 +259,11 @@ impl Leaders {
             if self.givers == Givers::Overloaded && self.load(from, 0) <= OVERLOAD {
                 continue;
             }
-            let others = self.candidates_of(partition).iter().copied().filter(|to| *to != from);
+            // The search that placed the replicas has balanced topics and counts, so only bytes justify a change.
+            let needs_bytes = matches!(self.givers, Givers::Replaced | Givers::Filled);
+            let is_useful = |to: Index| !needs_bytes || self.byte_cost(from, to, partition.size.into()) < 0;
+            let others =
+                self.candidates_of(partition).iter().copied().filter(|to| *to != from && is_useful(*to));
             let steps = others.clone().map(|to| (self.cost(from, to, partition.size.into(), 1), to));
             let spreads_topic = |to| self.givers == Givers::All && self.is_topic_crowded(partition, to);
             if let Some((_, to)) =
@@ -251,7 +285,7 @@ impl Leaders {
 
     /// Returns a partition that `to` leads and that is worth exchanging for this one.
     fn partner(&self, at: Index, to: Index) -> Option<Index> {
-        let partition = self.partitions.at(at);
+        let partition = Some(self.partitions.at(at)).filter(|_| !self.pairs.is_empty())?;
         let (from, is_crowded) = (partition.leader, self.is_topic_crowded(partition, to));
         if !is_crowded && self.load(from, 0) <= self.load(to, 0).max(MEAN) + TOLERANCE {
             return None;

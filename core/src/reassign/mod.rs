@@ -1,7 +1,7 @@
 //! Plans that change an existing assignment with the fewest moves.
 //!
 //! Like Kafka's tool, `generate` ignores the current assignment. This module replaces only the replicas that the goal
-//! requires, and keeps the others at their index in the replica list:
+//! requires, and keeps the others at their index in the replica list, unless one becomes the preferred leader:
 //!
 //! | Goal | Replicas replaced |
 //! |---|---|

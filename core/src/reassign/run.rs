@@ -8,6 +8,7 @@ use super::{
     change::Change,
     fullness::Fullness,
     goal::{Goal, Limits},
+    leaders::Givers,
     load::Loads,
     obstacles::Obstacles,
     planner::Planner,
@@ -103,6 +104,7 @@ pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigne
             planner.replace(goal)?;
             if !input.counts_only {
                 planner.search(Scope::Replacements, polish);
+                planner.weigh_changed_leaders(Givers::Replaced);
             }
         }
     }

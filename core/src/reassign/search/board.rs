@@ -96,13 +96,17 @@ pub(crate) struct Board {
 }
 
 impl Board {
+    /// Returns a copy without the limits on moves and bytes.
+    pub(super) fn without_budget(&self) -> Self {
+        let mut board = Self { moves_left: u32::MAX.into(), bytes_left: i128::MAX / 2, ..self.clone() };
+        board.nodes.iter_mut().for_each(|node| node.quota = u32::MAX.into());
+        board
+    }
+
     /// Returns a copy without the limits on moves, bytes and disks.
     pub(crate) fn without_limits(&self) -> Self {
-        let mut board = Self { moves_left: u32::MAX.into(), bytes_left: i128::MAX / 2, ..self.clone() };
-        board
-            .nodes
-            .iter_mut()
-            .for_each(|node| (node.quota, node.disk.ceiling) = (u32::MAX.into(), i128::MAX));
+        let mut board = self.without_budget();
+        board.nodes.iter_mut().for_each(|node| node.disk.ceiling = i128::MAX);
         board
     }
 

@@ -7,7 +7,9 @@
 //! 7 6 0 0  fill 3 and 4  ->  4 3 3 3   6 moves
 //! ```
 //!
-//! The replica is the one among a sample that spreads topics and leaders best. Bytes are evened out afterwards.
+//! The replica is the one among a sample that spreads topics and leaders best. Bytes are evened out afterwards, which
+//! can leave the counts uneven. A run therefore starts only if some move would reduce a [`Shortage`], and ends by making
+//! all such moves, so a second run finds none.
 
 use alloc::{
     collections::{BTreeMap, BTreeSet, BinaryHeap},
@@ -17,13 +19,18 @@ use alloc::{
 use core::cmp::Reverse;
 
 use super::{
-    board::{Board, Hop, Replica},
+    board::{Board, Hop, Replica, Span},
     improve::Search,
+    shortage::{Shortage, missing_bytes},
 };
 use crate::{
     java::JavaRandom,
     reassign::dense::{Index, Table as _, index},
 };
+
+/// With sizes, takers are filled to one part in this many below the other brokers. Each byte less is a byte not copied,
+/// and raises the fullest broker by only a fraction of that.
+const MARGIN_PARTS: i128 = 50;
 
 /// Returns the candidates per move. Very large clusters get fewer, because each is a cache miss.
 const fn sample(board: &Board) -> usize {
@@ -39,12 +46,69 @@ enum Refusal {
 
 /// Makes and improves the moves. Returns how many more partitions would change without any limit.
 pub(crate) fn fill(board: &mut Board, is_limited: bool) -> usize {
+    if board.has_sizes {
+        for taker in board.takers.iter().flatten().copied().collect::<BTreeSet<_>>() {
+            board.nodes.update(taker, |node| node.disk.share -= node.disk.share / MARGIN_PARTS);
+        }
+    }
+    if !is_needed(board) {
+        let mut unlimited = (is_limited || is_nearly_full(board)).then(|| board.without_limits());
+        return unlimited
+            .as_mut()
+            .map_or(0, |board| if is_needed(board) { construct(board, 0).1 } else { 0 });
+    }
+    if !is_limited || !board.has_sizes {
+        return plan(board, is_limited);
+    }
+    // A search within the budget would reach even bytes early, and the runs that even out the counts would overshoot.
+    let mut whole = board.without_budget();
+    let blocked = plan(&mut whole, false);
+    let deferred = adopt(board, &whole);
+    if deferred > 0 {
+        let is_empty = board.moved.iter().all(BTreeSet::is_empty);
+        top_up(board, if is_empty { Shortage::new } else { |_, _| Shortage::default() });
+    }
+    blocked + deferred
+}
+
+/// Returns whether the disk of some taker has no room for the largest replica.
+fn is_nearly_full(board: &Board) -> bool {
+    let largest = board.partitions.at(0).size.into();
+    board.takers.iter().flatten().any(|taker| board.nodes.at(*taker).disk.excess(largest) > 0)
+}
+
+/// Makes the moves of `whole` that fit the budget, largest first. Returns how many partitions are left incomplete.
+fn adopt(board: &mut Board, whole: &Board) -> usize {
+    let mut deferred = 0;
+    for Span(first, end) in whole.partitions.iter().map(|partition| partition.replicas) {
+        let moved = (first..end).filter(|at| whole.replicas.at(*at).is_moved());
+        let hops = moved.map(|replica| Hop { replica, to: whole.replicas.at(replica).broker });
+        // Two moves may keep the racks only together.
+        hops.clone().for_each(|hop| board.apply(hop));
+        if board.moves_left >= 0
+            && board.bytes_left >= 0
+            && hops.clone().all(|hop| board.nodes.at(hop.to).quota >= 0)
+        {
+            continue;
+        }
+        deferred += 1;
+        hops.clone().for_each(|hop| board.apply(Hop { to: whole.replicas.at(hop.replica).home, ..hop }));
+        for hop in hops {
+            if board.allows(hop) && board.effect(&[hop]).is_some() {
+                board.apply(hop);
+            }
+        }
+    }
+    deferred
+}
+
+/// Evens out the counts, and then improves bytes and topics. Returns the same count as [`fill`].
+fn plan(board: &mut Board, is_limited: bool) -> usize {
     // In a small cluster a few large partitions decide the result, and the search can get stuck, so it starts over.
     let restarts = if board.has_sizes { (5_000 / board.replicas.len().max(1)).min(5) } else { 0 };
     let others: Vec<_> = (0..restarts).map(|_| board.clone()).collect();
     let made = construct(board, 0);
-    let is_full = |taker: &Index| board.nodes.at(*taker).disk.excess(board.partitions.at(0).size.into()) > 0;
-    let may_be_short = is_limited || board.takers.iter().flatten().any(is_full);
+    let may_be_short = is_limited || is_nearly_full(board);
     let wanted = if may_be_short { construct(&mut board.without_limits(), 0) } else { made };
     Search::new(board).even_bytes();
     let levels = |board: &Board| {
@@ -63,13 +127,62 @@ pub(crate) fn fill(board: &mut Board, is_limited: bool) -> usize {
         }
     }
     Search::new(board).spread();
+    while top_up(board, Shortage::new) {}
     if made.0 < wanted.0 { wanted.1.saturating_sub(made.1).max(1) } else { 0 }
+}
+
+/// Returns whether any move would reduce a shortage, on a board without moves.
+fn is_needed(board: &mut Board) -> bool {
+    let budget = board.moves_left;
+    board.moves_left = budget.min(1);
+    top_up(board, Shortage::new);
+    let moved = board.moved.iter().flatten().next().copied();
+    if let Some(replica) = moved {
+        board.apply(Hop { replica, to: board.replicas.at(replica).home });
+    }
+    board.moves_left = budget;
+    moved.is_some()
+}
+
+/// Makes moves that reduce a shortage, and returns whether there were any.
+fn top_up(board: &mut Board, shortage: fn(&Board, &[u32]) -> Shortage) -> bool {
+    let (counts, budget) = (counts(board), board.moves_left);
+    let shortage = shortage(board, &counts);
+    even_counts(&mut Search::new(board), counts, |search, deck, giver, taker| {
+        give_missing(search.board, deck, missing_bytes(search.board, giver, taker), &shortage, taker)
+    });
+    board.moves_left < budget
 }
 
 /// Evens out the counts, and returns the number of moves and of changed partitions.
 fn construct(board: &mut Board, seed: i64) -> (usize, usize) {
+    let counts = counts(board);
+    let mut search = Search::new(board);
+    search.random = JavaRandom::new(seed);
+    even_counts(&mut search, counts, |search, deck, _, taker| give(search, deck, taker));
+    let partitions = board
+        .partitions
+        .iter()
+        .filter(|each| each.replicas.of(&board.replicas).iter().any(Replica::is_moved))
+        .count();
+    (board.moved.iter().map(BTreeSet::len).sum(), partitions)
+}
+
+/// Counts each broker's replicas of the selected topics.
+fn counts(board: &Board) -> Vec<u32> {
     let mut counts = vec![0_u32; board.nodes.len()];
     board.replicas.iter().for_each(|replica| counts.update(replica.broker, |count| *count += 1));
+    counts
+}
+
+/// Asks the brokers that have at least two replicas more than a taker for one, until all refuse. `give` receives the
+/// giver's unmoved replicas, the giver and the taker.
+fn even_counts(
+    search: &mut Search<'_>,
+    mut counts: Vec<u32>,
+    give: impl Fn(&mut Search<'_>, &mut Vec<Index>, Index, Index) -> Result<(), Refusal>,
+) {
+    let board = &*search.board;
     let mut decks: Vec<Vec<Index>> = board
         .held
         .iter()
@@ -78,8 +191,6 @@ fn construct(board: &mut Board, seed: i64) -> (usize, usize) {
     let mut takers: BTreeSet<_> = board.takers.iter().flatten().map(|at| (counts.at(*at), *at)).collect();
     let givers: BinaryHeap<_> = counts.iter().copied().zip(0..).collect();
     let (mut classes, mut refused) = (BTreeMap::new(), BTreeSet::new());
-    let mut search = Search::new(board);
-    search.random = JavaRandom::new(seed);
     while let Some((count, taker)) = takers.pop_first().filter(|_| search.board.moves_left > 0) {
         let node = search.board.nodes.at(taker);
         let givers = classes.entry((node.pod, node.rack)).or_insert_with(|| givers.clone());
@@ -93,7 +204,7 @@ fn construct(board: &mut Board, seed: i64) -> (usize, usize) {
                 continue;
             }
             let deck = decks.get_mut(giver as usize).filter(|_| !refused.contains(&(taker, giver)));
-            match deck.map_or(Err(Refusal::Taker), |deck| give(&mut search, deck, taker)) {
+            match deck.map_or(Err(Refusal::Taker), |deck| give(search, deck, giver, taker)) {
                 Err(Refusal::Class) => {}
                 Err(Refusal::Taker) => {
                     refused.insert((taker, giver));
@@ -109,12 +220,6 @@ fn construct(board: &mut Board, seed: i64) -> (usize, usize) {
         }
         givers.extend(asked);
     }
-    let partitions = board
-        .partitions
-        .iter()
-        .filter(|each| each.replicas.of(&board.replicas).iter().any(Replica::is_moved))
-        .count();
-    (board.moved.iter().map(BTreeSet::len).sum(), partitions)
 }
 
 /// Moves the best of a sample of a giver's replicas. Looks at all of them only if none fits.
@@ -139,5 +244,33 @@ fn give(search: &mut Search<'_>, deck: &mut Vec<Index>, to: Index) -> Result<(),
     }
     let (.., at) = best.ok_or(refusal)?;
     search.board.apply(Hop { replica: deck.swap_remove(at), to });
+    Ok(())
+}
+
+/// Moves the largest replica of 1 to `bytes` bytes, or else the smallest one if the taker lacks replicas. The deck is sorted
+/// by descending size.
+fn give_missing(
+    board: &mut Board,
+    deck: &mut Vec<Index>,
+    bytes: Option<i128>,
+    shortage: &Shortage,
+    to: Index,
+) -> Result<(), Refusal> {
+    let size = |replica: &Index| i128::from(board.partition_of(*replica).size);
+    let first = bytes.map_or(deck.len(), |bytes| deck.partition_point(|replica| size(replica) > bytes));
+    let end = deck.partition_point(|replica| size(replica) > 0).max(first);
+    let smallest = if shortage.lacks_replicas(to) { deck.len() } else { 0 };
+    let hop = |at: usize| Hop { replica: deck.at(index(at)), to };
+    let mut fitting = (first..end)
+        .chain((0..smallest).rev())
+        .filter(|at| board.allows(hop(*at)) && board.effect(&[hop(*at)]).is_some());
+    let Some(best) = fitting.next() else {
+        let is_forbidden =
+            (bytes.is_some() || smallest > 0) && !(0..deck.len()).any(|at| board.suits(hop(at)));
+        return Err(if is_forbidden { Refusal::Class } else { Refusal::Taker });
+    };
+    let is_follower = |at: &usize| !board.replicas.at(hop(*at).replica).is_kept_leader;
+    let at = core::iter::once(best).chain(fitting).find(is_follower).unwrap_or(best);
+    board.apply(Hop { replica: deck.remove(at), to });
     Ok(())
 }

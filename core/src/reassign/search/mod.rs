@@ -13,3 +13,4 @@ mod progress;
 pub(super) mod rebalance;
 pub(super) mod removals;
 pub(super) mod setup;
+mod shortage;
