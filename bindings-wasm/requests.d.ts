@@ -88,6 +88,8 @@ export interface AuditRequest {
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
+  /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
+  logDirs?: LogDirsLike | null;
 }
 
 export interface BalanceLeadersRequest {

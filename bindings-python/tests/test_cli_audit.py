@@ -39,6 +39,13 @@ def test_help_fits_a_terminal(name: str) -> None:
 class TestAudit:
     JOB = ("audit", "--brokers", KIP, "--current", "-", *CANARY)
 
+    def test_a_nearly_full_log_directory(self, placed: str, tmp_path: Path) -> None:
+        free = {"/a": 5, "/b": 80}
+        dirs = [{"logDir": path, "totalBytes": 100, "usableBytes": free[path], "logs": []} for path in free]
+        (tmp_path / "dirs.json").write_text(json.dumps([{"broker": 1, "logDirs": dirs}]))
+        ended = podstripe(*self.JOB, "--log-dirs", tmp_path / "dirs.json", stdin=placed)
+        assert ended.code == 1 and "/a is 95% full while /b is 20% full" in " ".join(ended.out.split())
+
     def test_a_cluster_that_is_fine(self, placed: str) -> None:
         ended = podstripe(*self.JOB, stdin=placed)
         assert (ended.code, ended.err) == (0, "")

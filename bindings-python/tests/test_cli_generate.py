@@ -91,8 +91,8 @@ def test_canary_partitions_stay_in_their_pod(tmp_path: Path) -> None:
     plan = podstripe("generate", *cluster, "--seed", 1, "--reassignment-json")
     checked = podstripe("validate", "-", *cluster, stdin=plan.out).out
     assert "ISOLATION_BROKEN" not in checked
-    assert "findings: 1 warning, 1 info" in checked
-    assert "PODLESS_BROKER" in checked
+    assert "findings: 1 warning, 2 info" in checked
+    assert "PODLESS_BROKER" in checked and "POD_DEPENDENCY" in checked
     without = podstripe("generate", *cluster[:-4], "--seed", 1, "--reassignment-json")
     assert "PODS_WITHOUT_RULE" in without.err
     assert "ISOLATION_BROKEN" in podstripe("validate", "-", *cluster, stdin=without.out).out

@@ -43,6 +43,8 @@ def plan(tmp_path: Path) -> Path:
 
 
 SHOWN = """\
+fine: 1 info
+
 copied    2 replicas of 2 partitions, 622892 bytes, or 339673 bytes starting from the last tiered offset
 time      at least 5 min 10 s at 1000 bytes per second
 leaders   none must move; 0 preferred leaders differ
@@ -51,6 +53,10 @@ exposure  brokers 3,4,5: hosting 9 of 10 partitions -> 8 of 10
 canary    isolation violations: 9 -> 7
 strays    none
 not checked: disk capacity (needs a snapshot or live cluster of Kafka 3.3 or later)
+
+  severity  code            finding
+  . info    POD_DEPENDENCY  if pod canary fails, 2 partitions would be offline (1 now) and 3 below min.insync.replicas \
+(4 now); if pod stable fails, 2 partitions would be offline (1 now) and 3 below min.insync.replicas (4 now)
 
 disks and time: bytes received before any are freed, bytes freed, minimum times
   broker  pod     receives   freed   send time  receive time
@@ -140,7 +146,7 @@ class TestOnATerminal:
     def test_sizes_and_times_are_for_people(self, plan: Path) -> None:
         shown = on_terminal("impact", plan, *EVERYTHING, columns=100)
         rows = plain(shown).splitlines()
-        assert rows[:2] == [
+        assert rows[2:4] == [
             "copied    2 replicas of 2 partitions, 622.9 kB, or 339.7 kB starting from the last tiered offset",
             "time      at least 5 min 10 s at 1.0 kB per second",
         ]

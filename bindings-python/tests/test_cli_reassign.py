@@ -67,12 +67,15 @@ def test_the_costs_are_those_that_impact_shows(tmp_path: Path) -> None:
     plan = tmp_path / "plan.json"
     plan.write_text(podstripe(*ISOLATE, "--reassignment-json").out)
     costs = podstripe("impact", plan, *CLUSTER, *RULE, "--log-dirs", LOG_DIRS).out
-    assert costs[: costs.index("\n\n")] in podstripe(*ISOLATE, "--log-dirs", LOG_DIRS).out
+    summary = costs.split("\n\n")[1]
+    assert summary.startswith("copied") and summary in podstripe(*ISOLATE, "--log-dirs", LOG_DIRS).out
 
 
 def test_the_plan_is_accepted_and_its_rollback_undoes_it(tmp_path: Path) -> None:
     plan, back = podstripe(*ISOLATE, "--reassignment-json"), podstripe(*ISOLATE, "--rollback-json")
-    assert (plan.code, plan.err, back.code, back.err) == (0, "", 0, "")
+    assert (plan.code, back.code, back.err) == (0, 0, plan.err)
+    [line] = plan.err.splitlines()
+    assert line.startswith("podstripe: info POD_DEPENDENCY: if pod stable fails, 9 partitions would be offline (1 now)")
     checked = podstripe("validate", "-", *CLUSTER, *RULE, "--fail-on", "error", stdin=plan.out)
     assert checked.code == 0 and "ISOLATION_BROKEN" not in checked.out
     undone = podstripe("diff", DESCRIBE, "-", stdin=back.out)
@@ -104,11 +107,16 @@ def test_nothing_to_change() -> None:
 
 
 def test_what_a_limit_leaves_is_counted() -> None:
-    ended = podstripe("drain", *CLUSTER, "--broker-list", 0, "--max-moves", 1)
+    ended = podstripe("drain", "--brokers", BROKERS, "--current", DESCRIBE, "--broker-list", 0, "--max-moves", 1)
     assert ended.code == 0
     assert ended.out.startswith(
         "1 partition changes: 1 new replica\n3 partitions left for another plan: a limit was reached\n"
     )
+
+
+def test_a_drain_that_leaves_a_partition_in_one_pod_warns() -> None:
+    ended = podstripe("drain", *CLUSTER, "--broker-list", 0, "--max-moves", 1)
+    assert ended.code == 1 and "which no rule requires: orders-0" in ended.out
 
 
 def test_a_pod_that_does_not_exist_is_refused_unless_accepted() -> None:

@@ -14,8 +14,8 @@ TIERED = {"remote.storage.enable": "true"}
 
 
 def brokers(racks, pods=None):
-    """Returns brokers 1, 2, ... with one letter per rack, and c, s or - per pod."""
-    names = {"c": "canary", "s": "stable", "-": None}
+    """Returns brokers 1, 2, ... with one letter per rack, and c, s, o, t or - per pod."""
+    names = {"c": "canary", "s": "stable", "o": "other", "t": "third", "-": None}
     rows = zip(racks, pods or "-" * len(racks), strict=True)
     return [{"id": id, "rack": rack, "pod": names[pod]} for id, (rack, pod) in enumerate(rows, 1)]
 
@@ -68,6 +68,38 @@ def test_no_plan_loses_a_rack_silently(seed):
         lost = {row.partition for row in planned.moves if spread(row.after) < min(spread(row.before), len(row.after))}
         assert all(f"t-{partition}" in named for partition in lost)
         assert lost or "REDUNDANCY_REDUCED" not in messages(planned)
+
+
+def test_a_correct_isolation_counts_the_partitions_that_fail_with_each_pod():
+    current = topic([1, 2, 6], [1, 5, 6], [1, 2, 3], configs={"min.insync.replicas": "2"})
+    planned = podstripe.isolate(brokers("abcabc", "sssccc"), current, canary=CANARY)
+    assert (planned.verdict, planned.counts["info"]) == ("fine", 1)
+    assert messages(planned)["POD_DEPENDENCY"] == (
+        "if pod canary fails, 1 partition would be offline (0 now) and 0 below min.insync.replicas (1 now); "
+        "if pod stable fails, 2 partitions would be offline (1 now) and 0 below min.insync.replicas (1 now)"
+    )
+
+
+@pytest.mark.parametrize(
+    ("pods", "before", "after", "severity"),
+    [
+        ("sssooocc", [1, 2, 4], [1, 2, 3], "warning"),
+        ("ssootcc-", [1, 3, 5], [1, 2, 5], "warning"),
+        # With two pods for three replicas, one must hold two.
+        ("sssooocc", [1, 4, 7], [1, 2, 4], "info"),
+        ("sssooocc", [1, 2, 4], [1, 4, 5], "info"),
+        ("ssssssc-", [1, 2, 7], [1, 2, 3], "info"),
+        ("ssssssc-", [1, 2, 8], [1, 2, 3], "info"),
+        ("sssooocc", [1, 2, 4], [5, 2, 3], None),
+        ("sssooocc", [1, 2, 3], [1, 2, 4], None),
+    ],
+)
+def test_depending_on_one_pod_is_a_warning_if_the_rules_allow_better(pods, before, after, severity):
+    request = {"brokers": brokers("a" * 8, pods), "current": topic(before), "canary": CANARY}
+    checked = podstripe.validate(plan(after), **request, min_insync_replicas=2)
+    found = [finding for finding in checked.findings if finding.code == "POD_DEPENDENCY"]
+    assert [finding.severity for finding in found] == [severity] * bool(severity)
+    assert any("which no rule requires: t-0" in finding.message for finding in found) == (severity == "warning")
 
 
 def test_isolation_onto_brokers_without_a_pod_is_incomplete():
@@ -151,3 +183,26 @@ def test_no_plan_overfills_a_volume_silently(seed):
 def test_rebalance_names_a_full_directory_that_it_cannot_relieve():
     planned = podstripe.rebalance(**two_volumes([500], [950], [50]))
     assert messages(planned)["DIRECTORY_SKEW"] == "on broker 2, log directory /d1 is 95% full while /d2 is 5% full"
+
+
+@pytest.mark.parametrize(
+    ("sizes", "expected"),
+    [
+        ((900, 900, 50), {}),
+        ((500, 950, 50), {"DIRECTORY_SKEW": "on broker 2, log directory /d1 is 95% full while /d2 is 5% full"}),
+        ((500, 950, 910), {"DIRECTORY_NEARLY_FULL": "on broker 2, log directory /d1 is 95% full, /d2 is 91% full"}),
+        ((950, 50, 60), {"DIRECTORY_NEARLY_FULL": "on broker 1, log directory /d is 95% full"}),
+    ],
+)
+def test_audit_checks_each_volume(sizes, expected):
+    audit = podstripe.audit(**two_volumes(*([size] for size in sizes)))
+    assert (messages(audit), audit.verdict) == (expected, "findings" if expected else "fine")
+    assert "disk capacity" not in [check.what for check in audit.not_checked]
+    remedies = [cause.advice for cause in audit.causes if "between the directories" in cause.advice]
+    assert len(remedies) == ("DIRECTORY_SKEW" in expected) and all("no planner does" in each for each in remedies)
+
+
+def test_audit_says_when_a_capacity_is_unknown():
+    request = two_volumes([500], [50], [60])
+    for unknown in ({"log_dirs": None}, {"brokers": brokers("aaa")}):
+        assert "disk capacity" in [check.what for check in podstripe.audit(**request | unknown).not_checked]

@@ -80,6 +80,9 @@ def test_the_command_reads_a_cluster_as_kafka_s_tools_show_it(shell: Shell) -> N
             assert (from_texts["indirect"]["quorum"], from_texts["indirect"]["groups"]) == (None, None)
             assert read_itself["indirect"]["quorum"]["keepsMajority"] is True
             read_itself["indirect"] |= {"quorum": None, "groups": None}
+        if command.startswith("audit"):
+            # Only the live cluster shows capacities.
+            assert from_texts["notChecked"].pop()["what"] == "disk capacity"
         assert read_itself == from_texts, command
 
 

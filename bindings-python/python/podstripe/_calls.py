@@ -795,8 +795,9 @@ def audit(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    log_dirs: LogDirsLike | None = None,
 ) -> Audit:
-    """Audit a cluster's isolation, health, racks and balance.
+    """Audit a cluster's isolation, health, racks, balance and disks.
 
     Args:
         brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
@@ -810,6 +811,8 @@ def audit(
             it.
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
+        log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
+            snapshot.
 
     >>> topics = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 9]}]}]
     >>> [finding.code for finding in audit([{"id": 1, "rack": None}], topics).findings]

@@ -582,7 +582,7 @@ class Methods(Loaded):
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
     ) -> Audit:
-        """Audit a cluster's isolation, health, racks and balance.
+        """Audit a cluster's isolation, health, racks, balance and disks.
 
         Args:
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.

@@ -31,6 +31,12 @@ impl InputFindings {
         Self(findings)
     }
 
+    /// Adds warnings that need no knowledge of the partitions.
+    pub(crate) fn with(mut self, findings: impl IntoIterator<Item = Finding>) -> Self {
+        self.0.extend(findings);
+        self
+    }
+
     /// Adds the warnings' causes to those of a report.
     pub(crate) fn explained_in(mut self, report: &mut Vec<Cause>) -> Self {
         report.splice(..0, causes(&mut self.0, None, None));

@@ -14,6 +14,7 @@ mod kafka_version;
 mod other_changes;
 mod partitions;
 mod plan_checks;
+mod pod_dependency;
 pub(crate) mod preflight;
 mod redundancy;
 mod replication;
@@ -95,6 +96,7 @@ pub(crate) use rollout::{Safeguards, canary_brokers};
 pub use share::Share;
 pub use storage::{capacity::DiskLimits, ledger::BrokerDisk, pods::PodDisk};
 pub(crate) use storage::{
+    current_use::CurrentUse,
     ledger::{Ledger, Transfer},
     pods::PodDisks,
     projection::sizes_after,

@@ -18,8 +18,8 @@ use super::{
 };
 use crate::{
     analysis::{
-        BrokerChange, Counts, Diff, DiskLimits, Finding, FindingCode, Judge, KafkaVersion, Ledger,
-        PlanOptions, Review, Severity, Sizes, by_name, diff, leaders_left_skewed,
+        BrokerChange, Counts, CurrentUse, Diff, DiskLimits, Finding, FindingCode, Judge, KafkaVersion,
+        Ledger, PlanOptions, Review, Severity, Sizes, by_name, diff, leaders_left_skewed,
     },
     cluster::BrokerId,
     error::{Error, are, count_of, named},
@@ -116,7 +116,8 @@ pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigne
     let rows = result.plan.rows();
     let mut review = Review::new(&rows, Some(judge), Some(current), options)?;
     if input.rebalances {
-        review.findings.extend(ledger.uneven_directories());
+        let disks = CurrentUse::new(input.disks);
+        review.findings.extend(disks.findings().filter(|finding| finding.code == FindingCode::DirectorySkew));
     }
     review.check_disks(&rows, current, sizes, ledger);
     if *goal == Goal::Isolate {

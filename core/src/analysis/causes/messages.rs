@@ -30,6 +30,7 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::TopicMarkedForDeletion => ("topic", "in the plan are marked for deletion"),
         FindingCode::DirectoryMove => ("partition", "have replicas that move to another log directory"),
         FindingCode::SimilarLabels => ("name", "of pods or racks are blank or look like another name"),
+        FindingCode::DirectoryNearlyFull => ("broker", "are nearly full in every log directory"),
         FindingCode::DirectorySkew => ("broker", "have a nearly full log directory and room in another"),
         FindingCode::PlacementConstraint => ("topic", "have placement constraints that the plan may break"),
         FindingCode::SharedTopicIsolated => ("topic", "that every pod depends on move into an isolated pod"),
@@ -105,6 +106,9 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::LeavesPod => "specify the canary pod and interval, or other rules",
         FindingCode::TopicMarkedForDeletion | FindingCode::NoOp => "leave them out of the plan",
         FindingCode::ObserversLost => "leave partitions with observers out of the plan",
+        FindingCode::DirectoryNearlyFull => {
+            "rebalance the cluster, add disk space or brokers, or delete data"
+        }
         FindingCode::DirectorySkew => {
             "move replicas between the directories with kafka-reassign-partitions; no planner does"
         }

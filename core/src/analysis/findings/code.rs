@@ -29,6 +29,8 @@ codes! {
         DirectoriesUnknown = "DIRECTORIES_UNKNOWN",
         /// A replica moves to another log directory of its broker.
         DirectoryMove = "DIRECTORY_MOVE",
+        /// All log directories of a broker are over 90% full.
+        DirectoryNearlyFull = "DIRECTORY_NEARLY_FULL",
         /// One log directory of a broker is nearly full while another has room.
         DirectorySkew = "DIRECTORY_SKEW",
         /// The plan takes a broker's disk over its capacity, or over the given limit.
@@ -123,6 +125,8 @@ codes! {
         PodlessBrokers = "PODLESS_BROKERS",
         /// All brokers of a pod are fenced, so topics cannot be created.
         PodAllFenced = "POD_ALL_FENCED",
+        /// After the plan, the failure of a pod affects more partitions. A warning only if no rule requires that.
+        PodDependency = "POD_DEPENDENCY",
         /// The brokers in a pod have less than half the load of other brokers.
         PodIdle = "POD_IDLE",
         /// The brokers in a pod have more than twice the load of other brokers.
@@ -247,9 +251,10 @@ impl FindingCode {
             | Self::NothingToCopyFrom
             | Self::TooFewBrokers => &[Error, Warning],
             Self::NoIsolatedPartition => &[Error, Warning, Info],
-            Self::DirectoriesUnknown | Self::ReassignmentInFlight | Self::ThrottleLeftBehind => {
-                &[Warning, Info]
-            }
+            Self::DirectoriesUnknown
+            | Self::PodDependency
+            | Self::ReassignmentInFlight
+            | Self::ThrottleLeftBehind => &[Warning, Info],
             Self::DirectoryMove => &[Error, Info],
             Self::ExposureBelowIntended
             | Self::Fragile

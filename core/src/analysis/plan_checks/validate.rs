@@ -24,6 +24,7 @@ use crate::{
         partitions::checks::{
             self, About, PODLESS, marked_for_deletion, needs_all_replicas, skewed, unavailable,
         },
+        pod_dependency::pod_dependency,
         redundancy::reduced_redundancy,
         special_topics::special_topics,
         topics_of,
@@ -96,6 +97,7 @@ pub fn check_plan(
     findings.extend(special_topics(plan, judge, &topics)?);
     if let Some(judge) = judge {
         findings.extend(reduced_redundancy(plan, judge, &topics, options.min_isr)?);
+        findings.extend(pod_dependency(plan, judge, &topics, options.min_isr)?);
     }
     if let Some(judge) = judge.filter(|judge| judge.eligibility().active_rules().is_empty()) {
         leaves_pods(plan, judge, &topics, findings);

@@ -180,22 +180,4 @@ impl Directories {
         let findings = self.0.get(&id)?.volumes.iter().filter(|volume| volume.received > 0).filter_map(check);
         findings.max_by_key(|(rank, _)| *rank).map(|(_, finding)| finding)
     }
-
-    /// Returns a finding for each broker with one volume above `percent` and another below it.
-    pub(super) fn uneven(&self, percent: u32) -> impl Iterator<Item = Finding> {
-        self.0.iter().filter_map(move |(id, broker)| {
-            let level = |volume: &&Volume| volume.after() * 1000 / volume.total;
-            let (fullest, emptiest) =
-                broker.volumes.iter().max_by_key(level).zip(broker.volumes.iter().min_by_key(level))?;
-            let [is_full, has_no_room] =
-                [fullest, emptiest].map(|volume| volume.exceeds(volume.after(), percent));
-            let [fullest, emptiest] = [fullest, emptiest]
-                .map(|volume| format!("{} is {}% full", brief(&volume.path), volume.percent(volume.after())));
-            let message = format!("on broker {id}, log directory {fullest} while {emptiest}");
-            (is_full && !has_no_room).then(|| {
-                Finding::new(FindingCode::DirectorySkew, Severity::Warning, message)
-                    .with_brokers([*id].into())
-            })
-        })
-    }
 }

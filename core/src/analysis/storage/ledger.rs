@@ -16,7 +16,7 @@ use crate::{
 };
 
 /// The disk use that plans stay below where they can, unless the caller sets a limit.
-const COMFORTABLE_PERCENT: u32 = 90;
+pub(super) const COMFORTABLE_PERCENT: u32 = 90;
 
 /// The data and disk use of one broker, before and after a plan.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -251,11 +251,6 @@ impl Ledger {
             of_volume.into_iter().chain(finding((id, account))).max_by_key(|finding| finding.severity)
         };
         self.accounts.iter().filter_map(most_severe).collect()
-    }
-
-    /// Returns a finding for each broker with one nearly full volume and room on another.
-    pub(crate) fn uneven_directories(&self) -> impl Iterator<Item = Finding> {
-        self.directories.uneven(self.preferred_percent())
     }
 
     /// Returns one row per broker, sorted by id.

@@ -1,6 +1,7 @@
 //! Replica sizes, and the disk use of each broker while a plan runs.
 
 pub(super) mod capacity;
+pub(super) mod current_use;
 mod directories;
 pub(super) mod ledger;
 pub(super) mod pods;

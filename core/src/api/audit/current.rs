@@ -3,7 +3,9 @@
 use alloc::vec::Vec;
 
 use crate::{
-    analysis::{self, Audit, Finding, InputFindings, KafkaVersion, Severity, leftover_rates},
+    analysis::{
+        self, Audit, CurrentUse, DiskLimits, Finding, InputFindings, KafkaVersion, Severity, leftover_rates,
+    },
     api::{
         model::{
             cluster::ClusterModel,
@@ -14,7 +16,7 @@ use crate::{
     error::Error,
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, Part},
+    state::{ClusterState, DiskCapacity, Part},
     value::{Note, NoteCode, Value},
 };
 
@@ -38,6 +40,7 @@ pub(crate) const SIGNATURE: Signature = Signature {
         AuditOptions::FIELDS,
         parts::RULES,
         parts::RACK_AWARE,
+        parts::LOG_DIRS,
     ],
     required: &["brokers", "current"],
 };
@@ -45,7 +48,7 @@ pub(crate) const SIGNATURE: Signature = Signature {
 const PARTS: [Part; 2] = [Part::Topics, Part::Brokers];
 
 impl ClusterModel<'_> {
-    /// Audits the cluster's isolation, health, racks and balance.
+    /// Audits the cluster's isolation, health, racks, balance and disks.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
@@ -63,11 +66,18 @@ impl ClusterModel<'_> {
             replication_factor: options.replication_factor.map(|factor| factor as usize),
             kafka_version: self.kafka_version(),
         };
-        let mut audit = cluster.judged(|judge| analysis::audit(current, judge, options))?;
+        let limits = self.disk_limits(None);
+        let disks = CurrentUse::new(&limits);
+        let mut audit = cluster.judged(|judge| {
+            let mut audit = analysis::audit(current, judge, options)?;
+            audit.not_checked.extend(disks.not_checked(judge));
+            Ok(audit)
+        })?;
         // A rate may be a standing policy, which a snapshot does not tell from a leftover.
         let rates = leftover_rates(current, &self.details.throttles);
         audit.findings.extend(rates.map(|finding| Finding { severity: Severity::Info, ..finding }));
         (audit.verdict, audit.counts) = InputFindings::take(&mut notes, &cluster.cluster)
+            .with(disks.findings())
             .explained_in(&mut audit.causes)
             .add_to(&mut audit.findings);
         Ok(Audit { notes, ..audit })
@@ -110,6 +120,8 @@ pub struct AuditRequest {
     pub allow_empty: bool,
     /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
+    /// The capacity of each log directory. Disks are not checked if it is empty.
+    pub capacities: Vec<DiskCapacity>,
 }
 
 impl AuditRequest {
@@ -124,6 +136,7 @@ impl AuditRequest {
             kafka_version: KafkaVersion::NEWEST,
             allow_empty: false,
             notes: Vec::new(),
+            capacities: Vec::new(),
         }
     }
 
@@ -131,11 +144,12 @@ impl AuditRequest {
     setter!(const fn with_replication_factor, replication_factor: Some(usize));
     setter!(const fn with_kafka_version, kafka_version: KafkaVersion);
     setter!(const fn with_allow_empty, allow_empty: bool);
+    setter!(fn with_capacities, capacities: Vec<DiskCapacity>);
 
     /// Reads a request from plain data.
     ///
     /// Requires `brokers` and `current`, which may be text or plain data, and optionally `canary`, `rules`,
-    /// `rackAware`, `minInsyncReplicas`, `replicationFactor`, `kafkaVersion` and `allowEmpty`.
+    /// `rackAware`, `minInsyncReplicas`, `replicationFactor`, `kafkaVersion`, `allowEmpty` and `logDirs`.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
@@ -150,6 +164,7 @@ impl AuditRequest {
             kafka_version: model.kafka_version(),
             allow_empty: options.allow_empty,
             notes: model.notes_on(&PARTS),
+            capacities: model.disk_limits(None).capacities,
         })
     }
 }
@@ -163,5 +178,6 @@ pub fn audit(request: &AuditRequest) -> Result<Audit, Error> {
     ClusterModel::of(Some(&request.cluster), Some(&request.current), &request.notes)
         .with_min_insync_replicas(request.min_insync_replicas)
         .with_kafka_version(request.kafka_version)
+        .with_storage(None, &DiskLimits::new(request.capacities.clone()))
         .audit(&AuditOptions { replication_factor, allow_empty: request.allow_empty })
 }

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Annotated
 
 from ..errors import naming
-from ..framework.cluster import ClusterOptions, GroupsFile, LogDirsFile
+from ..framework.cluster import ClusterOptions, GroupsFile
 from ..framework.command import FINDINGS, Result, command
 from ..framework.groups import Without
 from ..framework.options import number, option
@@ -15,7 +15,7 @@ from ..framework.run import Run
 @command(*FINDINGS)
 def audit(
     run: Run,
-    options: Annotated[ClusterOptions, Without(LogDirsFile, GroupsFile)],
+    options: Annotated[ClusterOptions, Without(GroupsFile)],
     replication_factor: Annotated[
         int | None, number("--replication-factor", "Expected replication factor of every topic. [default: not checked]")
     ] = None,
@@ -30,7 +30,8 @@ def audit(
     """Audit a cluster.
 
     Finds partitions that violate the canary rule, are offline, under min ISR or under-replicated, or span too few
-    racks. Also finds brokers with too many leaders or replicas. Use - as a FILE to read standard input.
+    racks. Also finds brokers with too many leaders or replicas, and log directories that are over 90% full. Use -
+    as a FILE to read standard input.
 
     \b
     Examples:
@@ -45,6 +46,6 @@ def audit(
     from ..reports.audit import write_audit
 
     with naming(run.names, when_empty="--allow-empty"):
-        cluster = options.load(run, ("brokers", "topics"), allow_empty=allow_empty)
+        cluster = options.load(run, ("brokers", "topics"), ("log_dirs",), allow_empty=allow_empty)
         report = cluster.audit(replication_factor=replication_factor, allow_empty=allow_empty)
     return Result(report, lambda page: write_audit(page, report, cluster.brokers, set(cluster.summary.isolated_pods)))

@@ -57,7 +57,8 @@ def write_not_checked(page: Page, checks: Sequence[NotChecked]) -> None:
 
 def write_findings(page: Page, judged: Judged | Diff | Generated) -> None:
     """Write the causes, with what to do about each, then a row for each finding."""
-    if causes := getattr(judged, "causes", ()):
+    causes = getattr(judged, "causes", ())
+    if causes and not _only_repeats(causes, judged):
         write_listing(
             page,
             causes,
@@ -92,6 +93,14 @@ def finding_lines(result: Generated | Reassigned) -> list[str]:
     rows += [(cause, cause.advice) for cause in repeated.values()]
     warned = {warning.code for warning in getattr(result, "warnings", ())}
     return [f"{row.severity} {row.code}: {_advised(row.message, fix)}" for row, fix in rows if row.code not in warned]
+
+
+def _only_repeats(causes: Sequence[Cause], judged: Judged | Diff | Generated) -> bool:
+    """Return whether the causes add nothing to a single informational finding."""
+    cause = causes[0]
+    if len(causes) > 1 or cause.severity != "info" or cause.advice or cause.remedy:
+        return False
+    return [finding.message for finding in unbuilt(judged, "findings")[:2]] == [cause.message]
 
 
 def _advised(message: str, advice: str | None) -> str:

@@ -1,0 +1,161 @@
+//! Compares the effect of each pod's failure before and after a plan.
+//!
+//! Rules make partitions depend on a pod by design, so the counts alone are information. They become a warning if a
+//! partition could use several pods, and the plan leaves it more dependent on one than it was and than it has to be.
+
+use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
+
+use crate::{
+    analysis::{Condition, Finding, FindingCode, Judge, PartitionHealth, Severity, Topics, located, min_isr},
+    cluster::BrokerId,
+    error::{Error, count_of, listed},
+    state::Row,
+    value::brief,
+};
+
+/// The number of pods that a message describes.
+const MAX_DESCRIBED: usize = 4;
+
+/// The number of partitions that the failure of a pod affects.
+#[derive(Clone, Copy, Debug, Default)]
+struct Outage {
+    offline: i64,
+    under_min_isr: i64,
+}
+
+/// The pods of a cluster, numbered in the order of their names. A broker without a pod fails with none.
+struct Pods<'a> {
+    judge: &'a Judge<'a>,
+    names: Vec<&'a str>,
+    /// The pod of each broker, in the order of the judge's index.
+    numbers: Vec<Option<usize>>,
+}
+
+impl<'a> Pods<'a> {
+    fn new(judge: &'a Judge<'a>) -> Self {
+        let pods = judge.index().ids().iter().map(|id| judge.broker(*id)?.pod.as_deref());
+        let mut names: Vec<_> = pods.clone().flatten().collect();
+        names.sort_unstable();
+        names.dedup();
+        let numbers = pods.map(|pod| names.binary_search(&pod?).ok()).collect();
+        Self { judge, names, numbers }
+    }
+
+    fn of(&self, id: BrokerId) -> Option<usize> {
+        *self.numbers.get(self.judge.index().place(id)?)?
+    }
+
+    /// Returns each pod that has some of these brokers, and how many.
+    fn shares(&self, brokers: &[BrokerId]) -> Vec<(usize, usize)> {
+        let mut pods: Vec<_> = brokers.iter().filter_map(|id| self.of(*id)).collect();
+        pods.sort_unstable();
+        pods.chunk_by(usize::eq).filter_map(|same| Some((*same.first()?, same.len()))).collect()
+    }
+
+    /// Adds a partition to the outage of each pod, or with a `sign` of -1 removes it. Returns its worst state.
+    fn count(
+        &self,
+        outages: &mut [Outage],
+        replicas: &[BrokerId],
+        min_isr: u32,
+        sign: i64,
+    ) -> PartitionHealth {
+        let mut worst = PartitionHealth::UnderReplicated;
+        for (pod, lost) in self.shares(replicas) {
+            let health = health_without(replicas, min_isr, lost);
+            if let Some(outage) = outages.get_mut(pod) {
+                outage.offline += sign * i64::from(health == PartitionHealth::Offline);
+                outage.under_min_isr += sign * i64::from(health == PartitionHealth::UnderMinIsr);
+            }
+            worst = worst.max(health);
+        }
+        worst
+    }
+
+    /// Returns the fewest replicas that one pod must hold if a partition is spread over the pods of its eligible set.
+    fn unavoidable_loss(&self, set: usize, replicas: usize) -> usize {
+        let shares = self.shares(self.judge.members(set).map_or(&[], |members| members.ids()));
+        let room = |limit: usize| shares.iter().map(|(_, brokers)| limit.min(*brokers)).sum::<usize>();
+        (1..replicas).find(|limit| room(*limit) >= replicas).unwrap_or(replicas)
+    }
+}
+
+fn health_without(replicas: &[BrokerId], min_isr: u32, lost: usize) -> PartitionHealth {
+    Condition::of_replicas(replicas, min_isr, |_| true).without(lost).health()
+}
+
+/// Returns a finding if the failure of a pod would take more partitions offline or below min ISR after the plan.
+pub(super) fn pod_dependency(
+    plan: &[Row<'_>],
+    judge: &Judge<'_>,
+    topics: &Topics<'_>,
+    default_min_isr: Option<u32>,
+) -> Result<Option<Finding>, Error> {
+    let pods = Pods::new(judge);
+    let mut changes = vec![Outage::default(); pods.names.len()];
+    let (mut avoidable, mut losses) = (Vec::new(), BTreeMap::new());
+    for row in plan.iter().filter(|_| !pods.names.is_empty()) {
+        let Some((topic, now)) = located(topics, row) else { continue };
+        let current = now.target();
+        if current.iter().map(|id| pods.of(*id)).eq(row.replicas.iter().map(|id| pods.of(*id))) {
+            continue;
+        }
+        let min_isr = min_isr(topic, default_min_isr);
+        let before = pods.count(&mut changes, &current, min_isr, -1);
+        let after = pods.count(&mut changes, row.replicas, min_isr, 1);
+        if after > before {
+            let (set, factor) = (judge.set_for(row.topic, row.partition)?, row.replicas.len());
+            let lost = *losses.entry((set, factor)).or_insert_with(|| pods.unavoidable_loss(set, factor));
+            if after > health_without(row.replicas, min_isr, lost) {
+                avoidable.push(format!("{}-{}", brief(row.topic), row.partition));
+            }
+        }
+    }
+    let mut sentences = Vec::new();
+    if !avoidable.is_empty() {
+        sentences.push(format!(
+            "{} could now go offline or fall below min.insync.replicas if one pod fails, which no rule requires: {}",
+            count_of("partition", avoidable.len()),
+            listed(&avoidable)
+        ));
+    }
+    sentences.extend(worse_outages(&pods, &changes, topics, default_min_isr));
+    let severity = if avoidable.is_empty() { Severity::Info } else { Severity::Warning };
+    Ok((!sentences.is_empty())
+        .then(|| Finding::new(FindingCode::PodDependency, severity, sentences.join("; "))))
+}
+
+/// Describes the pods whose failure would affect more partitions, with the counts of the whole cluster.
+fn worse_outages(
+    pods: &Pods<'_>,
+    changes: &[Outage],
+    topics: &Topics<'_>,
+    default_min_isr: Option<u32>,
+) -> Vec<String> {
+    let is_worse = |change: &Outage| change.offline > 0 || change.offline + change.under_min_isr > 0;
+    if !changes.iter().any(is_worse) {
+        return Vec::new();
+    }
+    let mut outages = vec![Outage::default(); changes.len()];
+    for topic in topics.values() {
+        let min_isr = min_isr(topic, default_min_isr);
+        for now in &topic.partitions {
+            pods.count(&mut outages, &now.target(), min_isr, 1);
+        }
+    }
+    let mut worse = pods.names.iter().zip(outages).zip(changes).filter(|(_, change)| is_worse(change));
+    let describe = |((name, before), change): ((&&str, Outage), &Outage)| {
+        let offline = count_of("partition", (before.offline + change.offline).unsigned_abs());
+        let offline =
+            format!("if pod {} fails, {offline} would be offline ({} now)", brief(name), before.offline);
+        match (before.under_min_isr, before.under_min_isr + change.under_min_isr) {
+            (0, 0) => offline,
+            (now, after) => format!("{offline} and {after} below min.insync.replicas ({now} now)"),
+        }
+    };
+    let mut sentences: Vec<_> = worse.by_ref().take(MAX_DESCRIBED).map(describe).collect();
+    if let rest @ 1.. = worse.count() {
+        sentences.push(format!("more partitions also depend on {}", count_of("other pod", rest)));
+    }
+    sentences
+}

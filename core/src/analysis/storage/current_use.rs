@@ -1,0 +1,73 @@
+//! Reports the log directories that are nearly full now.
+
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+
+use super::ledger::COMFORTABLE_PERCENT;
+use crate::{
+    analysis::{DiskLimits, Finding, FindingCode, Judge, NotChecked, Severity, Share},
+    cluster::BrokerId,
+    error::listed,
+    state::DiskCapacity,
+    value::brief,
+};
+
+/// The use of the volume that holds a log directory, in bytes.
+#[derive(Clone, Copy, Debug)]
+struct Directory<'a> {
+    path: &'a str,
+    used: i128,
+    total: i128,
+}
+
+impl Directory<'_> {
+    fn describe(&self) -> String {
+        format!("{} is {}% full", brief(self.path), Share::of_wide(self.used, self.total).percent())
+    }
+}
+
+/// The log directories of known capacity, by broker and sorted by path.
+#[derive(Clone, Debug)]
+pub(crate) struct CurrentUse<'a> {
+    brokers: BTreeMap<BrokerId, Vec<Directory<'a>>>,
+    limit_percent: u32,
+}
+
+impl<'a> CurrentUse<'a> {
+    pub(crate) fn new(limits: &'a DiskLimits) -> Self {
+        let mut brokers: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for DiskCapacity { broker, log_dir, total_bytes, usable_bytes } in &limits.capacities {
+            let (total, free) = (total_bytes.get(), usable_bytes.get());
+            if total > 0 {
+                let directory = Directory { path: log_dir, used: (total - free).max(0), total };
+                brokers.entry(*broker).or_default().push(directory);
+            }
+        }
+        for directories in brokers.values_mut() {
+            directories.sort_by_key(|directory| directory.path);
+        }
+        Self { brokers, limit_percent: limits.max_percent.unwrap_or(COMFORTABLE_PERCENT) }
+    }
+
+    /// Returns a finding for each broker with a directory above the limit: `DIRECTORY_SKEW` if another of its
+    /// directories has room, and otherwise `DIRECTORY_NEARLY_FULL`.
+    pub(crate) fn findings(&self) -> impl Iterator<Item = Finding> {
+        self.brokers.iter().filter_map(|(id, directories)| {
+            let is_full = |it: &&Directory<'_>| it.used * 100 > it.total * i128::from(self.limit_percent);
+            let (full, others): (Vec<_>, Vec<_>) = directories.iter().partition(is_full);
+            let full: Vec<_> = full.into_iter().map(Directory::describe).collect();
+            let message =
+                (!full.is_empty()).then(|| format!("on broker {id}, log directory {}", listed(&full)))?;
+            let (code, message) = match others.iter().min_by_key(|it| it.used * 1000 / it.total) {
+                Some(other) => (FindingCode::DirectorySkew, format!("{message} while {}", other.describe())),
+                None => (FindingCode::DirectoryNearlyFull, message),
+            };
+            Some(Finding::new(code, Severity::Warning, message).with_brokers([*id].into()))
+        })
+    }
+
+    /// Returns the skipped check if the capacity of a live broker is unknown.
+    pub(crate) fn not_checked(&self, judge: &Judge<'_>) -> Option<NotChecked> {
+        let is_unknown = |id: &BrokerId| judge.is_up(*id) && !self.brokers.contains_key(id);
+        judge.index().ids().iter().any(is_unknown).then_some(NotChecked::CAPACITY)
+    }
+}
