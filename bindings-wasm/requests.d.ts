@@ -82,6 +82,8 @@ export interface AuditRequest {
   replicationFactor?: number | null;
   /** Whether to accept a listing without partitions, such as when a filter matched none. */
   allowEmpty?: boolean | null;
+  /** The disk use in percent above which a log directory is reported. Needs disk capacities. Defaults to 90. */
+  maxDiskPercent?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
   /** Further isolation rules. */

@@ -45,6 +45,9 @@ class TestAudit:
         (tmp_path / "dirs.json").write_text(json.dumps([{"broker": 1, "logDirs": dirs}]))
         ended = podstripe(*self.JOB, "--log-dirs", tmp_path / "dirs.json", stdin=placed)
         assert ended.code == 1 and "/a is 95% full while /b is 20% full" in " ".join(ended.out.split())
+        for percent, code in ((94, 1), (95, 0)):
+            limited = (*self.JOB, "--log-dirs", tmp_path / "dirs.json", "--max-disk-percent", percent)
+            assert podstripe(*limited, stdin=placed).code == code
 
     def test_a_cluster_that_is_fine(self, placed: str) -> None:
         ended = podstripe(*self.JOB, stdin=placed)

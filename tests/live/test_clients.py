@@ -67,7 +67,7 @@ def test_the_command_reads_a_cluster_as_kafka_s_tools_show_it(shell: Shell) -> N
     shell.cluster.stop(4, 5)
     shell.describe()
     for command, texts in (
-        ("audit --fail-on never", "--brokers brokers.txt --current describe.txt"),
+        ("audit --fail-on never --max-disk-percent 100", "--brokers brokers.txt --current describe.txt"),
         ("blast-radius --rack c", "--brokers brokers.txt --current describe.txt --log-dirs log-dirs.txt"),
         ("rollout", f"--brokers brokers.txt --current describe.txt --voters {CONTROLLER}"),
         ("strays", "--current describe.txt --log-dirs log-dirs.txt"),

@@ -85,7 +85,7 @@ def test_the_probe_is_a_gate_on_its_own_and_its_topic_is_no_violation(shell):
     shell.create_isolated("orders")
     cluster, reports = shell.cluster, []
     probe = f"podstripe probe --bootstrap-server $KAFKA {RULE} {QUICK} --duration 5"
-    audit = f"podstripe audit --bootstrap-server $KAFKA {RULE} --fail-on never"
+    audit = f"podstripe audit --bootstrap-server $KAFKA {RULE} --fail-on never --max-disk-percent 100"
     before = shell.json(audit)
 
     def audit_meanwhile():

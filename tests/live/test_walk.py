@@ -14,6 +14,7 @@ STEPS: list[tuple[str, str]] = re.findall(r"^```sh\n(.*?)^```$(?:\n\n```text\n(.
 # The test machine's own disk may be nearly full, and a short soak without a warm-up is enough here.
 CHANGES = {
     "podstripe apply": "podstripe apply --max-disk-percent 100",
+    "podstripe audit": "podstripe audit --max-disk-percent 100",
     "--soak 10m": f"--soak 3s {QUICK}",
     "--soak 1m": f"--soak 0 {QUICK}",
 }

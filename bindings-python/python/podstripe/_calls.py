@@ -792,6 +792,7 @@ def audit(
     kafka_version: str | None = None,
     replication_factor: int | None = None,
     allow_empty: bool | None = None,
+    max_disk_percent: int | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -807,6 +808,8 @@ def audit(
             known.
         replication_factor: The expected replication factor of every partition. Not checked by default.
         allow_empty: Whether to accept a listing without partitions, such as when a filter matched none.
+        max_disk_percent: The disk use in percent above which a log directory is reported. Needs disk capacities.
+            Defaults to 90.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.

@@ -580,7 +580,7 @@ fn requests_that_cannot_be_answered_are_refused() {
             ErrorCode::InvalidRequest,
             "plan",
             "plan: unknown field; an audit request has brokers, current, minInsyncReplicas, kafkaVersion, \
-             replicationFactor, allowEmpty, canary, rules, rackAware, logDirs",
+             replicationFactor, allowEmpty, maxDiskPercent, canary, rules, rackAware, logDirs",
         ),
     ] {
         let error = call("audit", &request).expect_err("it is refused");

@@ -29,7 +29,7 @@ codes! {
         DirectoriesUnknown = "DIRECTORIES_UNKNOWN",
         /// A replica moves to another log directory of its broker.
         DirectoryMove = "DIRECTORY_MOVE",
-        /// All log directories of a broker are over 90% full.
+        /// All log directories of a broker are above the limit, 90% by default.
         DirectoryNearlyFull = "DIRECTORY_NEARLY_FULL",
         /// One log directory of a broker is nearly full while another has room.
         DirectorySkew = "DIRECTORY_SKEW",

@@ -9,14 +9,14 @@ use crate::{
     api::{
         model::{
             cluster::ClusterModel,
-            options::{FACTOR, FLAG, options},
+            options::{DISK_PERCENT, FACTOR, FLAG, options},
         },
         request::{declared::Signature, parts},
     },
     error::Error,
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, DiskCapacity, Part},
+    state::{ClusterState, Part},
     value::{Note, NoteCode, Value},
 };
 
@@ -27,6 +27,8 @@ options! {
         replication_factor: Option<u32> = FACTOR,
         /// Whether to accept a listing without partitions, such as when a filter matched none.
         allow_empty: bool = FLAG,
+        /// The disk use in percent above which a log directory is reported. Needs disk capacities. Defaults to 90.
+        max_disk_percent: Option<u32> = DISK_PERCENT,
     }
 }
 
@@ -61,13 +63,13 @@ impl ClusterModel<'_> {
             }
             notes.push(Note::new(NoteCode::EmptyListing, "no partitions matched, so nothing was checked"));
         }
+        let limits = self.disk_limits(options.max_disk_percent);
+        let disks = CurrentUse::new(&limits);
         let options = analysis::AuditOptions {
             min_isr: self.min_isr,
             replication_factor: options.replication_factor.map(|factor| factor as usize),
             kafka_version: self.kafka_version(),
         };
-        let limits = self.disk_limits(None);
-        let disks = CurrentUse::new(&limits);
         let mut audit = cluster.judged(|judge| {
             let mut audit = analysis::audit(current, judge, options)?;
             audit.not_checked.extend(disks.not_checked(judge));
@@ -120,8 +122,8 @@ pub struct AuditRequest {
     pub allow_empty: bool,
     /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
-    /// The capacity of each log directory. Disks are not checked if it is empty.
-    pub capacities: Vec<DiskCapacity>,
+    /// The capacity of each log directory, and the use above which it is reported. Without capacities, disks are not checked.
+    pub disks: DiskLimits,
 }
 
 impl AuditRequest {
@@ -136,7 +138,7 @@ impl AuditRequest {
             kafka_version: KafkaVersion::NEWEST,
             allow_empty: false,
             notes: Vec::new(),
-            capacities: Vec::new(),
+            disks: DiskLimits { capacities: Vec::new(), max_percent: None },
         }
     }
 
@@ -144,12 +146,12 @@ impl AuditRequest {
     setter!(const fn with_replication_factor, replication_factor: Some(usize));
     setter!(const fn with_kafka_version, kafka_version: KafkaVersion);
     setter!(const fn with_allow_empty, allow_empty: bool);
-    setter!(fn with_capacities, capacities: Vec<DiskCapacity>);
+    setter!(fn with_disks, disks: DiskLimits);
 
     /// Reads a request from plain data.
     ///
     /// Requires `brokers` and `current`, which may be text or plain data, and optionally `canary`, `rules`,
-    /// `rackAware`, `minInsyncReplicas`, `replicationFactor`, `kafkaVersion`, `allowEmpty` and `logDirs`.
+    /// `rackAware`, `minInsyncReplicas`, `replicationFactor`, `kafkaVersion`, `allowEmpty`, `maxDiskPercent` and `logDirs`.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
@@ -164,7 +166,7 @@ impl AuditRequest {
             kafka_version: model.kafka_version(),
             allow_empty: options.allow_empty,
             notes: model.notes_on(&PARTS),
-            capacities: model.disk_limits(None).capacities,
+            disks: model.disk_limits(options.max_disk_percent),
         })
     }
 }
@@ -178,6 +180,10 @@ pub fn audit(request: &AuditRequest) -> Result<Audit, Error> {
     ClusterModel::of(Some(&request.cluster), Some(&request.current), &request.notes)
         .with_min_insync_replicas(request.min_insync_replicas)
         .with_kafka_version(request.kafka_version)
-        .with_storage(None, &DiskLimits::new(request.capacities.clone()))
-        .audit(&AuditOptions { replication_factor, allow_empty: request.allow_empty })
+        .with_storage(None, &request.disks)
+        .audit(&AuditOptions {
+            replication_factor,
+            allow_empty: request.allow_empty,
+            max_disk_percent: request.disks.max_percent,
+        })
 }

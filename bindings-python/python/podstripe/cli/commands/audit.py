@@ -26,12 +26,15 @@ def audit(
             "Accept empty input, such as kafka-topics --unavailable-partitions prints for a healthy cluster.",
         ),
     ] = False,
+    max_disk_percent: Annotated[
+        int | None, number("--max-disk-percent", "Warn about log directories that are fuller. [default: 90]")
+    ] = None,
 ) -> Result:
     """Audit a cluster.
 
     Finds partitions that violate the canary rule, are offline, under min ISR or under-replicated, or span too few
-    racks. Also finds brokers with too many leaders or replicas, and log directories that are over 90% full. Use -
-    as a FILE to read standard input.
+    racks. Also finds brokers with too many leaders or replicas, and log directories that are nearly full. Use - as
+    a FILE to read standard input.
 
     \b
     Examples:
@@ -47,5 +50,7 @@ def audit(
 
     with naming(run.names, when_empty="--allow-empty"):
         cluster = options.load(run, ("brokers", "topics"), ("log_dirs",), allow_empty=allow_empty)
-        report = cluster.audit(replication_factor=replication_factor, allow_empty=allow_empty)
+        report = cluster.audit(
+            replication_factor=replication_factor, allow_empty=allow_empty, max_disk_percent=max_disk_percent
+        )
     return Result(report, lambda page: write_audit(page, report, cluster.brokers, set(cluster.summary.isolated_pods)))
