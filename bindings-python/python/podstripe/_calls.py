@@ -795,11 +795,13 @@ def audit(
     kafka_version: str | None = None,
     replication_factor: int | None = None,
     allow_empty: bool | None = None,
+    max_disk_percent: int | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    log_dirs: LogDirsLike | None = None,
 ) -> Audit:
-    """Audit a cluster's isolation, health, racks and balance.
+    """Audit a cluster's isolation, health, racks, balance and disks.
 
     Args:
         brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
@@ -809,10 +811,14 @@ def audit(
             known.
         replication_factor: The expected replication factor of every partition. Not checked by default.
         allow_empty: Whether to accept a listing without partitions, such as when a filter matched none.
+        max_disk_percent: The disk use in percent above which a log directory is reported. Needs disk capacities.
+            Defaults to 90.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
+        log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
+            snapshot.
 
     >>> topics = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 9]}]}]
     >>> [finding.code for finding in audit([{"id": 1, "rack": None}], topics).findings]

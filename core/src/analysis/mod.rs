@@ -14,6 +14,7 @@ mod kafka_version;
 mod other_changes;
 mod partitions;
 mod plan_checks;
+mod pod_dependency;
 pub(crate) mod preflight;
 mod redundancy;
 mod replication;
@@ -96,6 +97,7 @@ pub use share::Share;
 pub(crate) use special_topics::is_shared;
 pub use storage::{capacity::DiskLimits, ledger::BrokerDisk, pods::PodDisk};
 pub(crate) use storage::{
+    current_use::CurrentUse,
     ledger::{Ledger, Transfer},
     pods::PodDisks,
     projection::sizes_after,

@@ -3,11 +3,13 @@
 use alloc::vec::Vec;
 
 use crate::{
-    analysis::{self, Audit, Finding, InputFindings, KafkaVersion, Severity, leftover_rates},
+    analysis::{
+        self, Audit, CurrentUse, DiskLimits, Finding, InputFindings, KafkaVersion, Severity, leftover_rates,
+    },
     api::{
         model::{
             cluster::ClusterModel,
-            options::{FACTOR, FLAG, options},
+            options::{DISK_PERCENT, FACTOR, FLAG, options},
         },
         request::{declared::Signature, parts},
     },
@@ -25,6 +27,8 @@ options! {
         replication_factor: Option<u32> = FACTOR,
         /// Whether to accept a listing without partitions, such as when a filter matched none.
         allow_empty: bool = FLAG,
+        /// The disk use in percent above which a log directory is reported. Needs disk capacities. Defaults to 90.
+        max_disk_percent: Option<u32> = DISK_PERCENT,
     }
 }
 
@@ -38,6 +42,7 @@ pub(crate) const SIGNATURE: Signature = Signature {
         AuditOptions::FIELDS,
         parts::RULES,
         parts::RACK_AWARE,
+        parts::LOG_DIRS,
     ],
     required: &["brokers", "current"],
 };
@@ -45,7 +50,7 @@ pub(crate) const SIGNATURE: Signature = Signature {
 const PARTS: [Part; 2] = [Part::Topics, Part::Brokers];
 
 impl ClusterModel<'_> {
-    /// Audits the cluster's isolation, health, racks and balance.
+    /// Audits the cluster's isolation, health, racks, balance and disks.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
@@ -58,16 +63,23 @@ impl ClusterModel<'_> {
             }
             notes.push(Note::new(NoteCode::EmptyListing, "no partitions matched, so nothing was checked"));
         }
+        let limits = self.disk_limits(options.max_disk_percent);
+        let disks = CurrentUse::new(&limits);
         let options = analysis::AuditOptions {
             min_isr: self.min_isr,
             replication_factor: options.replication_factor.map(|factor| factor as usize),
             kafka_version: self.kafka_version(),
         };
-        let mut audit = cluster.judged(|judge| analysis::audit(current, judge, options))?;
+        let mut audit = cluster.judged(|judge| {
+            let mut audit = analysis::audit(current, judge, options)?;
+            audit.not_checked.extend(disks.not_checked(judge));
+            Ok(audit)
+        })?;
         // A rate may be a standing policy, which a snapshot does not tell from a leftover.
         let rates = leftover_rates(current, &self.details.throttles);
         audit.findings.extend(rates.map(|finding| Finding { severity: Severity::Info, ..finding }));
         (audit.verdict, audit.counts) = InputFindings::take(&mut notes, &cluster.cluster)
+            .with(disks.findings())
             .explained_in(&mut audit.causes)
             .add_to(&mut audit.findings);
         Ok(Audit { notes, ..audit })
@@ -110,6 +122,8 @@ pub struct AuditRequest {
     pub allow_empty: bool,
     /// Notes from parsing the inputs, copied to the result.
     pub notes: Vec<Note>,
+    /// The capacity of each log directory, and the use above which it is reported. Without capacities, disks are not checked.
+    pub disks: DiskLimits,
 }
 
 impl AuditRequest {
@@ -124,6 +138,7 @@ impl AuditRequest {
             kafka_version: KafkaVersion::NEWEST,
             allow_empty: false,
             notes: Vec::new(),
+            disks: DiskLimits { capacities: Vec::new(), max_percent: None },
         }
     }
 
@@ -131,11 +146,12 @@ impl AuditRequest {
     setter!(const fn with_replication_factor, replication_factor: Some(usize));
     setter!(const fn with_kafka_version, kafka_version: KafkaVersion);
     setter!(const fn with_allow_empty, allow_empty: bool);
+    setter!(fn with_disks, disks: DiskLimits);
 
     /// Reads a request from plain data.
     ///
     /// Requires `brokers` and `current`, which may be text or plain data, and optionally `canary`, `rules`,
-    /// `rackAware`, `minInsyncReplicas`, `replicationFactor`, `kafkaVersion` and `allowEmpty`.
+    /// `rackAware`, `minInsyncReplicas`, `replicationFactor`, `kafkaVersion`, `allowEmpty`, `maxDiskPercent` and `logDirs`.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
@@ -150,6 +166,7 @@ impl AuditRequest {
             kafka_version: model.kafka_version(),
             allow_empty: options.allow_empty,
             notes: model.notes_on(&PARTS),
+            disks: model.disk_limits(options.max_disk_percent),
         })
     }
 }
@@ -163,5 +180,10 @@ pub fn audit(request: &AuditRequest) -> Result<Audit, Error> {
     ClusterModel::of(Some(&request.cluster), Some(&request.current), &request.notes)
         .with_min_insync_replicas(request.min_insync_replicas)
         .with_kafka_version(request.kafka_version)
-        .audit(&AuditOptions { replication_factor, allow_empty: request.allow_empty })
+        .with_storage(None, &request.disks)
+        .audit(&AuditOptions {
+            replication_factor,
+            allow_empty: request.allow_empty,
+            max_disk_percent: request.disks.max_percent,
+        })
 }

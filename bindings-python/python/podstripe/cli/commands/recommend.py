@@ -61,7 +61,7 @@ def recommend(
       podstripe recommend --snapshot cluster.json --max-exposure 5 --exclude 1,2
       podstripe recommend --snapshot cluster.json --choice 2 --write
     \b
-    Exit codes: 0 success, 1 nothing works or warnings (see --fail-on), 2 bad input.
+    Exit codes: 0 success, 1 no choice or warnings (see --fail-on), 2 bad input.
     """
     from ..reports.recommend import write_recommendation
 
