@@ -1,6 +1,17 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { defineConfig } from "vite";
+
+const elements = new URL("../../bindings-wasm/elements/", import.meta.url);
+
+/** Maps the entries that `podstripe-elements` exports to their sources. Its other modules cannot be imported. */
+export const alias = Object.entries(JSON.parse(readFileSync(new URL("package.json", elements), "utf8")).exports).map(
+  ([entry, { default: file }]) => ({
+    find: new RegExp(`^podstripe-elements${entry.slice(1)}$`),
+    replacement: fileURLToPath(new URL(`src/${file.replace(/js$/, "ts")}`, elements)),
+  }),
+);
 
 /** The service worker, with the names of all files that the page needs, and a name that changes with any of them. */
 function offline() {
@@ -49,7 +60,7 @@ export default defineConfig({
   base: "./",
   worker: { format: "es" },
   // The picture comes from bindings-wasm/elements/, which has no node_modules.
-  resolve: { dedupe: ["lit", "podstripe"] },
+  resolve: { alias, dedupe: ["lit", "podstripe"] },
   plugins: [early(), offline()],
   build: {
     target: "es2022",

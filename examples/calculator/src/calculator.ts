@@ -1,8 +1,8 @@
 // The page: holds the state, takes input from anywhere on it, and shows one of the two modes.
 import { LitElement, html, nothing } from "lit";
 import { customElement, query, state } from "lit/decorators.js";
-import "../../../bindings-wasm/elements/src/matrix.js";
-import type { Matrix } from "../../../bindings-wasm/elements/src/matrix.js";
+import "podstripe-elements/diagram";
+import type { Matrix } from "podstripe-elements/diagram";
 import { listen } from "./arrivals.js";
 import { DesignMode } from "./design/mode.js";
 import { Engine } from "./engine.js";

@@ -6,8 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
-import { runnerImport } from "vite";
-import { Site, button, copied, data, drop, inRepository, saved, says, step } from "./page.mjs";
+import { Site, button, copied, data, drop, inRepository, saved, says, source, step } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site, folder;
@@ -20,7 +19,6 @@ after(async () => {
   rmSync(folder, { recursive: true });
 });
 
-const source = async (name) => (await runnerImport(inRepository(`examples/calculator/src/${name}.ts`))).module;
 const { sample } = await source("my-cluster/sample");
 
 /** Returns what the command prints. Exit code 1 means findings. */

@@ -1,8 +1,10 @@
 // What the page downloads before its first answer, and what fits on the first screen.
 import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
-import { Site, says } from "./page.mjs";
+import { Site, inRepository, says } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -25,7 +27,7 @@ test("the heading is there without any script", async () => {
   await close();
 });
 
-test("W8: the first answer needs at most 220 KB, and nothing from another host", async (context) => {
+test("W8: the first answer needs at most 160 KB, and nothing from another host", async (context) => {
   const { page, close } = await blank();
   const sizes = new Map();
   let release;
@@ -45,7 +47,7 @@ test("W8: the first answer needs at most 220 KB, and nothing from another host",
   await says(page, "affects 4 of 20 partitions");
   const kilobytes = Math.ceil([...sizes.values()].reduce((sum, size) => sum + size) / 1024);
   context.diagnostic(`${kilobytes} KB gzipped before the first answer`);
-  assert.ok(kilobytes <= 220, `${kilobytes} KB`);
+  assert.ok(kilobytes <= 160, `${kilobytes} KB`);
   release();
   await page.getByRole("heading", { name: "Preflight checks" }).waitFor();
   await close();
@@ -81,3 +83,19 @@ for (const viewport of [
     await close();
   });
 }
+
+test("the page imports other packages only through their entries", () => {
+  const folder = pathToFileURL(inRepository("examples/calculator/src/"));
+  const files = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".ts"));
+  const imported = files.flatMap((name) => {
+    const file = new URL(name, folder);
+    return [...readFileSync(file, "utf8").matchAll(/(?:from|import)[ (]"(\.\.?\/[^"]+)"/g)].map(
+      ([, path]) => new URL(path, file).href,
+    );
+  });
+  assert.ok(imported.length > 100);
+  assert.deepEqual(
+    imported.filter((address) => !address.startsWith(folder.href)),
+    [],
+  );
+});

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { preview, runnerImport } from "vite";
+import { alias } from "../vite.config.mjs";
 import { settled, trackTimers } from "./settled.mjs";
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
@@ -21,7 +22,10 @@ export const data = (name) => readFileSync(here(`../../data/${name}`), "utf8");
 
 export const fragmentOf = (state) => `#${encodeURIComponent(JSON.stringify(state))}`;
 
-const { fieldsOf } = (await runnerImport(here("../src/sharing/link.ts"))).module;
+/** Imports a module of the page, such as "sharing/link". */
+export const source = async (name) => (await runnerImport(here(`../src/${name}.ts`), { resolve: { alias } })).module;
+
+const { fieldsOf } = await source("sharing/link");
 
 /** Waits until the address holds such a state. */
 export async function linked(page, isSuch) {

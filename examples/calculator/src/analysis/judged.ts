@@ -1,7 +1,6 @@
 // What podstripe finds wrong with the pasted cluster and the pasted plan. Runs in a worker.
 import type { Audit, Finding, PartitionHealth } from "podstripe";
-import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
-import { outagesOf } from "../../../../bindings-wasm/elements/src/sentence.js";
+import { memo, outagesOf } from "podstripe-elements/data";
 import { pick, type Checked } from "./checked.js";
 import { known } from "./inventory.js";
 import { worstFirst, type TopicRow } from "../my-cluster/topic-row.js";

@@ -1,7 +1,7 @@
 // Other plans for the pasted topics: the pasted one, and a new assignment. Runs in a worker.
 import { PlacementError, diff, toReassignmentJson } from "podstripe";
 import type { Diff, Plan, Validation } from "podstripe";
-import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
+import { memo } from "podstripe-elements/data";
 import { isolatedIn, type Isolated } from "./isolated.js";
 import { costsOf, fileOf, type Costs } from "./plan.js";
 import { message, type Cluster } from "../state.js";

@@ -1,7 +1,7 @@
 // What follows from a placement: what each set of brokers can hurt, and what to look out for.
 import { blastRadius, preflight } from "podstripe";
 import type { BlastRadius, BlastRadiusRequest, CurrentLike, FlatPlacement } from "podstripe";
-import { reachOf as reachIn, type Reach } from "../../../../bindings-wasm/elements/src/reach.js";
+import { reachOf as reachIn, type Reach } from "podstripe-elements/data";
 import { pick, type Checked } from "./checked.js";
 import { ruleOf } from "./request.js";
 import type { Setting } from "../state.js";

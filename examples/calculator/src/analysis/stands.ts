@@ -1,8 +1,14 @@
 // The blast radius of the pasted cluster, and the diagram of one topic. Runs in a worker.
 import { blastRadius, type Broker, type TopicConditions } from "podstripe";
-import { columnsOfRows, type Columns, type Grid } from "../../../../bindings-wasm/elements/src/grid.js";
-import { reachOf, type Reach } from "../../../../bindings-wasm/elements/src/reach.js";
-import { outagesOf, type Outages } from "../../../../bindings-wasm/elements/src/sentence.js";
+import {
+  columnsOfRows,
+  outagesOf,
+  reachOf,
+  type Columns,
+  type Grid,
+  type Outages,
+  type Reach,
+} from "podstripe-elements/data";
 import { topicRows, violationsOf } from "./judged.js";
 import type { Cluster } from "../state.js";
 import { viewed } from "./subject.js";

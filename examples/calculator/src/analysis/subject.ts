@@ -1,7 +1,7 @@
 // The pasted cluster in the selected view, with the settings of the page. Runs in a worker.
 import { load, snapshot } from "podstripe";
 import type { Broker, Canary, Cluster as Model, Plan, Reassigned, Snapshot } from "podstripe";
-import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
+import { memo } from "podstripe-elements/data";
 import { brokersOf } from "../cluster.js";
 import { known, type Known } from "./inventory.js";
 import type { Cluster } from "../state.js";

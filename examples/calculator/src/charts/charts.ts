@@ -1,7 +1,7 @@
 // How even the brokers are, how leaders fall over seeds, and what other intervals and pod sizes would do.
 import { LitElement, css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
-import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
+import { memo } from "podstripe-elements/data";
 import "./broker-load.js";
 import type { Load } from "./broker-load.js";
 import type { Chart } from "./chart.js";

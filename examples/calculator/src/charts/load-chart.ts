@@ -1,8 +1,7 @@
 // The leaders and replicas of each broker, or of each band of brokers where there are many.
 import * as Plot from "@observablehq/plot";
 import type { Broker } from "podstripe";
-import { inRows } from "../../../../bindings-wasm/elements/src/in-rows.js";
-import { linesOf, nameOf, wordOf, type Line } from "../../../../bindings-wasm/elements/src/lines.js";
+import { inRows, linesOf, nameOf, wordOf, type Line } from "podstripe-elements/data";
 import type { Load } from "./broker-load.js";
 import { short, type Chart } from "./chart.js";
 import { NO_POD, podColours } from "./pod-colours.js";

@@ -126,4 +126,4 @@ export const change = (of: HTMLElement, part: Partial<State>): boolean => tell(o
 /** The same of the mode that is shown. */
 export const put = (of: HTMLElement, part: Partial<Setting> | Partial<Cluster>): boolean => tell(of, "setting", part);
 
-export { breaks } from "../../../../bindings-wasm/elements/src/breaks.js";
+export { breaks } from "podstripe-elements/diagram";

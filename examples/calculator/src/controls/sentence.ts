@@ -1,6 +1,6 @@
 // The one sentence that answers.
 import type { Share } from "podstripe";
-import { ofPod, withoutBroken, type Outages } from "../../../../bindings-wasm/elements/src/sentence.js";
+import { ofPod, withoutBroken, type Outages } from "podstripe-elements/data";
 import type { Placed } from "../analysis/placed.js";
 import type { Reach } from "../analysis/reached.js";
 import type { Judged } from "../state.js";

@@ -1,7 +1,7 @@
 // Numbers, as all of the page says them.
-import { count } from "../../../../bindings-wasm/elements/src/words.js";
+import { count } from "podstripe-elements/data";
 
-export { count, counted } from "../../../../bindings-wasm/elements/src/words.js";
+export { count, counted } from "podstripe-elements/data";
 
 /** Two units, rounded down as the time is a lower bound: "2 h 3 min". */
 export function timed(seconds: number): string {

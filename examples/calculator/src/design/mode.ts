@@ -1,8 +1,6 @@
 // Design mode: a simulated cluster and topic.
 import { html, nothing, type TemplateResult } from "lit";
-import { columnsOfPlaced, type Columns, type Grid } from "../../../../bindings-wasm/elements/src/grid.js";
-import { inRows } from "../../../../bindings-wasm/elements/src/in-rows.js";
-import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
+import { columnsOfPlaced, inRows, memo, type Columns, type Grid } from "podstripe-elements/data";
 import "../controls/answers-panel.js";
 import "./cluster-panel.js";
 import "../controls/copy-button.js";

@@ -1,8 +1,6 @@
 // Step 3: current outages, the topics, the plan's benefit and cost, and the findings.
 import { html, nothing, type TemplateResult } from "lit";
-import type { Grid } from "../../../../bindings-wasm/elements/src/grid.js";
-import { inRows } from "../../../../bindings-wasm/elements/src/in-rows.js";
-import { memo } from "../../../../bindings-wasm/elements/src/memo.js";
+import { inRows, memo, type Grid } from "podstripe-elements/data";
 import "../controls/answers-panel.js";
 import type { Card } from "../sharing/card.js";
 import type { Checked } from "../analysis/checked.js";

@@ -1,8 +1,5 @@
 // The answer on one card: whose cluster, the sentence, the picture with its legend, the rule, and the way back here.
-import type { Colours } from "../../../../bindings-wasm/elements/src/colours.js";
-import { SIGNS, type SignName } from "../../../../bindings-wasm/elements/src/legend.js";
-import type { Matrix } from "../../../../bindings-wasm/elements/src/matrix.js";
-import { paintNamed, sizeOf } from "../../../../bindings-wasm/elements/src/picture.js";
+import { SIGNS, paintNamed, sizeOf, type Colours, type Matrix, type SignName } from "podstripe-elements/diagram";
 
 export interface Card {
   /** What it is about. */

@@ -1,9 +1,6 @@
 // The card as Markdown: a picture of few brokers and partitions is drawn in characters.
-import { markOf } from "../../../../bindings-wasm/elements/src/condition.js";
-import { SIGNS, type SignName } from "../../../../bindings-wasm/elements/src/legend.js";
-import type { Matrix } from "../../../../bindings-wasm/elements/src/matrix.js";
-import { shortName } from "../../../../bindings-wasm/elements/src/picture.js";
-import { signsOf } from "../../../../bindings-wasm/elements/src/replica-painter.js";
+import { markOf } from "podstripe-elements/data";
+import { SIGNS, shortName, signsOf, type Matrix, type SignName } from "podstripe-elements/diagram";
 import type { Card } from "./card.js";
 
 export function markdownOf({ title, sentence, facts, link }: Card, painted: Matrix["painted"] | undefined): string {

@@ -7,7 +7,7 @@ import { markdownOf } from "./markdown.js";
 import "../controls/copy-button.js";
 import { exported, imported } from "./exported.js";
 import { change, checkbox } from "../controls/fields.js";
-import type { Matrix } from "../../../../bindings-wasm/elements/src/matrix.js";
+import type { Matrix } from "podstripe-elements/diagram";
 import { save } from "./saved.js";
 import { FIRST, fitsLink, fragmentOf, message, type Cluster, type State } from "../state.js";
 import { panel } from "../controls/styles.js";

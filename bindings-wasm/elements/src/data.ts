@@ -1,0 +1,9 @@
+// The entry `podstripe-elements/data`: turns podstripe's results into grids and sentences. It needs no DOM.
+export { markOf } from "./condition.js";
+export { columnsOfPlaced, columnsOfRows, type Columns, type Grid } from "./grid.js";
+export { inRows } from "./in-rows.js";
+export { linesOf, nameOf, wordOf, type Line } from "./lines.js";
+export { memo } from "./memo.js";
+export { reachOf, type Reach } from "./reach.js";
+export { ofPod, outagesOf, withoutBroken, type Outages } from "./sentence.js";
+export { count, counted } from "./words.js";
