@@ -4,13 +4,13 @@ import { customElement, query, state } from "lit/decorators.js";
 import "podstripe-elements/diagram";
 import type { Matrix } from "podstripe-elements/diagram";
 import { listen } from "./arrivals.js";
+import { DeferredMode } from "./deferred-mode.js";
 import { DesignMode } from "./design/mode.js";
 import { Engine } from "./engine.js";
 import { stateIn } from "./sharing/exported.js";
 import "./sharing/history.js";
 import type { Returned } from "./sharing/history.js";
 import { reachBar, type Host, type Mode } from "./mode.js";
-import { ClusterMode } from "./my-cluster/mode.js";
 import { layout } from "./page-layout.js";
 import { deleteExpired } from "./sharing/session.js";
 import { message, stateOf, type Cluster, type Setting, type State, type Text } from "./state.js";
@@ -25,7 +25,7 @@ export class Calculator extends LitElement implements Host {
   @query("podstripe-matrix") private readonly diagram!: Matrix | null;
 
   readonly engine = new Engine(() => this.requestUpdate());
-  private readonly modes = { design: new DesignMode(this), cluster: new ClusterMode(this) };
+  private readonly modes = { design: new DesignMode(this), cluster: new DeferredMode(this) };
   private hasAnswered = false;
 
   static override styles = layout;
@@ -70,7 +70,7 @@ export class Calculator extends LitElement implements Host {
     try {
       const exported = (await Promise.all(texts.map((text) => stateIn(text, this.asked)))).find(Boolean);
       if (exported) this.become(exported);
-      else this.modes.cluster.add(texts);
+      else (await this.modes.cluster.load()).add(texts);
     } catch (fault) {
       this.refused = message(fault);
     }
@@ -97,7 +97,7 @@ export class Calculator extends LitElement implements Host {
     if (this.hasAnswered || this.mode.headline.text === "") return;
     this.hasAnswered = true;
     deleteExpired().catch(() => {});
-    void this.engine.preload().then(() => {
+    void Promise.allSettled([this.engine.preload(), this.modes.cluster.load()]).then(() => {
       // A development build must not be cached.
       if (import.meta.env.PROD && "serviceWorker" in navigator) void navigator.serviceWorker.register("./offline.js");
     });

@@ -4,7 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
-import { Site, inRepository, says } from "./page.mjs";
+import { Site, inRepository, linked, says } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -14,6 +14,7 @@ before(async () => {
 after(() => site?.close());
 
 const FULL_MODULE = /podstripe_bg.*\.wasm$/;
+const MY_CLUSTER = /\/mode-[\w-]+\.js$/;
 
 async function blank(options) {
   const context = await site.browser.newContext({ serviceWorkers: "block", ...options });
@@ -35,7 +36,8 @@ test("W8: the first answer needs at most 160 KB, and nothing from another host",
   await page.route(/^https?:/, async (route) => {
     const address = route.request().url();
     assert.ok(address.startsWith(site.address), address);
-    if (FULL_MODULE.test(address) || address.includes("analyst")) return released.then(() => route.continue());
+    if (FULL_MODULE.test(address) || MY_CLUSTER.test(address) || address.includes("analyst"))
+      return released.then(() => route.continue());
     const response = await route.fetch();
     sizes.set(address, gzipSync(await response.body(), { level: 9 }).length);
     return route.fulfill({ response });
@@ -61,6 +63,20 @@ test("a failed download is reported, and tried again", async () => {
   await page.unroute(FULL_MODULE);
   await page.getByRole("spinbutton", { name: "Partitions" }).fill("30");
   await page.getByRole("heading", { name: "Preflight checks" }).waitFor();
+  await close();
+});
+
+test("a failed download of My cluster is reported, and a reload recovers", async () => {
+  const { page, close } = await blank();
+  await page.route(MY_CLUSTER, (route) => route.fulfill({ status: 503 }));
+  await page.goto(site.address);
+  await says(page, "affects 2 of 20 partitions");
+  await page.getByRole("button", { name: "My cluster" }).click();
+  await says(page, "This mode failed to load");
+  await page.unroute(MY_CLUSTER);
+  await linked(page, ({ mode }) => mode === "cluster");
+  await page.reload();
+  await says(page, "Load a cluster to see");
   await close();
 });
 

@@ -18,12 +18,12 @@ export function trackTimers() {
   };
 }
 
-/** Waits until no worker or timer has been pending for three frames, which lets resize observers run. */
+/** Waits until no download, worker or timer has been pending for three frames, which lets resize observers run. */
 export const settled = (page) =>
   page.waitForFunction(
     (idle) => {
-      const engine = document.querySelector("placement-calculator")?.engine;
-      const isBusy = !engine || engine.pending.size > 0 || globalThis.pendingTimers.size > 0;
+      const { engine, modes } = document.querySelector("placement-calculator") ?? {};
+      const isBusy = !engine || modes.cluster.isLoading || engine.pending.size > 0 || globalThis.pendingTimers.size > 0;
       idle.frames = isBusy ? 0 : idle.frames + 1;
       return idle.frames >= 3;
     },
