@@ -27,6 +27,21 @@ export const source = async (name) => (await runnerImport(here(`../src/${name}.t
 
 const { fieldsOf } = await source("sharing/link");
 
+const { sample } = await source("my-cluster/sample");
+
+/** Returns the page's sample as a snapshot without pods. `down` is the id of a fenced broker. */
+export function stock(size, down) {
+  const snapshot = JSON.parse(sample(size));
+  snapshot.brokers = snapshot.brokers.map(({ id, rack }) => ({ id, rack, fenced: id === down }));
+  for (const partition of snapshot.topics.flatMap(({ partitions }) => partitions)) {
+    partition.isr = partition.isr.filter((id) => id !== down);
+    partition.leader = partition.isr[0];
+  }
+  snapshot.logDirs.brokers = snapshot.logDirs.brokers.filter(({ broker }) => broker !== down);
+  snapshot.disks = snapshot.disks.filter(({ broker }) => broker !== down);
+  return JSON.stringify(snapshot);
+}
+
 /** Waits until the address holds such a state. */
 export async function linked(page, isSuch) {
   await page.waitForURL(({ hash }) => Boolean(isSuch(hash ? fieldsOf(hash) : {})));

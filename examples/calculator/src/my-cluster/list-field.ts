@@ -1,9 +1,13 @@
-// A text field for a list. Rejected text stays in the field, with the reason.
+// A text field for a list, which applies when typing pauses. Rejected text stays in the field, with the reason.
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
+import { live } from "lit/directives/live.js";
 import { textOf } from "../controls/fields.js";
 import { message } from "../state.js";
 import { field } from "../controls/styles.js";
+
+/** Milliseconds after the last keystroke at which the text applies. */
+const PAUSE = 300;
 
 @customElement("list-field")
 export class ListField extends LitElement {
@@ -13,11 +17,15 @@ export class ListField extends LitElement {
   /** Takes the items, which commas or spaces separate. Throws to reject them. */
   @property({ attribute: false }) accept: (items: string[]) => void = () => {};
   @state() private fault = "";
+  @state() private text = "";
+  /** Whether the text is the user's. It is not replaced by the value until the user has finished. */
+  private isEditing = false;
+  private pause: ReturnType<typeof setTimeout> | undefined;
 
   static override styles = field;
 
   protected override willUpdate(changed: PropertyValues): void {
-    if (changed.has("value")) this.fault = "";
+    if (changed.has("value") && !this.isEditing) [this.text, this.fault] = [this.value, ""];
   }
 
   override render(): TemplateResult {
@@ -27,17 +35,37 @@ export class ListField extends LitElement {
         id="list"
         spellcheck="false"
         placeholder=${this.placeholder}
-        .value=${this.value}
+        .value=${live(this.text)}
         aria-invalid=${this.fault !== ""}
-        @change=${this.changed}
+        @input=${this.typed}
+        @change=${this.finished}
+        @blur=${this.finished}
       />
       ${this.fault === "" ? nothing : html`<span class="fault" role="alert">${this.fault}</span>`}
     </div>`;
   }
 
-  private changed(event: Event): void {
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
+    clearTimeout(this.pause);
+  }
+
+  private typed(event: Event): void {
+    [this.text, this.isEditing] = [textOf(event), true];
+    clearTimeout(this.pause);
+    this.pause = setTimeout(() => this.apply(), PAUSE);
+  }
+
+  private finished(): void {
+    if (this.pause !== undefined) this.apply();
+    this.isEditing = false;
+  }
+
+  private apply(): void {
+    clearTimeout(this.pause);
+    this.pause = undefined;
     try {
-      this.accept(textOf(event).match(/[^\s,]+/g) ?? []);
+      this.accept(this.text.match(/[^\s,]+/g) ?? []);
       this.fault = "";
     } catch (fault) {
       this.fault = message(fault);

@@ -1,6 +1,5 @@
 // Step 2: the canary brokers, the interval and the exempt topics.
 import { html, nothing, type TemplateResult } from "lit";
-import type { Broker } from "podstripe";
 import { brokersOf } from "../cluster.js";
 import { checkbox } from "../controls/fields.js";
 import type { Inventory } from "../analysis/inventory.js";
@@ -15,20 +14,14 @@ import {
   podField,
 } from "../controls/rule-fields.js";
 import type { Cluster } from "../state.js";
-import { counted } from "../controls/words.js";
+import { brokerPicker } from "./broker-picker.js";
 import "./list-field.js";
-
-/** The number of brokers up to which each has a button. */
-const MOST_BUTTONS = 200;
 
 export function podStep(host: Host, inventory: Inventory, wrong: Wrong | undefined): TemplateResult {
   const { cluster } = host.asked;
   const { pod, exempt } = cluster;
   const change = (part: Partial<Cluster>): void => host.change(part);
   const brokers = brokersOf(inventory.brokers, cluster);
-  const chosen = brokers.filter((broker) => broker.pod === pod).map(({ id }) => id);
-  const choose = (ids: readonly number[]): void =>
-    change({ canary: [...new Set(ids)].sort((left, right) => left - right) });
   const hasOtherPods = inventory.brokers.some((broker) => broker.pod && broker.pod !== pod);
   return html`<div class="halves">
     <section class="card" aria-labelledby="pod">
@@ -36,14 +29,7 @@ export function podStep(host: Host, inventory: Inventory, wrong: Wrong | undefin
       <p class="faint">
         They get a new build first. The pod needs at least as many brokers as a partition has replicas.
       </p>
-      ${brokers.length > MOST_BUTTONS ? nothing : brokerButtons(brokers, chosen, choose)}
-      <list-field
-        label="Or enter broker ids"
-        placeholder="4, 5, 10-12"
-        .value=${chosen.join(", ")}
-        .accept=${(items: string[]) => choose(items.flatMap((item) => idsOf(item, brokers)))}
-      ></list-field>
-      <p role="status">${chosen.length === 0 ? "No broker is selected." : `In pod ${pod}: ${named(chosen)}`}</p>
+      ${brokerPicker(brokers, pod, change)}
       ${hasOtherPods ? podField(cluster, brokers, (part) => change({ ...part, canary: null })) : nothing}
     </section>
     <section class="card" aria-labelledby="rule">
@@ -69,49 +55,6 @@ export function podStep(host: Host, inventory: Inventory, wrong: Wrong | undefin
       ${definitions}
     </section>
   </div>`;
-}
-
-const named = (ids: readonly number[]): string =>
-  ids.length > 12 ? counted(ids.length, "broker") : `broker${ids.length > 1 ? "s" : ""} ${ids.join(", ")}`;
-
-/** Renders one row of buttons per rack. */
-function brokerButtons(
-  brokers: readonly Broker[],
-  chosen: readonly number[],
-  choose: (ids: number[]) => void,
-): unknown {
-  const racks = new Map<string, number[]>();
-  for (const { id, rack } of brokers) racks.set(rack ?? "", [...(racks.get(rack ?? "") ?? []), id]);
-  const button = (words: string, label: string, ids: readonly number[]): TemplateResult => {
-    const isChosen = ids.every((id) => chosen.includes(id));
-    const others = chosen.filter((id) => !ids.includes(id));
-    return html`<button
-      class="chip"
-      aria-pressed=${isChosen}
-      aria-label="${label} in the canary pod"
-      @click=${() => choose(isChosen ? others : [...others, ...ids])}
-    >
-      ${words}
-    </button>`;
-  };
-  return [...racks].map(
-    ([rack, ids]) =>
-      html`<div class="chips">
-        ${rack === "" ? nothing : button(`rack ${rack}`, `rack ${rack}`, ids)}
-        ${ids.map((id) => button(String(id), `broker ${id}`, [id]))}
-      </div>`,
-  );
-}
-
-/** Reads an id or a range. Throws unless both ends are brokers of the cluster. */
-function idsOf(item: string, brokers: readonly Broker[]): number[] {
-  const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(item) ?? [];
-  const [from, to] = [Number(first), Number(last)];
-  if (!(from <= to)) throw new Error(`"${item}" is not a broker id or a range. Example: 4, 5, 10-12.`);
-  const ids = brokers.map(({ id }) => id);
-  const unknown = [from, to].find((id) => !ids.includes(id));
-  if (unknown !== undefined) throw new Error(`The cluster has no broker ${unknown}. The selection is unchanged.`);
-  return ids.filter((id) => id >= from && id <= to);
 }
 
 /** Throws if a name or a prefix matches no topic. */
