@@ -8,6 +8,11 @@ import { breaks } from "./breaks.js";
 import { AXIS, HEAD } from "./layout.js";
 import { whereOf, wordOf, type Line } from "./lines.js";
 
+/** The end of a band's name, which a phone omits. */
+const NOUN = " brokers";
+/** Pixels that a letter of a pod's name needs when it is written vertically. */
+const LETTER = 8;
+
 @customElement("podstripe-names")
 export class PlacementNames extends LitElement {
   @property({ attribute: false }) lines: readonly Line[] = [];
@@ -78,6 +83,26 @@ export class PlacementNames extends LitElement {
       outline: 2px solid var(--accent);
       outline-offset: -2px;
     }
+    /* On a phone, the names leave most of the width to the replicas. */
+    @media (max-width: 30rem) {
+      div {
+        font-size: min(0.72rem, calc(var(--row) - 2px));
+      }
+      button {
+        padding: 0 0.3em;
+      }
+      button.pod.tall {
+        padding: 0.4em 0;
+        line-height: 1.4;
+        writing-mode: vertical-lr;
+      }
+      .noun {
+        display: none;
+      }
+      button:has(.noun)::before {
+        content: "×";
+      }
+    }
   `;
 
   override render() {
@@ -99,7 +124,8 @@ export class PlacementNames extends LitElement {
       const ids = line.brokers.map(({ id }) => id);
       const [word, where] = [wordOf(line), whereOf(line)];
       const label = `${ids.length === 1 ? "broker " : ""}${word}${where ? `, ${where}` : ""}`;
-      names.push(this.button("broker", `${at + 1}`, label, ids, word, at === 0));
+      const words = word.endsWith(NOUN) ? html`${word.slice(0, -NOUN.length)}<span class="noun">${NOUN}</span>` : word;
+      names.push(this.button("broker", `${at + 1}`, label, ids, words, at === 0));
       if (ids.length > 1) names.push(this.opener(line, at, label));
     });
     return html`<div
@@ -148,7 +174,15 @@ export class PlacementNames extends LitElement {
     let end = at;
     while (this.lines[end]?.brokers.every(isHere)) end += 1;
     const ids = this.lines.flatMap(({ brokers }) => brokers.filter(has).map(({ id }) => id));
-    return this.button(`set ${kind}`, `${at + 1} / ${end + 1}`, `${kind} ${name ?? "none"}`, ids, name ?? "–", false);
+    const tall = (end - at) * this.high >= LETTER * (name?.length ?? 1) ? " tall" : "";
+    return this.button(
+      `set ${kind}${tall}`,
+      `${at + 1} / ${end + 1}`,
+      `${kind} ${name ?? "none"}`,
+      ids,
+      name ?? "–",
+      false,
+    );
   }
 
   private button(
@@ -156,10 +190,10 @@ export class PlacementNames extends LitElement {
     rows: string,
     label: string,
     ids: number[],
-    words: string,
+    words: string | TemplateResult,
     isFirst: boolean,
   ): TemplateResult {
-    const column = kind === "set pod" ? 1 : kind === "set rack" ? 2 : 3;
+    const column = kind.startsWith("set pod") ? 1 : kind.startsWith("set rack") ? 2 : 3;
     return html`<button
       class=${kind}
       style="grid-column: ${column}; grid-row: ${rows}"

@@ -105,6 +105,7 @@ export class Calculator extends LitElement implements Host {
 
   override render() {
     const { text, isFault, share, name, action } = this.mode.headline;
+    const { progress } = this;
     const alert = (words: string) => html`<p class="fault" role="alert">${words}</p>`;
     return html`
       <nav aria-label="Mode and history">
@@ -127,8 +128,9 @@ export class Calculator extends LitElement implements Host {
           <p class="sentence ${isFault ? "fault" : ""}" role="status">
             ${text.split(/(?<=[.!?]) /).map((part) => html`<span>${part}</span> `)}
           </p>
-          <div class="row about">${reachBar(share)} <span class="name">${name}</span> ${action}</div>
-          <div class="waiting">${this.progress}</div>
+          <div class="row about">
+            ${progress.length > 0 ? progress : html`${reachBar(share)} <span class="name">${name}</span>`} ${action}
+          </div>
         </div>
         ${this.mode.render()}
       </main>
@@ -142,10 +144,11 @@ export class Calculator extends LitElement implements Host {
     </button>`;
   }
 
+  /** Takes the place of the bar below the sentence, so that it covers nothing. */
   private get progress() {
-    return this.mode.queries.map(({ kind, label, progress }) =>
+    return this.mode.queries.flatMap(({ kind, label, progress }) =>
       progress
-        ? html`<div class="row" role="status">
+        ? html`<div class="row waiting" role="status">
             <span>${label}${progress.words === "" ? "" : `: ${progress.words}`}</span>
             <progress
               aria-label=${label}
@@ -154,7 +157,7 @@ export class Calculator extends LitElement implements Host {
             ></progress>
             <button class="button" @click=${() => this.engine.cancel(kind)}>Cancel</button>
           </div>`
-        : nothing,
+        : [],
     );
   }
 }

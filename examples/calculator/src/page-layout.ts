@@ -79,15 +79,15 @@ const frame = css`
     height: 100%;
     background: var(--broken);
   }
-  /* Hangs below the answer, so that it moves nothing when it appears. */
   .waiting {
-    position: absolute;
-    inset: 100% 0 auto;
-    background: var(--paper);
+    flex: 1 1 auto;
+    flex-wrap: nowrap;
+    font-size: 0.85rem;
   }
-  .waiting .row {
-    padding: 0.4rem var(--gutter);
-    border-bottom: 1px solid var(--line);
+  .waiting .button {
+    min-height: 1.4rem;
+    padding-block: 0;
+    line-height: 1;
   }
   section {
     min-width: 0;

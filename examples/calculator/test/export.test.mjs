@@ -134,7 +134,7 @@ for (const [name, given] of Object.entries(SAMPLES)) {
 
 test("the exported commands use options that podstripe apply has", async () => {
   const { archiveOf } = await source("my-cluster/archive");
-  const zip = await archiveOf({ plan: "", rollback: "" }, [], { throttle: 1n, perBroker: 1 }, []).bytes();
+  const zip = await archiveOf({ plan: "", rollback: "" }, [], { throttle: 1n, perBroker: 1 }, { errors: [] }).bytes();
   const commands = strFromU8(unzipSync(zip)["README.txt"]).match(/podstripe apply .*/g);
   const help = command("apply", "--help");
   for (const option of commands.join(" ").match(/--[\w-]+/g)) assert.ok(help.includes(`  ${option} `), option);
@@ -213,7 +213,7 @@ test("a plan that fills disks is exported only after its errors are accepted", a
   const { page, close, options } = await opened(nearlyFull());
   const error = "15 brokers would run out of disk space";
   await step(page, "Review");
-  assert.equal(await page.locator(".plan summary", { hasText: error }).count(), 1);
+  assert.equal(await page.locator(".plan .findings .message", { hasText: error }).count(), 1);
   assert.equal(await page.locator(".disks li", { hasText: "full" }).count(), 15);
 
   await step(page, "Export");

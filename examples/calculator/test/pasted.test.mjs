@@ -64,7 +64,7 @@ async function shown(page, text) {
   said.checked = await report.locator(".checked").evaluateAll((all) =>
     all.map((checked) => ({
       head: checked.querySelector("p").textContent.trim().replace(/\s+/g, " "),
-      causes: [...checked.querySelectorAll(".findings summary")].map((cause) => cause.textContent.trim()),
+      causes: [...checked.querySelectorAll(".findings .message")].map((cause) => cause.textContent.trim()),
     })),
   );
   const anew = report.getByRole("button", { name: "Generate a new assignment" });
@@ -152,7 +152,7 @@ test("the first paste is judged by its own brokers alone, and each text adds wha
   await known.filter({ hasText: "Replica sizes are known" }).waitFor();
   assert.equal(await page.locator("paste-field li").count(), 3);
   await step(page, "Canary pod");
-  await page.getByRole("button", { name: "rack a in the canary pod" }).click();
+  await page.getByRole("button", { name: "broker 0 in the canary pod" }).click();
   await page.getByText(/^In pod canary: brokers [\d, ]+$/).waitFor();
   const ids = page.getByLabel("Or enter broker ids");
   await ids.fill("0, 2-3");

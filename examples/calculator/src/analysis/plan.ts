@@ -2,6 +2,7 @@
 import { diff } from "podstripe";
 import type { BrokerDisk, DiffSummary, Impact, PartitionChange, Plan } from "podstripe";
 import { pick, type Checked } from "./checked.js";
+import { failuresOf, type Failures } from "./failures.js";
 import { isolatedIn, type Isolated } from "./isolated.js";
 import { applyCommand, archiveOf } from "../my-cluster/archive.js";
 import { beyond, errorsOf } from "./objections.js";
@@ -16,6 +17,7 @@ export interface Planned {
   /** The number of partitions left for another plan. */
   remaining: number;
   disks: BrokerDisk[];
+  podBrokers: number[];
   /** The brokers whose disks the plan takes over their capacity. */
   overfull: number[];
   /** Absent if nothing has to move or nothing can. The findings say which. */
@@ -48,6 +50,7 @@ export interface TopicChanges {
 
 export type Costs = Pick<Impact, "moves" | "leaders" | "time" | "exposure" | "groups" | "unfinished"> & {
   checked: Checked;
+  failures: Failures;
   /** Decimal text, or null if sizes are unknown. */
   bytes: string | null;
   /** Bytes per second, as podstripe accepted it. */
@@ -73,6 +76,7 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
     checked: pick(fewest ?? { findings: [], notChecked: [] }),
     remaining: fewest?.remaining ?? 0,
     disks: fewest?.disks ?? [],
+    podBrokers: subject.settings.brokers.filter(({ pod }) => pod === cluster.pod).map(({ id }) => id),
     overfull: fewest?.findings.flatMap(({ code, brokers = [] }) => (code === "DISK_FULL" ? brokers : [])) ?? [],
   };
   if (!fewest?.plan.partitions.length) return answer;
@@ -103,7 +107,7 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
         { plan: `${saved}\n`, rollback: fileOf(rollback) },
         parts.map((part) => ({ plan: fileOf(part.plan), rollback: fileOf(part.rollback) })),
         limits,
-        errors,
+        { errors, brokersDown: fewest.notes.find(({ code }) => code === "SOURCE_BROKER_DOWN")?.message },
       ),
     },
   };
@@ -113,7 +117,8 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
 export const fileOf = (plan: Plan): string => `${JSON.stringify(plan)}\n`;
 
 /** `throttle` is unchecked text. It becomes a number only after podstripe has accepted it. */
-export function costsOf({ model, planning, topics }: Subject, plan: Plan, throttle = ""): Costs {
+export function costsOf(subject: Subject, plan: Plan, throttle = ""): Costs {
+  const { model, planning, topics } = subject;
   const options = {
     ...planning,
     throttle: throttle === "" ? null : throttle,
@@ -132,6 +137,7 @@ export function costsOf({ model, planning, topics }: Subject, plan: Plan, thrott
     groups,
     unfinished,
     checked: pick(found),
+    failures: failuresOf(subject, plan),
     bytes: bytes.fullLocal,
     throttle: throttle === "" ? null : BigInt(throttle),
     unknownSizes: bytes.unknown.length,

@@ -44,8 +44,11 @@ const nameOf = (brokers: readonly unknown[], topics: readonly unknown[], view: s
   `${counted(brokers.length, "broker")}, ${counted(topics.length, "topic")} (${view})`;
 
 /** Returns the plan with the fewest moves, or undefined if there is no rule to apply. */
-export const fewestMoves = (cluster: Cluster): Reassigned | undefined =>
-  cluster.interval === 0 ? undefined : isolated(current(cluster), cluster.plan.partial, cluster.plan.internalTopics);
+export function fewestMoves(cluster: Cluster): Reassigned | undefined {
+  const { interval, plan, exempt } = cluster;
+  // Exempt topics must leave the pod, so the plan has to include them.
+  return interval === 0 ? undefined : isolated(current(cluster), plan.partial, plan.internalTopics || exempt.internal);
+}
 
 const isolated = memo(({ model, planning }: Subject, partial: boolean, internalTopics: boolean) =>
   model.isolate({ ...planning, partial, internalTopics, requireRacks: true }),
@@ -62,8 +65,11 @@ export function viewed(cluster: Cluster): Subject {
   if (!moves?.partitions.length) return subject;
   return cluster.as === "running"
     ? projected(subject, moves, "duringPlan", "pasted, while the plan runs")
-    : projected(subject, moves, "afterPlan", "pasted, after the plan");
+    : afterPlan(subject, moves);
 }
+
+export const afterPlan = (subject: Subject, plan: Plan): Subject =>
+  projected(subject, plan, "afterPlan", "pasted, after the plan");
 
 const projected = memo((subject: Subject, plan: Plan, phase: "duringPlan" | "afterPlan", view: string): Subject => {
   // Unlike `after`, this also shows a plan that Kafka would reject.

@@ -1,8 +1,9 @@
 // Findings, as all of the page lists them: by their causes, the most harmful first.
-import { html, nothing } from "lit";
+import { html, nothing, type TemplateResult } from "lit";
 import type { Cause, Finding } from "podstripe";
 import type { Checked } from "../analysis/checked.js";
 import { isCovered } from "../analysis/objections.js";
+import { withoutFlags } from "./labels.js";
 import { count } from "./words.js";
 
 /** Causes with their findings, then findings that have no cause. */
@@ -23,23 +24,27 @@ function causeItem({ severity, message, advice, findings }: Cause, own: readonly
   const all = Object.values(findings).reduce((sum, number) => sum + number, 0);
   const addsDetail = own.length > 1 || own.some((finding) => finding.message !== message);
   const details = html`<ul class="scroll" tabindex="0" aria-label="Findings with this cause">
-      ${own.map((finding) => html`<li>${finding.message}</li>`)}
+      ${own.map((finding) => html`<li>${withoutFlags(finding.message)}</li>`)}
     </ul>
     ${all > own.length ? html`<p class="faint">... and ${count(all - own.length)} more.</p>` : nothing}`;
-  return item({ severity, message }, [
-    advice ? html`<p>Suggested fix: ${advice}.</p>` : nothing,
-    addsDetail ? details : nothing,
-  ]);
+  const fix = advice ? html`<p>Suggested fix: ${advice}.</p>` : nothing;
+  return item({ severity, message }, advice || addsDetail ? [fix, addsDetail ? details : nothing] : undefined);
 }
 
-/** One line, which expands to the whole message and its details. */
-const item = ({ severity, message }: Pick<Finding, "severity" | "message">, details: unknown = nothing) =>
-  html`<li class=${severity}>
-    <details>
-      <summary><b>${severity}</b>: ${message}</summary>
-      ${details}
-    </details>
+/** The whole message, which expands to its details if it has any. */
+function item({ severity, message }: Pick<Finding, "severity" | "message">, details?: unknown): TemplateResult {
+  const words = html`<b>${severity}</b>: ${withoutFlags(message)}`;
+  return html`<li class=${severity}>
+    ${
+      details
+        ? html`<details>
+            <summary class="message">${words}</summary>
+            ${details}
+          </details>`
+        : html`<div class="message">${words}</div>`
+    }
   </li>`;
+}
 
 /** Without it, "nothing found" would say more than is known. */
 export const gaps = ({ notChecked }: Pick<Checked, "notChecked">) =>

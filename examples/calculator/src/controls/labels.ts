@@ -30,3 +30,11 @@ export function worded({ message, field, code }: Partial<ErrorDetails> & Pick<Er
   // The placer's answer is about a whole number; that JSON could also carry it as text helps nobody here.
   return { message: own.replace(" (in JSON, as decimal text where it may pass 2^53)", ""), ...(label && { label }) };
 }
+
+/** Advice that names an option of the library or the command, and the same advice for the page. */
+const ADVICE: readonly (readonly [option: string, words: string])[] = [
+  ["set exempt.internal (--exempt-internal-topics)", "exempt Kafka's internal topics"],
+];
+
+export const withoutFlags = (message: string): string =>
+  ADVICE.reduce((result, [option, words]) => result.replace(option, words), message);

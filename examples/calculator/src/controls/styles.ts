@@ -206,18 +206,14 @@ export const panel = css`
   }
   .findings > li {
     margin: 0;
+    padding: 0.25rem 0;
+    border-bottom: 1px solid var(--line);
   }
   .findings details {
     margin: 0;
-    padding: 0.25rem 0;
-    border-width: 0 0 1px;
-    border-radius: 0;
+    padding: 0;
+    border: 0;
     font-size: inherit;
-  }
-  .findings details:not([open]) > summary {
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
   }
   input[type="range"] {
     width: 100%;

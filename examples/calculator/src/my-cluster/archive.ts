@@ -13,6 +13,13 @@ export interface Limits {
   perBroker: number;
 }
 
+export interface Warnings {
+  /** The errors that applying the plan would cause. */
+  errors: readonly string[];
+  /** The planner's note if a broker that holds a moved partition is down. */
+  brokersDown?: string;
+}
+
 const SERVER = "--bootstrap-server HOST:9092";
 
 const throttleOf = ({ throttle }: Limits): string => (throttle === null ? "" : ` --throttle ${throttle}`);
@@ -21,12 +28,15 @@ export const applyCommand = (limits: Limits): string =>
   `podstripe apply plan.json ${SERVER}${throttleOf(limits)}` +
   (limits.perBroker === 0 ? "" : ` --max-moves-per-broker ${limits.perBroker}`);
 
-/** The README begins with the plan's `errors`, if it has any. */
-export function archiveOf(whole: Files, batches: readonly Files[], limits: Limits, errors: readonly string[]): Blob {
+/** The README begins with the plan's errors, if it has any. */
+export function archiveOf(whole: Files, batches: readonly Files[], limits: Limits, warnings: Warnings): Blob {
   const digits = Math.max(3, String(batches.length).length);
   const nameOf = (at: number): string => `batches/batch-${String(at + 1).padStart(digits, "0")}`;
   const files = [
-    ["README.txt", warning(errors) + instructions(batches.length > 0 ? `${nameOf(0)}.json` : "plan.json", limits)],
+    [
+      "README.txt",
+      warning(warnings) + instructions(batches.length > 0 ? `${nameOf(0)}.json` : "plan.json", limits, warnings),
+    ],
     ["plan.json", whole.plan],
     ["rollback.json", whole.rollback],
     ...batches.flatMap(({ plan, rollback }, at) => [
@@ -39,15 +49,18 @@ export function archiveOf(whole: Files, batches: readonly Files[], limits: Limit
 }
 
 /** Messages can quote the user's names, so each is a comment on a single line. */
-function warning(errors: readonly string[]): string {
-  const lines = errors.map((error) => `# ${error.replaceAll(/[\p{Cc}\s]+/gu, " ")}\n`);
+const comment = (message: string): string => `# ${message.replaceAll(/[\p{Cc}\s]+/gu, " ")}\n`;
+
+function warning({ errors }: Warnings): string {
+  const lines = errors.map(comment);
   return lines.length === 0 ? "" : `This plan has errors. Kafka's tool does not check for them.\n\n${lines.join("")}\n`;
 }
 
-function instructions(first: string, limits: Limits): string {
+function instructions(first: string, limits: Limits, { brokersDown }: Warnings): string {
   const tool = (action: string, file: string): string =>
     `  kafka-reassign-partitions.sh ${SERVER} ${action} --reassignment-json-file ${file}`;
-  const execute = `--execute${throttleOf(limits)}`;
+  const execute = brokersDown ? "--execute" : `--execute${throttleOf(limits)}`;
+  const unthrottled = brokersDown ? `These commands copy without a throttle:\n\n${comment(brokersDown)}\n` : "";
   return `Replace HOST:9092 with a broker's address.
 
 Apply the plan with podstripe. It checks that the cluster has not changed, asks before it starts, and paces the moves:
@@ -61,7 +74,7 @@ To undo it, cancel the run if it is unfinished, then apply the rollback that the
 
 Or use Kafka's tool. Run any batches in order, each after --verify reports that the previous one is complete:
 
-${tool(execute, first)}
+${unthrottled}${tool(execute, first)}
 ${tool("--verify", first)}
 
 To undo it with Kafka's tool, cancel the file that is running, then execute rollback.json or a batch's own rollback:

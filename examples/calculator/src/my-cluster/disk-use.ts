@@ -1,13 +1,13 @@
 // Disk use per broker before and after the plan.
 import { html, nothing, type TemplateResult } from "lit";
-import type { Broker, BrokerDisk } from "podstripe";
+import type { BrokerDisk } from "podstripe";
 import { counted } from "../controls/words.js";
 import { sizeOf } from "./plan-costs.js";
 import type { Planned } from "../analysis/plan.js";
 
-export function diskUse({ disks, overfull, moves }: Planned, brokers: readonly Broker[], pod: string): unknown {
+export function diskUse({ disks, overfull, moves, podBrokers }: Planned): unknown {
   if (!moves) return nothing;
-  const canaries = new Set(brokers.filter((broker) => broker.pod === pod).map(({ id }) => id));
+  const canaries = new Set(podBrokers);
   const hasCapacity = disks.every(({ percentBefore }) => percentBefore !== null);
   const usesOf = (disk: BrokerDisk): (string | null)[] =>
     hasCapacity ? [disk.percentBefore, disk.percentAfter] : [disk.bytesBefore, disk.bytesAfter];
@@ -29,18 +29,25 @@ export function diskUse({ disks, overfull, moves }: Planned, brokers: readonly B
   };
   // The fullest broker after the plan comes first. An unknown use may be the highest.
   const rank = (disk: BrokerDisk): number => Number(usesOf(disk)[1] ?? Number.MAX_VALUE);
+  const sorted = [...disks].sort((left, right) => rank(right) - rank(left));
+  const [inside, outside] = [true, false].map((isCanary) =>
+    sorted.filter(({ broker }) => canaries.has(broker) === isCanary),
+  );
   return html`<section class="disks" aria-labelledby="disks">
     <h2 id="disks">Disk use per broker, before and after the plan</h2>
     ${
       disks.length === 0
         ? html`<p class="faint">Unknown. Add the output of kafka-log-dirs or a snapshot in step 1.</p>`
         : html`<p class="faint">
-              <i class="key before"></i> before <i class="key after"></i> after. ${counted(disks.length, "broker")},
-              fullest first.
+              <i class="key before"></i> before <i class="key after"></i> after. ${counted(disks.length, "broker")}, the
+              canary pod first, then the fullest.
               ${hasCapacity ? "The peak is the highest possible use while the plan runs." : "Capacity is not known for every broker, so bars are relative to the largest."}
             </p>
-            <ul class="scroll" tabindex="0" aria-label="Brokers">
-              ${[...disks].sort((left, right) => rank(right) - rank(left)).map(item)}
+            <ul aria-label="Canary brokers">
+              ${inside?.map(item)}
+            </ul>
+            <ul class="scroll" tabindex="0" aria-label="Other brokers">
+              ${outside?.map(item)}
             </ul>`
     }
   </section>`;

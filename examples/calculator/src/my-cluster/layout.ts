@@ -4,7 +4,7 @@ import { css, type CSSResult } from "lit";
 export const clusterLayout: CSSResult = css`
   .sequence {
     display: grid;
-    gap: 1.3rem;
+    gap: 1rem;
     grid-template-columns: minmax(0, 1fr);
     padding: 0.8rem var(--gutter) 1.5rem;
   }
@@ -86,6 +86,11 @@ export const clusterLayout: CSSResult = css`
     gap: 0.25rem;
     margin: 0.5rem 0;
   }
+  .chips > span {
+    flex-basis: 100%;
+    font-size: 0.8rem;
+    overflow-wrap: anywhere;
+  }
   .chip {
     overflow: hidden;
     min-width: 2.3rem;
@@ -107,8 +112,17 @@ export const clusterLayout: CSSResult = css`
     box-shadow: inset 0 0 0 1px var(--accent);
     font-weight: 600;
   }
+  .chip.down {
+    border-style: dashed;
+    border-color: var(--broken);
+    color: var(--broken);
+  }
   .outages {
-    padding: 0.5rem 0.9rem;
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 1rem;
+    align-items: baseline;
+    padding: 0.2rem 0.9rem;
     border-left: 4px solid var(--warning);
     background: var(--surface);
   }
@@ -120,6 +134,9 @@ export const clusterLayout: CSSResult = css`
   }
   .outages.down {
     border-color: var(--broken);
+  }
+  .plan > h2 {
+    margin-bottom: 0;
   }
   .tradeoff {
     margin: 0.7rem 0;
@@ -145,6 +162,11 @@ export const clusterLayout: CSSResult = css`
     padding: 0;
     font-size: 0.8rem;
     font-variant-numeric: tabular-nums;
+  }
+  .disks ul:has(li) + ul {
+    margin-top: 0.4rem;
+    padding-top: 0.5rem;
+    border-top: 1px solid var(--line);
   }
   .disks li {
     display: flex;
@@ -188,6 +210,13 @@ export const clusterLayout: CSSResult = css`
     .halves,
     .browse {
       grid-template-columns: minmax(0, 1fr);
+    }
+  }
+  @media (max-width: 44rem) {
+    .browse .picture {
+      padding-inline: 0;
+      border-inline: 0;
+      border-radius: 0;
     }
   }
 `;

@@ -1,6 +1,7 @@
 // The benefit, the cost and the changes of a plan.
-import { html, nothing } from "lit";
+import { html, nothing, type TemplateResult } from "lit";
 import type { PartitionChange } from "podstripe";
+import type { Change } from "../analysis/failures.js";
 import type { Costs, Moves } from "../analysis/plan.js";
 import { count, counted, timed } from "../controls/words.js";
 
@@ -30,23 +31,28 @@ const fact = (name: string, value: unknown) =>
   </div>`;
 
 /** Lists the risks that the plan raises, or those that it does not. */
-function risks({ exposure, violations }: Costs, areRaised: boolean) {
-  const rows: [name: string, before: number, after: number, words: string][] = [];
-  if (exposure) {
-    const { before, after } = exposure;
-    const of = `of ${counted(before.partitions, "partition")}`;
-    rows.push(
-      ["exposure", before.anyReplica, after.anyReplica, `${of} with a replica in the canary pod`],
-      ["offline", before.allReplicas, after.allReplicas, "partitions go offline if the canary pod fails"],
-      ["writes", before.belowMinIsr, after.belowMinIsr, "partitions fall below min ISR if the canary pod fails"],
-    );
-  }
-  if (violations) rows.push(["rule", violations.before, violations.after, "partitions in violation"]);
-  return rows
-    .filter(([, before, after]) => after > before === areRaised)
-    .map(([name, before, after, words]) =>
-      fact(name, html`<b class=${areRaised ? "fault" : ""}>${count(before)} → ${count(after)}</b> ${words}`),
-    );
+function risks({ exposure, violations, failures: { pod, rack } }: Costs, areRaised: boolean): TemplateResult[] {
+  const exposed = exposure && { before: exposure.before.anyReplica, after: exposure.after.anyReplica };
+  const rows: [name: string, change: Change | null | undefined, words: string][] = [
+    [
+      "exposure",
+      exposed,
+      `of ${counted(exposure?.before.partitions ?? 0, "partition")} with a replica in the canary pod`,
+    ],
+    ["rule", violations, "partitions in violation"],
+    ["offline", pod?.offline, "partitions go offline if the canary pod fails"],
+    ["writes", pod?.belowMinIsr, "partitions fall below min ISR if the canary pod fails"],
+    ["rack", rack?.offline, "partitions go offline in the worst rack failure"],
+    ["rack", rack?.belowMinIsr, "partitions fall below min ISR in the worst rack failure"],
+  ];
+  return rows.flatMap(([name, change, words]) =>
+    change && change.after > change.before === areRaised
+      ? fact(
+          name,
+          html`<b class=${areRaised ? "fault" : ""}>${count(change.before)} → ${count(change.after)}</b> ${words}`,
+        )
+      : [],
+  );
 }
 
 export const benefitsList = (costs: Costs) => html`<dl class="facts">${risks(costs, false)}</dl>`;
@@ -55,7 +61,9 @@ export function costsList(costs: Costs) {
   const { leaders, groups, strays } = costs;
   const bumped = groups.filter(({ onStart, onFinish }) => onStart || onFinish).length;
   return html`<dl class="facts">
-    ${risks(costs, true)} ${fact("copied", copied(costs))} ${fact("time", time(costs))}
+    ${risks(costs, true)}
+    ${costs.failures.rack ? nothing : fact("rack", "the effect of a rack failure is unknown without racks")}
+    ${fact("copied", copied(costs))} ${fact("time", time(costs))}
     ${fact(
       "leaders",
       `${leaders.forcedChanges === 0 ? "none" : count(leaders.forcedChanges)} must move; ` +

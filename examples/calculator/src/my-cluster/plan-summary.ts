@@ -1,4 +1,4 @@
-// The plan with the fewest moves: its findings, and its benefit beside its cost.
+// The plan with the fewest moves: its benefit beside its cost, and its findings.
 import { html, nothing, type TemplateResult } from "lit";
 import { emptyCanary } from "../controls/empty-canary.js";
 import { checkbox } from "../controls/fields.js";
@@ -13,7 +13,7 @@ import type { Query } from "../workers/query.js";
 const MOST_TOPICS = 100;
 
 export function planSummary(host: Host, { answer, fault }: Query<"mended">): TemplateResult {
-  const { plan } = host.asked.cluster;
+  const { plan, exempt } = host.asked.cluster;
   const findings = fault ? [] : (answer?.checked.findings ?? []);
   const has = (code: string): boolean => findings.some((finding) => finding.code === code);
   const option = (name: "partial" | "internalTopics", code: string, label: string): unknown =>
@@ -22,7 +22,7 @@ export function planSummary(host: Host, { answer, fault }: Query<"mended">): Tem
       : nothing;
   const options = [
     option("partial", "PLAN_WITHHELD", "Plan only for partitions that can satisfy the rule"),
-    option("internalTopics", "INTERNAL_TOPICS", "Include Kafka's internal topics"),
+    exempt.internal ? nothing : option("internalTopics", "INTERNAL_TOPICS", "Include Kafka's internal topics"),
   ];
   if (fault)
     return html`<p class="fault" role="alert">No plan: ${fault.message}</p>
@@ -35,10 +35,12 @@ export function planSummary(host: Host, { answer, fault }: Query<"mended">): Tem
     ${has("RULE_IGNORED") || has("VACUOUS_ISOLATION") ? nothing : emptyCanary(isolated, canary, moves && "The plan below only empties the pod.")}
     <p class="lead">
       ${moves ? changesOf(moves.summary) : canary.interval === 0 ? "There is no rule to apply." : none}
+      ${moves?.errors.length ? html`<b class="fault">The plan has ${counted(moves.errors.length, "error")}; see below.</b>` : nothing}
     </p>
-    ${findings.length > 0 ? list(checked) : nothing} ${options}
     ${remaining > 0 ? html`<p class="warned">${counted(remaining, "partition")} left for another plan.</p>` : nothing}
-    ${moves ? tradeoff(moves) : nothing}
+    ${moves ? tradeoff(moves) : nothing} ${findings.length > 0 ? list(checked) : nothing} ${options}
+    ${moves?.costs.checked.findings.length ? list(moves.costs.checked) : nothing}
+    ${moves ? gaps(moves.costs.checked) : nothing}
   `;
 }
 
@@ -54,7 +56,6 @@ const tradeoff = ({ costs, withoutRacks }: Moves): TemplateResult => html`
       ${costsList(costs)}
     </div>
   </div>
-  ${costs.checked.findings.length > 0 ? list(costs.checked) : nothing} ${gaps(costs.checked)}
 `;
 
 export const topicChanges = (topics: readonly TopicChanges[]): TemplateResult =>

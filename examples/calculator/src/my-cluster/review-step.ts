@@ -1,4 +1,4 @@
-// Step 3: current outages, the topics, the plan's benefit and cost, and the findings.
+// Step 3: current outages, the plan's benefit and cost, the topics, and the findings.
 import { html, nothing, type TemplateResult } from "lit";
 import { inRows, memo, type Grid } from "podstripe-elements/data";
 import "../controls/answers-panel.js";
@@ -36,6 +36,14 @@ export class ReviewStep {
     return html`
       ${judged.fault ? html`<p class="fault" role="alert">${judged.fault.message}</p>` : nothing}
       ${judgment?.health ? outages(judgment.health, inventory) : nothing}
+      ${
+        inventory.topics.length > 0
+          ? html`<section class="plan ${planned && !mended.current ? "pending" : ""}" aria-labelledby="plan">
+              <h2 id="plan">Plan with the fewest moves</h2>
+              ${planSummary(host, mended)} ${planned?.moves ? topicChanges(planned.moves.topics) : nothing}
+            </section>`
+          : nothing
+      }
       <div class="browse">
         <section aria-label="Topics" class=${faded(judged)}>
           <topic-table
@@ -47,16 +55,7 @@ export class ReviewStep {
         </section>
         <section class="card picture" aria-label="Diagram">${this.diagram(inventory)}</section>
       </div>
-      ${
-        inventory.topics.length > 0
-          ? html`<section class="plan ${planned && !mended.current ? "pending" : ""}" aria-labelledby="plan">
-              <h2 id="plan">Plan with the fewest moves</h2>
-              ${planSummary(host, mended)} ${planned?.moves ? topicChanges(planned.moves.topics) : nothing}
-            </section>`
-          : nothing
-      }
-      ${planned ? diskUse(planned, drawn.answer?.brokers ?? [], cluster.pod) : nothing}
-      ${judgment ? this.findings(judgment) : nothing}
+      ${planned ? diskUse(planned) : nothing} ${judgment ? this.findings(judgment) : nothing}
       <div class="halves">
         <section class="answers" aria-label="Blast radius">
           <answers-panel .reach=${stands.fault ? undefined : stands.answer?.reach}></answers-panel>
@@ -108,7 +107,7 @@ export class ReviewStep {
     const proposal = anew.fault ? { name: "New assignment", fault: anew.fault.message } : anew.current;
     const generate = html`<p>
       <button class="button" @click=${() => this.asks.generate()}>Generate a new assignment</button>
-      like <code>podstripe generate --seed 42</code>, which places every replica anew
+      It places every replica anew, so it usually moves more than the plan above.
     </p>`;
     return html`<section class="report" aria-labelledby="findings">
       <h2 id="findings">Findings</h2>

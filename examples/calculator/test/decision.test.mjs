@@ -1,0 +1,151 @@
+// Review: the plan's benefit and cost come first, and are podstripe's figures.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import { strFromU8, unzipSync } from "fflate";
+import { Site, copied, data, drop, saved, step, stock } from "./page.mjs";
+import { settled } from "./settled.mjs";
+
+let site;
+before(async () => {
+  site = await Site.open();
+});
+after(() => site?.close());
+
+const LAPTOP = { width: 1366, height: 768 };
+const SNAPSHOT = data("kafka-4.4/snapshot.json");
+const six = (more) => ({ mode: "cluster", cluster: { texts: [SNAPSHOT], canary: [3, 4, 5], interval: 3, ...more } });
+
+/** Opens Review for 60 brokers and 400 topics, with broker 17 down and brokers 1 to 6 in the pod. */
+async function reviewed(viewport = LAPTOP) {
+  const own = await site.page({ mode: "cluster" }, { viewport });
+  await drop(own.page, { "cluster.json": stock({ brokers: 60, topics: 400 }, 17) });
+  await step(own.page, "Canary pod");
+  await own.page.getByLabel("Or enter broker ids").fill("1-6");
+  await own.page.getByText("In pod canary: brokers 1, 2, 3, 4, 5, 6").waitFor();
+  await step(own.page, "Review");
+  return own;
+}
+
+test("V2: benefit and cost, with rack failure, need no scrolling on a laptop", async () => {
+  const { page, close } = await reviewed();
+  const { y, height } = await page.locator(".tradeoff").boundingBox();
+  // The browser's own bars take about 100 pixels of the screen.
+  assert.ok(y + height <= LAPTOP.height - 100, `${y + height}`);
+  assert.equal(await page.locator(".tradeoff").getByText("in the worst rack failure").count(), 2);
+  await close();
+});
+
+test("V2: the disk list begins with the canary brokers, marked and unclipped", async () => {
+  const { page, close } = await reviewed();
+  const items = await page.locator(".disks li").allInnerTexts();
+  const marked = items.map((text) => /^broker (\d+) canary/.exec(text)?.[1]);
+  assert.deepEqual(marked.slice(0, 6).sort(), [..."123456"]);
+  assert.equal(marked.filter(Boolean).length, 6);
+  const list = page.getByRole("list", { name: "Canary brokers" });
+  assert.ok(await list.evaluate(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight));
+  await close();
+});
+
+test("V2: findings are shown whole, and name no flag of the command", async () => {
+  const { page, close } = await site.page(six({ plan: { internalTopics: true } }), { viewport: LAPTOP });
+  await page.locator(".report").getByText("exempt Kafka's internal topics if clients").first().waitFor();
+  assert.doesNotMatch(await page.locator(".report").textContent(), /--[a-z]|exempt\.internal/);
+  const clipped = await page
+    .locator(".findings .message")
+    .evaluateAll((all) => all.filter((own) => own.scrollWidth > own.clientWidth).map((own) => own.textContent));
+  assert.deepEqual(clipped, []);
+  await close();
+});
+
+test("V2: progress covers none of the steps", async () => {
+  for (const viewport of [LAPTOP, { width: 390, height: 844 }]) {
+    const { page, close } = await site.page(six(), { viewport });
+    await page.locator("placement-calculator").evaluate(({ engine }) => {
+      for (const kind of ["mended", "judged"]) engine.report(kind, { done: 1, of: 3, words: "estimating the cost" });
+    });
+    await page.getByRole("progressbar", { name: "Planning" }).waitFor();
+    const steps = await page.getByRole("list", { name: "Steps" }).boundingBox();
+    for (const row of await page.locator(".waiting").all()) {
+      const { y, height } = await row.boundingBox();
+      assert.ok(y + height <= steps.y, `${y + height} of ${steps.y}`);
+    }
+    await close();
+  }
+});
+
+test("V2: on a phone, the diagram has most of the width", async () => {
+  const { page, close } = await reviewed({ width: 390, height: 844 });
+  const { width } = await page.locator("podstripe-matrix canvas").first().boundingBox();
+  assert.ok(width >= 240, `${width} pixels`);
+  await close();
+});
+
+test("V3: the failures in Benefit and Cost are those of the blast radius table", async () => {
+  const { page, close } = await reviewed();
+  const table = async () => {
+    const rows = await page
+      .locator("answers-panel tbody tr")
+      .evaluateAll((all) => all.map((row) => [...row.cells].map((cell) => cell.innerText)));
+    const worst = (name, column) =>
+      Math.max(...rows.filter((row) => name.test(row[0])).map((row) => Number(row[column].replace(",", ""))));
+    return [worst(/canary/, 4), worst(/canary/, 3), worst(/zone/, 4), worst(/zone/, 3)];
+  };
+  const today = await table();
+  await page.getByRole("combobox", { name: "View" }).selectOption("after the plan");
+  await settled(page);
+  const planned = await table();
+  const facts = await page.locator(".tradeoff dd").allInnerTexts();
+  [
+    "go offline if the canary pod fails",
+    "fall below min ISR if the canary pod fails",
+    "go offline in the worst rack failure",
+    "fall below min ISR in the worst rack failure",
+  ].forEach((words, at) => {
+    const fact = facts.find((own) => own.endsWith(words)).replaceAll(",", "");
+    assert.equal(fact, `${today[at]} → ${planned[at]} partitions ${words}`);
+  });
+  // 14 partitions have all replicas in the pod. Ten more have their third replica on the broker that is down.
+  assert.equal(today[0], 24);
+  await close();
+});
+
+test("without racks, the effect of a rack failure is unknown", async () => {
+  const { page, close } = await site.page(six({ texts: [data("kafka-4.4/describe.txt")] }));
+  await page.locator(".cost").getByText("the effect of a rack failure is unknown").waitFor();
+  assert.equal(await page.getByText("worst rack failure").count(), 0);
+  await close();
+});
+
+test("V3: Kafka's tool gets no throttle while a source broker is down", async () => {
+  for (const down of [17, undefined]) {
+    const { page, close } = await site.page({ mode: "cluster", cluster: { plan: { throttle: "1000000" } } });
+    await drop(page, { "cluster.json": stock({ brokers: 18, topics: 24 }, down) });
+    await step(page, "Canary pod");
+    await page.getByLabel("Or enter broker ids").fill("1-3");
+    await page.getByText("In pod canary: brokers 1, 2, 3").waitFor();
+    await step(page, "Export");
+    const readme = strFromU8(unzipSync(await saved(page, "Download podstripe-plan.zip"))["README.txt"]);
+    const throttled = readme.match(/^ +kafka-reassign.* --execute.*/gm).map((line) => line.includes("--throttle"));
+    assert.deepEqual(throttled, [!down, !down]);
+    assert.equal(readme.includes("# broker 17 is down"), Boolean(down));
+    assert.match(readme, /podstripe apply plan.json .* --throttle 1000000/);
+    await close();
+  }
+});
+
+test("V3: exempting internal topics moves them out of the pod", async () => {
+  const { page, close } = await site.page(six({ step: "pod" }));
+  await page.getByLabel("Exempt Kafka's internal topics").check();
+  await step(page, "Export");
+  const planned = JSON.parse(await copied(page, "Copy plan")).partitions;
+  const { partitions } = JSON.parse(SNAPSHOT).topics.find(({ name }) => name === "__consumer_offsets");
+  const isInPod = ({ replicas }) => replicas.some((id) => id >= 3);
+  const result = partitions.map(
+    (own) =>
+      planned.find(({ topic, partition }) => topic === "__consumer_offsets" && partition === own.partition) ?? own,
+  );
+  assert.ok(partitions.some(isInPod));
+  assert.deepEqual(result.filter(isInPod), []);
+  assert.equal(await page.getByLabel("Include Kafka's internal topics").count(), 0);
+  await close();
+});
