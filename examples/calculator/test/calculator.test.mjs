@@ -111,7 +111,7 @@ test("steppers step, and an emptied field says so", async () => {
   assert.equal(await input.getAttribute("aria-invalid"), "false");
   assert.equal(await page.getByRole("alert").count(), 0);
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("7");
-  await says(page, "cannot be reached");
+  await says(page, "too few for a replication factor of 7");
   assert.equal(await page.getByRole("spinbutton", { name: "Replication factor" }).getAttribute("aria-invalid"), "true");
   assert.deepEqual(faults, []);
   await close();
@@ -122,7 +122,7 @@ test("a table row is edited, added and removed", async () => {
   await page.getByText("Edit brokers", { exact: true }).click();
   await page.getByLabel("pod of broker 6").fill("stable");
   await page.getByLabel("pod of broker 6").blur();
-  await says(page, "only 2 broker(s) are registered");
+  await says(page, "2 eligible brokers): too few for a replication factor of 3; lower it, or add brokers there");
   await page.getByRole("button", { name: "Add a broker" }).click();
   await page.getByLabel("pod of broker 7").fill("canary");
   await page.getByLabel("pod of broker 7").blur();
@@ -170,7 +170,7 @@ test("without HTTPS it copies too", async () => {
 test("what cannot be placed is said in podstripe's words, and the last picture stays", async () => {
   const { page, close } = await site.page();
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("7");
-  await says(page, "The target replication factor of 7 cannot be reached");
+  await says(page, "too few for a replication factor of 7; lower it, or add brokers there");
   await page.locator("podstripe-matrix.old").waitFor();
   assert.ok(await page.getByRole("button", { name: "Copy plan" }).isDisabled());
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("3");
