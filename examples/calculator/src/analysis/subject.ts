@@ -45,9 +45,8 @@ const nameOf = (brokers: readonly unknown[], topics: readonly unknown[], view: s
 
 /** Returns the plan with the fewest moves, or undefined if there is no rule to apply. */
 export function fewestMoves(cluster: Cluster): Reassigned | undefined {
-  const { interval, plan, exempt } = cluster;
-  // Exempt topics must leave the pod, so the plan has to include them.
-  return interval === 0 ? undefined : isolated(current(cluster), plan.partial, plan.internalTopics || exempt.internal);
+  const { interval, plan } = cluster;
+  return interval === 0 ? undefined : isolated(current(cluster), plan.partial, plan.internalTopics);
 }
 
 const isolated = memo(({ model, planning }: Subject, partial: boolean, internalTopics: boolean) =>
