@@ -36,6 +36,8 @@ export interface Cluster extends Judged {
   as: "current" | "planned" | "running" | "isolated";
   plan: PlanOptions;
   exempt: { topics: string[]; prefixes: string[]; internal: boolean };
+  /** The highest exposure that a recommendation may have, in percent. Absent for podstripe's default. */
+  maxExposure?: number;
   step: (typeof STEPS)[number];
 }
 
@@ -161,7 +163,7 @@ function settingOf(value: unknown): Setting {
 }
 
 function clusterOf(value: unknown): Cluster {
-  const { canary, ...given } = objectOf(value, "cluster");
+  const { canary, maxExposure, ...given } = objectOf(value, "cluster");
   if (canary !== undefined && canary !== null && !Array.isArray(canary)) {
     throw new Error(`invalid value for canary: ${JSON.stringify(canary)}`);
   }
@@ -172,6 +174,7 @@ function clusterOf(value: unknown): Cluster {
   return {
     ...cluster,
     ...{ canary: canary ?? null, texts: textsOf(cluster.texts), plan: likeOf(cluster.plan, OMITTED.plan) },
+    ...(maxExposure !== undefined && likeOf({ maxExposure }, { maxExposure: 0 })),
     exempt: { topics: textsOf(topics), prefixes: textsOf(prefixes), internal },
   };
 }

@@ -161,7 +161,7 @@ test("another file is not imported, and said to be another one", async () => {
     [file("empty.json", ""), "empty.json is empty"],
     [file("topics.json", "Topic: orders"), "topics.json is not valid JSON"],
     [file("cut.json", '{"madeBy": "podstripe calculator", "brokers": ['), "Cannot read this calculator export"],
-    [file("new.json", '{"madeBy": "podstripe calculator", "version": 4, "mode": "design"}'), "a newer version"],
+    [file("new.json", '{"madeBy": "podstripe calculator", "version": 5, "mode": "design"}'), "a newer version"],
   ]) {
     await page.locator("share-panel input[type=file]").setInputFiles(given);
     await page.locator("share-panel").getByRole("status").getByText(words).waitFor();
@@ -218,7 +218,7 @@ test("the card as SVG, PNG and Markdown", async () => {
       "pod canary, rack ",
       "1 in 10 partitions must be confined",
       "canary partition",
-      "#3.",
+      "#4.",
     ]) {
       assert.ok(written.includes(words), `${words}: ${written}`);
     }

@@ -50,16 +50,20 @@ for (const { name, fragment, sentence, subject, plan, pinned, costs, podTable, a
 
 const stateOf = (page) => page.locator("placement-calculator").evaluate(({ asked }) => asked);
 
-test("a stored link and export of version 3 open whole", async () => {
-  const { fragment, exported } = JSON.parse(readFileSync(inRepository("tests/compat/calculator-3.json"), "utf8"));
-  const [linked, dropped] = [await site.page(fragment), await site.page()];
-  await drop(dropped.page, { "podstripe.json": JSON.stringify(exported) });
-  for (const { page, close } of [linked, dropped]) {
-    await page.getByText("--throttle 50000000 --max-moves-per-broker 2").waitFor();
-    assert.deepEqual((await stateOf(page)).cluster, exported.cluster);
-    await close();
-  }
-});
+for (const version of [3, 4]) {
+  test(`a stored link and export of version ${version} open whole`, async () => {
+    const { fragment, exported } = JSON.parse(
+      readFileSync(inRepository(`tests/compat/calculator-${version}.json`), "utf8"),
+    );
+    const [linked, dropped] = [await site.page(fragment), await site.page()];
+    await drop(dropped.page, { "podstripe.json": JSON.stringify(exported) });
+    for (const { page, close } of [linked, dropped]) {
+      await page.getByText("--throttle 50000000 --max-moves-per-broker 2").waitFor();
+      assert.deepEqual((await stateOf(page)).cluster, exported.cluster);
+      await close();
+    }
+  });
+}
 
 test("an export of 900cf7f, which has both modes, opens with the same inputs", async () => {
   const { fieldsOf } = (await runnerImport(inRepository("examples/calculator/src/sharing/link.ts"))).module;

@@ -8,10 +8,10 @@ import { pack, unpack, type Json } from "./packed.js";
 export type Fields = { [name: string]: Json };
 
 /**
- * The version of links and exports. Version 1 was JSON, which begins with a brace. Version 3 is encoded like version 2,
- * and adds exempt topics, which an older page would ignore.
+ * The version of links and exports. Version 1 was JSON, which begins with a brace. Later versions are encoded alike,
+ * and add fields that an older page would ignore: exempt topics in version 3, and the highest exposure in version 4.
  */
-export const VERSION = 3;
+export const VERSION = 4;
 const PREFIX = `#${VERSION}.`;
 
 /** What links often hold, so that they need not, the likeliest last. With another text old links do not open. */
