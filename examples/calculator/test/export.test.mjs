@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
-import { Site, button, copied, data, drop, inRepository, saved, says, source, step } from "./page.mjs";
+import { Site, button, copied, data, drop, inRepository, saved, says, source, step, stock } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site, folder;
@@ -19,7 +19,12 @@ after(async () => {
   rmSync(folder, { recursive: true });
 });
 
-const { sample } = await source("my-cluster/sample");
+/** Returns the page's sample with its first brokers in the canary pod. */
+function withPod(size, podSize) {
+  const snapshot = JSON.parse(stock(size));
+  for (const broker of snapshot.brokers) broker.pod = broker.id <= podSize ? "canary" : "stable";
+  return JSON.stringify(snapshot);
+}
 
 /** Returns what the command prints. Exit code 1 means findings. */
 function command(...options) {
@@ -63,16 +68,16 @@ const SAMPLES = {
     more: ["--exempt-topic", "orders"],
   },
   "an exempt prefix": { ...six, files: withBrokers("describe.txt"), exempt: "pay*", more: ["--exempt-prefix", "pay"] },
-  "the page's sample": { interval: 10, files: { snapshot: sample({ brokers: 18, topics: 24 }) }, isSample: true },
-  "60 brokers and 400 topics": { interval: 10, files: { snapshot: sample({ brokers: 60, topics: 400 }) } },
+  "18 brokers and 24 topics": { interval: 10, files: { snapshot: withPod({ brokers: 18, topics: 24 }, 3) } },
+  "60 brokers and 400 topics": { interval: 10, files: { snapshot: withPod({ brokers: 60, topics: 400 }, 9) } },
 };
 
 /** Loads a sample as a user would. Returns the page, and the command's options for the same cluster. */
-async function opened({ files, canary, interval, plan = {}, exempt, more = [], isSample }) {
+async function opened({ files, canary, interval, plan = {}, exempt, more = [] }) {
   const cluster = { interval, plan: { throttle: "1000000", perBroker: 2, ...plan } };
   const own = await site.page({ mode: "cluster", cluster });
   const { page } = own;
-  await (isSample ? button(page, "Try a sample cluster").click() : drop(page, files));
+  await drop(page, files);
   await step(page, "Canary pod");
   for (const [label, text] of [
     ["Or enter broker ids", canary?.join()],
@@ -109,7 +114,13 @@ for (const [name, given] of Object.entries(SAMPLES)) {
     const rollback = isolate("--rollback-json");
     assert.equal(await copied(page, "Copy rollback"), rollback);
 
-    const { "README.txt": readme, ...zipped } = unzipSync(await saved(page, "Download podstripe-plan.zip"));
+    // recommendation.test.mjs compares the two settings files.
+    const {
+      "README.txt": readme,
+      "pods.json": _pods,
+      "podstripe.toml": _settings,
+      ...zipped
+    } = unzipSync(await saved(page, "Download podstripe-plan.zip"));
     const expected = { "plan.json": readFileSync(join(folder, "plan.json"), "utf8"), "rollback.json": rollback };
     const limit = ["--max-moves-per-broker", 2];
     const cluster = withoutMinIsr(options).filter((option) => option !== "--disable-rack-aware");
@@ -200,7 +211,7 @@ test("a pasted plan and its rollback are copied as the command prints them", asy
 
 /** Returns the page's sample with disks that are 98% full. */
 function nearlyFull() {
-  const snapshot = JSON.parse(sample({ brokers: 18, topics: 24 }));
+  const snapshot = JSON.parse(withPod({ brokers: 18, topics: 24 }, 3));
   for (const disk of snapshot.disks) {
     const used = disk.totalBytes - disk.usableBytes;
     disk.totalBytes = Math.round(used * 1.02);
@@ -253,6 +264,8 @@ test("a cluster that satisfies the rule has nothing to export", async () => {
   await step(page, "Export");
   await page.getByText("No moves are needed: every partition satisfies the rule.").waitFor();
   await says(page, "affects 3 of 9 partitions");
+  assert.deepEqual(JSON.parse(await saved(page, "Save pods.json")), { canary: [3, 4, 5], stable: [0, 1, 2] });
+  assert.match(String(await saved(page, "Save podstripe.toml")), /^canary-interval = 3$/m);
   assert.equal(await page.getByRole("button", { name: /Download|Copy plan/ }).count(), 0);
   await close();
 });

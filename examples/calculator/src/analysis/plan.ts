@@ -4,8 +4,9 @@ import type { BrokerDisk, DiffSummary, Impact, PartitionChange, Plan } from "pod
 import { pick, type Checked } from "./checked.js";
 import { failuresOf, type Failures } from "./failures.js";
 import { isolatedIn, type Isolated } from "./isolated.js";
-import { applyCommand, archiveOf } from "../my-cluster/archive.js";
+import { applyCommand, archiveOf, type Settings } from "../my-cluster/archive.js";
 import { beyond, errorsOf } from "./objections.js";
+import { outcomeOf } from "./recommendation.js";
 import type { Cluster } from "../state.js";
 import { current, fewestMoves, type Subject } from "./subject.js";
 import type { Step } from "../workers/serve.js";
@@ -20,6 +21,8 @@ export interface Planned {
   podBrokers: number[];
   /** The brokers whose disks the plan takes over their capacity. */
   overfull: number[];
+  /** Absent if `recommend` cannot plan the selected pod. */
+  settings?: Settings;
   /** Absent if nothing has to move or nothing can. The findings say which. */
   moves?: Moves;
 }
@@ -70,7 +73,9 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
   const subject = current(cluster);
   begin(0);
   const fewest = fewestMoves(cluster);
+  const { choice } = outcomeOf(subject);
   const answer = {
+    settings: choice ? { "pods.json": choice.podsJson, "podstripe.toml": choice.settingsToml } : undefined,
     canary: subject.settings.canary,
     isolated: isolatedIn(subject),
     checked: pick(fewest ?? { findings: [], notChecked: [] }),
@@ -104,7 +109,7 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
       plan: new Blob([fileOf(plan)]),
       rollback: new Blob([fileOf(rollback)]),
       archive: archiveOf(
-        { plan: `${saved}\n`, rollback: fileOf(rollback) },
+        { plan: `${saved}\n`, rollback: fileOf(rollback), settings: answer.settings },
         parts.map((part) => ({ plan: fileOf(part.plan), rollback: fileOf(part.rollback) })),
         limits,
         { errors, brokersDown: fewest.notes.find(({ code }) => code === "SOURCE_BROKER_DOWN")?.message },

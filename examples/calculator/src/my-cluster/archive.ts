@@ -6,6 +6,9 @@ export interface Files {
   rollback: string;
 }
 
+/** The files that `podstripe recommend --write` creates, by name. */
+export type Settings = Record<"pods.json" | "podstripe.toml", string>;
+
 export interface Limits {
   /** Bytes per second. */
   throttle: bigint | null;
@@ -22,6 +25,11 @@ export interface Warnings {
 
 const SERVER = "--bootstrap-server HOST:9092";
 
+const SETTINGS = `
+pods.json assigns the brokers to pods, and podstripe.toml sets the canary rule. podstripe reads them when it runs in
+this folder, so keep them for later commands, such as audit and deploy.
+`;
+
 const throttleOf = ({ throttle }: Limits): string => (throttle === null ? "" : ` --throttle ${throttle}`);
 
 export const applyCommand = (limits: Limits): string =>
@@ -29,16 +37,24 @@ export const applyCommand = (limits: Limits): string =>
   (limits.perBroker === 0 ? "" : ` --max-moves-per-broker ${limits.perBroker}`);
 
 /** The README begins with the plan's errors, if it has any. */
-export function archiveOf(whole: Files, batches: readonly Files[], limits: Limits, warnings: Warnings): Blob {
+export function archiveOf(
+  whole: Files & { settings?: Settings },
+  batches: readonly Files[],
+  limits: Limits,
+  warnings: Warnings,
+): Blob {
   const digits = Math.max(3, String(batches.length).length);
   const nameOf = (at: number): string => `batches/batch-${String(at + 1).padStart(digits, "0")}`;
   const files = [
     [
       "README.txt",
-      warning(warnings) + instructions(batches.length > 0 ? `${nameOf(0)}.json` : "plan.json", limits, warnings),
+      warning(warnings) +
+        instructions(batches.length > 0 ? `${nameOf(0)}.json` : "plan.json", limits, warnings) +
+        (whole.settings ? SETTINGS : ""),
     ],
     ["plan.json", whole.plan],
     ["rollback.json", whole.rollback],
+    ...Object.entries(whole.settings ?? {}),
     ...batches.flatMap(({ plan, rollback }, at) => [
       [`${nameOf(at)}.json`, plan],
       [`${nameOf(at)}-rollback.json`, rollback],

@@ -8,6 +8,7 @@ import { save } from "../sharing/saved.js";
 import type { PlanOptions } from "../state.js";
 import { counted } from "../controls/words.js";
 import type { Query } from "../workers/query.js";
+import type { Settings } from "./archive.js";
 import { planSummary } from "./plan-summary.js";
 
 const MEGABYTE = 1_000_000;
@@ -28,6 +29,7 @@ export function exportStep(
   const { plan } = host.asked.cluster;
   const choose = (part: Partial<PlanOptions>): void => host.change({ plan: { ...plan, ...part } });
   const shown = query.fault ? undefined : query.answer?.moves;
+  const settings = query.fault ? undefined : query.answer?.settings;
   const errors = shown?.errors ?? [];
   const isAccepted = errors.length === 0 || consent.errors === errors.join();
   const accept = (isChecked: boolean): void => {
@@ -65,7 +67,7 @@ export function exportStep(
                 ${copy("Copy plan", () => moves?.plan.text())} ${copy("Copy rollback", () => moves?.rollback.text())}
               </div>
               <p class="faint">
-                The zip has plan.json, rollback.json,
+                The zip has plan.json, rollback.json, ${settings ? "pods.json, podstripe.toml," : ""}
                 ${shown.batches > 0 ? `${counted(shown.batches, "batch", "batches")} with their rollbacks,` : ""} and a
                 README with the commands for Kafka's own tool. Unpack it, then run:
               </p>
@@ -74,9 +76,20 @@ export function exportStep(
               ${shown.costs.throttle === null ? html`<p class="warned">Without a throttle, copying can saturate the brokers' network.</p>` : nothing}`
           : nothing
       }
+      ${settings && !shown ? settingsButtons(settings, !query.current) : nothing}
+      ${shown && !settings ? html`<p class="warned">The zip has no pods.json or podstripe.toml, because this pod does not work. Step 2 says why.</p>` : nothing}
     </section>
     <section class="plan ${shown && !query.current ? "pending" : ""}" aria-labelledby="plan">
       <h2 id="plan">Plan with the fewest moves</h2>
       ${planSummary(host, query)}
     </section>`;
 }
+
+/** Without moves there is no zip, but the commands still need the settings. */
+const settingsButtons = (settings: Settings, isPending: boolean): TemplateResult =>
+  html`<div class="row">
+    ${Object.entries(settings).map(
+      ([name, text]) =>
+        html`<button class="button" ?disabled=${isPending} @click=${() => save(name, text)}>Save ${name}</button>`,
+    )}
+  </div>`;
