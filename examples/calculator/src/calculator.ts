@@ -104,7 +104,7 @@ export class Calculator extends LitElement implements Host {
   }
 
   override render() {
-    const { text, isFault, share, name, action } = this.mode.headline;
+    const { text, isFault, share, planned, name, action } = this.mode.headline;
     const { progress } = this;
     const alert = (words: string) => html`<p class="fault" role="alert">${words}</p>`;
     return html`
@@ -129,7 +129,8 @@ export class Calculator extends LitElement implements Host {
             ${text.split(/(?<=[.!?]) /).map((part) => html`<span>${part}</span> `)}
           </p>
           <div class="row about">
-            ${progress.length > 0 ? progress : html`${reachBar(share)} <span class="name">${name}</span>`} ${action}
+            ${progress.length > 0 ? progress : html`${reachBar(share, planned)} <span class="name">${name}</span>`}
+            ${action}
           </div>
         </div>
         ${this.mode.render()}

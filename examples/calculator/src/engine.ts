@@ -1,7 +1,7 @@
 // Starts the workers and routes questions to them.
 //
-// The diagram, the counts, the explanations, pasted input and planning have a worker each, so that none waits for
-// another. Each starts on first use. A worker that is slow on an outdated question is ended and started again.
+// The diagram, the counts, the explanations, pasted input, recommendations and planning have a worker each, so that
+// none waits for another. Each starts on first use. A worker that is slow on an outdated question is restarted.
 import type { ErrorDetails } from "podstripe";
 import placerModule from "podstripe/place/wasm?url";
 import analystModule from "podstripe/wasm?url";
@@ -32,6 +32,9 @@ const WORKER_OF: { [K in Kind]: string } = {
   judged: "reader",
   anew: "reader",
   redacted: "reader",
+  recommended: "adviser",
+  recommendedAt: "adviser",
+  outcome: "planner",
   mended: "planner",
   rolledOut: "planner",
 };
@@ -39,7 +42,18 @@ const WORKER_OF: { [K in Kind]: string } = {
 /** Milliseconds after which a worker on an outdated question is restarted. */
 const PATIENCE = 400;
 /** These questions never restart their worker, which would have to parse all input again. */
-const PATIENT = new Set<Kind>(["stands", "drawn", "judged", "anew", "redacted", "mended", "rolledOut"]);
+const PATIENT = new Set<Kind>([
+  "stands",
+  "drawn",
+  "judged",
+  "anew",
+  "redacted",
+  "recommended",
+  "recommendedAt",
+  "outcome",
+  "mended",
+  "rolledOut",
+]);
 /** Milliseconds after which progress is shown. */
 const LONG = 1000;
 

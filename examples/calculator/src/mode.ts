@@ -25,6 +25,8 @@ export interface Headline {
   text: string;
   isFault?: boolean;
   share?: Share;
+  /** What `share` becomes after the plan. */
+  planned?: Share;
   name?: string;
   action?: unknown;
 }
@@ -38,11 +40,13 @@ export interface Mode {
 }
 
 /** The bar keeps its place while the share is unknown. */
-export function reachBar(share: Share | undefined): TemplateResult {
+export function reachBar(share: Share | undefined, planned?: Share): TemplateResult {
   if (!share) return html`<div class="reach unknown"></div>`;
-  const { part, whole } = share;
-  return html`<div class="reach" role="img" aria-label="${part} of ${whole} partitions affected">
-    <i style="width: ${(100 * part) / Math.max(1, whole)}%"></i>
+  const bar = ({ part, whole }: Share, name = ""): TemplateResult =>
+    html`<i class=${name} style="width: ${(100 * part) / Math.max(1, whole)}%"></i>`;
+  const label = `${share.part} of ${share.whole} partitions affected${planned ? `, ${planned.part} after the plan` : ""}`;
+  return html`<div class="reach" role="img" aria-label=${label}>
+    ${planned ? [bar(share, "today"), bar(planned)] : bar(share)}
   </div>`;
 }
 

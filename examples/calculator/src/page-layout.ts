@@ -66,6 +66,7 @@ const frame = css`
     min-width: 4rem;
   }
   .reach {
+    display: grid;
     height: 0.5rem;
     border-radius: 0.25rem;
     background: var(--line);
@@ -75,9 +76,11 @@ const frame = css`
     visibility: hidden;
   }
   .reach i {
-    display: block;
-    height: 100%;
+    grid-area: 1 / 1;
     background: var(--broken);
+  }
+  .reach .today {
+    background: color-mix(in srgb, var(--broken) 35%, var(--line));
   }
   .waiting {
     flex: 1 1 auto;

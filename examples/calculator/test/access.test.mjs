@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { after, before, test } from "node:test";
-import { Site, data, hundred, racked } from "./page.mjs";
+import { Site, data, hundred, racked, stock } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -35,6 +35,12 @@ for (const { name, state, scheme = "light", width = 1400, open = [] } of [
     { name: `${step}, during an outage`, state: at(step), scheme: "dark" },
     { name: `${step}, on a small phone`, state: at(step, healthy), width: 320 },
   ]),
+  ...["light", "dark"].map((scheme) => ({
+    name: `a recommendation, ${scheme}`,
+    state: at("load", { texts: [stock({ brokers: 12, topics: 3 }, 5)], canary: null, interval: 10 }),
+    open: ["2. Canary pod"],
+    scheme,
+  })),
   {
     name: "a review with everything open",
     state: at("review", healthy),

@@ -1,7 +1,20 @@
 // What the page says and hands over, and that it asks nobody for anything.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { Site, data, drop, hundred, inRepository, paste, pressed, printed, racked, says, step } from "./page.mjs";
+import {
+  Site,
+  data,
+  drop,
+  hundred,
+  inRepository,
+  paste,
+  pressed,
+  printed,
+  racked,
+  says,
+  selectOnly,
+  step,
+} from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -246,8 +259,7 @@ test("the address holds the state", async () => {
   await page.locator(".pinned", { hasText: /\w/ }).waitFor();
   assert.deepEqual(await shown(), design);
   await paste(page, data("kafka-4.4/describe.txt"));
-  await step(page, "Canary pod");
-  await page.getByRole("button", { name: "broker 4 in the canary pod" }).click();
+  await selectOnly(page, 4);
   await says(page, "A bad build on pod canary affects");
   await settled(page);
   const cluster = await shown();
@@ -267,8 +279,7 @@ test("once it is loaded nothing is asked of anybody", async () => {
   const asked = [];
   page.on("request", (request) => /^(data|blob):/.test(request.url()) || asked.push(request.url()));
   await paste(page, data("kafka-4.4/kcat.txt"));
-  await step(page, "Canary pod");
-  await page.getByRole("button", { name: "broker 4 in the canary pod" }).click();
+  await selectOnly(page, 4);
   await step(page, "Review");
   await step(page, "Export");
   await page.getByRole("button", { name: "Design a cluster" }).click();

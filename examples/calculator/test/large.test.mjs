@@ -1,7 +1,7 @@
 // Thirty megabytes are pasted into the field, and dropped: the page goes on meanwhile.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { Site, says, step } from "./page.mjs";
+import { Site, says } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -22,8 +22,9 @@ for (const way of ["pasted", "dropped"]) {
     await says(page, "No broker is in pod canary");
     const { frames, shown } = await page.evaluate(() => globalThis.seen);
     assert.equal(await page.locator("paste-field textarea").inputValue(), "");
-    await step(page, "Canary pod");
-    await page.getByRole("button", { name: "broker 7 in the canary pod" }).click();
+    // A pod can be selected while the recommendation is still being computed.
+    await page.getByRole("button", { name: "2. Canary pod" }).click();
+    await page.getByLabel("Or enter broker ids").fill("7");
     await says(page, "A bad build on pod canary affects 18,780 of 313,000 partitions (6%).");
     const longest = Math.max(...(await page.evaluate(() => globalThis.seen.frames)));
     context.diagnostic(

@@ -29,7 +29,7 @@ const { fieldsOf } = await source("sharing/link");
 
 const { sample } = await source("my-cluster/sample");
 
-/** Returns the page's sample as a snapshot without pods. `down` is the id of a fenced broker. */
+/** Returns the page's sample, a snapshot without pods. `down` is the id of a fenced broker. */
 export function stock(size, down) {
   const snapshot = JSON.parse(sample(size));
   snapshot.brokers = snapshot.brokers.map(({ id, rack }) => ({ id, rack, fenced: id === down }));
@@ -126,6 +126,14 @@ export const button = (page, name) => page.getByRole("button", { name, exact: tr
 /** Opens a step of My cluster mode, and waits for its results. */
 export async function step(page, name) {
   await page.getByRole("list", { name: "Steps" }).getByRole("button", { name }).click();
+  await settled(page);
+}
+
+/** Opens the Canary pod step, and replaces the recommendation with one broker at the default interval. */
+export async function selectOnly(page, id) {
+  await step(page, "Canary pod");
+  await page.getByRole("spinbutton", { name: "Canary interval" }).fill("10");
+  await page.getByLabel("Or enter broker ids").fill(String(id));
   await settled(page);
 }
 

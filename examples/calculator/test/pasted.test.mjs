@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { Site, data, drop, fragmentOf, inRepository, paste, pressed, says, step } from "./page.mjs";
+import { Site, data, drop, fragmentOf, inRepository, paste, pressed, says, selectOnly, step } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -141,8 +141,7 @@ test("the first paste is judged by its own brokers alone, and each text adds wha
   await known.filter({ hasText: "6 brokers, inferred from replica lists" }).waitFor();
   await known.filter({ hasText: "Racks are unknown for all brokers" }).waitFor();
   assert.ok(!/no such broker|broker [1-6] is not registered/.test(await page.locator("main").innerText()));
-  await step(page, "Canary pod");
-  await page.getByRole("button", { name: "broker 3 in the canary pod" }).click();
+  await selectOnly(page, 3);
   await says(page, "A bad build on pod canary affects 6 of 10 partitions (60%).");
   await drop(page, {
     "brokers.txt": data("kafka-4.4/list-endpoints.txt"),
@@ -200,8 +199,7 @@ test("a plan that is pasted after the topics is held against them, and drawn as 
   const planOf = (replicas) =>
     JSON.stringify({ version: 1, partitions: [{ topic: "orders", partition: 1, replicas }] });
   await drop(page, { topics: data("kafka-4.4/describe.txt"), brokers: "0,1,2,3,4,5", plan: planOf([2, 0, 1]) });
-  await step(page, "Canary pod");
-  await page.getByRole("button", { name: "broker 5 in the canary pod" }).click();
+  await selectOnly(page, 5);
   await step(page, "Review");
   const card = page.locator("proposal-card");
   await card.getByText("1 partition changes: 1 new replica.").waitFor();
@@ -257,8 +255,7 @@ test("thousands of topics and findings are a table and a few causes", async () =
     return `\tTopic: topic-${Math.floor(at / 10)}\tPartition: ${at % 10}\tLeader: ${at % 6}\tReplicas: ${ids}\tIsr: ${ids}`;
   });
   await drop(page, { "describe.txt": rows.join("\n") });
-  await step(page, "Canary pod");
-  await page.getByRole("button", { name: "broker 3 in the canary pod" }).click();
+  await selectOnly(page, 3);
   await step(page, "Review");
   const topics = page.locator(".report .checked").last();
   await topics.getByText(/[\d,]{5,} findings\./).waitFor();

@@ -156,6 +156,7 @@ test("W6: a reload keeps a cluster that is too large for the address", async () 
   const { page, faults, close } = await site.page({ partitions: 30 });
   await button(page, "My cluster").click();
   await button(page, "Try a sample cluster").click();
+  await step(page, "Canary pod");
   await step(page, "Review");
   const shown = await page.locator("main").ariaSnapshot();
   assert.ok(page.url().length < 300, page.url());

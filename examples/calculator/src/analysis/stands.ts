@@ -1,5 +1,5 @@
 // The blast radius of the pasted cluster, and the diagram of one topic. Runs in a worker.
-import { blastRadius, type Broker, type TopicConditions } from "podstripe";
+import { blastRadius, type Broker, type Share, type TopicConditions } from "podstripe";
 import {
   columnsOfRows,
   outagesOf,
@@ -17,6 +17,8 @@ export interface Stands {
   name: string;
   reach: Reach;
   outages: Outages;
+  /** The partitions that the rule makes canaries. Absent if the pod is empty or cannot hold them. */
+  canaries?: Share;
 }
 
 const radiusOptions = ({ broken }: Cluster) => ({
@@ -29,8 +31,12 @@ const radiusOptions = ({ broken }: Cluster) => ({
 export function stands(cluster: Cluster): Stands | null {
   const { name, topics, model, settings } = viewed(cluster);
   if (topics.length === 0) return null;
-  const radius = model.blastRadius({ ...settings, ...radiusOptions(cluster) });
-  return { name, reach: reachOf(radius), outages: outagesOf(radius.partitions) };
+  const { step, pod, interval } = cluster;
+  const podSize = settings.brokers.filter((broker) => broker.pod === pod).length;
+  const whatIf = step === "pod" && interval > 0 && podSize > 0 && { intervals: [interval], podSizes: [podSize] };
+  const radius = model.blastRadius({ ...settings, ...radiusOptions(cluster), ...(whatIf && { whatIf }) });
+  const canaries = radius.whatIf.find(({ fits }) => fits)?.isolated;
+  return { name, reach: reachOf(radius), outages: outagesOf(radius.partitions), canaries };
 }
 
 export interface Drawn extends Pick<Grid, "violations"> {

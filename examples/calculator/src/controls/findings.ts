@@ -7,7 +7,7 @@ import { withoutFlags } from "./labels.js";
 import { count } from "./words.js";
 
 /** Causes with their findings, then findings that have no cause. */
-export const list = ({ findings, causes }: Checked) => {
+export const list = ({ findings, causes }: Pick<Checked, "findings" | "causes">) => {
   const others = findings.filter((finding) => !isCovered(finding, causes));
   return html`<ul class="findings">
     ${causes.map((cause) =>

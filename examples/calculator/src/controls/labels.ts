@@ -14,6 +14,7 @@ const LABELS: { [path: string]: string } = {
   "canary.interval": "Canary interval",
   "canary.pod": "Canary pod",
   minInsyncReplicas: "Min in-sync replicas",
+  maxExposurePercent: "Highest exposure (%)",
   seed: "Seed",
 };
 

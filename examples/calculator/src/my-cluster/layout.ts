@@ -51,6 +51,69 @@ export const clusterLayout: CSSResult = css`
   .browse {
     grid-template-columns: minmax(0, 5fr) minmax(0, 6fr);
   }
+  .choosing {
+    display: grid;
+    gap: 1rem;
+    grid-template:
+      "advice advice outcome"
+      "members exempt outcome" / minmax(0, 4fr) minmax(0, 3fr) minmax(0, 3.9fr);
+    align-items: start;
+  }
+  .advice {
+    grid-area: advice;
+  }
+  .members {
+    grid-area: members;
+  }
+  .exempt {
+    grid-area: exempt;
+  }
+  /* Stays in view while brokers and exemptions are changed. */
+  .outcome {
+    position: sticky;
+    top: 5.5rem;
+    grid-area: outcome;
+  }
+  .outcome .facts {
+    margin: 0.5rem 0;
+    overflow-wrap: anywhere;
+  }
+  .outcome .facts > div {
+    grid-template-columns: 6rem minmax(0, 1fr);
+  }
+  .options {
+    display: grid;
+    gap: 0.5rem 1.5rem;
+    grid-template-columns: minmax(0, 1fr) minmax(0, 1.1fr);
+    overflow-wrap: anywhere;
+  }
+  .choice {
+    display: grid;
+    width: 100%;
+    margin-bottom: 0.4rem;
+    padding: 0.3rem 0.6rem;
+    border: 1px solid var(--line);
+    border-radius: 6px;
+    background: none;
+    color: inherit;
+    font: inherit;
+    font-size: 0.85rem;
+    text-align: start;
+    cursor: pointer;
+  }
+  .choice[aria-pressed="true"] {
+    border-color: var(--accent);
+    background: var(--tint);
+    box-shadow: inset 0 0 0 1px var(--accent);
+  }
+  .comparison {
+    margin-top: 0.5rem;
+  }
+  @media (min-width: 24rem) {
+    .comparison td {
+      white-space: nowrap;
+    }
+  }
   .title {
     justify-content: space-between;
   }
@@ -212,7 +275,18 @@ export const clusterLayout: CSSResult = css`
       grid-template-columns: minmax(0, 1fr);
     }
   }
+  @media (max-width: 72rem) {
+    .choosing {
+      grid-template: "advice" "outcome" "members" "exempt" / minmax(0, 1fr);
+    }
+    .outcome {
+      position: static;
+    }
+  }
   @media (max-width: 44rem) {
+    .options {
+      grid-template-columns: minmax(0, 1fr);
+    }
     .browse .picture {
       padding-inline: 0;
       border-inline: 0;

@@ -9,7 +9,7 @@ import { EMPTY, STEPS, message, type Cluster, type State, type Text } from "../s
 import { counted } from "../controls/words.js";
 import { exportStep, type Consent } from "./export-step.js";
 import { loadStep } from "./load-step.js";
-import { podStep } from "./pod-step.js";
+import { PodStep } from "./pod-step.js";
 import { Queries } from "./queries.js";
 import { ReviewStep } from "./review-step.js";
 
@@ -19,6 +19,7 @@ const NEXT = { load: "choose the canary pod", pod: "review", review: "export the
 
 export class ClusterMode implements Mode {
   private readonly asks: Queries;
+  private readonly pod: PodStep;
   private readonly review: ReviewStep;
   /** The texts that were added last, and the state before them. */
   private arrived: { texts: readonly Text[]; before: State } | undefined;
@@ -28,6 +29,7 @@ export class ClusterMode implements Mode {
 
   constructor(private readonly host: Host) {
     this.asks = new Queries(host);
+    this.pod = new PodStep(host, this.asks);
     this.review = new ReviewStep(host, this.asks);
   }
 
@@ -53,6 +55,7 @@ export class ClusterMode implements Mode {
 
   ask(): void {
     this.asks.ask(this.cluster);
+    this.pod.preselect();
     const [arrived, inventory] = [this.arrived, this.asks.inventory.current];
     if (!arrived || !inventory) return;
     this.arrived = undefined;
@@ -79,6 +82,8 @@ export class ClusterMode implements Mode {
     }
     if (!stands.result?.answer) return { text: "Computing the blast radius." };
     const { question: setting, answer } = stands.result;
+    const selection = this.cluster.step === "pod" && inventory.current.topics.length > 0 && this.pod.headline;
+    if (selection) return { ...selection, name: answer.name };
     const known: Known = { setting, reached: { ...answer.reach, setting }, outages: answer.outages };
     this.said = sentence(known) ?? this.said;
     return { text: this.said, share: share(known), name: answer.name };
@@ -89,6 +94,7 @@ export class ClusterMode implements Mode {
     const step = asks.hasPartitions ? cluster.step : "load";
     const go = (step: Cluster["step"]): void => {
       host.change({ step });
+      if (step === "pod") this.pod.opened();
       scrollTo({ top: 0 });
     };
     const next = STEPS[STEPS.indexOf(step) + 1];
@@ -130,7 +136,7 @@ export class ClusterMode implements Mode {
     const { host, asks, cluster } = this;
     const inventory = asks.inventory.answer;
     if (step === "load" || !inventory) return loadStep(cluster, asks.inventory, () => void this.loadSample());
-    if (step === "pod") return podStep(host, inventory, asks.stands.fault);
+    if (step === "pod") return this.pod.render(inventory);
     return step === "review" ? this.review.render(inventory) : exportStep(host, asks.mended, inventory, this.consent);
   }
 

@@ -24,7 +24,7 @@ export function changesOf({ partitions, replicasAdded, preferredLeaderChanges }:
   return `${counted(partitions, "partition changes", "partitions change")}: ${parts.filter(Boolean).join(", ")}.`;
 }
 
-const fact = (name: string, value: unknown) =>
+export const fact = (name: string, value: unknown) =>
   html`<div>
     <dt>${name}</dt>
     <dd>${value}</dd>

@@ -1,72 +1,222 @@
-// Step 2: the canary brokers, the interval and the exempt topics.
+// Step 2: the recommendation, the selected pod and interval, and their outcome.
 import { html, nothing, type TemplateResult } from "lit";
-import { brokersOf } from "../cluster.js";
-import { checkbox } from "../controls/fields.js";
+import type { Recommendation, RecommendedChoice, Share } from "podstripe";
 import type { Inventory } from "../analysis/inventory.js";
-import type { Wrong } from "../controls/labels.js";
-import type { Host } from "../mode.js";
-import {
-  definitions,
-  exposureField,
-  intervalField,
-  intervalInWords,
-  minIsrField,
-  podField,
-} from "../controls/rule-fields.js";
-import type { Cluster } from "../state.js";
+import type { Cell, Outcome } from "../analysis/recommendation.js";
+import { brokersOf } from "../cluster.js";
+import { numberField } from "../controls/fields.js";
+import { definitions, intervalField, intervalInWords, minIsrField, podField } from "../controls/rule-fields.js";
+import { count } from "../controls/words.js";
+import type { Headline, Host } from "../mode.js";
+import { EMPTY, message, type Cluster } from "../state.js";
 import { brokerPicker } from "./broker-picker.js";
-import "./list-field.js";
+import "./choice-chart.js";
+import { choiceList } from "./choice-list.js";
+import { comparison, estimate, type Figures } from "./comparison.js";
+import { exemptFields } from "./exempt-fields.js";
+import { keyOf, ownExemptions } from "./exemptions.js";
+import type { Queries } from "./queries.js";
 
-export function podStep(host: Host, inventory: Inventory, wrong: Wrong | undefined): TemplateResult {
-  const { cluster } = host.asked;
-  const { pod, exempt } = cluster;
-  const change = (part: Partial<Cluster>): void => host.change(part);
-  const brokers = brokersOf(inventory.brokers, cluster);
-  const hasOtherPods = inventory.brokers.some((broker) => broker.pod && broker.pod !== pod);
-  return html`<div class="halves">
-    <section class="card" aria-labelledby="pod">
-      <h2 id="pod">Choose the canary brokers</h2>
-      <p class="faint">
-        They get a new build first. The pod needs at least as many brokers as a partition has replicas.
-      </p>
-      ${brokerPicker(brokers, pod, change)}
-      ${hasOtherPods ? podField(cluster, brokers, (part) => change({ ...part, canary: null })) : nothing}
-    </section>
-    <section class="card" aria-labelledby="rule">
-      <h2 id="rule">Choose the canary partitions</h2>
-      <div class="knobs">${intervalField(cluster, change, wrong)} ${exposureField(cluster, change)}</div>
-      <p class="faint">${intervalInWords(cluster)}</p>
-      <h2>Exempt topics</h2>
-      <p class="faint">Exempt topics have no canary partitions and stay out of the canary pod.</p>
-      <list-field
-        label="Topic names, or prefixes that end in *"
-        placeholder="payments, billing.*"
-        .value=${[...exempt.topics, ...exempt.prefixes.map((prefix) => `${prefix}*`)].join(", ")}
-        .accept=${(items: string[]) => change({ exempt: { ...exempt, ...exemptionsOf(items, inventory.topics) } })}
-      ></list-field>
-      ${checkbox("Exempt Kafka's internal topics, and so all coordinators", exempt.internal, (internal) =>
-        change({ exempt: { ...exempt, internal } }),
-      )}
-      ${
-        inventory.topicsWithoutMinIsr > 0 || inventory.topics.length === 0
-          ? minIsrField("Min ISR of topics that do not show theirs", cluster, change, wrong)
-          : nothing
-      }
-      ${definitions}
-    </section>
-  </div>`;
-}
+/** From this many partitions, planning takes long enough for an estimate to be shown first. */
+const SLOW_TO_PLAN = 2000;
 
-/** Throws if a name or a prefix matches no topic. */
-function exemptionsOf(items: readonly string[], names: readonly string[]): { topics: string[]; prefixes: string[] } {
-  const topics = items.filter((item) => !item.endsWith("*"));
-  const prefixes = items.filter((item) => item.endsWith("*")).map((item) => item.slice(0, -1));
-  const unknown = [
-    ...topics.filter((topic) => !names.includes(topic)),
-    ...prefixes
-      .filter((prefix) => !prefix || !names.some((name) => name.startsWith(prefix)))
-      .map((prefix) => `${prefix}*`),
-  ];
-  if (unknown.length > 0) throw new Error(`No topic matches ${unknown.join(", ")}. The exemptions are unchanged.`);
-  return { topics, prefixes };
+const cellOf = ({ podBrokers, interval }: RecommendedChoice): Cell => ({ podSize: podBrokers.length, interval });
+
+export class PodStep {
+  /** The input for which the recommendation is selected when it arrives. */
+  private awaited: Cluster["texts"] | undefined;
+  /** The state before and after the recommendation was selected for the user. */
+  private preselected: { before: Cluster; after: Cluster } | undefined;
+  /** Why the cell that was clicked could not be selected. It is shown until the state changes. */
+  private refused: { cluster: Cluster; words: string } | undefined;
+
+  constructor(
+    private readonly host: Host,
+    private readonly asks: Queries,
+  ) {}
+
+  private get cluster(): Cluster {
+    return this.host.asked.cluster;
+  }
+
+  private readonly change = (part: Partial<Cluster>): void => this.host.change(part);
+
+  /** Called when the user goes to this step. A link, a file or a reload does not call it, so it keeps its inputs. */
+  opened(): void {
+    const { texts, canary, interval, exempt } = this.cluster;
+    this.awaited = texts;
+    if (!this.preselected) return;
+    const { before, after } = this.preselected;
+    const isUntouched = interval === after.interval && (canary === null || canary === after.canary);
+    if (texts === after.texts || !isUntouched) return;
+    // The input has changed, for example by gaining racks, so the recommendation is selected anew.
+    this.preselected = undefined;
+    this.change({ canary: null, interval: before.interval, exempt: exempt === after.exempt ? before.exempt : exempt });
+  }
+
+  /** Selects the recommendation once it is known, unless the input or the user has chosen a pod or an interval. */
+  preselect(): void {
+    const { texts, canary, interval } = this.cluster;
+    const isDeclared = this.asks.inventory.current?.brokers.some(({ pod }) => pod);
+    if (this.awaited !== texts || canary !== null || interval !== EMPTY.interval || isDeclared)
+      this.awaited = undefined;
+    const found = this.asks.recommended.current;
+    const best = found?.choices[0];
+    if (!this.awaited || !best) return;
+    this.awaited = undefined;
+    queueMicrotask(() => {
+      const before = this.cluster;
+      this.select(found, best);
+      this.preselected = { before, after: this.cluster };
+    });
+  }
+
+  private select({ exempt }: Recommendation, { podBrokers, interval }: RecommendedChoice): void {
+    this.change({ canary: podBrokers, interval, exempt: ownExemptions(this.cluster) ?? exempt });
+  }
+
+  private async selectCell(cell: Cell): Promise<void> {
+    const { cluster } = this;
+    try {
+      const found = await this.asks.recommendedAt.fetch({ cluster, cell });
+      if (this.host.asked.mode !== "cluster" || this.cluster !== cluster) return;
+      const [best] = found.choices;
+      if (best) return this.select(found, best);
+      this.refused = { cluster, words: found.findings.map((finding) => finding.message).join("; ") };
+    } catch (fault) {
+      this.refused = { cluster, words: message(fault) };
+    }
+    this.host.requestUpdate();
+  }
+
+  private get members(): number[] {
+    const brokers = brokersOf(this.asks.inventory.answer?.brokers ?? [], this.cluster);
+    return brokers
+      .filter(({ pod }) => pod === this.cluster.pod)
+      .map(({ id }) => id)
+      .sort((left, right) => left - right);
+  }
+
+  /** The recommended choice that the inputs amount to, if any. */
+  private get selected(): RecommendedChoice | undefined {
+    const { cluster, members } = this;
+    const found = this.asks.recommended.answer;
+    if (!found || keyOf(found.exempt) !== keyOf(cluster.exempt)) return undefined;
+    return [...found.choices, ...(found.nearest ? [found.nearest] : [])].find(
+      ({ podBrokers, interval }) => interval === cluster.interval && podBrokers.join() === members.join(),
+    );
+  }
+
+  private get today(): Figures | undefined {
+    const { answer, fault } = this.asks.stands;
+    const radius = fault ? undefined : answer?.reach.pods.find(({ name }) => name === this.cluster.pod);
+    return radius && { partitions: radius.hosted, offline: radius.offline.part };
+  }
+
+  /** The figures that the blast radius gives while the selection is still being planned. */
+  private get estimate(): { today: Figures; canaries: Share; last: RecommendedChoice } | undefined {
+    const { inventory, outcome, stands } = this.asks;
+    const [last, canaries] = [this.outcome?.choice, stands.current?.canaries];
+    const isWaiting = !outcome.current && last !== this.selected && (inventory.answer?.partitions ?? 0) >= SLOW_TO_PLAN;
+    if (!isWaiting || !last || !canaries) return undefined;
+    const today = last.podBrokers.join() === this.members.join() ? last.before : this.today;
+    return today && { today, canaries, last };
+  }
+
+  /** The last outcome of a selection, which stays until there is a new one. */
+  private get outcome(): Outcome | undefined {
+    const { outcome, recommended } = this.asks;
+    const { selected } = this;
+    // A recommended choice has more findings, since it was checked against the limit on exposure.
+    if (selected && recommended.current?.choices.includes(selected)) return { choice: selected, obstacles: [] };
+    return outcome.fault ? undefined : outcome.answer;
+  }
+
+  /** Returns undefined until a pod is selected. */
+  get headline(): Pick<Headline, "text" | "share" | "planned"> | undefined {
+    const [choice, rough] = [this.outcome?.choice, this.estimate];
+    const before = (rough?.today ?? choice?.before ?? this.today)?.partitions;
+    if (!before || this.members.length === 0) return undefined;
+    const after = rough?.canaries ?? choice?.after.partitions;
+    const today = `Today, a bad build on pod ${this.cluster.pod} affects ${count(before.part)} of ${count(before.whole)} partitions (${before.percent}%).`;
+    const planned = after && ` After the plan: ${rough ? "about " : ""}${count(after.part)} (${after.percent}%).`;
+    return { text: today + (planned ?? ""), share: before, planned: after };
+  }
+
+  render(inventory: Inventory): TemplateResult {
+    const { cluster, change } = this;
+    const brokers = brokersOf(inventory.brokers, cluster);
+    const hasOtherPods = inventory.brokers.some(({ pod }) => pod && pod !== cluster.pod);
+    const hasTopics = inventory.topics.length > 0;
+    const wrong = this.asks.stands.fault;
+    return html`<div class="choosing">
+      <section class="card advice" aria-labelledby="advice">
+        <h2 id="advice">Recommendation</h2>
+        ${hasTopics ? this.advice : html`<p>A recommendation needs the current topics. Add them in step 1.</p>`}
+      </section>
+      <section class="card outcome" aria-labelledby="outcome">
+        <h2 id="outcome">Your selection</h2>
+        ${intervalField(cluster, change, wrong)}
+        <p class="faint">${intervalInWords(cluster)}</p>
+        ${hasTopics ? this.comparison : nothing}
+      </section>
+      <section class="card members" aria-labelledby="pod">
+        <h2 id="pod">Canary brokers</h2>
+        <p class="faint">They get a new build first. Select some from each rack.</p>
+        ${brokerPicker(brokers, cluster.pod, change)}
+        ${hasOtherPods ? podField(cluster, brokers, (part) => change({ ...part, canary: null })) : nothing}
+      </section>
+      <section class="card exempt" aria-labelledby="exempt">
+        <h2 id="exempt">Exempt topics</h2>
+        ${exemptFields(cluster, inventory.topics, change)}
+        ${
+          inventory.topicsWithoutMinIsr > 0 || !hasTopics
+            ? minIsrField("Min ISR of topics that do not show theirs", cluster, change, wrong)
+            : nothing
+        }
+        ${definitions}
+      </section>
+    </div>`;
+  }
+
+  private get advice(): TemplateResult {
+    const { cluster, members } = this;
+    const { answer, fault, isStale } = this.asks.recommended;
+    const found = fault ? undefined : answer;
+    const limit = cluster.maxExposure ?? answer?.maxExposurePercent ?? null;
+    const refused = this.refused?.cluster === cluster ? this.refused.words : undefined;
+    const best = found?.choices[0];
+    return html`<div class="options ${found && isStale ? "old" : ""}">
+      <div>
+        ${numberField("Highest exposure (%)", limit, (maxExposure) => this.change({ maxExposure }), { min: 1 })}
+        ${fault ? html`<p class="fault" role="alert">No recommendation: ${fault.message}</p>` : nothing}
+        ${found || fault ? nothing : html`<p>Finding the best pod.</p>`}
+        ${found ? choiceList(found, this.selected, (choice) => this.select(found, choice)) : nothing}
+      </div>
+      <div>
+        ${
+          found?.grid.length
+            ? html`<choice-chart
+                .cells=${found.grid}
+                .best=${best && cellOf(best)}
+                .selected=${{ podSize: members.length, interval: cluster.interval }}
+                @selected=${({ detail }: CustomEvent<Cell>) => void this.selectCell(detail)}
+              ></choice-chart>`
+            : nothing
+        }
+        ${refused ? html`<p class="fault" role="alert">The selection is unchanged: ${refused}</p>` : nothing}
+      </div>
+    </div>`;
+  }
+
+  private get comparison(): TemplateResult {
+    const { outcome, members, estimate: rough } = this;
+    const { fault, isStale, result } = this.asks.outcome;
+    if (members.length === 0) return html`<p>Select a choice or the canary brokers to see the outcome.</p>`;
+    if (rough) return estimate(rough.today, rough.canaries, rough.last);
+    if (!outcome) return html`<p class=${fault ? "fault" : ""}>${fault?.message ?? "Planning."}</p>`;
+    return html`<div class=${isStale && outcome === result?.answer ? "old" : ""}>
+      ${comparison(outcome, this.today)}
+    </div>`;
+  }
 }

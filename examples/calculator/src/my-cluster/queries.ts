@@ -1,8 +1,10 @@
 // The questions of My cluster mode. Each step asks only for what it shows.
+import { brokersOf } from "../cluster.js";
 import { inputsOf, type Host, type Mode } from "../mode.js";
 import { RolloutView } from "../controls/rollout-view.js";
 import type { Cluster } from "../state.js";
 import { Query } from "../workers/query.js";
+import { keyOf, ownExemptions } from "./exemptions.js";
 
 export class Queries {
   readonly sample: Query<"sample">;
@@ -10,6 +12,9 @@ export class Queries {
   readonly stands: Query<"stands">;
   readonly drawn: Query<"drawn">;
   readonly judged: Query<"judged">;
+  readonly recommended: Query<"recommended">;
+  readonly recommendedAt: Query<"recommendedAt">;
+  readonly outcome: Query<"outcome">;
   readonly mended: Query<"mended">;
   readonly anew: Query<"anew">;
   readonly redacted: Query<"redacted">;
@@ -24,6 +29,9 @@ export class Queries {
     this.stands = new Query(engine, "stands", "Computing the blast radius");
     this.drawn = new Query(engine, "drawn", "Drawing the topic");
     this.judged = new Query(engine, "judged", "Checking the cluster");
+    this.recommended = new Query(engine, "recommended", "Finding the best pod");
+    this.recommendedAt = new Query(engine, "recommendedAt", "Selecting brokers");
+    this.outcome = new Query(engine, "outcome", "Planning the selection");
     this.mended = new Query(engine, "mended", "Planning");
     this.anew = new Query(engine, "anew", "Generating a new assignment");
     this.redacted = new Query(engine, "redacted", "Redacting");
@@ -35,7 +43,8 @@ export class Queries {
   }
 
   private get derived() {
-    return [this.stands, this.drawn, this.judged, this.mended, this.anew, this.rollout.query];
+    const choosing = [this.recommended, this.recommendedAt, this.outcome];
+    return [this.stands, ...choosing, this.drawn, this.judged, this.mended, this.anew, this.rollout.query];
   }
 
   /** Whether the input describes partitions. Until then, only the first step is available. */
@@ -59,7 +68,13 @@ export class Queries {
       as,
       ...(as === "running" || as === "isolated" ? [plan.partial, plan.internalTopics] : [0, 0]),
     ];
-    this.stands.ask(cluster, [...view, cluster.broken]);
+    if (step === "pod" && inventory.topics.length > 0) {
+      // This step describes the cluster as it is today, whatever Review shows.
+      this.stands.ask({ ...cluster, as: "current", broken: [] }, ["today", ...rule]);
+      if (brokersOf(inventory.brokers, cluster).some(({ pod }) => pod === cluster.pod)) this.outcome.ask(cluster, rule);
+      else this.outcome.clear();
+      this.recommend(cluster);
+    } else this.stands.ask(cluster, [...view, cluster.broken]);
     if (this.anewFor?.some((input, at) => input !== rule[at])) {
       this.anewFor = undefined;
       this.anew.clear();
@@ -73,6 +88,15 @@ export class Queries {
       this.mended.ask(cluster, [...rule, plan]);
   }
 
+  private recommend(cluster: Cluster): void {
+    const { texts, pod, minIsr, maxExposure } = cluster;
+    const [own, { result }] = [ownExemptions(cluster), this.recommended];
+    // Selecting a choice adopts the default exemptions, which needs no new search.
+    const defaults = result && !ownExemptions(result.question) ? keyOf(result.answer.exempt) : undefined;
+    const exempt = own && keyOf(own) !== defaults ? keyOf(own) : "default";
+    this.recommended.ask(cluster, [texts, pod, minIsr, maxExposure, exempt]);
+  }
+
   generate(): void {
     const { cluster } = this.host.asked;
     this.anewFor = ruleInputs(cluster);
@@ -80,4 +104,5 @@ export class Queries {
   }
 }
 
-const ruleInputs = (cluster: Cluster): unknown[] => inputsOf(cluster, "broken", "topic", "as", "plan", "step");
+const ruleInputs = (cluster: Cluster): unknown[] =>
+  inputsOf(cluster, "broken", "maxExposure", "topic", "as", "plan", "step");

@@ -6,14 +6,9 @@ const KINDS = ["events", "commands", "changelog", "retries"];
 const PARTITIONS = [24, 12, 60, 6, 30, 12, 20];
 const GIGABYTE = 1e9;
 
-/** Returns a snapshot. The canary pod has up to a sixth of the brokers, and at least one per rack. */
+/** Returns a snapshot without pods, so that the page recommends one. */
 export function sample(size: { brokers: number; topics: number }): string {
-  const canaries = 3 * Math.max(1, Math.floor(size.brokers / 18));
-  const brokers = Array.from({ length: size.brokers }, (_, at) => ({
-    id: at + 1,
-    rack: `zone-${"abc"[at % 3]}`,
-    pod: at < canaries ? "canary" : "stable",
-  }));
+  const brokers = Array.from({ length: size.brokers }, (_, at) => ({ id: at + 1, rack: `zone-${"abc"[at % 3]}` }));
   const requested = Array.from({ length: size.topics }, (_, at) => {
     const round = Math.floor(at / TEAMS.length);
     const version = 1 + Math.floor(round / KINDS.length);

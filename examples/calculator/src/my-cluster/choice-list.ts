@@ -1,0 +1,36 @@
+// The recommended choice and its alternatives, or the reason why none works.
+import { html, nothing, type TemplateResult } from "lit";
+import type { Recommendation, RecommendedChoice } from "podstripe";
+import { gaps, list } from "../controls/findings.js";
+import { counted } from "../controls/words.js";
+import { named } from "./broker-picker.js";
+import { toCopy } from "./comparison.js";
+
+const TRADEOFFS: Record<RecommendedChoice["tradeoff"], string> = {
+  evenLoad: "Even load",
+  mostTopics: "More topics covered",
+  fewestBytes: "Less to copy",
+  spareBroker: "A spare broker",
+  lowestExposure: "Lower exposure",
+};
+
+export function choiceList(
+  found: Recommendation,
+  selected: RecommendedChoice | undefined,
+  select: (choice: RecommendedChoice) => void,
+): TemplateResult {
+  const { choices, findings, nearest } = found;
+  const button = (choice: RecommendedChoice, title: string): TemplateResult =>
+    html`<button class="choice" aria-pressed=${choice === selected} @click=${() => select(choice)}>
+      <b>${title}</b>
+      <span>Interval ${choice.interval} on ${named(choice.podBrokers)}</span>
+      <span class="faint">
+        ${choice.after.partitions.percent}% exposed, ${toCopy(choice)} to copy,
+        ${counted(choice.topicsWithout.length, "topic")} without a canary
+      </span>
+    </button>`;
+  return html`${choices.length === 0 ? html`<p class="lead fault">No canary pod works on this cluster.</p>` : nothing}
+  ${choices.map((choice, at) => button(choice, at === 0 ? "Recommended" : TRADEOFFS[choice.tradeoff]))}
+  ${findings.length > 0 ? list({ findings, causes: [] }) : nothing}
+  ${nearest ? button(nearest, "Closest choice") : nothing} ${gaps(found)}`;
+}

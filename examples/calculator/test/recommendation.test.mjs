@@ -1,0 +1,244 @@
+// The Canary pod step: the recommendation, the chart, and the figures of the selection.
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { strFromU8, unzipSync } from "fflate";
+import { Site, button, data, drop, inRepository, saved, says, step, stock } from "./page.mjs";
+import { settled } from "./settled.mjs";
+
+let site, root;
+before(async () => {
+  site = await Site.open();
+  root = mkdtempSync(join(tmpdir(), "podstripe-"));
+});
+after(async () => {
+  await site?.close();
+  rmSync(root, { recursive: true });
+});
+
+const MEDIUM = stock({ brokers: 18, topics: 24 }, 17);
+const count = (number) => number.toLocaleString("en");
+
+/** Returns functions that run the command on a snapshot in a new folder, and read the files that it writes there. */
+function commandFor(snapshot) {
+  const cwd = mkdtempSync(join(root, "cluster-"));
+  writeFileSync(join(cwd, "cluster.json"), snapshot);
+  const run = (...options) => {
+    const all = [...options.map(String), "--snapshot", "cluster.json", "--json"];
+    const { status, stdout, stderr } = spawnSync(inRepository(".venv/bin/podstripe"), all, {
+      cwd,
+      encoding: "utf8",
+      maxBuffer: 1 << 28,
+    });
+    assert.ok(status === 0 || status === 1, stderr);
+    return JSON.parse(stdout);
+  };
+  return { run, read: (name) => readFileSync(join(cwd, name), "utf8") };
+}
+
+/** Opens the Canary pod step for a snapshot, or else for the page's sample. */
+async function opened(snapshot, state = { mode: "cluster" }) {
+  const own = await site.page(state);
+  await (snapshot ? drop(own.page, { "cluster.json": snapshot }) : button(own.page, "Try a sample cluster").click());
+  await step(own.page, "Canary pod");
+  return own;
+}
+
+const inputs = (page) =>
+  page.locator("placement-calculator").evaluate(({ asked: { cluster } }) => [cluster.canary, cluster.interval]);
+const cell = (page, { podSize, interval }) =>
+  page.getByRole("gridcell", { name: `Pod size ${podSize} at interval ${interval} ` });
+
+/** Asserts that the headline and the table have the figures of a choice. */
+async function shows(page, { before: today, after: planned }) {
+  await settled(page);
+  const share = ({ partitions: { part, percent } }) => `${count(part)} (${percent}%)`;
+  const { part, whole, percent } = today.partitions;
+  assert.equal(
+    await page.locator(".sentence").innerText(),
+    `Today, a bad build on pod canary affects ${count(part)} of ${count(whole)} partitions (${percent}%). ` +
+      `After the plan: ${share(planned)}.`,
+  );
+  const [partitions, , offline] = await page
+    .locator(".comparison tbody tr")
+    .evaluateAll((rows) => rows.map((row) => [...row.querySelectorAll("td")].map((own) => own.innerText)));
+  assert.deepEqual(partitions, [share(today), share(planned)]);
+  assert.deepEqual(offline, [count(today.offline), count(planned.offline)]);
+}
+
+for (const [name, snapshot, limit] of [
+  ["6 brokers with internal topics", data("kafka-4.4/snapshot.json"), 30],
+  ["the page's sample"],
+  ["60 brokers with one down", stock({ brokers: 60, topics: 400 }, 17)],
+]) {
+  test(`V1: the step opens with the command's recommendation, and exports its files: ${name}`, async () => {
+    const { run, read } = commandFor(snapshot ?? stock({ brokers: 18, topics: 24 }));
+    const { choices, grid } = run("recommend", "--write", ...(limit ? ["--max-exposure", limit] : []));
+    const { page, faults, close } = await opened(snapshot, { mode: "cluster", cluster: { maxExposure: limit } });
+    assert.deepEqual(await inputs(page), [choices[0].podBrokers, choices[0].interval]);
+    await shows(page, choices[0]);
+    const offered = await page.locator(".choice").allInnerTexts();
+    assert.deepEqual(
+      offered.map((text) => /Interval (\d+)[^]*?([\d.]+)% exposed/.exec(text).slice(1)),
+      choices.map(({ interval, after: { partitions } }) => [String(interval), partitions.percent]),
+    );
+    assert.match(await page.locator(".choice[aria-pressed=true]").innerText(), /^Recommended/);
+    const labels = await page
+      .locator("choice-chart td[tabindex]")
+      .evaluateAll((all) => all.map((own) => own.ariaLabel));
+    assert.deepEqual(
+      labels.map((label) => label.replace(/ (works|is recommended):/, ":")),
+      grid.map(
+        ({ podSize, interval, obstacle, message }) =>
+          `Pod size ${podSize} at interval ${interval}${obstacle ? " does not work" : ""}: ${message}.`,
+      ),
+    );
+
+    await step(page, "Export");
+    const zipped = unzipSync(await saved(page, "Download podstripe-plan.zip"));
+    // This reads the settings that `recommend` wrote.
+    run("isolate", "--save", "plan.json");
+    for (const file of ["pods.json", "podstripe.toml", "plan.json"])
+      assert.equal(strFromU8(zipped[file]), read(file), file);
+    assert.deepEqual(faults, []);
+    await close();
+  });
+}
+
+test("V1: today and after the plan follow the interval and the brokers", async () => {
+  const { run } = commandFor(MEDIUM);
+  const { page, close } = await opened(MEDIUM);
+  for (const [ids, interval] of [
+    ["1,2,3", 12],
+    ["1,2,3", 20],
+    ["4,5,6,7", 20],
+  ]) {
+    await page.getByLabel("Or enter broker ids").fill(ids);
+    await page.getByRole("spinbutton", { name: "Canary interval" }).fill(String(interval));
+    const options = ["--include", ids, "--pod-size", ids.split(",").length, "--canary-interval", interval];
+    await shows(page, run("recommend", ...options).choices[0]);
+  }
+  await close();
+});
+
+test("on a large cluster, the exposure is shown as an estimate until the plan is ready", async () => {
+  const snapshot = stock({ brokers: 18, topics: 100 });
+  const { page, close } = await opened(snapshot);
+  await page.getByLabel("Topic names, or prefixes").fill("orders.*");
+  await settled(page);
+  const [ids] = await inputs(page);
+  const options = ["--include", ids, "--pod-size", ids.length, "--canary-interval", 23, "--exempt-prefix", "orders."];
+  const [choice] = commandFor(snapshot).run("recommend", ...options).choices;
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message) {
+      if (message.kind === "outcome") globalThis.release = () => postMessage.call(this, message);
+      else postMessage.call(this, message);
+    };
+  });
+  await page.getByRole("spinbutton", { name: "Canary interval" }).fill("23");
+  const { part } = choice.after.partitions;
+  await says(page, `After the plan: about ${part} (`);
+  assert.deepEqual(await page.locator(".comparison b").allInnerTexts(), [`about ${part}`, "planning", "planning"]);
+  await page.evaluate(() => globalThis.release());
+  await shows(page, choice);
+  await close();
+});
+
+test("a cell of the chart is selected by click or by keyboard, unless it does not work", async () => {
+  const { run } = commandFor(MEDIUM);
+  const { choices, grid } = run("recommend");
+  const best = ({ podSize, interval }) =>
+    run("recommend", "--pod-size", podSize, "--canary-interval", interval).choices[0];
+  const { page, close } = await opened(MEDIUM);
+
+  const blocked = grid.find(({ obstacle }) => obstacle === "exposure");
+  await cell(page, blocked).click();
+  await page.locator("choice-chart .reason").getByText(`does not work: ${blocked.message}`).waitFor();
+  await shows(page, choices[0]);
+
+  const at = grid.findLastIndex(
+    (own, index) => !own.obstacle && index > 0 && !grid[index - 1].obstacle && grid[index - 1].podSize === own.podSize,
+  );
+  await cell(page, grid[at]).click();
+  await shows(page, best(grid[at]));
+  await page.keyboard.press("ArrowLeft");
+  await page.keyboard.press("Enter");
+  await shows(page, best(grid[at - 1]));
+  assert.equal(await cell(page, grid[at - 1]).getAttribute("aria-selected"), "true");
+  assert.equal(await page.locator('choice-chart [tabindex="0"]').count(), 1);
+
+  await page.getByRole("button", { name: /^Recommended/ }).click();
+  await shows(page, choices[0]);
+  await close();
+});
+
+test("a pod that does not work says why, and still shows today's figures", async () => {
+  const { page, close } = await opened(MEDIUM);
+  for (const [ids, reason] of [
+    ["1, 4, 7", /does not work: the pod needs live brokers in 3 racks/],
+    ["1, 3, 17", /does not work: broker 17 is down/],
+  ]) {
+    await page.getByLabel("Or enter broker ids").fill(ids);
+    await settled(page);
+    assert.match(await page.locator(".outcome").innerText(), reason);
+    assert.match(await page.locator(".comparison tbody tr").first().innerText(), /\d+ \([\d.]+%\)\s+no plan/);
+    assert.doesNotMatch(await page.locator(".sentence").innerText(), /After the plan/);
+  }
+  await close();
+});
+
+test("if nothing works, the page says what would help, and a higher limit selects a choice", async () => {
+  const snapshot = stock({ brokers: 6, topics: 1 });
+  const { findings } = commandFor(snapshot).run("recommend", "--max-exposure", 1);
+  const { page, close } = await opened(snapshot, { mode: "cluster", cluster: { maxExposure: 1 } });
+  await page.locator(".advice").getByText(findings[0].message).waitFor();
+  assert.deepEqual(await inputs(page), [null, 10]);
+  const limit = page.getByRole("spinbutton", { name: "Highest exposure" });
+  await limit.fill("50");
+  await says(page, "After the plan");
+  await settled(page);
+  const linked = await site.page(new URL(page.url()).hash);
+  assert.equal(await linked.page.getByRole("spinbutton", { name: "Highest exposure" }).inputValue(), "50");
+  assert.deepEqual(await inputs(linked.page), await inputs(page));
+  await linked.close();
+  await limit.fill("101");
+  await page.getByRole("alert").getByText("No recommendation: Highest exposure (%)").waitFor();
+  await close();
+});
+
+test("the recommendation replaces no pod or interval of a link, an input or the user", async () => {
+  const texts = [stock({ brokers: 12, topics: 3 })];
+  const pods = JSON.stringify(
+    JSON.parse(texts[0]).brokers.map((own) => ({ ...own, pod: own.id <= 3 ? "canary" : "stable" })),
+  );
+  for (const [cluster, expected] of [
+    [{ texts, step: "pod" }, [null, 10]],
+    [{ texts, step: "load", interval: 4 }, [null, 4]],
+    [{ texts, step: "load", canary: [7, 8, 9] }, [[7, 8, 9], 10]],
+    [{ texts: [...texts, pods], step: "load" }, [null, 10]],
+  ]) {
+    const { page, close } = await site.page({ mode: "cluster", cluster });
+    if (cluster.step === "load") await step(page, "Canary pod");
+    await page.getByRole("button", { name: /^Recommended/ }).waitFor();
+    await settled(page);
+    assert.deepEqual(await inputs(page), expected);
+    await close();
+  }
+});
+
+test("a recommendation that the user has not changed follows new input", async () => {
+  const { page, close } = await opened(stock({ brokers: 18, topics: 24 }));
+  const [[first]] = await inputs(page);
+  await step(page, "Load");
+  await button(page, "Remove all").click();
+  const snapshot = stock({ brokers: 18, topics: 24 }, first);
+  await drop(page, { "cluster.json": snapshot });
+  await step(page, "Canary pod");
+  const [{ podBrokers, interval }] = commandFor(snapshot).run("recommend").choices;
+  assert.deepEqual(await inputs(page), [podBrokers, interval]);
+  await close();
+});
