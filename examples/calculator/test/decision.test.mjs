@@ -57,6 +57,13 @@ test("V2: findings are shown whole, and name no flag of the command", async () =
   await close();
 });
 
+test("V2: a withheld plan refers to the page's option, not the library's", async () => {
+  const texts = ["describe-brokers-down.txt", "list-endpoints-fenced.txt"].map((name) => data(`kafka-4.4/${name}`));
+  const { page, close } = await site.page(six({ texts, canary: [0, 1, 2] }));
+  assert.match(await page.locator(".plan").innerText(), /select the option below to plan[^]*Plan only for partitions/);
+  await close();
+});
+
 test("V2: progress covers none of the steps", async () => {
   for (const viewport of [LAPTOP, { width: 390, height: 844 }]) {
     const { page, close } = await site.page(six(), { viewport });

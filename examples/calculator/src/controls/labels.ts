@@ -35,6 +35,7 @@ export function worded({ message, field, code }: Partial<ErrorDetails> & Pick<Er
 /** Advice that names an option of the library or the command, and the same advice for the page. */
 const ADVICE: readonly (readonly [option: string, words: string])[] = [
   ["set exempt.internal (--exempt-internal-topics)", "exempt Kafka's internal topics"],
+  ["set partial to plan", "select the option below to plan"],
 ];
 
 export const withoutFlags = (message: string): string =>
