@@ -1,7 +1,8 @@
 // How quick it is: reported, never asserted, as machines differ. Times are those of the browser's own trace.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { Site, hundred } from "../test/page.mjs";
+import { Site, drop, hundred, step, stock } from "../test/page.mjs";
+import { settled } from "../test/settled.mjs";
 
 let site;
 before(async () => {
@@ -88,4 +89,36 @@ for (const partitions of [10_000, 100_000]) {
     );
     await close();
   });
+}
+
+test("from a changed interval to its figures: 60 brokers, 400 topics", async (context) => {
+  const { page, close } = await site.page({ mode: "cluster" });
+  await drop(page, { "cluster.json": stock({ brokers: 60, topics: 400 }, 17) });
+  await step(page, "Canary pod");
+  const times = [];
+  // Each of these intervals gives other figures than the one before it.
+  for (const interval of Array.from({ length: 30 }, (_, at) => [6, 21, 8, 31, 15][at % 5])) {
+    times.push(await page.getByRole("spinbutton", { name: "Canary interval" }).evaluate(timeToFigures, interval));
+    await settled(page);
+  }
+  for (const stage of ["exposure", "plan"]) {
+    const sorted = times.map((own) => own[stage]).sort((left, right) => left - right);
+    context.diagnostic(`${stage}: median ${sorted[15].toFixed(0)} ms, most ${sorted[29].toFixed(0)} ms`);
+  }
+  await close();
+});
+
+/** Runs in the page. Returns the milliseconds from an input to the frames with the new exposure and the whole plan. */
+async function timeToFigures(input, interval) {
+  const { shadowRoot } = document.querySelector("placement-calculator");
+  const figures = () => shadowRoot.querySelector(".comparison").textContent;
+  const [old, start] = [figures(), performance.now()];
+  const drawn = async (isDone) => {
+    while (!isDone()) await new Promise(requestAnimationFrame);
+    await new Promise((resume) => setTimeout(resume));
+    return performance.now() - start;
+  };
+  input.value = interval;
+  input.dispatchEvent(new Event("input"));
+  return { exposure: await drawn(() => figures() !== old), plan: await drawn(() => !figures().includes("planning")) };
 }
