@@ -1,14 +1,12 @@
 // Writes the pictures of docs/calculator.md: make calculator-pictures
 import { rmSync } from "node:fs";
-import { runnerImport } from "vite";
-import { Site, data, drop, hundred, inRepository, racked, step } from "./test/page.mjs";
+import { Site, data, drop, hundred, inRepository, racked, step, stock } from "./test/page.mjs";
 import { settled } from "./test/settled.mjs";
 
 const folder = inRepository("docs/calculator");
 rmSync(folder, { recursive: true, force: true });
 
-const { sample } = (await runnerImport(inRepository("examples/calculator/src/my-cluster/sample.ts"))).module;
-const large = { "cluster.json": sample({ brokers: 60, topics: 400 }) };
+const large = { "cluster.json": stock({ brokers: 60, topics: 400 }, 17) };
 const kafka = (...names) => names.map((name) => data(`kafka-4.4/${name}`));
 const cluster = (fields) => ({ mode: "cluster", cluster: fields });
 const wide = (height) => ({ width: 1400, height });
@@ -28,7 +26,7 @@ const shots = [
   { name: "broken-pod", state: { brokers: racked, broken: [4, 5, 6], interval: 5, pinned: { interval: 10 } } },
   { name: "hundred", state: { ...hundred(10_000), topic: "clicks" } },
   { name: "load", state: cluster({ texts: [...kafka("describe.txt", "list-endpoints.txt"), wrong], step: "load" }) },
-  { name: "pod", viewport: wide(760), files: large, at: "Canary pod" },
+  { name: "pod", viewport: wide(1000), files: large },
   { name: "review", viewport: wide(1560), files: large, at: "Review" },
   { name: "outage", viewport: wide(1100), state: outage },
   { name: "export", state: cluster({ plan: { throttle: "50000000", perBroker: 5 } }), files: large, at: "Export" },
@@ -38,6 +36,7 @@ const site = await Site.open();
 for (const { name, viewport = wide(900), colorScheme = "light", state, files, at } of shots) {
   const { page, close } = await site.page(state, { viewport, colorScheme });
   if (files) await drop(page, files);
+  if (files) await step(page, "Canary pod");
   if (at) await step(page, at);
   await settled(page);
   await page.screenshot({ path: `${folder}/${name}.png` });
