@@ -227,7 +227,7 @@ test("the card as SVG, PNG and Markdown", async () => {
     assert.equal(png.readUInt32BE(16), 1920);
     const markdown = await pressed(page, page.locator("copy-button[words='Copy card as Markdown']"));
     assert.ok(markdown.includes(`**${sentence}**`), markdown);
-    assert.match(markdown, /\n\[Open in the calculator\]\(http:[^)\s]+#3\.[\w-]+\)\n$/);
+    assert.match(markdown, /\n\[Open in the calculator\]\(http:[^)\s]+#4\.[\w-]+\)\n$/);
     // Few partitions are drawn in characters: a row for each broker, and what the signs mean.
     assert.equal(/\npod canary, rack a, 4  ━+[●○]/.test(markdown), state.broken !== undefined, markdown);
     assert.equal(markdown.includes("✕ goes offline"), state.broken !== undefined);
@@ -244,7 +244,7 @@ test("on paper there are the answer, the tables and the link, and no control", a
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
   const card = page.locator("share-panel .paper");
-  assert.match(await card.getAttribute("href"), /#3\./);
+  assert.match(await card.getAttribute("href"), /#4\./);
   const corner = await card
     .locator("canvas")
     .evaluate((canvas) => [...canvas.getContext("2d").getImageData(1, 1, 1, 1).data]);
