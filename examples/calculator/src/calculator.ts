@@ -1,16 +1,16 @@
 // The page: holds the state, takes input from anywhere on it, and shows one of the two modes.
 import { LitElement, html, nothing } from "lit";
 import { customElement, query, state } from "lit/decorators.js";
-import "../../../bindings-wasm/elements/src/matrix.js";
-import type { Matrix } from "../../../bindings-wasm/elements/src/matrix.js";
+import "podstripe-elements/diagram";
+import type { Matrix } from "podstripe-elements/diagram";
 import { listen } from "./arrivals.js";
+import { DeferredMode } from "./deferred-mode.js";
 import { DesignMode } from "./design/mode.js";
 import { Engine } from "./engine.js";
 import { stateIn } from "./sharing/exported.js";
 import "./sharing/history.js";
 import type { Returned } from "./sharing/history.js";
 import { reachBar, type Host, type Mode } from "./mode.js";
-import { ClusterMode } from "./my-cluster/mode.js";
 import { layout } from "./page-layout.js";
 import { deleteExpired } from "./sharing/session.js";
 import { message, stateOf, type Cluster, type Setting, type State, type Text } from "./state.js";
@@ -25,7 +25,7 @@ export class Calculator extends LitElement implements Host {
   @query("podstripe-matrix") private readonly diagram!: Matrix | null;
 
   readonly engine = new Engine(() => this.requestUpdate());
-  private readonly modes = { design: new DesignMode(this), cluster: new ClusterMode(this) };
+  private readonly modes = { design: new DesignMode(this), cluster: new DeferredMode(this) };
   private hasAnswered = false;
 
   static override styles = layout;
@@ -70,7 +70,7 @@ export class Calculator extends LitElement implements Host {
     try {
       const exported = (await Promise.all(texts.map((text) => stateIn(text, this.asked)))).find(Boolean);
       if (exported) this.become(exported);
-      else this.modes.cluster.add(texts);
+      else (await this.modes.cluster.load()).add(texts);
     } catch (fault) {
       this.refused = message(fault);
     }
@@ -97,14 +97,15 @@ export class Calculator extends LitElement implements Host {
     if (this.hasAnswered || this.mode.headline.text === "") return;
     this.hasAnswered = true;
     deleteExpired().catch(() => {});
-    void this.engine.preload().then(() => {
+    void Promise.allSettled([this.engine.preload(), this.modes.cluster.load()]).then(() => {
       // A development build must not be cached.
       if (import.meta.env.PROD && "serviceWorker" in navigator) void navigator.serviceWorker.register("./offline.js");
     });
   }
 
   override render() {
-    const { text, isFault, share, name, action } = this.mode.headline;
+    const { text, isFault, share, planned, name, action } = this.mode.headline;
+    const { progress } = this;
     const alert = (words: string) => html`<p class="fault" role="alert">${words}</p>`;
     return html`
       <nav aria-label="Mode and history">
@@ -127,8 +128,10 @@ export class Calculator extends LitElement implements Host {
           <p class="sentence ${isFault ? "fault" : ""}" role="status">
             ${text.split(/(?<=[.!?]) /).map((part) => html`<span>${part}</span> `)}
           </p>
-          <div class="row about">${reachBar(share)} <span class="name">${name}</span> ${action}</div>
-          <div class="waiting">${this.progress}</div>
+          <div class="row about">
+            ${progress.length > 0 ? progress : html`${reachBar(share, planned)} <span class="name">${name}</span>`}
+            ${action}
+          </div>
         </div>
         ${this.mode.render()}
       </main>
@@ -142,10 +145,11 @@ export class Calculator extends LitElement implements Host {
     </button>`;
   }
 
+  /** Takes the place of the bar below the sentence, so that it covers nothing. */
   private get progress() {
-    return this.mode.queries.map(({ kind, label, progress }) =>
+    return this.mode.queries.flatMap(({ kind, label, progress }) =>
       progress
-        ? html`<div class="row" role="status">
+        ? html`<div class="row waiting" role="status">
             <span>${label}${progress.words === "" ? "" : `: ${progress.words}`}</span>
             <progress
               aria-label=${label}
@@ -154,7 +158,7 @@ export class Calculator extends LitElement implements Host {
             ></progress>
             <button class="button" @click=${() => this.engine.cancel(kind)}>Cancel</button>
           </div>`
-        : nothing,
+        : [],
     );
   }
 }

@@ -66,6 +66,7 @@ const frame = css`
     min-width: 4rem;
   }
   .reach {
+    display: grid;
     height: 0.5rem;
     border-radius: 0.25rem;
     background: var(--line);
@@ -75,19 +76,21 @@ const frame = css`
     visibility: hidden;
   }
   .reach i {
-    display: block;
-    height: 100%;
+    grid-area: 1 / 1;
     background: var(--broken);
   }
-  /* Hangs below the answer, so that it moves nothing when it appears. */
-  .waiting {
-    position: absolute;
-    inset: 100% 0 auto;
-    background: var(--paper);
+  .reach .today {
+    background: color-mix(in srgb, var(--broken) 35%, var(--line));
   }
-  .waiting .row {
-    padding: 0.4rem var(--gutter);
-    border-bottom: 1px solid var(--line);
+  .waiting {
+    flex: 1 1 auto;
+    flex-wrap: nowrap;
+    font-size: 0.85rem;
+  }
+  .waiting .button {
+    min-height: 1.4rem;
+    padding-block: 0;
+    line-height: 1;
   }
   section {
     min-width: 0;

@@ -1,7 +1,20 @@
 // What the page says and hands over, and that it asks nobody for anything.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { Site, data, drop, hundred, inRepository, paste, pressed, printed, racked, says, step } from "./page.mjs";
+import {
+  Site,
+  data,
+  drop,
+  hundred,
+  inRepository,
+  paste,
+  pressed,
+  printed,
+  racked,
+  says,
+  selectOnly,
+  step,
+} from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -111,7 +124,7 @@ test("steppers step, and an emptied field says so", async () => {
   assert.equal(await input.getAttribute("aria-invalid"), "false");
   assert.equal(await page.getByRole("alert").count(), 0);
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("7");
-  await says(page, "cannot be reached");
+  await says(page, "too few for a replication factor of 7");
   assert.equal(await page.getByRole("spinbutton", { name: "Replication factor" }).getAttribute("aria-invalid"), "true");
   assert.deepEqual(faults, []);
   await close();
@@ -122,7 +135,7 @@ test("a table row is edited, added and removed", async () => {
   await page.getByText("Edit brokers", { exact: true }).click();
   await page.getByLabel("pod of broker 6").fill("stable");
   await page.getByLabel("pod of broker 6").blur();
-  await says(page, "only 2 broker(s) are registered");
+  await says(page, "2 eligible brokers): too few for a replication factor of 3; lower it, or add brokers there");
   await page.getByRole("button", { name: "Add a broker" }).click();
   await page.getByLabel("pod of broker 7").fill("canary");
   await page.getByLabel("pod of broker 7").blur();
@@ -170,7 +183,7 @@ test("without HTTPS it copies too", async () => {
 test("what cannot be placed is said in podstripe's words, and the last picture stays", async () => {
   const { page, close } = await site.page();
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("7");
-  await says(page, "The target replication factor of 7 cannot be reached");
+  await says(page, "too few for a replication factor of 7; lower it, or add brokers there");
   await page.locator("podstripe-matrix.old").waitFor();
   assert.ok(await page.getByRole("button", { name: "Copy plan" }).isDisabled());
   await page.getByRole("spinbutton", { name: "Replication factor" }).fill("3");
@@ -246,8 +259,7 @@ test("the address holds the state", async () => {
   await page.locator(".pinned", { hasText: /\w/ }).waitFor();
   assert.deepEqual(await shown(), design);
   await paste(page, data("kafka-4.4/describe.txt"));
-  await step(page, "Canary pod");
-  await page.getByRole("button", { name: "broker 4 in the canary pod" }).click();
+  await selectOnly(page, 4);
   await says(page, "A bad build on pod canary affects");
   await settled(page);
   const cluster = await shown();
@@ -267,8 +279,7 @@ test("once it is loaded nothing is asked of anybody", async () => {
   const asked = [];
   page.on("request", (request) => /^(data|blob):/.test(request.url()) || asked.push(request.url()));
   await paste(page, data("kafka-4.4/kcat.txt"));
-  await step(page, "Canary pod");
-  await page.getByRole("button", { name: "broker 4 in the canary pod" }).click();
+  await selectOnly(page, 4);
   await step(page, "Review");
   await step(page, "Export");
   await page.getByRole("button", { name: "Design a cluster" }).click();

@@ -1,8 +1,10 @@
 // What the page downloads before its first answer, and what fits on the first screen.
 import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
+import { pathToFileURL } from "node:url";
 import { gzipSync } from "node:zlib";
-import { Site, says } from "./page.mjs";
+import { Site, inRepository, linked, says } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -12,6 +14,7 @@ before(async () => {
 after(() => site?.close());
 
 const FULL_MODULE = /podstripe_bg.*\.wasm$/;
+const MY_CLUSTER = /\/mode-[\w-]+\.js$/;
 
 async function blank(options) {
   const context = await site.browser.newContext({ serviceWorkers: "block", ...options });
@@ -25,7 +28,7 @@ test("the heading is there without any script", async () => {
   await close();
 });
 
-test("W8: the first answer needs at most 220 KB, and nothing from another host", async (context) => {
+test("W8: the first answer needs at most 160 KB, and nothing from another host", async (context) => {
   const { page, close } = await blank();
   const sizes = new Map();
   let release;
@@ -33,7 +36,8 @@ test("W8: the first answer needs at most 220 KB, and nothing from another host",
   await page.route(/^https?:/, async (route) => {
     const address = route.request().url();
     assert.ok(address.startsWith(site.address), address);
-    if (FULL_MODULE.test(address) || address.includes("analyst")) return released.then(() => route.continue());
+    if (FULL_MODULE.test(address) || MY_CLUSTER.test(address) || address.includes("analyst"))
+      return released.then(() => route.continue());
     const response = await route.fetch();
     sizes.set(address, gzipSync(await response.body(), { level: 9 }).length);
     return route.fulfill({ response });
@@ -45,7 +49,7 @@ test("W8: the first answer needs at most 220 KB, and nothing from another host",
   await says(page, "affects 4 of 20 partitions");
   const kilobytes = Math.ceil([...sizes.values()].reduce((sum, size) => sum + size) / 1024);
   context.diagnostic(`${kilobytes} KB gzipped before the first answer`);
-  assert.ok(kilobytes <= 220, `${kilobytes} KB`);
+  assert.ok(kilobytes <= 160, `${kilobytes} KB`);
   release();
   await page.getByRole("heading", { name: "Preflight checks" }).waitFor();
   await close();
@@ -59,6 +63,20 @@ test("a failed download is reported, and tried again", async () => {
   await page.unroute(FULL_MODULE);
   await page.getByRole("spinbutton", { name: "Partitions" }).fill("30");
   await page.getByRole("heading", { name: "Preflight checks" }).waitFor();
+  await close();
+});
+
+test("a failed download of My cluster is reported, and a reload recovers", async () => {
+  const { page, close } = await blank();
+  await page.route(MY_CLUSTER, (route) => route.fulfill({ status: 503 }));
+  await page.goto(site.address);
+  await says(page, "affects 2 of 20 partitions");
+  await page.getByRole("button", { name: "My cluster" }).click();
+  await says(page, "This mode failed to load");
+  await page.unroute(MY_CLUSTER);
+  await linked(page, ({ mode }) => mode === "cluster");
+  await page.reload();
+  await says(page, "Load a cluster to see");
   await close();
 });
 
@@ -76,8 +94,24 @@ for (const viewport of [
     assert.equal(await page.locator(".button.primary").count(), 1);
     assert.ok(await page.getByLabel("Seed").isHidden());
     await page.getByRole("spinbutton", { name: "Canary pod size" }).fill("2");
-    await says(page, "only 2 broker(s)");
+    await says(page, "2 eligible brokers): too few for a replication factor of 3");
     await settled(page);
     await close();
   });
 }
+
+test("the page imports other packages only through their entries", () => {
+  const folder = pathToFileURL(inRepository("examples/calculator/src/"));
+  const files = readdirSync(folder, { recursive: true }).filter((name) => name.endsWith(".ts"));
+  const imported = files.flatMap((name) => {
+    const file = new URL(name, folder);
+    return [...readFileSync(file, "utf8").matchAll(/(?:from|import)[ (]"(\.\.?\/[^"]+)"/g)].map(
+      ([, path]) => new URL(path, file).href,
+    );
+  });
+  assert.ok(imported.length > 100);
+  assert.deepEqual(
+    imported.filter((address) => !address.startsWith(folder.href)),
+    [],
+  );
+});

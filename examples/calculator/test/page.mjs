@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { fileURLToPath } from "node:url";
 import { preview, runnerImport } from "vite";
+import { alias } from "../vite.config.mjs";
 import { settled, trackTimers } from "./settled.mjs";
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
@@ -21,7 +22,25 @@ export const data = (name) => readFileSync(here(`../../data/${name}`), "utf8");
 
 export const fragmentOf = (state) => `#${encodeURIComponent(JSON.stringify(state))}`;
 
-const { fieldsOf } = (await runnerImport(here("../src/sharing/link.ts"))).module;
+/** Imports a module of the page, such as "sharing/link". */
+export const source = async (name) => (await runnerImport(here(`../src/${name}.ts`), { resolve: { alias } })).module;
+
+const { fieldsOf } = await source("sharing/link");
+
+const { sample } = await source("my-cluster/sample");
+
+/** Returns the page's sample, a snapshot without pods. `down` is the id of a fenced broker. */
+export function stock(size, down) {
+  const snapshot = JSON.parse(sample(size));
+  snapshot.brokers = snapshot.brokers.map(({ id, rack }) => ({ id, rack, fenced: id === down }));
+  for (const partition of snapshot.topics.flatMap(({ partitions }) => partitions)) {
+    partition.isr = partition.isr.filter((id) => id !== down);
+    partition.leader = partition.isr[0];
+  }
+  snapshot.logDirs.brokers = snapshot.logDirs.brokers.filter(({ broker }) => broker !== down);
+  snapshot.disks = snapshot.disks.filter(({ broker }) => broker !== down);
+  return JSON.stringify(snapshot);
+}
 
 /** Waits until the address holds such a state. */
 export async function linked(page, isSuch) {
@@ -107,6 +126,14 @@ export const button = (page, name) => page.getByRole("button", { name, exact: tr
 /** Opens a step of My cluster mode, and waits for its results. */
 export async function step(page, name) {
   await page.getByRole("list", { name: "Steps" }).getByRole("button", { name }).click();
+  await settled(page);
+}
+
+/** Opens the Canary pod step, and replaces the recommendation with one broker at the default interval. */
+export async function selectOnly(page, id) {
+  await step(page, "Canary pod");
+  await page.getByRole("spinbutton", { name: "Canary interval" }).fill("10");
+  await page.getByLabel("Or enter broker ids").fill(String(id));
   await settled(page);
 }
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { Site, data, drop, fragmentOf, inRepository, paste, pressed, says, step } from "./page.mjs";
+import { Site, data, drop, fragmentOf, inRepository, paste, pressed, says, selectOnly, step } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -64,7 +64,7 @@ async function shown(page, text) {
   said.checked = await report.locator(".checked").evaluateAll((all) =>
     all.map((checked) => ({
       head: checked.querySelector("p").textContent.trim().replace(/\s+/g, " "),
-      causes: [...checked.querySelectorAll(".findings summary")].map((cause) => cause.textContent.trim()),
+      causes: [...checked.querySelectorAll(".findings .message")].map((cause) => cause.textContent.trim()),
     })),
   );
   const anew = report.getByRole("button", { name: "Generate a new assignment" });
@@ -141,8 +141,7 @@ test("the first paste is judged by its own brokers alone, and each text adds wha
   await known.filter({ hasText: "6 brokers, inferred from replica lists" }).waitFor();
   await known.filter({ hasText: "Racks are unknown for all brokers" }).waitFor();
   assert.ok(!/no such broker|broker [1-6] is not registered/.test(await page.locator("main").innerText()));
-  await step(page, "Canary pod");
-  await page.getByRole("button", { name: "broker 3 in the canary pod" }).click();
+  await selectOnly(page, 3);
   await says(page, "A bad build on pod canary affects 6 of 10 partitions (60%).");
   await drop(page, {
     "brokers.txt": data("kafka-4.4/list-endpoints.txt"),
@@ -152,7 +151,7 @@ test("the first paste is judged by its own brokers alone, and each text adds wha
   await known.filter({ hasText: "Replica sizes are known" }).waitFor();
   assert.equal(await page.locator("paste-field li").count(), 3);
   await step(page, "Canary pod");
-  await page.getByRole("button", { name: "rack a in the canary pod" }).click();
+  await page.getByRole("button", { name: "broker 0 in the canary pod" }).click();
   await page.getByText(/^In pod canary: brokers [\d, ]+$/).waitFor();
   const ids = page.getByLabel("Or enter broker ids");
   await ids.fill("0, 2-3");
@@ -200,8 +199,7 @@ test("a plan that is pasted after the topics is held against them, and drawn as 
   const planOf = (replicas) =>
     JSON.stringify({ version: 1, partitions: [{ topic: "orders", partition: 1, replicas }] });
   await drop(page, { topics: data("kafka-4.4/describe.txt"), brokers: "0,1,2,3,4,5", plan: planOf([2, 0, 1]) });
-  await step(page, "Canary pod");
-  await page.getByRole("button", { name: "broker 5 in the canary pod" }).click();
+  await selectOnly(page, 5);
   await step(page, "Review");
   const card = page.locator("proposal-card");
   await card.getByText("1 partition changes: 1 new replica.").waitFor();
@@ -257,8 +255,7 @@ test("thousands of topics and findings are a table and a few causes", async () =
     return `\tTopic: topic-${Math.floor(at / 10)}\tPartition: ${at % 10}\tLeader: ${at % 6}\tReplicas: ${ids}\tIsr: ${ids}`;
   });
   await drop(page, { "describe.txt": rows.join("\n") });
-  await step(page, "Canary pod");
-  await page.getByRole("button", { name: "broker 3 in the canary pod" }).click();
+  await selectOnly(page, 3);
   await step(page, "Review");
   const topics = page.locator(".report .checked").last();
   await topics.getByText(/[\d,]{5,} findings\./).waitFor();

@@ -2,9 +2,11 @@
 import { diff } from "podstripe";
 import type { BrokerDisk, DiffSummary, Impact, PartitionChange, Plan } from "podstripe";
 import { pick, type Checked } from "./checked.js";
+import { failuresOf, type Failures } from "./failures.js";
 import { isolatedIn, type Isolated } from "./isolated.js";
-import { applyCommand, archiveOf } from "../my-cluster/archive.js";
+import { applyCommand, archiveOf, type Settings } from "../my-cluster/archive.js";
 import { beyond, errorsOf } from "./objections.js";
+import { outcomeOf } from "./recommendation.js";
 import type { Cluster } from "../state.js";
 import { current, fewestMoves, type Subject } from "./subject.js";
 import type { Step } from "../workers/serve.js";
@@ -16,8 +18,11 @@ export interface Planned {
   /** The number of partitions left for another plan. */
   remaining: number;
   disks: BrokerDisk[];
+  podBrokers: number[];
   /** The brokers whose disks the plan takes over their capacity. */
   overfull: number[];
+  /** Absent if `recommend` cannot plan the selected pod. */
+  settings?: Settings;
   /** Absent if nothing has to move or nothing can. The findings say which. */
   moves?: Moves;
 }
@@ -48,6 +53,7 @@ export interface TopicChanges {
 
 export type Costs = Pick<Impact, "moves" | "leaders" | "time" | "exposure" | "groups" | "unfinished"> & {
   checked: Checked;
+  failures: Failures;
   /** Decimal text, or null if sizes are unknown. */
   bytes: string | null;
   /** Bytes per second, as podstripe accepted it. */
@@ -67,12 +73,15 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
   const subject = current(cluster);
   begin(0);
   const fewest = fewestMoves(cluster);
+  const { choice } = outcomeOf(subject);
   const answer = {
+    settings: choice ? { "pods.json": choice.podsJson, "podstripe.toml": choice.settingsToml } : undefined,
     canary: subject.settings.canary,
     isolated: isolatedIn(subject),
     checked: pick(fewest ?? { findings: [], notChecked: [] }),
     remaining: fewest?.remaining ?? 0,
     disks: fewest?.disks ?? [],
+    podBrokers: subject.settings.brokers.filter(({ pod }) => pod === cluster.pod).map(({ id }) => id),
     overfull: fewest?.findings.flatMap(({ code, brokers = [] }) => (code === "DISK_FULL" ? brokers : [])) ?? [],
   };
   if (!fewest?.plan.partitions.length) return answer;
@@ -100,10 +109,10 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
       plan: new Blob([fileOf(plan)]),
       rollback: new Blob([fileOf(rollback)]),
       archive: archiveOf(
-        { plan: `${saved}\n`, rollback: fileOf(rollback) },
+        { plan: `${saved}\n`, rollback: fileOf(rollback), settings: answer.settings },
         parts.map((part) => ({ plan: fileOf(part.plan), rollback: fileOf(part.rollback) })),
         limits,
-        errors,
+        { errors, brokersDown: fewest.notes.find(({ code }) => code === "SOURCE_BROKER_DOWN")?.message },
       ),
     },
   };
@@ -113,7 +122,8 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
 export const fileOf = (plan: Plan): string => `${JSON.stringify(plan)}\n`;
 
 /** `throttle` is unchecked text. It becomes a number only after podstripe has accepted it. */
-export function costsOf({ model, planning, topics }: Subject, plan: Plan, throttle = ""): Costs {
+export function costsOf(subject: Subject, plan: Plan, throttle = ""): Costs {
+  const { model, planning, topics } = subject;
   const options = {
     ...planning,
     throttle: throttle === "" ? null : throttle,
@@ -132,6 +142,7 @@ export function costsOf({ model, planning, topics }: Subject, plan: Plan, thrott
     groups,
     unfinished,
     checked: pick(found),
+    failures: failuresOf(subject, plan),
     bytes: bytes.fullLocal,
     throttle: throttle === "" ? null : BigInt(throttle),
     unknownSizes: bytes.unknown.length,
