@@ -26,7 +26,7 @@ use crate::{
         recommend::{
             files::{pods_json, settings_toml},
             result::{ExemptTopics, FullestDisk, Obstacle, PodExposure, RecommendedChoice, Tradeoff},
-            search::Trial,
+            trial::Trial,
         },
     },
     state::{ClusterState, NO_SIZES},

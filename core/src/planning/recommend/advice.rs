@@ -6,8 +6,8 @@ use super::{
     estimate::{Candidate, DiskGroup},
     result::Obstacle,
     screen::Screened,
-    search::Trials,
     survey::{Problem, Survey},
+    trial::Trials,
 };
 use crate::{
     analysis::Share,

@@ -6,8 +6,8 @@ use super::{
     advice::{describe, over_limit},
     result::{GridCell, Obstacle, RecommendedChoice},
     screen::Screened,
-    search::Trials,
     survey::{Demand, Survey},
+    trial::Trials,
 };
 
 /// The most values on one axis.

@@ -18,3 +18,4 @@ pub(crate) mod result;
 mod screen;
 pub(crate) mod search;
 pub(crate) mod survey;
+pub(crate) mod trial;

@@ -1,6 +1,6 @@
 //! Plans the most promising candidates until one works, and then looks for alternatives.
 
-use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+use alloc::{collections::BTreeMap, format, vec::Vec};
 
 use super::{
     advice::{over_limit, why_none},
@@ -9,6 +9,7 @@ use super::{
     result::{Obstacle, Recommendation, RecommendedChoice, Tradeoff},
     screen::screen,
     survey::{Demand, Problem, Survey},
+    trial::{Planner, Trial, Trials},
 };
 use crate::{
     analysis::{Finding, FindingCode, Severity, Share},
@@ -27,20 +28,6 @@ const OPTIONAL_ATTEMPTS: u64 = 3;
 const ALTERNATIVES: [Tradeoff; 4] =
     [Tradeoff::MostTopics, Tradeoff::FewestBytes, Tradeoff::SpareBroker, Tradeoff::LowestExposure];
 const MOST_CHOICES: usize = 4;
-
-/// The outcome of planning a pod and interval.
-#[derive(Clone, Debug)]
-pub(crate) struct Trial {
-    pub(crate) choice: RecommendedChoice,
-    /// Why the choice does not work, if it does not.
-    pub(crate) failure: Option<(Obstacle, String)>,
-}
-
-/// Plans a pod, whose brokers are sorted, with an interval.
-pub(crate) type Planner<'a> = &'a dyn Fn(&[BrokerId], u32) -> Result<Trial, Error>;
-
-/// The trials so far, by the index of the candidate.
-pub(super) type Trials = BTreeMap<usize, Trial>;
 
 struct Search<'a> {
     survey: &'a Survey,
