@@ -108,7 +108,7 @@ def by_command(folder, call):
         return {}
     takes = parameters(call)
     files = [word for part, name in FILES.items() if part in takes for word in (f"--{part.replace('_', '-')}", name)]
-    rule = RULE if "canary" in takes and call != "elect" else ()
+    rule = RULE if ("canary" in takes or call == "recommend") and call != "elect" else ()
     results = {}
     for route, inputs in {"snapshot": ["--snapshot", "snapshot.json"], "files": files}.items():
         arguments = [sys.executable, "-m", "podstripe", *command, *inputs, *rule, "--json"]

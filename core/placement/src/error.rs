@@ -12,7 +12,7 @@ use crate::{
 
 /// The error type of this crate.
 ///
-/// The message is Kafka's where Kafka has one that applies. The crate `podstripe` maps these errors to Kafka's error codes. See
+/// The message is Kafka's where Kafka has one. The crate `podstripe` maps these errors to Kafka's error codes. See
 /// [`PlacerError`] for replica placer failures.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Error {
@@ -155,15 +155,17 @@ impl fmt::Display for Error {
                         write!(to, "partition {partition} (pod {pod}, {eligible} eligible {brokers}): ")?;
                     }
                 }
-                match cause {
-                    // Kafka's sentence would say that only the eligible brokers are registered.
-                    PlacerError::TooFewBrokers { .. } => write!(
+                cause.fmt(to)?;
+                // Kafka's sentence alone would suggest that no other broker is registered.
+                if let PlacerError::TooFewBrokers { .. } = cause {
+                    write!(
                         to,
-                        "too few for a replication factor of {}; lower it, or add brokers there",
+                        " That counts only the eligible brokers, which are too few for a replication factor of {}; \
+                         lower it, or add brokers there",
                         cause.numbers().0.unwrap_or(0)
-                    ),
-                    _ => cause.fmt(to),
+                    )?;
                 }
+                Ok(())
             }
             Self::Internal(what) => write!(to, "a bug in podstripe, please report it: {what}"),
         }

@@ -135,7 +135,7 @@ test("a table row is edited, added and removed", async () => {
   await page.getByText("Edit brokers", { exact: true }).click();
   await page.getByLabel("pod of broker 6").fill("stable");
   await page.getByLabel("pod of broker 6").blur();
-  await says(page, "2 eligible brokers): too few for a replication factor of 3; lower it, or add brokers there");
+  await says(page, "eligible brokers, which are too few for a replication factor of 3; lower it, or add brokers there");
   await page.getByRole("button", { name: "Add a broker" }).click();
   await page.getByLabel("pod of broker 7").fill("canary");
   await page.getByLabel("pod of broker 7").blur();

@@ -95,6 +95,7 @@ fn c04_a_pod_smaller_than_the_replication_factor_is_an_error_and_nothing_spills_
     assert_eq!(error.pods(), ["canary"]);
     assert_eq!(error.topic(), Some("t"));
     assert!(error.message().contains("partition 9 (pod canary, 2 eligible brokers)"), "{error}");
+    assert!(error.message().contains("only 2 broker(s)"), "{error}");
     assert!(error.message().ends_with("factor of 3; lower it, or add brokers there"), "{error}");
 
     // Under "report" the topic has an error in place of replicas, not a part of them.
