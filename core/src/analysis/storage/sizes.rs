@@ -56,8 +56,11 @@ impl<'s> TopicSizes<'s> {
             return 0;
         }
         let log = self.log(now, broker);
-        // Kafka does not recreate a replica while one of its broker's directories has failed.
-        let is_offline = log.is_none() && self.all.failed.iter().any(|dir| dir.broker == broker);
+        // Kafka does not recreate a replica while one of its broker's directories has failed. A new replica keeps its
+        // space, because its copy starts as soon as the broker can create it.
+        let is_offline = log.is_none()
+            && !now.adding.contains(&broker)
+            && self.all.failed.iter().any(|dir| dir.broker == broker);
         if is_offline || !is_behind(now, broker, log) {
             return 0;
         }
