@@ -3,7 +3,12 @@
 //! Each broker sends and receives a limited number of replicas at a time, and a move starts as soon as it has a slot at
 //! both ends. The run lasts as long as its busiest link, so the moves of the link with the most bytes left go first.
 
-use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
+    vec::Vec,
+};
 use core::cmp::Reverse;
 
 use super::{
@@ -72,7 +77,13 @@ impl Window<'_, '_> {
             started.actions = creations(moves);
         }
         let mut used: BTreeMap<Link, u64> = BTreeMap::new();
+        // The brokers whose copy of an offline partition will resume, and take an unknown amount of space.
+        let mut uncertain = BTreeSet::new();
         for (topic, now) in self.observed.partitions() {
+            let is_offline = || now.isr.iter().flatten().all(|id| !self.observed.is_live(*id));
+            if !now.adding.is_empty() && is_offline() {
+                uncertain.extend(&now.adding);
+            }
             if !now.adding.is_empty() && can_finish(self.observed, now) {
                 let cost = self.pace.cost(self.sizes.of(topic).partition(now));
                 links(now, &now.adding)
@@ -92,7 +103,7 @@ impl Window<'_, '_> {
             let bytes = list_bytes
                 .entry(&topic.name)
                 .or_insert_with(|| THROTTLED_REPLICAS.map(|name| topic.config(name).map_or(0, str::len)));
-            let obstacle = self.obstacle(topic, now, &tracked.entry.to, &transfer);
+            let obstacle = self.obstacle(topic, now, &tracked.entry.to, &transfer, &uncertain);
             let is_listed = self.is_throttled && !transfer.adds.is_empty();
             if let Some(obstacle) =
                 obstacle.or_else(|| is_listed.then(|| reserve_entries(bytes, tracked.entry))?)
@@ -151,6 +162,7 @@ impl Window<'_, '_> {
         now: &PartitionState,
         to: &[BrokerId],
         transfer: &Transfer,
+        uncertain: &BTreeSet<BrokerId>,
     ) -> Option<String> {
         let observed = self.observed;
         let feasibility = Feasibility::new(now, to, observed.version, |id| observed.status(id));
@@ -174,6 +186,9 @@ impl Window<'_, '_> {
         let percent = self.max_disk_percent?;
         transfer.adds.iter().find_map(|id| match transfer.size.zip(self.ledger.room(*id, percent)) {
             None => Some(format!("its size or the free space of broker {id} is unknown")),
+            Some((1.., _)) if uncertain.contains(id) => Some(format!(
+                "the free space of broker {id} is unknown, because it is also receiving a partition that is offline"
+            )),
             Some((size, room)) => (size > 0 && i128::from(size) > room)
                 .then(|| format!("{size} more bytes would take broker {id} over {percent}% of its disk")),
         })

@@ -150,8 +150,8 @@ fn run(dice: &mut Dice, driver: &mut Driver, plan: &Plan, faults: usize) -> pods
 #[test]
 fn every_run_is_safe_ends_with_a_reason_and_restores_the_throttles() {
     let mut outcomes: BTreeMap<String, u32> = BTreeMap::new();
-    // Seed 4860 adds a replica to a broker on which another copy waits for a failed directory.
-    for seed in (0..runs(300)).chain([4860]) {
+    // In the last two, a broker's disk must keep room for a copy that waits for a failed directory or an offline source.
+    for seed in (0..runs(300)).chain([4860, 6702]) {
         let _context = Seed(seed);
         let dice = &mut Dice::new(seed);
         let brokers = 4 + i32::try_from(dice.below(5)).unwrap();
