@@ -67,14 +67,16 @@ def test_the_command_reads_a_cluster_as_kafka_s_tools_show_it(shell: Shell) -> N
     shell.cluster.stop(4, 5)
     shell.describe()
     for command, texts in (
-        ("audit --fail-on never --max-disk-percent 100", "--brokers brokers.txt --current describe.txt"),
+        ("audit --fail-on never", "--brokers brokers.txt --current describe.txt"),
         ("blast-radius --rack c", "--brokers brokers.txt --current describe.txt --log-dirs log-dirs.txt"),
         ("rollout", f"--brokers brokers.txt --current describe.txt --voters {CONTROLLER}"),
         ("strays", "--current describe.txt --log-dirs log-dirs.txt"),
     ):
         status = 1 if command == "rollout" else 0
         from_texts = shell.json(f"podstripe {command} {texts}", status=status)
-        read_itself = shell.json(f"podstripe {command} --bootstrap-server $KAFKA", status=status)
+        # The test machine's own disk may be nearly full.
+        limit = "--max-disk-percent 100" if command.startswith("audit") else ""
+        read_itself = shell.json(f"podstripe {command} --bootstrap-server $KAFKA {limit}", status=status)
         if "indirect" in from_texts:
             # Only the live cluster shows the quorum and the groups.
             assert (from_texts["indirect"]["quorum"], from_texts["indirect"]["groups"]) == (None, None)

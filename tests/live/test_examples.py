@@ -10,6 +10,8 @@ from shell import Shell
 
 # What a reader installs is there. 1 says that something was found; any other status is a failure.
 INSTALL = re.compile(r"^pip .*\n", re.M)
+# These would ask first. test_walk.py executes them.
+CHANGING = re.compile(r"^podstripe (apply|deploy)", re.M)
 PRELUDE = "trap '[ $? = 1 ] || exit 2' ERR\n"
 
 
@@ -18,6 +20,9 @@ def test_the_examples_run(shell: Shell, page: str, count: int) -> None:
     shell.create_isolated("orders")
     shell.plan(orders={0: [1, 2, 3]})
     text = (ROOT / page).read_text(encoding="utf-8").replace("localhost:9092", shell.cluster.bootstrap)
+    text = CHANGING.sub(r"\g<0> --dry-run", text) if page == "README.md" else text
+    if "recommend --write" in text:
+        (shell.folder / "pods.json").unlink()
     blocks = re.findall(r"^```(sh|python)\n(.*?)^```$", text, re.M | re.S)
     examples = [(language, code) for language, code in blocks if shell.cluster.bootstrap in code]
     assert len(examples) == count
