@@ -114,6 +114,7 @@ export class Calculator extends LitElement implements Host {
         </div>
         <undo-buttons
           .asked=${this.asked}
+          .isTentative=${this.asked.mode === "cluster" && this.modes.cluster.isCheckingInput}
           @returned=${({ detail }: CustomEvent<Returned>) => this.become(detail.state, detail.fault)}
         ></undo-buttons>
       </nav>

@@ -15,6 +15,10 @@ export class DeferredMode implements Mode {
     return this.loading !== undefined && !this.mode && this.fault === undefined;
   }
 
+  get isCheckingInput(): boolean {
+    return this.mode?.isCheckingInput ?? false;
+  }
+
   /** Browsers do not repeat a failed import, so a failure lasts until the page is reloaded. */
   load(): Promise<ClusterMode> {
     return (this.loading ??= import("./my-cluster/mode.js")

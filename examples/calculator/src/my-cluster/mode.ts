@@ -66,6 +66,11 @@ export class ClusterMode implements Mode {
     if (refused) queueMicrotask(() => this.host.become(arrived.before, refused));
   }
 
+  /** Whether new input has yet to be read, and may be rejected. */
+  get isCheckingInput(): boolean {
+    return this.arrived !== undefined && !this.asks.inventory.fault;
+  }
+
   get headline(): Headline {
     const { inventory, stands, hasPartitions } = this.asks;
     const fault = inventory.fault ?? stands.fault;

@@ -24,6 +24,8 @@ interface Entry {
 @customElement("undo-buttons")
 export class UndoButtons extends LitElement {
   @property({ attribute: false }) asked: State = FIRST;
+  /** Whether the page may yet reject the last change, which then must leave no entry. */
+  @property({ attribute: false }) isTentative = false;
   /** Which entry of the browser's history is shown, and the last one that there is. */
   @state() private at = placeOf(history.state) ?? 0;
   @state() private last = this.at;
@@ -88,7 +90,11 @@ export class UndoButtons extends LitElement {
   protected override willUpdate(changed: PropertyValues): void {
     if (!changed.has("asked")) return;
     clearTimeout(this.quiet);
-    this.quiet = setTimeout(() => this.settle(), QUIET);
+    this.wait();
+  }
+
+  private wait(): void {
+    this.quiet = setTimeout(() => (this.isTentative ? this.wait() : this.settle()), QUIET);
   }
 
   private settle(): void {
