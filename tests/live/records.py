@@ -21,8 +21,8 @@ def client(bootstrap: str) -> dict[str, str | int | float | bool]:
 class Writer:
     """Writes to the same partitions until the `with` statement ends.
 
-    Each record is written once, and acknowledged by all in-sync replicas. `written` counts those of each partition, and
-    `failures` lists what was not acknowledged.
+    Each record has a unique value, and is acknowledged by all in-sync replicas. `written` counts those of each
+    partition, and `failures` lists what was not acknowledged.
     """
 
     def __init__(self, bootstrap: str, partitions: Iterable[tuple[str, int]]) -> None:
@@ -76,12 +76,16 @@ def write(bootstrap: str, topic: str, partitions: int, each: int) -> None:
 
 
 def count(bootstrap: str, topic: str, partitions: int) -> Counter[tuple[str, int]]:
-    """Reads a topic from its start to its end, and counts the records of each partition."""
+    """Reads a topic from its start to its end, and counts the distinct records of each partition.
+
+    librdkafka's idempotent producer can write a record twice when leaders change (confluentinc/librdkafka#4953).
+    Counting both copies would fail a run that lost nothing, and could hide a lost record.
+    """
     consumer = Consumer(
         client(bootstrap) | {"group.id": "count", "enable.auto.commit": False, "enable.partition.eof": True}
     )
     consumer.assign([TopicPartition(topic, partition, 0) for partition in range(partitions)])
-    found: Counter[tuple[str, int]] = Counter()
+    found: set[tuple[int, bytes]] = set()
     open_partitions = set(range(partitions))
     try:
         while open_partitions:
@@ -89,13 +93,13 @@ def count(bootstrap: str, topic: str, partitions: int) -> Counter[tuple[str, int
             assert message is not None, f"no more records of {topic}, with {open_partitions} not read to their end"
             error = message.error()
             if error is None:
-                found[topic, int(message.partition() or 0)] += 1
+                found.add((int(message.partition() or 0), message.value() or b""))
             else:
                 assert error.code() == KafkaError._PARTITION_EOF, error
                 open_partitions.discard(int(message.partition() or 0))
     finally:
         consumer.close()
-    return found
+    return Counter((topic, partition) for partition, _ in found)
 
 
 class Member:
