@@ -112,7 +112,7 @@ class Cluster:
         return len({self.racks[id] for id in self.rows[key] if id in self.racks})
 
     def offline_without(self, pod):
-        return sum(all(self.pods.get(id) == pod for id in replicas) for replicas in self.rows.values())
+        return sum({self.pods[id] for id in replicas if id in self.pods} == {pod} for replicas in self.rows.values())
 
     def fullest(self, sized):
         """Returns the most bytes or replicas on a stable broker."""

@@ -80,6 +80,18 @@ def test_a_correct_isolation_counts_the_partitions_that_fail_with_each_pod():
     )
 
 
+def test_the_pod_counts_are_those_of_impact_when_replicas_are_out_of_sync():
+    members = brokers("abcabcab", "ssscccss")
+    members[6]["fenced"] = True
+    current = topic([7, 5, 6], [1, 5, 6], [1, 2, 3], [1, 2, 3], [1, 2, 3], [1, 2, 3])
+    current[0]["partitions"][1]["isr"] = [5, 6]
+    cluster = podstripe.load(brokers=members, current=current, canary=CANARY)
+    planned = cluster.isolate()
+    exposure = cluster.impact(planned, exposed_brokers=[4, 5, 6]).exposure
+    assert (exposure.before.offline, exposure.after.offline) == (2, 3)
+    assert "if pod canary fails, 3 partitions would be offline (2 now)" in messages(planned)["POD_DEPENDENCY"]
+
+
 @pytest.mark.parametrize(
     ("pods", "before", "after", "severity"),
     [

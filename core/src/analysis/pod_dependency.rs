@@ -2,14 +2,20 @@
 //!
 //! Rules make partitions depend on a pod by design, so the counts alone are information. They become a warning if a
 //! partition could use several pods, and the plan leaves it more dependent on one than it was and than it has to be.
+//!
+//! Whether a plan adds a dependency follows from the replica lists alone, because lag is temporary. The counts in the message
+//! use the ISR, like those of `blast_radius` and `impact`.
 
 use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
 
 use crate::{
-    analysis::{Condition, Finding, FindingCode, Judge, PartitionHealth, Severity, Topics, located, min_isr},
+    analysis::{
+        Condition, Finding, FindingCode, Judge, PartitionHealth, Severity, Topics, located, min_isr,
+        partitions::condition::in_sync,
+    },
     cluster::BrokerId,
     error::{Error, count_of, listed},
-    state::Row,
+    state::{PartitionState, Row},
     value::brief,
 };
 
@@ -21,6 +27,13 @@ const MAX_DESCRIBED: usize = 4;
 struct Outage {
     offline: i64,
     under_min_isr: i64,
+}
+
+impl Outage {
+    const fn is_worse_than(self, before: Self) -> bool {
+        self.offline > before.offline
+            || self.offline + self.under_min_isr > before.offline + before.under_min_isr
+    }
 }
 
 /// The pods of a cluster, numbered in the order of their names. A broker without a pod fails with none.
@@ -52,18 +65,19 @@ impl<'a> Pods<'a> {
         pods.chunk_by(usize::eq).filter_map(|same| Some((*same.first()?, same.len()))).collect()
     }
 
-    /// Adds a partition to the outage of each pod, or with a `sign` of -1 removes it. Returns its worst state.
+    /// Adds a partition to the outage of each pod whose failure would worsen its condition, or with a `sign` of -1 removes
+    /// it. Returns its worst state.
     fn count(
         &self,
         outages: &mut [Outage],
-        replicas: &[BrokerId],
-        min_isr: u32,
+        in_sync: &[BrokerId],
+        condition: Condition,
         sign: i64,
     ) -> PartitionHealth {
         let mut worst = PartitionHealth::UnderReplicated;
-        for (pod, lost) in self.shares(replicas) {
-            let health = health_without(replicas, min_isr, lost);
-            if let Some(outage) = outages.get_mut(pod) {
+        for (pod, lost) in self.shares(in_sync) {
+            let health = condition.without(lost).health();
+            if let Some(outage) = outages.get_mut(pod).filter(|_| health > condition.health()) {
                 outage.offline += sign * i64::from(health == PartitionHealth::Offline);
                 outage.under_min_isr += sign * i64::from(health == PartitionHealth::UnderMinIsr);
             }
@@ -72,16 +86,22 @@ impl<'a> Pods<'a> {
         worst
     }
 
+    /// Counts a partition with its current ISR.
+    fn count_current(&self, outages: &mut [Outage], now: &PartitionState, min_isr: u32, sign: i64) {
+        let condition = Condition::of(now, min_isr, |id| self.judge.is_up(id));
+        self.count(outages, &self.live(&in_sync(now)), condition, sign);
+    }
+
+    fn live(&self, brokers: &[BrokerId]) -> Vec<BrokerId> {
+        brokers.iter().copied().filter(|id| self.judge.is_up(*id)).collect()
+    }
+
     /// Returns the fewest replicas that one pod must hold if a partition is spread over the pods of its eligible set.
     fn unavoidable_loss(&self, set: usize, replicas: usize) -> usize {
         let shares = self.shares(self.judge.members(set).map_or(&[], |members| members.ids()));
         let room = |limit: usize| shares.iter().map(|(_, brokers)| limit.min(*brokers)).sum::<usize>();
         (1..replicas).find(|limit| room(*limit) >= replicas).unwrap_or(replicas)
     }
-}
-
-fn health_without(replicas: &[BrokerId], min_isr: u32, lost: usize) -> PartitionHealth {
-    Condition::of_replicas(replicas, min_isr, |_| true).without(lost).health()
 }
 
 /// Returns a finding if the failure of a pod would take more partitions offline or below min ISR after the plan.
@@ -101,12 +121,13 @@ pub(super) fn pod_dependency(
             continue;
         }
         let min_isr = min_isr(topic, default_min_isr);
-        let before = pods.count(&mut changes, &current, min_isr, -1);
-        let after = pods.count(&mut changes, row.replicas, min_isr, 1);
+        let healthy = |replicas| Condition::of_replicas(replicas, min_isr, |_| true);
+        let before = pods.count(&mut changes, &current, healthy(&current), -1);
+        let after = pods.count(&mut changes, row.replicas, healthy(row.replicas), 1);
         if after > before {
             let (set, factor) = (judge.set_for(row.topic, row.partition)?, row.replicas.len());
             let lost = *losses.entry((set, factor)).or_insert_with(|| pods.unavoidable_loss(set, factor));
-            if after > health_without(row.replicas, min_isr, lost) {
+            if after > healthy(row.replicas).without(lost).health() {
                 avoidable.push(format!("{}-{}", brief(row.topic), row.partition));
             }
         }
@@ -119,7 +140,7 @@ pub(super) fn pod_dependency(
             listed(&avoidable)
         ));
     }
-    sentences.extend(worse_outages(&pods, &changes, topics, default_min_isr));
+    sentences.extend(worse_outages(&pods, &changes, plan, topics, default_min_isr));
     let severity = if avoidable.is_empty() { Severity::Info } else { Severity::Warning };
     Ok((!sentences.is_empty())
         .then(|| Finding::new(FindingCode::PodDependency, severity, sentences.join("; "))))
@@ -129,26 +150,36 @@ pub(super) fn pod_dependency(
 fn worse_outages(
     pods: &Pods<'_>,
     changes: &[Outage],
+    plan: &[Row<'_>],
     topics: &Topics<'_>,
     default_min_isr: Option<u32>,
 ) -> Vec<String> {
-    let is_worse = |change: &Outage| change.offline > 0 || change.offline + change.under_min_isr > 0;
-    if !changes.iter().any(is_worse) {
+    let adds_dependency = |change: &Outage| change.is_worse_than(Outage::default());
+    if !changes.iter().any(adds_dependency) {
         return Vec::new();
     }
-    let mut outages = vec![Outage::default(); changes.len()];
+    let mut before = vec![Outage::default(); changes.len()];
     for topic in topics.values() {
         let min_isr = min_isr(topic, default_min_isr);
         for now in &topic.partitions {
-            pods.count(&mut outages, &now.target(), min_isr, 1);
+            pods.count_current(&mut before, now, min_isr, 1);
         }
     }
-    let mut worse = pods.names.iter().zip(outages).zip(changes).filter(|(_, change)| is_worse(change));
-    let describe = |((name, before), change): ((&&str, Outage), &Outage)| {
-        let offline = count_of("partition", (before.offline + change.offline).unsigned_abs());
+    let mut after = before.clone();
+    for row in plan {
+        let Some((topic, now)) = located(topics, row) else { continue };
+        let min_isr = min_isr(topic, default_min_isr);
+        pods.count_current(&mut after, now, min_isr, -1);
+        let condition = Condition::of_replicas(row.replicas, min_isr, |id| pods.judge.is_up(id));
+        pods.count(&mut after, &pods.live(row.replicas), condition, 1);
+    }
+    let mut worse = (pods.names.iter().zip(changes).zip(before.into_iter().zip(after)))
+        .filter(|((_, change), (before, after))| adds_dependency(change) && after.is_worse_than(*before));
+    let describe = |((name, _), (before, after)): ((&&str, &Outage), (Outage, Outage))| {
+        let offline = count_of("partition", after.offline.unsigned_abs());
         let offline =
             format!("if pod {} fails, {offline} would be offline ({} now)", brief(name), before.offline);
-        match (before.under_min_isr, before.under_min_isr + change.under_min_isr) {
+        match (before.under_min_isr, after.under_min_isr) {
             (0, 0) => offline,
             (now, after) => format!("{offline} and {after} below min.insync.replicas ({now} now)"),
         }
