@@ -585,7 +585,7 @@ proptest! {
         }
         let text: String = letters.into_iter().collect();
         match parse_describe("current", &text, &mut Vec::new()) {
-            Ok(state) => prop_assert_eq!(read(&describe_text(&state)).0, with_counts(state), "{}", text),
+            Ok(state) => prop_assert_eq!(read(&describe_text(&state)).0, as_printed(state), "{}", text),
             Err(error) => {
                 proptest::prop_assert_ne!(error.code(), ErrorCode::Internal);
                 proptest::prop_assert!(!error.message().is_empty());
@@ -594,9 +594,14 @@ proptest! {
     }
 }
 
-/// A topic that gets a line when printed has its counts there, be they in its source or not.
-fn with_counts(mut state: ClusterState) -> ClusterState {
+/// Returns the state after printing, which adds a missing replication factor and escapes control characters.
+fn as_printed(mut state: ClusterState) -> ClusterState {
+    let escaped = |it: char| if it.is_control() { it.escape_default().to_string() } else { it.to_string() };
     for topic in &mut state.topics {
+        let values = topic.configs.iter_mut().flatten().map(|(_, value)| value);
+        for text in values.chain(&mut topic.id) {
+            *text = text.chars().map(escaped).collect();
+        }
         if topic.partition_count.is_some() && topic.replication_factor.is_none() {
             topic.replication_factor =
                 topic.partitions.first().and_then(|partition| i32::try_from(partition.target_count()).ok());
