@@ -136,9 +136,10 @@ test-integration:
 	$(MAKE) $(IN_PARALLEL) engines test-calculator test-install test-browser test-go test-jvm test-fleet test-readme \
 	  test-npm-packages vectors kafka-diff MARKS="not release"
 
+# kafka-live applies plans on the newest release, so the secured runs of `apply` use only the older one here.
 live-suites:
 	$(MAKE) kafka-live
-	$(MAKE) kafka-releases
+	$(MAKE) kafka-releases SELECT="not (test_apply.py and 4.4)"
 
 beside-live-suites:
 	nice -n 19 $(MAKE) python-release npm-packages docs test-other-packages MARKS="not release"
@@ -173,7 +174,7 @@ test-go: go
 test-jvm: jvm
 	mvn -q -B -f bindings-wasm/jvm/pom.xml surefire:test
 
-# Dask, Ray, the comparison with kafka-assigner, and `recommend` on 200 clusters and against exhaustive search.
+# Dask, Ray, the comparison with kafka-assigner, and the tests of the planners and `recommend` that are slow unoptimised.
 test-fleet: $(VENV)/integration.group python python-release
 	$(WITH_RELEASE) $(BIN)/pytest -q -m integration bindings-python/tests
 
@@ -215,9 +216,11 @@ kafka-live: $(VENV)/test.group python js jvm
 	$(BIN)/pytest --disable-warnings --durations=5 tests/live --ignore tests/live/production --ignore tests/live/long
 
 # Secured clusters of older releases: make kafka-releases KAFKA_RELEASES=3.9.1-zookeeper
+# SELECT is an expression for pytest's -k.
+SELECT :=
 kafka-releases: $(VENV)/test.group python
 	@tools/need java
-	$(BIN)/pytest --disable-warnings --durations=5 tests/live/production
+	$(BIN)/pytest --disable-warnings --durations=5 -k "$(SELECT)" tests/live/production
 
 # Live runs that are too long for CI. CLUSTERS_AT_ONCE clusters run side by side.
 .PHONY: kafka-builds kafka-enforce kafka-soaks kafka-containment kafka-upgrade synthetic-soaks
@@ -252,6 +255,7 @@ release-check:
 	$(MAKE) $(VENV)/release.group msrv test-packages test-install test-bundlers test-go test-jvm test-wheels addons
 	$(BIN)/pytest -q tests/packaging/test_addons.py
 	$(MAKE) kafka-releases KAFKA_RELEASES="2.8.2-zookeeper 3.9.1-zookeeper"
+	$(MAKE) kafka-releases SELECT="test_apply.py and 4.4"
 	$(BIN)/cargo-deny --locked check licenses bans sources
 	$(BIN)/twine check --strict dist/*.tar.gz dist/wheels/*.whl
 	$(BIN)/python tools/release.py

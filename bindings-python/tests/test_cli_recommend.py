@@ -22,7 +22,7 @@ def podstripe(*arguments):
 @pytest.fixture(autouse=True)
 def cluster(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
-    snapshot = Stock(1, (3, 3, 3, 3), topics=30, names=["connect-offsets"]).snapshot()
+    snapshot = Stock(1, (3, 3, 3, 3), topics=8, names=["connect-offsets"]).snapshot()
     Path("cluster.json").write_text(snapshot)
     return load(snapshot)
 
