@@ -1,4 +1,4 @@
-"""Files that 900cf7f saved open with the same content."""
+"""Files that earlier releases saved open with the same content."""
 
 import csv
 import json
@@ -8,10 +8,17 @@ from pathlib import Path
 import pytest
 from test_cli import podstripe
 
+from podstripe import load
+
 
 @pytest.fixture(autouse=True)
 def among_stored_files(root, tmp_path, monkeypatch):
     monkeypatch.chdir(shutil.copytree(root / "tests/compat/stored-900cf7f", tmp_path / "stored"))
+
+
+@pytest.fixture
+def with_snapshot_version_2(root, tmp_path, monkeypatch):
+    monkeypatch.chdir(shutil.copytree(root / "tests/compat/stored-17026986", tmp_path / "version-2"))
 
 
 def stored(name):
@@ -24,9 +31,13 @@ def test_the_snapshot_is_read_whole():
     assert json.loads(podstripe("snapshot", "--snapshot", "cluster.json", "--redact").out) == stored("cluster.json")
 
 
-def test_every_setting_is_read():
+def settings():
     rows = [line.split() for line in podstripe("config").out.splitlines()[2:]]
-    assert {option: value for option, value, source in rows if source == "podstripe.toml"} == {
+    return {option: value for option, value, source in rows if source == "podstripe.toml"}
+
+
+def test_every_setting_is_read():
+    assert settings() == {
         "--pods": "pods.json",
         "--canary-name": "canary",
         "--canary-interval": "2",
@@ -49,3 +60,25 @@ def test_a_fleet_run_resumes_from_the_journal():
     (row,) = csv.DictReader(Path("fleet.csv").read_text().splitlines())
     for name, value in saved.items():
         assert row[name].lower() == ("" if value is None else str(value).lower()), name
+
+
+def test_a_snapshot_of_version_2_is_read_whole(with_snapshot_version_2):
+    assert json.loads(load(Path("cluster.json")).to_json()) == stored("cluster.json")
+
+
+def test_settings_with_an_exemption_are_read(with_snapshot_version_2):
+    assert settings() == {
+        "--pods": "pods.json",
+        "--canary-name": "canary",
+        "--canary-interval": "10",
+        "--exempt-internal-topics": "true",
+    }
+
+
+def test_a_saved_plan_isolates_its_snapshot_and_the_rollback_does_not(with_snapshot_version_2):
+    def violations(*current):
+        return json.loads(podstripe("audit", "--snapshot", "cluster.json", *current, "--json").out)["isolation"][
+            "violations"
+        ]
+
+    assert (violations("--current", "plan.json"), violations("--current", "plan.rollback.json")) == (0, 24)

@@ -1,4 +1,4 @@
-//! Journals and plans that real runs of d68981f1 wrote open whole and resume.
+//! Journals and plans that real runs of earlier releases wrote open whole and resume.
 
 use podstripe::{
     api::{ApplyRequest, apply_step, call},
@@ -17,19 +17,25 @@ use crate::support::files;
 
 const CLUSTER_ID: &str = "MkU3OEVBNTcwNTJENDM2Qg";
 
-fn stored(name: &str) -> String {
-    files::read(&format!("tests/compat/stored-d68981f1/{name}")).trim_end().into()
+/// The folders of `tests/compat` with journals of versions 1 and 2.
+const V1: &str = "stored-d68981f1";
+const V2: &str = "stored-17026986";
+
+fn stored(folder: &str, name: &str) -> String {
+    files::read(&format!("tests/compat/{folder}/{name}")).trim_end().into()
 }
 
 /// Replaces the topic ids of the real cluster by the simulator's.
 fn simulated(text: &str) -> String {
-    text.replace("O34tZlOYQbaqr7UJ4RWorw", "id1").replace("20DA_J82TZ6UzKtbMcY4yw", "id1")
+    ["O34tZlOYQbaqr7UJ4RWorw", "20DA_J82TZ6UzKtbMcY4yw", "4UfvLZGDSkqVemQw1o6ZGw", "8oWNwkubQHyMS9f3tKvRlw"]
+        .iter()
+        .fold(text.into(), |text: String, id| text.replace(id, "id1"))
 }
 
 /// Returns the cluster before (`from`) or after (`replicas`) the stored plan.
-fn cluster(side: &str) -> Kafka {
+fn cluster(folder: &str, side: &str) -> Kafka {
     let mut kafka = Kafka { id: CLUSTER_ID, ..Kafka::new(6) };
-    let plan: serde_json::Value = serde_json::from_str(&stored("plan.json")).unwrap();
+    let plan: serde_json::Value = serde_json::from_str(&stored(folder, "plan.json")).unwrap();
     for row in plan["partitions"].as_array().unwrap() {
         let replicas: Vec<i32> = serde_json::from_value(row[side].clone()).unwrap();
         let topic = Topic { id: 1, min_isr: 2, ..Topic::default() };
@@ -41,53 +47,69 @@ fn cluster(side: &str) -> Kafka {
 
 #[test]
 fn the_plan_and_its_rollback_open_whole_and_apply() {
-    for (name, side) in [("plan.json", "from"), ("plan.rollback.json", "replicas")] {
+    for (folder, name, side, partitions) in [
+        (V1, "plan.json", "from", 26),
+        (V1, "plan.rollback.json", "replicas", 26),
+        (V2, "plan.json", "from", 24),
+        (V2, "plan.rollback.json", "replicas", 24),
+    ] {
         let argument = |request: serde_json::Value| [Value::from_json("", &request.to_string()).unwrap()];
-        let text = stored(name);
+        let text = stored(folder, name);
         assert_eq!(call("savePlan", &argument(json!({"plan": text}))).unwrap().into_text(), text);
-        let request =
-            json!({"cluster": snapshot_json(&cluster(side).snapshot()), "now": 0, "plan": simulated(&text)});
+        let request = json!({"cluster": snapshot_json(&cluster(folder, side).snapshot()), "now": 0, "plan": simulated(&text)});
         let step = apply_step(&ApplyRequest::from_value(&argument(request)[0]).unwrap()).unwrap();
-        assert_eq!((step.status, step.progress.partitions), (StepStatus::Confirm, 26), "{step:?}");
+        assert_eq!((step.status, step.progress.partitions), (StepStatus::Confirm, partitions), "{step:?}");
     }
 }
 
 #[test]
 fn the_journal_of_apply_opens_whole_and_resumes() {
-    let text = stored("plan.journal");
+    for folder in [V1, V2] {
+        let text = stored(folder, "plan.journal");
+        assert_eq!(ApplyJournal::from_text(&text).unwrap().to_text(), text);
+        // The stored run had ended, so this puts it back to its start.
+        let unfinished =
+            simulated(&text).replace("\"closed\"", "\"moving\"").replace("\"done\"", "\"planned\"");
+        let kafka = cluster(folder, "from");
+        let mut driver = Driver::new(kafka.clone(), saved(plan("orders", &[(0, &[1, 2, 3])]), &kafka));
+        (driver.journal, driver.request.first) = (Some(unfinished), false);
+        assert_eq!(driver.finish().status, StepStatus::Done);
+        assert_eq!(driver.kafka.replicas("orders"), cluster(folder, "replicas").replicas("orders"));
+    }
+}
+
+#[test]
+fn the_journal_of_enforce_opens_whole() {
+    let text = stored(V2, "enforce.journal");
     assert_eq!(ApplyJournal::from_text(&text).unwrap().to_text(), text);
-    // The stored run had ended, so this puts it back to its start.
-    let unfinished = simulated(&text).replace("\"closed\"", "\"moving\"").replace("\"done\"", "\"planned\"");
-    let kafka = cluster("from");
-    let mut driver = Driver::new(kafka.clone(), saved(plan("orders", &[(0, &[1, 2, 3])]), &kafka));
-    (driver.journal, driver.request.first) = (Some(unfinished), false);
-    assert_eq!(driver.finish().status, StepStatus::Done);
-    assert_eq!(driver.kafka.replicas("orders"), cluster("replicas").replicas("orders"));
 }
 
 /// Returns a deployer that resumes a stored journal with the probe.
-fn resuming(name: &str) -> Deployer {
-    let text = stored(name);
+fn resuming(folder: &str, name: &str) -> Deployer {
+    let text = stored(folder, name);
     assert_eq!(DeployJournal::from_text(&text).unwrap().to_text(), text);
     let mut deployer = Deployer::probing(|_, _, _| (ProbeOutcome::Ok, 5));
     // A journal has only a digest of its command, so it gets that of the deployer's.
     let digest = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap()["build"].to_string();
     let own = digest(&deployer.decide().journal.unwrap().to_text());
     deployer.journal = Some(text.replace(&digest(&text), &own));
-    deployer.kafka = Kafka { nodes: deployer.kafka.nodes, now: 1_798_300_000, ..cluster("replicas") };
+    deployer.kafka = Kafka { nodes: deployer.kafka.nodes, now: 1_798_400_000, ..cluster(V1, "replicas") };
     deployer.crash();
     deployer
 }
 
 #[test]
 fn the_journals_of_deploy_open_whole_and_resume() {
-    for (name, retry, restarted) in [
-        ("deploy-awaiting-approval.journal", false, &[1, 2, 3][..]),
-        ("deploy-failed.journal", false, &[4, 5, 6, 1, 2, 3]),
-        ("deploy-failed.journal", true, &[1, 2, 3]),
-        ("deploy-failed-after-promotion.journal", true, &[1, 2, 3]),
+    for (folder, name, retry, restarted) in [
+        (V1, "deploy-awaiting-approval.journal", false, &[1, 2, 3][..]),
+        (V1, "deploy-failed.journal", false, &[4, 5, 6, 1, 2, 3]),
+        (V1, "deploy-failed.journal", true, &[1, 2, 3]),
+        (V1, "deploy-failed-after-promotion.journal", true, &[1, 2, 3]),
+        (V2, "deploy-soaking.journal", false, &[1, 2, 3]),
+        (V2, "deploy-failed-after-promotion.journal", false, &[4, 5, 6, 1, 2, 3]),
+        (V2, "deploy-failed-after-promotion.journal", true, &[1, 2, 3]),
     ] {
-        let mut deployer = resuming(name);
+        let mut deployer = resuming(folder, name);
         deployer.request.retry = retry;
         let step = deployer.finish();
         assert_eq!(
@@ -101,12 +123,14 @@ fn the_journals_of_deploy_open_whole_and_resume() {
 
 #[test]
 fn the_journals_of_deploy_are_undone() {
-    for (name, undone) in [
-        ("deploy-awaiting-approval.journal", &[4, 5, 6][..]),
-        ("deploy-failed.journal", &[4, 5, 6]),
-        ("deploy-failed-after-promotion.journal", &[1, 4, 5, 6]),
+    for (folder, name, undone) in [
+        (V1, "deploy-awaiting-approval.journal", &[4, 5, 6][..]),
+        (V1, "deploy-failed.journal", &[4, 5, 6]),
+        (V1, "deploy-failed-after-promotion.journal", &[1, 4, 5, 6]),
+        (V2, "deploy-soaking.journal", &[4, 5, 6]),
+        (V2, "deploy-failed-after-promotion.journal", &[1, 4, 5, 6]),
     ] {
-        let mut deployer = resuming(name);
+        let mut deployer = resuming(folder, name);
         (deployer.request.cancel, deployer.request.has_undo) = (true, true);
         assert_eq!(deployer.finish().message, "the deployment was undone");
         let mut brokers = deployer.brokers(ActionKind::Undo);
