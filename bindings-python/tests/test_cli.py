@@ -115,8 +115,9 @@ def sections(*arguments: str) -> dict[str, str]:
 def test_help_has_headings_and_defaults() -> None:
     assert "drain Move all replicas off the given brokers." in sections()["Plan a reassignment"]
     place = sections("place")
-    assert "--bootstrap-server" in place["Live cluster"] and "--json" in place["Output"]
-    assert "--topic" in place["Options"] and "[default: striped]" in place["Options"]
+    assert "--command-config" in place["Live cluster"] and "--json" in place["Output"]
+    assert "--topic" in place["Common options"] and "--bootstrap-server" in place["Common options"]
+    assert "[default: striped]" in place["Other options"]
     assert "--json" in sections("config")["Options"], "a short list is not split"
 
 

@@ -1,4 +1,4 @@
-"""The usage line of each command names its arguments, and shows which are optional."""
+"""The help opens with what most users need, and its usage lines name the arguments of each command."""
 
 import re
 
@@ -6,7 +6,8 @@ import pytest
 from test_cli import podstripe
 from typer.main import get_command
 
-from podstripe.cli.app import application
+from podstripe.cli.app import COMMANDS, application
+from podstripe.cli.framework.common_options import COMMON_OPTIONS
 
 ARGUMENTS = {
     "apply": "PLAN",
@@ -20,6 +21,22 @@ ARGUMENTS = {
     "show": "[FILE]",
     "validate": "PLAN",
 }
+
+
+def test_the_help_opens_with_the_main_path_of_the_readme(root):
+    opening = podstripe("--help").out.partition("Options:")[0]
+    readme = (root / "README.md").read_text(encoding="utf-8")
+    path = r"^ *podstripe ([a-z]+) .*# "
+    assert re.findall(path, opening, re.M) == re.findall(path, readme, re.M) != []
+
+
+@pytest.mark.parametrize("name", COMMANDS)
+def test_a_long_help_lists_the_common_options_first_and_each_option_once(name):
+    _, heading, rest = re.split(r"^(Common options|Options):\n", podstripe(name, "--help").out, flags=re.M)
+    flag = r"^  (?:-\w, )?(--[\w-]+)"
+    first, every = re.findall(flag, rest.partition("\n\n")[0], re.M), re.findall(flag, rest, re.M)
+    assert len(first) <= 8 and len(every) == len(set(every))
+    assert first == (list(COMMON_OPTIONS[name]) if heading == "Common options" else every)
 
 
 def test_every_usage_line_has_the_conventional_notation():

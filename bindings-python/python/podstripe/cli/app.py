@@ -33,6 +33,21 @@ GROUPS = {
 COMMANDS = {name: heading for heading, names in GROUPS.items() for name in names}
 """The heading of each command, in the order of `--help`."""
 
+HELP = """\
+Kafka replica placement with broker pods and canary partitions (KIP-1095).
+
+\b
+From a stock cluster to a canary deployment:
+  export PODSTRIPE_BOOTSTRAP_SERVER=localhost:9092
+  podstripe recommend --write                 # choose and save the pod
+  podstripe isolate --save plan.json          # plan the fewest moves
+  podstripe apply plan.json --throttle 50MB   # review and execute them
+  podstripe deploy --exec 'restart {broker}'  # your command, canaries first
+
+The first two only read the cluster. Afterwards, podstripe enforce keeps new topics under the rule. For the options and
+examples of a command, run podstripe COMMAND --help.
+"""
+
 MODULES = {
     **dict.fromkeys(PLANNERS, "reassign"),
     **{"partition-for": "clients", "assign": "clients", "convert": "show", "rollback": "plans", "elect": "plans"},
@@ -66,7 +81,7 @@ def application(words: Collection[str]) -> typer.Typer:
     Importing all of them takes a third of the time that a small audit does."""
     app = typer.Typer(
         name="podstripe",
-        help="Kafka replica placement with broker pods and canary partitions (KIP-1095).",
+        help=HELP,
         cls=GroupedCommands,
         rich_markup_mode=None,
         pretty_exceptions_enable=False,

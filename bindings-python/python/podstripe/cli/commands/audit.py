@@ -33,8 +33,8 @@ def audit(
     """Audit a cluster.
 
     Finds partitions that violate the canary rule, are offline, under min ISR or under-replicated, or span too few
-    racks. Also finds brokers with too many leaders or replicas, and log directories that are nearly full. Use - as
-    a FILE to read standard input.
+    racks. Also finds brokers with more than twice an even share of leaders or replicas, and log directories that are
+    nearly full. Use - as a FILE to read standard input.
 
     \b
     Examples:

@@ -60,9 +60,9 @@ def batches(
 ) -> Result:
     """Split a plan into batches.
 
-    Batches are meant to be executed in order, and the limits apply to each batch. With --brokers, also validates the
-    whole plan. Endangered and large partitions go first, and disk space is freed before it is filled. Use - as a FILE
-    to read standard input.
+    Batches are meant to be executed in order, and the limits apply to each batch. --output-dir writes each batch and
+    its rollback, and prints the commands that execute them. With --brokers, also validates the whole plan. Endangered
+    and large partitions go first, and disk space is freed before it is filled. Use - as a FILE to read standard input.
 
     \b
     Examples:

@@ -29,8 +29,11 @@ def blast_radius(
 
     Select the brokers by pod, rack or id. Counts the partitions that they host or lead, and those that would be offline
     or below min ISR if they failed, and the coordinators, groups and quorum voters affected. With --brokers, also
-    reports on every pod and rack and can compare other canary intervals and pod sizes. Use - as a FILE to read
-    standard input.
+    reports on every pod and rack and can compare other canary intervals and pod sizes. Use - as a FILE to read standard
+    input.
+
+    A snapshot or live cluster supplies the voters and the groups that have members. With files, pass --voters and
+    --group; the latter needs __consumer_offsets in --current.
 
     \b
     Examples:

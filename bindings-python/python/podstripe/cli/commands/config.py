@@ -18,7 +18,9 @@ def config(run: Run) -> Result:
     """Show the settings that apply to all commands.
 
     Settings are read from the file named by PODSTRIPE_CONFIG, or from podstripe.toml in the working directory. Its keys
-    are option names. Environment variables override the file, and command-line options override both.
+    are option names, and its paths are relative to the file. Environment variables override the file, and command-line
+    options override both. In a variable, the lists exempt-topic and exempt-prefix are comma-separated, and
+    exempt-internal-topics is true or false.
 
     \b
     Example podstripe.toml:

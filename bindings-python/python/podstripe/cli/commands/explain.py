@@ -35,6 +35,8 @@ def explain(
     Places topics as `podstripe place` does with the same seed, explains why each broker was chosen, and shows how
     balanced the placement is with other seeds. Does not modify the cluster. Use - as a FILE to read standard input.
 
+    The plot shows at most 400 partitions. Above 120 brokers, it has one row per rack.
+
     \b
     Examples:
       podstripe explain --brokers brokers.txt --pods pods.json --topic orders \\

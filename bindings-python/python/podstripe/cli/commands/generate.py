@@ -43,6 +43,10 @@ def generate(
     the proposed one, in the exact format of kafka-reassign-partitions --generate. Does not modify the cluster. Use - as
     a FILE to read standard input. Exits with 1 if the sizes show that the plan overfills a disk.
 
+    By default, reassigns all topics across all available brokers. With --log-dirs, the current assignment names the
+    real directories, as in Kafka's tool. Unlike that tool, it counts only the target replicas of a partition that is
+    being reassigned.
+
     \b
     Examples:
       kafka-topics.sh --describe --bootstrap-server b:9092 > describe.txt

@@ -90,7 +90,8 @@ def impact(
 
     Reports the replicas and bytes to copy, the minimum duration, leader changes, group epoch bumps (KIP-1101), the
     blast radius before and after, isolation violations, and stray replicas left on offline brokers. Sizes come from
-    --log-dirs or --logs. Use - as a FILE to read standard input.
+    --log-dirs, or from --logs, which also describes remote storage (KIP-1023). A high cost alone is not a warning. Use
+    - as a FILE to read standard input.
 
     \b
     Examples:

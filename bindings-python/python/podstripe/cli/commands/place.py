@@ -59,8 +59,11 @@ def place(
 ) -> Result:
     """Place topics as Kafka's controller would.
 
-    Shows each partition's replicas, each broker's load, and each topic's exposure to the canary pod. Does not modify
-    the cluster. Use - as a FILE to read standard input.
+    Places new topics, or new partitions of existing ones. Shows each partition's replicas, each broker's load, and each
+    topic's exposure to the canary pod. Does not modify the cluster. Use - as a FILE to read standard input.
+
+    Kafka's tools do not show pods, so pass --pods. kcat also omits racks, so its output needs --racks or
+    --disable-rack-aware.
 
     \b
     Examples:

@@ -50,8 +50,9 @@ def rollback(
 ) -> Result:
     """Print a plan that reverts the given plan.
 
-    --current must describe the topics before the plan is executed. Pass the output to kafka-reassign-partitions. Use -
-    as a FILE to read standard input.
+    --current must describe the topics before the plan is executed. Pass the output to kafka-reassign-partitions. If a
+    partition is already being reassigned, the rollback restores its original replicas; cancel that reassignment first.
+    Use - as a FILE to read standard input.
 
     \b
     Examples:

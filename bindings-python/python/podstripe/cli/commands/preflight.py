@@ -40,7 +40,8 @@ def preflight(
 
     Shows whether there are enough brokers for each replication factor, what happens to new topics while a whole pod is
     fenced or shutting down, each topic's exposure, the resulting load, and whether each pod's disks hold its data.
-    Topics come from --current or --topic. Use - as a FILE to read standard input.
+    Topics come from --current or --topic. A topic's exposure is below the target if its partition count is not a
+    multiple of the interval. Use - as a FILE to read standard input.
 
     \b
     Examples:

@@ -53,6 +53,10 @@ def rollout(
     partition offline or below min ISR, or stops a majority of the quorum voters. Brokers that cannot restart yet are
     listed first, with the reason. Use - as a FILE to read standard input.
 
+    While the whole canary pod is down, later pods get no step. Broken isolation is a warning that states the real
+    exposure, and so is a quorum that has no majority without the canary pod. With files, pass --voters to check the
+    quorum.
+
     \b
     Examples:
       podstripe rollout --brokers brokers.txt --pods pods.json \\

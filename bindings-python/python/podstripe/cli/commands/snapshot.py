@@ -23,8 +23,8 @@ def snapshot(
 ) -> Result:
     """Save a live cluster's state to a file.
 
-    Saves brokers, topics and their configs, ongoing reassignments, replica sizes and consumer groups. Pass the file to
-    other commands with --snapshot. Does not modify the cluster.
+    Saves brokers, topics and their configs, ongoing reassignments, replica sizes, disk capacities, throttles, the
+    quorum and consumer groups. Pass the file to other commands with --snapshot. Does not modify the cluster.
 
     \b
     Examples:

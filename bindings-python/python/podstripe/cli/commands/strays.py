@@ -28,9 +28,10 @@ def strays(
 ) -> Result:
     """Find stray replicas on disk.
 
-    A stray replica is on a broker's disk but not in the cluster metadata. It uses disk space until an operator deletes
-    it (KIP-550). kafka-log-dirs omits directories that a broker has already renamed; pass a directory listing to
-    include them. Does not delete anything. Use - as a FILE to read standard input.
+    A stray replica is on a broker's disk but not in the cluster metadata: the broker is not assigned to the partition,
+    the partition does not exist, or the log belongs to an earlier topic of the same name. It uses disk space until an
+    operator deletes it (KIP-550). kafka-log-dirs omits directories that a broker has already renamed; pass a directory
+    listing to include them and to compare topic ids. Does not delete anything. Use - as a FILE to read standard input.
 
     \b
     Examples:

@@ -12,9 +12,10 @@ from typer.core import TyperCommand, TyperGroup
 
 from ..errors import CommandError
 from ..io.settings import file_defaults
+from .common_options import COMMON_OPTIONS
 from .options import HEADINGS
 
-MAX_UNGROUPED = 10
+COMMON = "Common options"
 OPTIONAL_ARGUMENTS = ("show", "partition-for")
 """Commands that can run without their argument. Most others check for theirs after parsing, so typer cannot tell."""
 
@@ -32,7 +33,7 @@ class GroupedCommands(TyperGroup):
 
 
 class GroupedOptions(TyperCommand):
-    """Lists a command's own options, then the shared ones under their headings."""
+    """Lists a command's common options, then its other own ones, then the shared ones under their headings."""
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -61,13 +62,26 @@ class GroupedOptions(TyperCommand):
             pieces.append(name if argument.nargs == 1 else f"{name}...")
         return pieces
 
-    def format_options(self, ctx: Any, formatter: Any) -> None:
-        sections: dict[str, list[tuple[str, str]]] = {name: [] for name in ("Arguments", "Options", *HEADINGS)}
-        for param in self.get_params(ctx):
-            heading = getattr(param, "rich_help_panel", None) if len(self.params) > MAX_UNGROUPED else None
+    def sections(self, ctx: Any) -> dict[str, list[tuple[str, str]]]:
+        """Returns the help of the arguments and options by heading. A command without common options has one list."""
+        common = COMMON_OPTIONS.get(self.name or "", ())
+        other = "Other options" if common else "Options"
+        sections: dict[str, list[tuple[str, str]]] = {name: [] for name in ("Arguments", COMMON, other, *HEADINGS)}
+        params = {param.opts[0]: param for param in self.get_params(ctx)}
+        for flag in dict.fromkeys((*common, *params)):
+            param = params[flag]
+            if param.param_type_name == "argument":
+                heading = "Arguments"
+            elif flag in common:
+                heading = COMMON
+            else:
+                heading = (getattr(param, "rich_help_panel", None) if common else None) or other
             if row := param.get_help_record(ctx):
-                sections[heading or f"{param.param_type_name.title()}s"].append(row)
-        _write(formatter, sections)
+                sections[heading].append(row)
+        return sections
+
+    def format_options(self, ctx: Any, formatter: Any) -> None:
+        _write(formatter, self.sections(ctx))
 
 
 def _write(formatter: Any, sections: dict[str, list[tuple[str, str]]]) -> None:

@@ -1,0 +1,42 @@
+"""The options that each command's help lists first. A command with only a few options needs no entry."""
+
+from __future__ import annotations
+
+_SOURCE = ("--bootstrap-server", "--snapshot")
+_RULE = ("--pods", "--canary-name", "--canary-interval")
+_TOPIC = ("--topic", "--partitions", "--replication-factor")
+_SELECTION = ("--broker-list", "--pod", "--rack")
+
+COMMON_OPTIONS: dict[str, tuple[str, ...]] = {
+    "audit": (*_SOURCE, *_RULE, "--fail-on"),
+    "blast-radius": (*_SELECTION, *_SOURCE, "--pods"),
+    "strays": (*_SOURCE, "--current", "--log-dirs"),
+    "topic-hash": (*_SOURCE, "--topic", "--groups"),
+    "place": (*_TOPIC, "--bootstrap-server", *_RULE, "--save"),
+    "explain": (*_TOPIC, "--seed", "--bootstrap-server", *_RULE),
+    "recommend": (*_SOURCE, "--max-exposure", "--write"),
+    "preflight": (*_SOURCE, *_RULE),
+    "fleet": ("--intervals", "--pod-sizes", "--output"),
+    "rollout": (*_SOURCE, *_RULE, "--at-once"),
+    "isolate": (*_SOURCE, *_RULE, "--max-bytes", "--save"),
+    "drain": (*_SELECTION, "--internal-topics", *_SOURCE, "--save"),
+    "fill": (*_SELECTION, *_SOURCE, "--max-bytes", "--save"),
+    "rebalance": (*_SOURCE, "--max-bytes", "--max-moves", "--save"),
+    "fix": (*_SOURCE, "--internal-topics", "--save"),
+    "change-replication-factor": ("--replication-factor", "--topic", *_SOURCE, "--save"),
+    "balance-leaders": (*_SOURCE, "--broker-list", "--internal-topics", "--save"),
+    "generate": (*_SOURCE, "--topic", "--broker-list", "--seed", "--save"),
+    "validate": (*_SOURCE, *_RULE, "--fail-on"),
+    "diff": ("--half", "--brokers", "--topic"),
+    "impact": (*_SOURCE, "--throttle", *_RULE),
+    "apply": ("--bootstrap-server", "--throttle", "--dry-run", "--yes", "--cancel"),
+    "enforce": ("--bootstrap-server", "--yes", "--throttle", "--max-bytes", "--once"),
+    "deploy": ("--bootstrap-server", "--exec", "--undo", "--soak", "--canary-only", "--dry-run", "--yes", "--cancel"),
+    "probe": ("--bootstrap-server", "--duration", "--broker-list"),
+    "batches": (*_SOURCE, "--max-moves-per-broker", "--max-bytes", "--output-dir"),
+    "rollback": (*_SOURCE, "--current", "--output"),
+    "elect": (*_SOURCE, "--plan", "--output"),
+    "partition-for": ("--partitions", "--canary-interval", "--traffic", "--preserve-keys"),
+    "assign": ("--members", *_SOURCE, "--canary-interval", "--canary-client-id"),
+    "show": (*_SOURCE, "--topic", "--half"),
+}
