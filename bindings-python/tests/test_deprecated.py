@@ -1,4 +1,4 @@
-"""Programs and scripts written against fa0f868 keep working."""
+"""Programs and scripts written against the first build of 0.1.0 keep working."""
 
 import json
 import pickle

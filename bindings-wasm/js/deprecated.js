@@ -1,5 +1,5 @@
 // @ts-check
-// Inputs that earlier releases accepted. See docs/upgrading.md.
+// Inputs that earlier releases accepted. See CHANGELOG.md.
 
 /**
  * Returns whether a field is a rule's `ranges`, given as an iterable other than an array.

@@ -1,4 +1,4 @@
-"""Names and call forms of earlier releases. See docs/upgrading.md."""
+"""Names and call forms of earlier releases. See CHANGELOG.md."""
 
 from __future__ import annotations
 

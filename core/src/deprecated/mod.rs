@@ -1,6 +1,6 @@
 //! Aliases for the names of earlier releases. Each submodule is re-exported by the public module of the same name.
 //!
-//! `docs/upgrading.md` lists the changes that an alias cannot cover.
+//! `CHANGELOG.md` lists the changes that an alias cannot cover.
 
 /// Declares deprecated type aliases.
 macro_rules! renamed {

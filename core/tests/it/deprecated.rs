@@ -1,4 +1,4 @@
-//! Programs written against fa0f868 still compile and give the same results.
+//! Programs written against the first build of 0.1.0 still compile and give the same results.
 #![allow(deprecated, reason = "these tests cover the deprecated names")]
 
 use podstripe::{

@@ -65,7 +65,7 @@ for (const version of [3, 4]) {
   });
 }
 
-test("an export of 900cf7f, which has both modes, opens with the same inputs", async () => {
+test("an export of version 2, which has both modes, opens with the same inputs", async () => {
   const { fieldsOf } = (await runnerImport(inRepository("examples/calculator/src/sharing/link.ts"))).module;
   const stored = fieldsOf(links[0].fragment);
   const { page, close } = await site.page();
