@@ -50,5 +50,8 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const described = JSON.parse(readFileSync(source, "utf8").replaceAll("dist/npm/", ""));
   if (local) delete described.optionalDependencies;
   const manifest = variant && !local ? ofPlatform(described, version, variant) : whole(described, version);
+  // npm accepts a trusted publisher's package only if it names the repository whose workflow built it.
+  const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repository } = process.env;
+  if (server && repository) manifest.repository = { type: "git", url: `git+${server}/${repository}.git` };
   writeFileSync(join(folder, "package.json"), `${JSON.stringify(manifest, null, 2)}\n`);
 }

@@ -1,12 +1,13 @@
 """Lists what would be published where, with the commands that publish it, and fails if something is wrong with it.
 
-It reads the archives that `make release-check` has built, and uploads nothing.
+It reads the archives that `make release-check` has built, copies them to dist/publish, and uploads nothing.
 """
 
 from __future__ import annotations
 
 import json
 import re
+import shutil
 import subprocess
 import sys
 import tarfile
@@ -25,6 +26,8 @@ CRATES = ("podstripe-placement", "podstripe")
 PLATFORM_PACKAGES = "podstripe-node-[a-z]*.tgz"
 # Relative to dist. The podstripe-node in dist itself is for tarball installs, and depends on no platform's package.
 NPM_PACKAGES = ("podstripe", "addons/podstripe-node", "podstripe-elements")
+# The release workflow uploads this folder.
+STAGED = "dist/publish"
 # crates.io takes no more.
 LIMIT = 10 * 1024 * 1024
 # Of what pip installs beside the package. They ask for their notice alone; the Rust crates are judged by deny.toml.
@@ -155,18 +158,27 @@ def table(packages: list[Package], root: Path) -> Iterator[str]:
         yield f"{found.registry:9}  {found.name:{width}}  {size:>8}  {found.file.relative_to(root)}"
 
 
-def commands(version: str) -> list[str]:
+def stage(packages: list[Package], folder: Path) -> None:
+    """Copies the archives for PyPI and npm to a folder each. The npm archives are numbered in publishing order."""
+    for number, found in enumerate(packages):
+        if found.registry == "crates.io":
+            continue
+        name = f"{number:02}-{found.file.name}" if found.registry == "npm" else found.file.name
+        (folder / found.registry.lower()).mkdir(parents=True, exist_ok=True)
+        shutil.copy(found.file, folder / found.registry.lower() / name)
+
+
+def commands() -> list[str]:
     return [
         f"cargo publish {' '.join(f'-p {crate}' for crate in CRATES)}",
-        f".venv/bin/twine upload dist/wheels/*.whl dist/podstripe-{version}.tar.gz",
-        f"for file in ./dist/addons/{PLATFORM_PACKAGES} ./dist/{{{','.join(NPM_PACKAGES)}}}-{version}.tgz; do",
-        '  npm publish "$file"',
-        "done",
+        f".venv/bin/twine upload {STAGED}/pypi/*",
+        f'for file in ./{STAGED}/npm/*.tgz; do npm publish "$file"; done',
     ]
 
 
 def main() -> int:
     version = subprocess.run([ROOT / "tools/version"], check=True, capture_output=True, text=True).stdout.strip()
+    shutil.rmtree(ROOT / STAGED, ignore_errors=True)
     expected = archives(ROOT, version)
     packages = [package(file) for file in expected if file.exists()]
     wrong = [f"{file.relative_to(ROOT)} is not built" for file in expected if not file.exists()]
@@ -186,7 +198,8 @@ def main() -> int:
         return 1
     if date == "unreleased":
         print(f"\nCHANGELOG.md calls {version} unreleased: replace that by the date before publishing.")
-    print("\nTo publish:", *commands(version), sep="\n  ")
+    stage(packages, ROOT / STAGED)
+    print(f"\nTo publish, push the tag v{version}. To publish by hand:", *commands(), sep="\n  ")
     print("\nThe Go and JVM modules are not published: `make install-go` and `make install-jvm` install them.")
     return 0
 

@@ -4,10 +4,13 @@ from __future__ import annotations
 
 import io
 import json
+import shutil
+import subprocess
 import tarfile
 from pathlib import Path
 from typing import Any
 
+import pytest
 import release
 
 CHANGELOG = """# Changelog
@@ -52,6 +55,34 @@ def test_each_fault_names_its_archive(tmp_path: Path) -> None:
         "needs needs old 0.2.0, which is built as 0.1.0",
         "needs needs the npm package gone, which is not built",
     ]
+
+
+def test_staged_npm_archives_sort_in_publishing_order(tmp_path):
+    names = [f"package-{letter}" for letter in "kjihgfedcba"]
+    wheel = tmp_path / "a-1-py3-none-any.whl"
+    wheel.touch()
+    others = [release.Package(registry, wheel, "a", "1", frozenset(), {}) for registry in ("crates.io", "PyPI")]
+    release.stage([*others, *(npm(tmp_path, name) for name in names)], tmp_path / "publish")
+    assert [release.package(file).name for file in sorted(tmp_path.glob("publish/npm/*"))] == names
+    assert list(tmp_path.glob("publish/*/*.whl")) == [tmp_path / "publish/pypi" / wheel.name]
+
+
+@pytest.mark.parametrize(
+    ("version", "tag", "error"),
+    [
+        ("0.2.0", "v0.2.0", ""),
+        ("0.2.0", "v0.2.1", "the tag is v0.2.1, but Cargo.toml has version 0.2.0\n"),
+        ("0.3.0", "v0.3.0", "CHANGELOG.md has no heading '## 0.3.0 (YYYY-MM-DD)'\n"),
+    ],
+)
+def test_a_tag_must_name_a_dated_version(tmp_path, version, tag, error):
+    (tmp_path / "tools").mkdir()
+    for name in ("tools/check-tag", "tools/version"):
+        shutil.copy(release.ROOT / name, tmp_path / name)
+    (tmp_path / "Cargo.toml").write_text(f'version = "{version}"\n')
+    (tmp_path / "CHANGELOG.md").write_text(CHANGELOG)
+    ended = subprocess.run([tmp_path / "tools/check-tag", tag], capture_output=True, text=True)
+    assert (ended.returncode, ended.stderr) == (1 if error else 0, error)
 
 
 def test_an_entry_of_the_changelog_is_found_by_its_version() -> None:

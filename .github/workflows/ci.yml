@@ -4,9 +4,9 @@ name: CI
 on:
   push:
     branches: [main]
-    tags: ["v*"]
   pull_request:
   workflow_dispatch:
+  workflow_call:
 
 permissions:
   contents: read
@@ -23,8 +23,8 @@ jobs:
       fail-fast: false
       matrix:
         include:
-          - { os: ubuntu-latest, target: test }
-          - { os: macos-latest, target: test }
+          - { os: ubuntu-latest, target: test check }
+          - { os: macos-latest, target: test check }
           - { os: ubuntu-latest, target: test-integration }
     steps:
       - uses: actions/checkout@v5
@@ -36,9 +36,3 @@ jobs:
       - run: rustup toolchain install --no-self-update
       # The Ubuntu image has a JDK, Maven and Chromium.
       - run: make ${{ matrix.target }}
-      - name: make release-check
-        if: matrix.target == 'test-integration' && (github.ref_type == 'tag' || github.event_name == 'workflow_dispatch')
-        run: |
-          sudo apt-get update -q
-          sudo apt-get install -q -y --no-install-recommends musl gcc-mingw-w64-x86-64-win32
-          make release-check

@@ -63,6 +63,16 @@ def test_an_npm_package_gets_it_when_it_is_built(source: str, tmp_path: Path) ->
     assert set(needed.values()) <= {VERSION}
 
 
+@pytest.mark.parametrize("platform", [(), ("darwin-arm64",)])
+def test_an_npm_package_built_by_a_workflow_names_its_repository(platform, tmp_path, monkeypatch):
+    monkeypatch.setenv("GITHUB_SERVER_URL", "https://example.com")
+    monkeypatch.setenv("GITHUB_REPOSITORY", "owner/name")
+    made = manifest("bindings-node/package.json", tmp_path, *platform)
+    assert made["repository"] == {"type": "git", "url": "git+https://example.com/owner/name.git"}
+    monkeypatch.delenv("GITHUB_REPOSITORY")
+    assert "repository" not in manifest("bindings-node/package.json", tmp_path, *platform)
+
+
 @pytest.mark.parametrize(
     ("platform", "machine"),
     [
