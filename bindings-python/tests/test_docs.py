@@ -27,8 +27,8 @@ def commands_with(flag):
 
 
 def table(heading):
-    """The rows of the table in commands.md whose first column has this heading."""
-    (rows,) = re.findall(rf"^\| {heading} \|.*\n.*\n((?:\|.*\n)+)", page("docs/commands.md"), re.M)
+    """The rows of the table in moves.md whose first column has this heading."""
+    (rows,) = re.findall(rf"^\| {heading} \|.*\n.*\n((?:\|.*\n)+)", page("docs/moves.md"), re.M)
     return [re.split(r"(?<!\\)\|", row)[1:-1] for row in rows.splitlines()]
 
 
@@ -54,9 +54,20 @@ def test_general_advice_names_the_command_if_only_one_has_the_option(name):
                 assert re.search(rf"`(podstripe )?{commands.pop()}[` ]", passage), f"{flag} in: {passage}"
 
 
-def test_most_commands_have_the_common_options():
-    flags = [flag for options, _ in table("Common options") for flag in re.findall(FLAG, options)]
-    assert [flag for flag in flags if len(commands_with(flag)) <= len(COMMANDS) / 2] == []
+def test_the_schema_page_says_which_commands_print_json():
+    with_json, without = page("docs/schemas.md").partition("## Command output")[2].split("no `--json` option")
+
+    def listed(text):
+        return set(re.findall(r"`([a-z-]+)`", "".join(re.findall(r"^\| (`.*?) \|", text, re.M))))
+
+    assert listed(with_json) | {"config"} == commands_with("--json")
+    assert listed(without) == COMMANDS.keys() - commands_with("--json")
+
+
+def test_only_the_contributing_guide_names_commits():
+    releases = [path.name for path in (ROOT / "tests/compat/releases").iterdir()]
+    commits = [name[:7] for name in releases if re.fullmatch(r"[0-9a-f]{7,}", name)]
+    assert {path.name for path in PAGES for commit in commits if commit in page(path)} == {"CONTRIBUTING.md"}
 
 
 def test_the_planners_have_their_options_except_where_the_table_says():

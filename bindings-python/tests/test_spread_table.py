@@ -1,12 +1,17 @@
-"""The table of docs/spread.md is what the published package gives, and says what it should."""
+"""The table of spreads in docs/moves.md is what the published package gives, and says what it should."""
 
 from __future__ import annotations
 
+import re
 import subprocess
 import sys
 from pathlib import Path
 
 PROMISED = {"no racks", "3 racks"}
+
+
+def documented(root: Path) -> str:
+    return re.findall(r"^\| racks \|(?:.+\n)+", (root / "docs/moves.md").read_text(encoding="utf-8"), re.M)[0]
 
 
 def rows(text: str) -> dict[tuple[str, str, str], list[int]]:
@@ -17,11 +22,11 @@ def rows(text: str) -> dict[tuple[str, str, str], list[int]]:
 def test_the_document_is_what_the_example_writes(root: Path) -> None:
     example = root / "examples/python/spread_table.py"
     written = subprocess.run([sys.executable, example], check=True, capture_output=True, text=True, timeout=120)
-    assert written.stdout == (root / "docs/spread.md").read_text(encoding="utf-8")
+    assert written.stdout == documented(root)
 
 
 def test_grouped_keeps_leaders_within_one_and_kafkas_own_spread_does_not(root: Path) -> None:
-    table = rows((root / "docs/spread.md").read_text(encoding="utf-8"))
+    table = rows(documented(root))
     assert len(table) == 12
     for (racks, pod, spread), (_, _, median, worst, *_) in table.items():
         if racks in PROMISED:

@@ -3,33 +3,33 @@
 from __future__ import annotations
 
 import json
+import os
 import re
+import shlex
+import shutil
 
-from builds import QUICK
+import terminal
 from cluster import ROOT
 from records import Member, Writer, count
 from shell import Shell
 
-PAGE = (ROOT / "docs/tutorial.md").read_text(encoding="utf-8")
-STEPS: list[tuple[str, str]] = re.findall(r"^```sh\n(.*?)^```$(?:\n\n```text\n(.*?)^```$)?", PAGE, re.M | re.S)
-# The test machine's own disk may be nearly full, and a short soak without a warm-up is enough here.
-CHANGES = {
-    "podstripe apply": "podstripe apply --max-disk-percent 100",
-    "podstripe recommend": "podstripe recommend --max-disk-percent 100",
-    "podstripe audit": "podstripe audit --max-disk-percent 100",
-    "--soak 10m": f"--soak 3s {QUICK}",
-    "--soak 1m": f"--soak 0 {QUICK}",
-}
+PAGE = ROOT / "docs/tutorial.md"
+STEP = re.compile(r"^```sh\n(?P<commands>.*?)^```$(?:\n\n```text\n(?P<shown>.*?)^```$)?", re.M | re.S)
+# Only the soaks are shorter. The probe has its default thresholds, so each soak still waits for a good verdict.
+SOAKS = {"--soak 10m": "--soak 3s", "--soak 1m": "--soak 0"}
+# For a test machine whose own disk is nearly full.
+FULL_DISK = {f"{name} ": f"{name} --max-disk-percent 100 " for name in ("apply", "recommend", "audit")}
 
 
 def run(shell: Shell, commands: str) -> tuple[str, list[int]]:
     """What the commands print, and the brokers that they deployed to."""
     deployed: list[int] = []
-    for text, change in (CHANGES | {"localhost:9092": shell.cluster.bootstrap}).items():
+    disk = shutil.disk_usage(shell.folder)
+    changes = SOAKS | {"localhost:9092": shell.cluster.bootstrap} | (FULL_DISK if disk.free < disk.total // 8 else {})
+    for text, change in changes.items():
         commands = commands.replace(text, change)
-    # `head` may close a pipe early, but a failed `podstripe` before `tail` must fail the test.
-    prelude = "set -e +o pipefail\n" if "| head" in commands else "set -e\n"
-    return shell(prelude + commands, meanwhile=lambda: deployed.extend(shell.serve_restarts())), deployed
+    on_terminal = shlex.join(["python", terminal.__file__, commands])
+    return shell(on_terminal, meanwhile=lambda: deployed.extend(shell.serve_restarts()), seconds=600), deployed
 
 
 def words(text: str) -> list[str]:
@@ -38,19 +38,24 @@ def words(text: str) -> list[str]:
 
 
 def test_the_walk_through_a_canary_rollout(shell: Shell) -> None:
-    create, *steps = STEPS
+    page = PAGE.read_text(encoding="utf-8")
+    create, *steps = STEP.finditer(page)
     (shell.folder / "pods.json").unlink()
-    run(shell, create[0])
-    deployed = []
+    run(shell, create["commands"])
+    deployed, outputs = [], {}
     bootstrap = shell.cluster.bootstrap
     with Member(bootstrap, "billing", "orders"), Writer(bootstrap, [("orders", id) for id in range(20)]) as writer:
-        for commands, shown in steps:
-            printed, brokers = run(shell, commands)
+        for step in steps:
+            printed, brokers = run(shell, step["commands"])
             deployed += brokers
-            if shown:
-                assert words(printed) == words(shown), commands
+            outputs[step] = terminal.abridge_like(printed, step["shown"])
+            assert "UPDATE" in os.environ or words(outputs[step]) == words(step["shown"]), printed
     assert writer.failures == []
     assert len(writer.written) == 20
     assert count(bootstrap, "orders", 20) == writer.written
     pods = json.loads(shell.read("pods.json"))
     assert deployed[:3] == pods["canary"] and sorted(deployed[3:]) == pods["stable"]
+    if "UPDATE" in os.environ:
+        for step, output in reversed(outputs.items()):
+            page = page[: step.start("shown")] + output + page[step.end("shown") :]
+        PAGE.write_text(page, encoding="utf-8")

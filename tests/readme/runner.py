@@ -9,11 +9,13 @@ import subprocess
 import sys
 from pathlib import Path
 
+import terminal
+
 ROOT = Path(__file__).parents[2]
 # Commands, a program, or a link to one; and what it prints.
 EXAMPLE = re.compile(
-    r"^(?:```(?P<language>sh|python|js|go|java)\n(?P<code>.*?)^```|\[[^\]]+\]\((?:\.\./)?(?P<program>\S+\.(?:py|mjs|rs|go|java))\))$"
-    r"(?P<printed>\n\n```text\n.*?^```$)?",
+    r"^(?:```(?P<language>sh|python|js|go|java)\n(?P<code>.*?)^```|\[[^\]]+\]\((?:\.\./)*(?P<program>\S+\.(?:py|mjs|rs|go|java))\))$"
+    r"(?P<printed>\n\n```text\n(?P<output>.*?)^```$)?",
     re.M | re.S,
 )
 # What a reader installs or builds is there already, and tests/live has a cluster.
@@ -69,7 +71,9 @@ def run_program(name: str, folder: Path = ROOT) -> subprocess.CompletedProcess[s
         case ".java":
             return run_java(program, *CLUSTER)
         case _:
-            return run("cargo", "run", "-q", "--manifest-path", program.parents[1] / "Cargo.toml", folder=folder)
+            # With these features, Cargo reuses the core of the other development builds.
+            run("cargo", "build", "-q", "-p", "podstripe-example", "-p", "podstripe-features").check_returncode()
+            return run(ROOT / os.environ.get("CARGO_TARGET_DIR", "target") / "debug/podstripe-example", folder=folder)
 
 
 def run_java(program: Path, *arguments: Path) -> subprocess.CompletedProcess[str]:
@@ -81,7 +85,7 @@ def run_lines(language: str, code: str, folder: Path) -> subprocess.CompletedPro
     """Run a few lines of a page."""
     match language:
         case "sh":
-            return run("bash", "-c", code, folder=folder)
+            return terminal.run(code, folder)
         case "js":
             return run("node", "--input-type=module", "-e", code, folder=ROOT / "target/npm")
         case "go":
@@ -102,8 +106,7 @@ def run_lines(language: str, code: str, folder: Path) -> subprocess.CompletedPro
 
 def with_output(page: str, folder: Path) -> str:
     """The page with what its examples print. One that shows no output must print none."""
-    (folder / "examples").symlink_to(ROOT / "examples")
-    (folder / "target").mkdir()
+    terminal.prepare(folder)
 
     def printed(found: re.Match[str]) -> str:
         code = found["code"] or ""
@@ -113,6 +116,7 @@ def with_output(page: str, folder: Path) -> str:
         # 1 of a command says that something was found.
         assert ran.returncode == 0 or (ran.returncode == 1 and found["language"] == "sh"), f"{found[0]}\n{ran.stderr}"
         head = found[0].removesuffix(found["printed"] or "")
-        return f"{head}\n\n```text\n{ran.stdout}```" if ran.stdout or found["printed"] else head
+        output = terminal.abridge_like(ran.stdout, found["output"] or "")
+        return f"{head}\n\n```text\n{output}```" if output or found["printed"] else head
 
     return EXAMPLE.sub(printed, page)

@@ -8,14 +8,21 @@ from pathlib import Path
 import pytest
 from runner import ROOT, with_output
 
-PAGES = ("clients", "commands", "fleet", "hosts", "how-to", "jobs", "recommend")
+PAGES = (
+    "README.md",
+    *(f"docs/{page}.md" for page in ("clients", "fleet", "how-to", "library", "recommend")),
+    *(f"bindings-wasm/{host}/README.md" for host in ("go", "jvm")),
+)
+# Above this heading, several programs share one output. test_readme.py runs those.
+START = {"docs/library.md": "## Examples in Python"}
 
 
-@pytest.mark.parametrize("name", ["README.md", *(f"docs/{page}.md" for page in PAGES)])
+@pytest.mark.parametrize("name", PAGES)
 def test_the_examples_print_what_is_shown(name: str, tmp_path: Path) -> None:
     page = ROOT / name
     text = page.read_text(encoding="utf-8")
-    printed = with_output(text, tmp_path)
+    start = text.index(START.get(name, ""))
+    printed = text[:start] + with_output(text[start:], tmp_path)
     if "UPDATE" in os.environ:
         page.write_text(printed, encoding="utf-8")
     else:

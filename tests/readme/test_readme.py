@@ -8,7 +8,7 @@ import pytest
 from runner import ROOT, run, run_program
 
 README = (ROOT / "README.md").read_text(encoding="utf-8")
-LIBRARY = (ROOT / "docs/library.md").read_text(encoding="utf-8")
+LIBRARY = (ROOT / "docs/library.md").read_text(encoding="utf-8").partition("## Examples in Python")[0]
 
 
 @pytest.mark.parametrize("name", re.findall(r"^\[.+\]\(\.\./(.+)\)$", LIBRARY, re.M))

@@ -1,17 +1,15 @@
 """Puts the pages of the documentation into one folder: tools/site/pages.py FOLDER
 
-They are those of docs/, the README as the first page, and what is made of the code: the command's options from its
-`--help`, and a page for each part of the Python library. In docs/, a link to a program that is a paragraph of its own
-stands for the program's text, so that the pages can be read in the repository too.
+They are those of docs/, the README as the first page, and a page for each part of the Python library. In docs/, a link
+to a program that is a paragraph of its own stands for the program's text, so that the pages can be read in the
+repository too.
 """
 
 from __future__ import annotations
 
-import os
 import posixpath
 import re
 import shutil
-import subprocess
 import sys
 from pathlib import Path
 
@@ -61,28 +59,6 @@ def moved(source: str, place: str, text: str) -> str:
     return "".join(part if part.startswith("```") else LINK.sub(link, part) for part in parts)
 
 
-def options() -> str:
-    """The help of each command, as it prints it."""
-    environment = {
-        **os.environ,
-        "COLUMNS": "100",
-        "NO_COLOR": "1",
-        "PATH": f"{Path(sys.executable).parent}:/usr/bin:/bin",
-    }
-
-    def help(*command: str) -> str:
-        shown = subprocess.run(
-            ["podstripe", *command, "--help"], env=environment, capture_output=True, text=True, check=True
-        )
-        return f"```text\n{shown.stdout.strip()}\n```\n"
-
-    overall = help()
-    commands = re.findall(r"^  ([a-z][a-z-]+)  ", overall, re.M)
-    sections = [f"## {name}\n\n{help(name)}" for name in commands]
-    head = "# Command options\n\nThe output of `--help`. See [Commands](commands.md) for examples.\n\n"
-    return head + overall + "\n" + "\n".join(sections)
-
-
 def main(folder: Path) -> None:
     """Write them all."""
     shutil.rmtree(folder, ignore_errors=True)
@@ -93,7 +69,7 @@ def main(folder: Path) -> None:
         place: moved(source, place, (ROOT / source).read_text(encoding="utf-8")) for source, place in sources.items()
     }
     pages["calculator.md"] = PICTURE.sub(CALCULATOR, pages["calculator.md"])
-    for place, text in (pages | {"options.md": options()} | python_library()).items():
+    for place, text in (pages | python_library()).items():
         (folder / place).parent.mkdir(exist_ok=True)
         (folder / place).write_text(text, encoding="utf-8")
 
