@@ -9,6 +9,8 @@ export PYTHON
 unexport PYTHONDONTWRITEBYTECODE
 # Cargo schedules its own jobs. Otherwise it would warn that it cannot reach make's job server.
 export CARGO_MAKEFLAGS :=
+# The calculator's tests open hundreds of pages, which takes a third less time in Chromium's headless shell.
+CALCULATOR_BROWSER := $(or $(CHROMIUM),$(shell command -v chromium-headless-shell))
 export CHROMIUM := $(or $(CHROMIUM),$(shell command -v chromium || command -v chromium-browser || command -v google-chrome))
 
 .DEFAULT_GOAL := demo
@@ -38,11 +40,15 @@ clean:
 # package manager supports concurrent runs. Where make can, it keeps the output of each target together.
 IN_PARALLEL := --no-print-directory --jobs=2 --keep-going $(if $(filter output-sync,$(.FEATURES)),-Otarget)
 
-# Tier 1: static checks and unit tests.
-.PHONY: check lint lint-rust lint-python lint-js lint-generated test-unit generate public-api
+# Static checks and the compatibility check.
+.PHONY: check lint lint-rust lint-python lint-js lint-generated test-no-std test-compat generate public-api
 
-check: $(VENV)/check.group npm-tools
-	$(MAKE) $(IN_PARALLEL) lint test-unit
+# test-compat runs after lint, because both write rustdoc's JSON to the same file.
+check:
+	@tools/need rust python node
+	$(MAKE) $(IN_PARALLEL) $(VENV)/check.group npm-tools
+	$(MAKE) $(IN_PARALLEL) lint test-no-std
+	$(MAKE) --no-print-directory test-compat
 
 lint: lint-rust lint-python lint-js lint-generated
 
@@ -55,10 +61,10 @@ lint-rust: $(VENV)/check.group
 	cargo clippy -q -p podstripe-wasm --no-default-features --features place,blast-radius --target wasm32-unknown-unknown -- -D warnings
 	cargo run -q -p podstripe-public-api
 	$(PYTHON) tools/acyclic.py
-	RUSTDOCFLAGS="-D warnings" cargo doc -q --no-deps -p podstripe-placement -p podstripe
+	RUSTDOCFLAGS="-D warnings" cargo doc -q --no-deps -p podstripe-placement -p podstripe --target-dir target/site-rust
 	$(BIN)/cargo-deny --locked check licenses bans sources
 
-PYTHON_FOLDERS := bindings-python tests examples tools/site tools/compat tools/generate tools/test_need.py
+PYTHON_FOLDERS := bindings-python tests examples tools/site tools/compat tools/generate tools/test_features.py tools/test_need.py
 lint-python: $(VENV)/check.group npm-tools
 	$(BIN)/ruff check $(PYTHON_FOLDERS)
 	$(BIN)/ruff format --check $(PYTHON_FOLDERS)
@@ -72,39 +78,38 @@ lint-js: npm-tools
 lint-generated: $(VENV)/check.group npm-tools
 	$(BIN)/python tools/generate/generate.py --check
 
-test-unit: $(VENV)/check.group
-	@tools/need rust
-	cargo test -q --lib
-	$(BIN)/pytest -q tools --ignore tools/site
+test-no-std:
+	tests/no_std/run
 
-# Regenerates every committed file that is derived from the core's types.
+# Fails if part of the released interface is gone or has changed.
+test-compat: python npm-tools
+	$(BIN)/python tools/compat/check.py
+
+# Regenerates every committed file that is derived from the core's types or the command's help.
 generate: $(VENV)/check.group npm-tools public-api
 	$(BIN)/python tools/generate/generate.py
+	$(MAKE) --no-print-directory python
+	$(BIN)/python tools/site/commands.py
 
 public-api:
 	cargo run -q -p podstripe-public-api -- --write
 
-# Tier 2: the suites that need only Rust, Python and Node, on development builds.
-.PHONY: test test-rust test-no-std test-python test-js test-vectors test-parity test-compat
+# The tests that need only Rust, Python and Node, on development builds.
+.PHONY: test test-rust test-python test-js test-vectors test-parity
 
-# test-no-std has its own target folder, so it can compile while the Python extension does.
-# test-compat runs after lint, because both write rustdoc's JSON to the same file.
+# Cargo builds one thing at a time. So pip runs while it compiles the core, and the Python tests while it compiles the rest.
 test:
 	@tools/need rust python node
-	$(MAKE) $(IN_PARALLEL) $(VENV)/test.group js
-	$(MAKE) $(IN_PARALLEL) python npm-tools test-no-std
-	$(MAKE) $(IN_PARALLEL) test-python test-rust lint test-unit test-js test-vectors test-parity
-	$(MAKE) --no-print-directory test-compat
+	$(MAKE) $(IN_PARALLEL) $(VENV)/test.group $(BUILT)/conformance
+	$(MAKE) --no-print-directory python
+	$(MAKE) $(IN_PARALLEL) test-python test-rust test-js test-parity test-vectors
 
 test-rust:
 	@tools/need rust
 	cargo test -q
 
-test-no-std:
-	tests/no_std/run
-
 test-python: $(VENV)/test.group python
-	$(BIN)/pytest -q -n auto --dist worksteal -m "not integration" bindings-python/tests tools/site
+	$(BIN)/pytest -q -n auto --dist worksteal -m "not integration and not slow" bindings-python/tests tools
 
 test-js: js
 	tests/js/run
@@ -117,12 +122,8 @@ DIR ?= tests/vectors
 test-vectors: python js $(BUILT)/conformance
 	@tests/conformance/run --basic "$(DIR)"
 
-# Fails if part of the released interface is gone or has changed.
-test-compat: python npm-tools
-	$(BIN)/python tools/compat/check.py
-
-# Tier 3: release builds with browsers, Kafka, other hosts and package managers.
-.PHONY: test-integration installed test-browser test-calculator test-go test-jvm test-fleet test-readme test-packages \
+# Release builds with browsers, Kafka, other hosts and package managers.
+.PHONY: test-integration installed test-browser test-calculator test-go test-jvm test-fleet test-slow test-readme test-packages \
   test-npm-packages test-other-packages test-install live-suites beside-live-suites engines vectors kafka-diff \
   kafka-live kafka-releases
 
@@ -142,7 +143,7 @@ live-suites:
 	$(MAKE) kafka-releases SELECT="not (test_apply.py and 4.4)"
 
 beside-live-suites:
-	nice -n 19 $(MAKE) python-release npm-packages docs test-other-packages MARKS="not release"
+	nice -n 19 $(MAKE) python-release npm-packages docs test-other-packages test-slow MARKS="not release"
 
 GO := bindings-wasm/go examples/go tests/conformance/go
 installed:
@@ -162,7 +163,8 @@ test-browser: js-release
 
 test-calculator: calculator-built python
 	@tools/need chromium
-	cd examples/calculator && node --test --test-reporter=spec --test-concurrency=1 test/*.test.mjs
+	cd examples/calculator && CHROMIUM="$(or $(CALCULATOR_BROWSER),$(CHROMIUM))" \
+	  node --test --test-reporter=spec --test-concurrency=1 test/*.test.mjs
 
 STATICCHECK := honnef.co/go/tools/cmd/staticcheck@v0.8.2
 test-go: go
@@ -174,7 +176,11 @@ test-go: go
 test-jvm: jvm
 	mvn -q -B -f bindings-wasm/jvm/pom.xml surefire:test
 
-# Dask, Ray, the comparison with kafka-assigner, and the tests of the planners and `recommend` that are slow unoptimised.
+# The long seeded runs, on the development build for its overflow checks.
+test-slow: $(VENV)/test.group python
+	$(BIN)/pytest -q -m slow bindings-python/tests
+
+# Dask, Ray and the comparison with kafka-assigner.
 test-fleet: $(VENV)/integration.group python python-release
 	$(WITH_RELEASE) $(BIN)/pytest -q -m integration bindings-python/tests
 
@@ -247,12 +253,12 @@ kafka-upgrade:
 synthetic-soaks:
 	APPLY_RUNS=10000 cargo test -q --release --test it execute::soaks -- --nocapture
 
-# Tier 4: builds and checks the packages for every platform. Nothing is uploaded.
+# Builds and checks the packages for every platform. Nothing is uploaded.
 .PHONY: release-check msrv test-bundlers test-wheels
 
 release-check:
 	@tools/need rust python node java chromium musl mingw
-	$(MAKE) $(VENV)/release.group msrv test-packages test-install test-bundlers test-go test-jvm test-wheels addons
+	$(MAKE) $(VENV)/release.group msrv test-packages test-install test-bundlers test-go test-jvm test-wheels addons crates
 	$(BIN)/pytest -q tests/packaging/test_addons.py
 	$(MAKE) kafka-releases KAFKA_RELEASES="2.8.2-zookeeper 3.9.1-zookeeper"
 	$(MAKE) kafka-releases SELECT="test_apply.py and 4.4"

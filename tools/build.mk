@@ -1,7 +1,7 @@
 # The build rules of the Makefile. A stamp in target/built records each finished build, so that it runs again only after
 # one of its inputs has changed.
 
-.PHONY: python python-release js js-release npm-tools hosts go jvm calculator-built packages npm-packages wheels addons
+.PHONY: python python-release js js-release npm-tools hosts go jvm calculator-built packages npm-packages wheels addons crates
 
 BUILT := target/built
 STAMP = @mkdir -p $(@D) && touch $@
@@ -17,7 +17,8 @@ crate = $(1)/Cargo.toml $(call tree,$(1)/src)
 unless-exists = $(if $(wildcard $(1)),,FORCE)
 FORCE:
 
-CORE := Cargo.toml Cargo.lock rust-toolchain.toml LICENSE NOTICE $(call crate,core) $(call crate,core/placement)
+CORE := Cargo.toml Cargo.lock rust-toolchain.toml LICENSE NOTICE $(call crate,core) $(call crate,core/placement) \
+  $(call crate,tools/features)
 EXTENSION := $(CORE) $(call crate,bindings-python) bindings-python/pyproject.toml
 PYTHON_PACKAGE := $(EXTENSION) bindings-python/README.md \
   $(shell find bindings-python/python -type f ! -name '*.pyc' ! -name '*.so')
@@ -135,9 +136,8 @@ $(BUILT)/jvm: $(BUILT)/java-types bindings-wasm/jvm/pom.xml $(call tree,bindings
 
 # Test programs and the documentation site
 
-# The core has no examples, but asking for them selects its dev-dependencies, so Cargo reuses the build of `cargo test`.
 $(BUILT)/conformance: $(CORE) $(call crate,tests/conformance)
-	cargo build -q -p podstripe-conformance -p podstripe --bins --examples
+	cargo build -q -p podstripe-conformance
 	$(STAMP)
 
 PAGES := $(call tree,docs/*) $(wildcard *.md bindings-*/README.md bindings-wasm/*/README.md core/README.md core/*/README.md) \
@@ -158,6 +158,9 @@ $(BUILT)/tarballs: $(BUILT)/wasm-release $(BUILT)/node-release $(ELEMENTS) tools
 	tools/elements-build $(NPM_RELEASE)/podstripe-elements
 	npm pack --silent --pack-destination dist ./$(NPM_RELEASE)/podstripe*
 	$(STAMP)
+
+crates:
+	cargo package -q --locked --allow-dirty --no-verify --target-dir target/crates -p podstripe-placement -p podstripe
 
 wheels addons: %: $(BUILT)/%
 $(BUILT)/wheels $(BUILT)/addons: $(BUILT)/%: tools/cross-build | $(VENV)/release.group

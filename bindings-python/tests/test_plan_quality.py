@@ -32,7 +32,7 @@ def disk_errors(result):
     }
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize(("brokers", "seed"), SHAPES)
 @pytest.mark.parametrize("job", JOBS)
 def test_no_broker_is_fuller_than_with_the_greedy_planner(job, brokers, seed):
@@ -45,7 +45,7 @@ def test_no_broker_is_fuller_than_with_the_greedy_planner(job, brokers, seed):
         assert cluster.fullest(ours, pod) <= 1.02 * cluster.fullest(theirs, pod)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize(("brokers", "seed"), SHAPES)
 @pytest.mark.parametrize("job", JOBS)
 def test_no_plan_or_batch_overfills_a_disk_silently(job, brokers, seed):
@@ -72,7 +72,7 @@ def test_no_plan_or_batch_overfills_a_disk_silently(job, brokers, seed):
         assert over.keys() == disk_errors(split).keys() and rows == cluster.after(planned.plan)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("job", ["isolate", "drain", "fill", "rebalance"])
 def test_limits_hold_and_input_order_does_not_matter(job, seed):
@@ -92,7 +92,7 @@ def test_limits_hold_and_input_order_does_not_matter(job, seed):
         assert float(last.percent_above_mean) <= float(first.percent_above_mean)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS[1:])
 @pytest.mark.parametrize("size", [0, 10**9])
 @pytest.mark.parametrize("partitions", [12, 30, 50])
@@ -119,7 +119,7 @@ def test_growing_from_12_to_15_brokers_spreads_every_topic(job, partitions, size
         assert max(count / leaders[pair[:1]] for pair, count in successors.items()) <= 0.5
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("job", ["isolate", "drain", "fill", "raise RF"])
 def test_the_fullest_broker_is_near_the_optimum(job, seed):

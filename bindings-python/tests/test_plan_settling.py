@@ -33,7 +33,7 @@ def most_led(cluster):
     return max(stable) * len(stable) / sum(stable)
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("job", JOBS)
 def test_a_second_run_is_empty(job, seed):
@@ -42,7 +42,7 @@ def test_a_second_run_is_empty(job, seed):
     assert not cluster.plan(max_moves=None).plan.partitions
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 @pytest.mark.parametrize("sized", [True, False])
 def test_rebalance_and_leader_balancing_do_not_undo_each_other(sized, seed):
@@ -62,7 +62,7 @@ def test_the_budget_table_predicts_runs_with_a_budget(seed):
         assert run(cluster, podstripe.rebalance, max_moves=step.moves)[1].progress[-1] == step
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS[:2])
 def test_runs_with_a_budget_end_near_one_run_without(seed):
     cluster = grown(seed)
@@ -100,7 +100,7 @@ def test_busy_leaders_are_shared_although_the_counts_are_even():
     assert most_led(run(cluster, podstripe.rebalance)[0]) < 1.01
 
 
-@pytest.mark.integration
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", SEEDS)
 def test_leaders_do_not_pile_up_on_partly_filled_brokers(seed):
     cluster, _ = run(grown(seed), podstripe.fill, broker_ids=[0, 1, 2], max_moves=60)

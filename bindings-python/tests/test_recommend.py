@@ -45,8 +45,8 @@ def plausible_pods(stock, size):
 
 
 def seeds(firsts, quick=1):
-    """All but the quick ones run on the release build."""
-    return [pytest.param(first, marks=[pytest.mark.integration] * (at >= quick)) for at, first in enumerate(firsts)]
+    """All but the quick ones run in `make test-slow`."""
+    return [pytest.param(first, marks=[pytest.mark.slow] * (at >= quick)) for at, first in enumerate(firsts)]
 
 
 def reason(found):

@@ -54,7 +54,7 @@ def clone(tmp_path_factory):
     "source",
     [
         "{wheel}[cli]",
-        ".[cli]",
+        pytest.param(".[cli]", marks=pytest.mark.release),
         pytest.param("podstripe[cli] @ git+file://{clone}", marks=pytest.mark.release),
         pytest.param("podstripe[cli] @ git+file://{clone}#subdirectory=bindings-python", marks=pytest.mark.release),
     ],
@@ -100,6 +100,7 @@ def test_go(tmp_path):
     assert run(ROOT / "tools/go", "run", ".", BROKERS, cwd=project) == EXPECTED
 
 
+@pytest.mark.release
 def test_maven(tmp_path):
     # A local repository that shares the user's downloads, but not their installation of podstripe.
     repository = tmp_path / "repository"

@@ -6,6 +6,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 ROOT = Path(__file__).parents[2]
 AUDIT = """
 import json, podstripe
@@ -14,6 +16,7 @@ print(found.racks.made_up, json.loads(found.to_json())["racks"]["madeUp"], podst
 """
 
 
+@pytest.mark.release
 def test_a_new_field_reaches_every_language(tmp_path):
     tree = tmp_path / "tree"
     shutil.copytree(ROOT, tree, ignore=shutil.ignore_patterns(".*", "node_modules", "target", "dist", "*.so", "npm"))

@@ -37,7 +37,8 @@ class Core:
 
 def load() -> Core:
     """Builds and runs tools/schema."""
-    core = Core(*json.loads(run("cargo", "run", "-q", "-p", "podstripe-schema")).values())
+    unoptimised = ("--config", "profile.dev.package.podstripe.opt-level=0")
+    core = Core(*json.loads(run("cargo", "run", "-q", "-p", "podstripe-schema", *unoptimised)).values())
     for name, definition in core.types.items():
         for key, field in definition.get("properties", {}).items():
             if "description" not in field:

@@ -5,7 +5,7 @@
 //! change that is meant, to be looked at before it is kept:
 //!
 //! ```text
-//! UPDATE=1 cargo test -p podstripe --test it answers::
+//! UPDATE=1 cargo test --test it answers::
 //! ```
 
 use std::{collections::HashSet, env, fs, path::Path};

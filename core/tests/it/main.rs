@@ -1,6 +1,6 @@
 //! All integration tests of the crate, in one binary so that it is linked once.
 //!
-//! Run one module with `cargo test -p podstripe --test it audit::`.
+//! Run one module with `cargo test --test it audit::`.
 
 mod answers;
 mod arguments;
