@@ -1,7 +1,7 @@
 """What is done, a line for each row, so that a run that was interrupted goes on where it was.
 
 A line is `["key", {row}]`. The key stands for all that the row depends on: the snapshot's content, the choice, the
-options and the version of podstripe. Rows stay in the file; only their places are kept in memory.
+options and `REVISION`. Rows stay in the file; only their places are kept in memory.
 """
 
 from __future__ import annotations
@@ -13,12 +13,13 @@ from dataclasses import asdict
 from hashlib import blake2b
 from typing import IO, Any
 
-from .._native import VERSION
 from ._columns import COLUMNS, Row
 
 FIRST_COLUMNS = 36
 """The columns that keys depend on. Later ones are left out, so that older journals stay valid."""
-SHAPE = [VERSION, [column.name for column in COLUMNS[:FIRST_COLUMNS]]]
+REVISION = "0.1.0"
+"""Change this when saved rows would be wrong. It is not the package's version, so journals survive an upgrade."""
+SHAPE = [REVISION, [column.name for column in COLUMNS[:FIRST_COLUMNS]]]
 KINDS: dict[str, type | tuple[type, ...]] = {"text": str, "integer": int, "number": (int, float), "flag": bool}
 TYPES = {name: KINDS[kind] for name, kind, _ in COLUMNS}
 
