@@ -10,7 +10,8 @@ unexport PYTHONDONTWRITEBYTECODE
 # Cargo schedules its own jobs. Otherwise it would warn that it cannot reach make's job server.
 export CARGO_MAKEFLAGS :=
 # The calculator's tests open hundreds of pages, which takes a third less time in Chromium's headless shell.
-CALCULATOR_BROWSER := $(or $(CHROMIUM),$(shell command -v chromium-headless-shell))
+# It is exported because a sub-make cannot tell the default CHROMIUM from one that the user set.
+export CALCULATOR_BROWSER := $(or $(CALCULATOR_BROWSER),$(CHROMIUM),$(shell command -v chromium-headless-shell))
 export CHROMIUM := $(or $(CHROMIUM),$(shell command -v chromium || command -v chromium-browser || command -v google-chrome))
 
 .DEFAULT_GOAL := demo
