@@ -26,7 +26,9 @@ MAPPED = {
     "Counts": "Counts",
     "Decimal": "int",
     "ErrorDetails": "dict[str, Any]",
+    "Exemptions": "Exemptions",
     "Group": "Group",
+    "Rule": "Rule",
     "TopicExplanation": "ExplainedTopic",
     "UnplacedTopic": "ExplainedTopic",
 }
@@ -55,7 +57,7 @@ from dataclasses import dataclass, field
 from typing import Any, Literal
 from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._mixins import WithPlan, _Fraction, _PlanExports, _SnakeCaseCall, _WithProposed
-from .._types import UNKNOWN, Broker, Counts, Group, Unknown
+from .._types import UNKNOWN, Broker, Counts, Exemptions, Group, Rule, Unknown
 """
 
 
