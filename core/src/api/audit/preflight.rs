@@ -11,7 +11,7 @@ use crate::{
             cluster::ClusterModel,
             options::{DISK_PERCENT, FLAG, Kind, WHAT_IF, options},
         },
-        request::{declared::Signature, parts},
+        request::{adapter::adapter, declared::Signature, parts},
     },
     error::{Error, ErrorCode},
     formats::topic_name,
@@ -89,95 +89,55 @@ impl ClusterModel<'_> {
     }
 }
 
-/// Request for [`preflight`].
-///
-/// ```
-/// use podstripe::{
-///     analysis::PlannedTopic,
-///     api::{PreflightRequest, RuledCluster, preflight},
-///     cluster::{Broker, Cluster},
-///     placement::{CanarySpec, IsolationRules},
-/// };
-///
-/// let brokers = (1..=5).map(|id| Broker::new(id).with_pod(if id <= 3 { "stable" } else { "canary" }));
-/// let canary = CanarySpec { pod: "canary".into(), interval: 10 };
-/// let rules = IsolationRules::new(canary.rule().into_iter().collect())?;
-/// let cluster = RuledCluster::new(Cluster::new(brokers.collect())?).with_rules(rules);
-/// let found = preflight(&PreflightRequest::new(cluster).with_topics([PlannedTopic::new("orders", 20, 3)]))?;
-/// assert_eq!(found.findings[0].code.name(), "POD_TOO_SMALL");
-/// # Ok::<(), podstripe::Error>(())
-/// ```
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub struct PreflightRequest {
-    /// The brokers and isolation rules.
-    pub cluster: RuledCluster,
-    /// The planned topics.
-    pub topics: Vec<PlannedTopic>,
-    /// The current topics. An entry of the same name in [`topics`](Self::topics) takes precedence.
-    pub current: Option<ClusterState>,
-    /// The replication factors to check. Defaults to those of the topics, or to 3 if there are no topics.
-    pub replication_factors: Vec<u32>,
-    /// Whether to check `__consumer_offsets` and `__transaction_state` even if the request omits them, with Kafka's
-    /// default of 50 partitions each.
-    pub internal_topics: bool,
-    /// Alternative intervals and pod sizes to compare.
-    pub what_if: Option<WhatIfChoices>,
-    /// Notes from parsing the inputs, copied to the result.
-    pub notes: Vec<Note>,
-    /// The replica sizes. With them and the capacities, the disks of each pod are checked.
-    pub log_dirs: Option<LogDirs>,
-    /// The disk capacities, and the limit on their use.
-    pub disks: DiskLimits,
-}
-
-impl PreflightRequest {
-    /// Creates a request for a cluster that has only internal topics.
-    #[must_use]
-    pub const fn new(cluster: RuledCluster) -> Self {
-        Self {
-            cluster,
-            topics: Vec::new(),
-            current: None,
-            replication_factors: Vec::new(),
-            internal_topics: true,
-            what_if: None,
-            notes: Vec::new(),
-            log_dirs: None,
-            disks: DiskLimits::new(Vec::new()),
+adapter! {
+    /// Request for [`preflight`].
+    ///
+    /// ```
+    /// use podstripe::{
+    ///     analysis::PlannedTopic,
+    ///     api::{PreflightRequest, RuledCluster, preflight},
+    ///     cluster::{Broker, Cluster},
+    ///     placement::{CanarySpec, IsolationRules},
+    /// };
+    ///
+    /// let brokers = (1..=5).map(|id| Broker::new(id).with_pod(if id <= 3 { "stable" } else { "canary" }));
+    /// let canary = CanarySpec { pod: "canary".into(), interval: 10 };
+    /// let rules = IsolationRules::new(canary.rule().into_iter().collect())?;
+    /// let cluster = RuledCluster::new(Cluster::new(brokers.collect())?).with_rules(rules);
+    /// let found = preflight(&PreflightRequest::new(cluster).with_topics([PlannedTopic::new("orders", 20, 3)]))?;
+    /// assert_eq!(found.findings[0].code.name(), "POD_TOO_SMALL");
+    /// # Ok::<(), podstripe::Error>(())
+    /// ```
+    #[derive(Clone, Debug)]
+    pub struct PreflightRequest from |model, options: PreflightOptions| {
+        facts {
+            cluster, notes(&PARTS), disks(options.max_disk_percent),
+            /// An entry of the same name in [`topics`](Self::topics) takes precedence.
+            current as optional,
+            /// With them and the capacities, the disks of each pod are checked.
+            log_dirs,
         }
+        /// The planned topics.
+        pub topics: Vec<PlannedTopic> = Vec::new() => options.topics,
+        /// The replication factors to check. Defaults to those of the topics, or to 3 if there are no topics.
+        pub replication_factors: Vec<u32> = Vec::new() => options.replication_factors,
+        /// Whether to check `__consumer_offsets` and `__transaction_state` even if the request omits them, with Kafka's
+        /// default of 50 partitions each.
+        pub internal_topics: bool = true => options.internal_topics.unwrap_or(true),
+        /// Alternative intervals and pod sizes to compare.
+        pub what_if: Option<WhatIfChoices> = None => options.what_if,
     }
+
+    /// Creates a request for a cluster that has only internal topics.
+    pub const fn new(cluster: RuledCluster);
+    /// An invalid count is `INVALID_PARTITIONS` or `INVALID_REPLICATION_FACTOR`, and a negative interval `INVALID_CONFIG`.
+    pub fn from_value() = |base, request| base.with_request(&SIGNATURE, request);
 
     setter!(fn with_topics, topics: impl IntoIterator<Item = PlannedTopic> => topics.into_iter().collect());
     setter!(fn with_current, current: Some(ClusterState));
     setter!(fn with_replication_factors, replication_factors: impl IntoIterator<Item = u32> => replication_factors.into_iter().collect());
     setter!(const fn with_internal_topics, internal_topics: bool);
     setter!(fn with_what_if, what_if: Some(WhatIfChoices));
-
-    /// Reads a request from plain data.
-    ///
-    /// Requires `brokers`, and optionally `canary`, `rules`, `rackAware`, `topics`
-    /// (`{"name", "partitions", "replicationFactor"}` each), `current` (the current topics), `replicationFactors`,
-    /// `internalTopics` and `whatIf`: `{"intervals": [10], "podSizes": [3]}`.
-    ///
-    /// # Errors
-    /// Returns `INVALID_REQUEST` or a format error, with the field path; `INVALID_PARTITIONS` and
-    /// `INVALID_REPLICATION_FACTOR` for an invalid count; `INVALID_CONFIG` for a negative interval.
-    pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let base = ClusterModel::default();
-        let (mut model, options): (_, PreflightOptions) = base.with_request(&SIGNATURE, request)?;
-        Ok(Self {
-            cluster: model.listed_brokers()?.clone(),
-            topics: options.topics,
-            current: model.take_topics().ok(),
-            replication_factors: options.replication_factors,
-            internal_topics: options.internal_topics.unwrap_or(true),
-            what_if: options.what_if,
-            notes: model.notes_on(&PARTS),
-            log_dirs: model.log_dirs(),
-            disks: model.disk_limits(options.max_disk_percent),
-        })
-    }
 }
 
 fn topics_from(field: &Field<'_>) -> Result<Vec<PlannedTopic>, Error> {
@@ -224,9 +184,7 @@ pub fn preflight(request: &PreflightRequest) -> Result<Preflight, Error> {
         what_if: request.what_if.clone(),
         max_disk_percent: request.disks.max_percent,
     };
-    ClusterModel::of(Some(&request.cluster), request.current.as_ref(), &request.notes)
-        .with_storage(request.log_dirs.as_ref(), &request.disks)
-        .preflight(&options)
+    request.facts().model().preflight(&options)
 }
 
 /// The topics as they stand, but for those that are given as they will be.

@@ -4,7 +4,7 @@ use alloc::{string::String, vec::Vec};
 
 use crate::{
     analysis::{
-        self, BlastRadius, DiskLimits, IndirectReach, Judge, WhatIfChoices,
+        self, BlastRadius, IndirectReach, Judge, WhatIfChoices,
         blast_radius::report::blast_radius as blast_radius_of,
     },
     api::{
@@ -13,6 +13,7 @@ use crate::{
             options::{FLAG, Kind, Options, Reading, WHAT_IF, options},
         },
         request::{
+            adapter::adapter,
             broker_set::Failing,
             declared::Signature,
             inputs::{brokers_from_objects, state_from_objects},
@@ -101,72 +102,50 @@ impl ClusterModel<'_> {
     }
 }
 
-/// Request for [`blast_radius`].
-///
-/// ```
-/// use podstripe::{
-///     api::{BlastRadiusRequest, Failing, RuledCluster, blast_radius},
-///     cluster::{Broker, Cluster},
-///     state::{ClusterState, PartitionState, TopicState},
-/// };
-///
-/// let cluster = Cluster::new((1..=3).map(|id| Broker::new(id).with_rack(format!("r{id}"))).collect())?;
-/// let mut topic = TopicState { name: "orders".into(), ..TopicState::default() };
-/// topic.partitions.push(PartitionState { replicas: vec![1, 2], ..PartitionState::default() });
-/// let current = ClusterState { topics: vec![topic] };
-/// let request = BlastRadiusRequest::new(current)
-///     .with_cluster(RuledCluster::new(cluster))
-///     .with_failing(Failing::Rack("r1".into()));
-/// let found = blast_radius(&request)?;
-/// assert_eq!(found.radius.map(|radius| radius.led.part), Some(1));
-/// assert_eq!(found.racks[1].hosted.part, 1);
-/// # Ok::<(), podstripe::Error>(())
-/// ```
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub struct BlastRadiusRequest {
-    /// The current topics.
-    pub current: ClusterState,
-    /// The brokers, which supply pods and racks, and the rules, which affect only listed partitions and what-if rows.
-    pub cluster: RuledCluster,
-    /// The brokers to analyse, in addition to every pod and every rack.
-    pub failing: Option<Failing>,
-    /// The `min.insync.replicas` for topics that do not show their own. Defaults to 1.
-    pub min_insync_replicas: Option<u32>,
-    /// The contents of the brokers' log directories.
-    pub log_dirs: Option<LogDirs>,
-    /// Alternative intervals and pod sizes to compare.
-    pub what_if: WhatIfChoices,
-    /// Whether to list the condition of every partition.
-    pub list_partitions: bool,
-    /// The groups whose coordinators to report.
-    pub group_ids: Vec<String>,
-    /// Notes from parsing the inputs, copied to the result.
-    pub notes: Vec<Note>,
-    /// The cluster's groups, which are named if they are affected.
-    pub groups: Vec<Group>,
-    /// The controller quorum, if known.
-    pub quorum: Option<Quorum>,
-}
-
-impl BlastRadiusRequest {
-    /// Creates a request for these topics, without broker information.
-    #[must_use]
-    pub fn new(current: ClusterState) -> Self {
-        Self {
-            current,
-            cluster: RuledCluster::new(Cluster::default()),
-            failing: None,
-            min_insync_replicas: None,
-            log_dirs: None,
-            what_if: WhatIfChoices::default(),
-            list_partitions: false,
-            group_ids: Vec::new(),
-            notes: Vec::new(),
-            groups: Vec::new(),
-            quorum: None,
+adapter! {
+    /// Request for [`blast_radius`].
+    ///
+    /// ```
+    /// use podstripe::{
+    ///     api::{BlastRadiusRequest, Failing, RuledCluster, blast_radius},
+    ///     cluster::{Broker, Cluster},
+    ///     state::{ClusterState, PartitionState, TopicState},
+    /// };
+    ///
+    /// let cluster = Cluster::new((1..=3).map(|id| Broker::new(id).with_rack(format!("r{id}"))).collect())?;
+    /// let mut topic = TopicState { name: "orders".into(), ..TopicState::default() };
+    /// topic.partitions.push(PartitionState { replicas: vec![1, 2], ..PartitionState::default() });
+    /// let current = ClusterState { topics: vec![topic] };
+    /// let request = BlastRadiusRequest::new(current)
+    ///     .with_cluster(RuledCluster::new(cluster))
+    ///     .with_failing(Failing::Rack("r1".into()));
+    /// let found = blast_radius(&request)?;
+    /// assert_eq!(found.radius.map(|radius| radius.led.part), Some(1));
+    /// assert_eq!(found.racks[1].hosted.part, 1);
+    /// # Ok::<(), podstripe::Error>(())
+    /// ```
+    #[derive(Clone, Debug)]
+    pub struct BlastRadiusRequest from |model, (failing, options): (Option<Failing>, BlastRadiusOptions)| {
+        facts {
+            current, min_insync_replicas, log_dirs as if_read, notes(&PARTS), quorum,
+            /// The brokers supply pods and racks. The rules affect only listed partitions and what-if rows.
+            cluster as or_empty,
+            /// They are named if they are affected.
+            groups,
         }
+        /// The brokers to analyse, in addition to every pod and every rack.
+        pub failing: Option<Failing> = None => failing,
+        /// Alternative intervals and pod sizes to compare.
+        pub what_if: WhatIfChoices = WhatIfChoices::default() => options.what_if.unwrap_or_default(),
+        /// Whether to list the condition of every partition.
+        pub list_partitions: bool = false => options.list_partitions,
+        /// The groups whose coordinators to report.
+        pub group_ids: Vec<String> = Vec::new() => options.group_ids,
     }
+
+    /// Creates a request for these topics, without broker information.
+    pub fn new(current: ClusterState);
+    pub fn from_value() = |base, request| base.with_request(&SIGNATURE, request);
 
     setter!(fn with_cluster, cluster: RuledCluster);
     setter!(fn with_failing, failing: Some(Failing));
@@ -177,22 +156,6 @@ impl BlastRadiusRequest {
     setter!(fn with_group_ids, group_ids: Vec<String>);
     setter!(fn with_groups, groups: Vec<Group>);
     setter!(fn with_quorum, quorum: Some(Quorum));
-
-    /// Reads a request from plain data.
-    ///
-    /// Requires `current`, and optionally `brokers`, one of `pod`, `rack` and `brokerIds`, `minInsyncReplicas`,
-    /// `logDirs` (the output of `kafka-log-dirs`), `groupIds`, `listPartitions` and `whatIf`:
-    /// `{"intervals": [10], "podSizes": [3]}`. The blast radius depends only on replica locations: `canary` and `rules`
-    /// only determine which pod each listed partition is confined to, and which topics the what-if rows exempt.
-    /// `groups` and `voters` default to those of a snapshot given as `current`.
-    ///
-    /// # Errors
-    /// Returns `INVALID_REQUEST` or a format error, with the field path.
-    pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let base = ClusterModel::default();
-        let (model, arguments) = base.with_request(&SIGNATURE, request)?;
-        Self::from_model(model, arguments)
-    }
 
     /// Like [`from_value`](Self::from_value), but does not link the readers of text formats, for small binaries.
     ///
@@ -222,25 +185,6 @@ impl BlastRadiusRequest {
             Self::from_model(model, arguments)
         })
     }
-
-    fn from_model(
-        mut model: ClusterModel<'_>,
-        (failing, options): (Option<Failing>, BlastRadiusOptions),
-    ) -> Result<Self, Error> {
-        Ok(Self {
-            current: model.take_topics()?,
-            failing,
-            min_insync_replicas: model.min_isr,
-            log_dirs: model.read_sizes().map(Sizes::to_log_dirs),
-            what_if: options.what_if.unwrap_or_default(),
-            list_partitions: options.list_partitions,
-            group_ids: options.group_ids,
-            notes: model.notes_on(&PARTS),
-            groups: model.groups().to_vec(),
-            quorum: model.details.quorum.clone(),
-            cluster: model.cluster,
-        })
-    }
 }
 
 /// Counts the partitions that a set of brokers can affect.
@@ -250,15 +194,10 @@ impl BlastRadiusRequest {
 /// `BROKER_ID_NOT_REGISTERED` for an id that is not in the cluster and has no replicas; `CONFLICTING_POD_RULES` for
 /// listed partitions; for groups, those of [`group_coordinators`](analysis::group_coordinators).
 pub fn blast_radius(request: &BlastRadiusRequest) -> Result<BlastRadius, Error> {
-    let mut model = ClusterModel::of(Some(&request.cluster), Some(&request.current), &request.notes)
-        .with_min_insync_replicas(request.min_insync_replicas)
-        .with_storage(request.log_dirs.as_ref(), &DiskLimits::default());
-    let details = model.details.to_mut();
-    (details.groups, details.quorum) = (Some(request.groups.clone()), request.quorum.clone());
     let options = BlastRadiusOptions {
         what_if: Some(request.what_if.clone()),
         list_partitions: request.list_partitions,
         group_ids: request.group_ids.clone(),
     };
-    model.blast_radius(request.failing.as_ref(), &options)
+    request.facts().model().blast_radius(request.failing.as_ref(), &options)
 }

@@ -9,7 +9,7 @@ use crate::{
             cluster::ClusterModel,
             options::{COUNT, FLAG, Kind, NATURAL, PERCENT, Reading, options},
         },
-        request::{declared::Signature, parts},
+        request::{adapter::adapter, declared::Signature, parts},
     },
     cluster::BrokerId,
     error::{Error, ErrorCode},
@@ -100,87 +100,47 @@ impl ClusterModel<'_> {
     }
 }
 
-/// Request for [`rollout()`].
-///
-/// ```
-/// use podstripe::{
-///     api::{RolloutRequest, RuledCluster, rollout},
-///     cluster::{Broker, Cluster},
-///     state::{ClusterState, PartitionState, TopicState},
-/// };
-///
-/// let row = |partition, replicas| PartitionState { partition, replicas, ..PartitionState::default() };
-/// let partitions = vec![row(0, vec![1, 2, 3]), row(1, vec![2, 3, 4])];
-/// let current = ClusterState { topics: vec![TopicState { name: "t".into(), partitions, ..TopicState::default() }] };
-/// let cluster = RuledCluster::new(Cluster::new((1..=4).map(Broker::new).collect())?);
-/// let order = rollout(&RolloutRequest::new(cluster, current).with_min_insync_replicas(2))?;
-/// let groups: Vec<&[i32]> = order.steps.iter().map(|step| step.brokers.as_slice()).collect();
-/// assert_eq!(groups, [&[1, 4][..], &[2], &[3]]);
-/// # Ok::<(), podstripe::Error>(())
-/// ```
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub struct RolloutRequest {
-    /// The brokers and isolation rules.
-    pub cluster: RuledCluster,
-    /// The current topics.
-    pub current: ClusterState,
-    /// Constraints on the restart order.
-    pub options: analysis::RolloutOptions,
-    /// Notes from parsing the inputs, copied to the result.
-    pub notes: Vec<Note>,
-    /// The controller quorum. It is not checked if this is `None`.
-    pub quorum: Option<Quorum>,
-    /// Whether to schedule restarts that interrupt service even on a healthy cluster, as with a replication factor of 1.
-    pub allow_downtime: bool,
-    /// The highest acceptable share of partitions with a replica on the canary pod. More is an error.
-    pub max_exposure_percent: Option<u32>,
-}
-
-impl RolloutRequest {
-    /// Creates a request for the order with the fewest steps.
-    #[must_use]
-    pub fn new(cluster: RuledCluster, current: ClusterState) -> Self {
-        Self {
-            cluster,
-            current,
-            options: analysis::RolloutOptions::default(),
-            notes: Vec::new(),
-            quorum: None,
-            allow_downtime: false,
-            max_exposure_percent: None,
-        }
+adapter! {
+    /// Request for [`rollout()`].
+    ///
+    /// ```
+    /// use podstripe::{
+    ///     api::{RolloutRequest, RuledCluster, rollout},
+    ///     cluster::{Broker, Cluster},
+    ///     state::{ClusterState, PartitionState, TopicState},
+    /// };
+    ///
+    /// let row = |partition, replicas| PartitionState { partition, replicas, ..PartitionState::default() };
+    /// let partitions = vec![row(0, vec![1, 2, 3]), row(1, vec![2, 3, 4])];
+    /// let current = ClusterState { topics: vec![TopicState { name: "t".into(), partitions, ..TopicState::default() }] };
+    /// let cluster = RuledCluster::new(Cluster::new((1..=4).map(Broker::new).collect())?);
+    /// let order = rollout(&RolloutRequest::new(cluster, current).with_min_insync_replicas(2))?;
+    /// let groups: Vec<&[i32]> = order.steps.iter().map(|step| step.brokers.as_slice()).collect();
+    /// assert_eq!(groups, [&[1, 4][..], &[2], &[3]]);
+    /// # Ok::<(), podstripe::Error>(())
+    /// ```
+    #[derive(Clone, Debug)]
+    pub struct RolloutRequest from |model, options: RolloutOptions| {
+        facts { current, cluster, notes(&PARTS), quorum }
+        /// Constraints on the restart order.
+        pub options: analysis::RolloutOptions = analysis::RolloutOptions::default() => options.order(model.min_isr),
+        /// Whether to schedule restarts that interrupt service even on a healthy cluster, as with a replication factor of 1.
+        pub allow_downtime: bool = false => options.allow_downtime,
+        /// The highest acceptable share of partitions with a replica on the canary pod. More is an error.
+        pub max_exposure_percent: Option<u32> = None => options.max_exposure_percent,
     }
+
+    /// Creates a request for the order with the fewest steps.
+    pub fn new(cluster: RuledCluster, current: ClusterState);
+    pub fn from_value() = |base, request| base.with_request(&SIGNATURE, request);
+
+    setter!(fn with_options, options: analysis::RolloutOptions);
 
     /// Sets the cluster's `min.insync.replicas`.
     #[must_use]
     pub const fn with_min_insync_replicas(mut self, min_insync_replicas: u32) -> Self {
         self.options.min_isr = Some(min_insync_replicas);
         self
-    }
-
-    setter!(fn with_options, options: analysis::RolloutOptions);
-
-    /// Reads a request from plain data.
-    ///
-    /// Requires `brokers` and `current`, which may be text or plain data, and optionally `canary`, `rules`,
-    /// `rackAware`, `minInsyncReplicas`, `rule` (`exact` or `strict`), `margin`, `atOnce`, `podOrder`, `controller`,
-    /// `voters`, `allowDowntime` and `maxExposurePercent`.
-    ///
-    /// # Errors
-    /// Returns `INVALID_REQUEST` or a format error, with the field path.
-    pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let base = ClusterModel::default();
-        let (mut model, options): (_, RolloutOptions) = base.with_request(&SIGNATURE, request)?;
-        Ok(Self {
-            current: model.take_topics()?,
-            cluster: model.listed_brokers()?.clone(),
-            options: options.order(model.min_isr),
-            notes: model.notes_on(&PARTS),
-            quorum: model.details.quorum.clone(),
-            allow_downtime: options.allow_downtime,
-            max_exposure_percent: options.max_exposure_percent,
-        })
     }
 }
 
@@ -204,10 +164,8 @@ fn pods_from(field: &Field<'_>, reading: &mut Reading<'_>) -> Result<Vec<String>
 pub fn rollout(request: &RolloutRequest) -> Result<Rollout, Error> {
     let analysis::RolloutOptions { min_isr, rule, margin, at_once, ref pods, controller } = request.options;
     let RolloutRequest { allow_downtime, max_exposure_percent, .. } = *request;
-    let mut model = ClusterModel::of(Some(&request.cluster), Some(&request.current), &request.notes);
-    model.details.to_mut().quorum.clone_from(&request.quorum);
     let pod_order = pods.clone();
     let options =
         RolloutOptions { rule, margin, at_once, pod_order, controller, allow_downtime, max_exposure_percent };
-    model.with_min_insync_replicas(min_isr).rollout(&options)
+    request.facts().model().with_min_insync_replicas(min_isr).rollout(&options)
 }

@@ -6,11 +6,10 @@ use crate::{
     analysis::{self, Group, TopicHashes},
     api::{
         model::cluster::ClusterModel,
-        request::{declared::Signature, parts},
+        request::{adapter::adapter, declared::Signature, parts},
     },
     cluster::{Cluster, Rack},
     error::Error,
-    planning::ruled_cluster::RuledCluster,
     setter::setter,
     state::{ClusterState, Part},
     value::{Note, NoteCode, Value},
@@ -49,42 +48,22 @@ impl ClusterModel<'_> {
     }
 }
 
-/// Request for [`topic_hashes()`].
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub struct TopicHashesRequest {
-    /// The brokers with their racks.
-    pub cluster: Cluster,
-    /// The current topics, with their ids.
-    pub current: ClusterState,
-    /// The groups that are subscribed to them.
-    pub groups: Vec<Group>,
-    /// Notes from parsing the inputs, copied to the result.
-    pub notes: Vec<Note>,
-}
-
-impl TopicHashesRequest {
-    /// Creates a request without groups.
-    #[must_use]
-    pub const fn new(cluster: Cluster, current: ClusterState) -> Self {
-        Self { cluster, current, groups: Vec::new(), notes: Vec::new() }
+adapter! {
+    /// Request for [`topic_hashes()`].
+    #[derive(Clone, Debug)]
+    pub struct TopicHashesRequest from |model, (): ()| {
+        facts {
+            cluster as brokers, groups, notes(&PARTS),
+            /// Their ids are part of the hashes.
+            current,
+        }
     }
+
+    /// Creates a request without groups.
+    pub const fn new(cluster: Cluster, current: ClusterState);
+    pub fn from_value() = |base, request| base.with_request(&SIGNATURE, request);
 
     setter!(fn with_groups, groups: Vec<Group>);
-
-    /// Reads a request from plain data.
-    ///
-    /// `brokers` supplies the racks, and `current` the topics and their ids. `groups` are `{id, topics}`; the other
-    /// group fields of `impact` are ignored.
-    ///
-    /// # Errors
-    /// Returns a format error, with the field path.
-    pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let base = ClusterModel::default();
-        let (mut model, ()) = base.with_request(&SIGNATURE, request)?;
-        let (cluster, current) = (model.listed_brokers()?.cluster.clone(), model.take_topics()?);
-        Ok(Self { cluster, current, groups: model.groups().to_vec(), notes: model.notes_on(&PARTS) })
-    }
 }
 
 /// Hashes topics, and the groups that are subscribed to them.
@@ -95,8 +74,5 @@ impl TopicHashesRequest {
 /// Returns `PARTITION_IDS_NOT_CONTIGUOUS` for a topic with missing partitions; `LIMIT_EXCEEDED` if racks are too long
 /// to be hashed for each replica.
 pub fn topic_hashes(request: &TopicHashesRequest) -> Result<TopicHashes, Error> {
-    let cluster = RuledCluster::new(request.cluster.clone());
-    let mut model = ClusterModel::of(Some(&cluster), Some(&request.current), &request.notes);
-    model.details.to_mut().groups = Some(request.groups.clone());
-    model.topic_hashes()
+    request.facts().model().topic_hashes()
 }

@@ -13,7 +13,7 @@ use crate::{
             cluster::ClusterModel,
             options::{DISK_PERCENT, options},
         },
-        request::{declared::Signature, inputs::parsed_note, parts},
+        request::{adapter::adapter, declared::Signature, inputs::parsed_note, parts},
     },
     error::Error,
     formats::{Format, nothing, read_document},
@@ -112,59 +112,39 @@ impl ClusterModel<'_> {
     }
 }
 
-/// Request for [`validate`]. Checks that need a missing input are skipped.
-///
-/// ```
-/// use podstripe::{
-///     api::{RuledCluster, ValidateRequest, validate},
-///     cluster::{Broker, Cluster},
-///     state::{Plan, PlanEntry},
-/// };
-///
-/// let entry = PlanEntry { topic: "orders".into(), replicas: vec![1, 99], ..PlanEntry::default() };
-/// let cluster = Cluster::new(vec![Broker::new(1), Broker::new(2)])?;
-/// let request = ValidateRequest::new(Plan { entries: vec![entry] }).with_cluster(RuledCluster::new(cluster));
-/// let found = validate(&request)?;
-/// assert_eq!(found.counts.error, 1);
-/// assert_eq!(found.findings[0].code.name(), "UNKNOWN_BROKER");
-/// # Ok::<(), podstripe::Error>(())
-/// ```
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub struct ValidateRequest {
-    /// The plan.
-    pub plan: Plan,
-    /// The brokers and isolation rules. A cluster without brokers is treated as `None`.
-    pub cluster: Option<RuledCluster>,
-    /// The current topics.
-    pub current: Option<ClusterState>,
-    /// The `min.insync.replicas` for topics that do not show their own. Defaults to 1.
-    pub min_insync_replicas: Option<u32>,
-    /// The Kafka release that runs the plan. Defaults to the newest known release.
-    pub kafka_version: KafkaVersion,
-    /// Notes from parsing the inputs, copied to the result.
-    pub notes: Vec<Note>,
-    /// The replica sizes. With them and the current topics, disks are checked.
-    pub log_dirs: Option<LogDirs>,
-    /// The disk capacities, and the limit on their use.
-    pub disks: DiskLimits,
-}
-
-impl ValidateRequest {
-    /// Creates a request to check a plan on its own.
-    #[must_use]
-    pub const fn new(plan: Plan) -> Self {
-        Self {
-            plan,
-            cluster: None,
-            current: None,
-            min_insync_replicas: None,
-            kafka_version: KafkaVersion::NEWEST,
-            notes: Vec::new(),
-            log_dirs: None,
-            disks: DiskLimits::new(Vec::new()),
+adapter! {
+    /// Request for [`validate`]. Checks that need a missing input are skipped.
+    ///
+    /// ```
+    /// use podstripe::{
+    ///     api::{RuledCluster, ValidateRequest, validate},
+    ///     cluster::{Broker, Cluster},
+    ///     state::{Plan, PlanEntry},
+    /// };
+    ///
+    /// let entry = PlanEntry { topic: "orders".into(), replicas: vec![1, 99], ..PlanEntry::default() };
+    /// let cluster = Cluster::new(vec![Broker::new(1), Broker::new(2)])?;
+    /// let request = ValidateRequest::new(Plan { entries: vec![entry] }).with_cluster(RuledCluster::new(cluster));
+    /// let found = validate(&request)?;
+    /// assert_eq!(found.counts.error, 1);
+    /// assert_eq!(found.findings[0].code.name(), "UNKNOWN_BROKER");
+    /// # Ok::<(), podstripe::Error>(())
+    /// ```
+    #[derive(Clone, Debug)]
+    pub struct ValidateRequest from |model, (plan, options): (Plan, ValidateOptions)| {
+        facts {
+            cluster as optional, current as optional, min_insync_replicas, kafka_version, notes(&PARTS),
+            disks(options.max_disk_percent),
+            /// With them and the current topics, disks are checked.
+            log_dirs,
         }
+        /// The plan.
+        pub plan: Plan => plan,
     }
+
+    /// Creates a request to check a plan on its own.
+    pub const fn new(plan: Plan);
+    pub fn from_value() = |base, request| read(&base, request);
 
     setter!(fn with_cluster, cluster: Some(RuledCluster));
     setter!(fn with_current, current: Some(ClusterState));
@@ -172,41 +152,6 @@ impl ValidateRequest {
     setter!(fn with_disks, disks: DiskLimits);
     setter!(fn with_log_dirs, log_dirs: Some(LogDirs));
     setter!(const fn with_kafka_version, kafka_version: KafkaVersion);
-
-    /// Reads a request from plain data.
-    ///
-    /// Requires `plan`, and optionally `half`, `brokers`, `current`, `canary`, `rules`, `rackAware`,
-    /// `minInsyncReplicas`,
-    /// `logDirs`, `maxDiskPercent` and `kafkaVersion`. `plan`, `current` and `brokers` may be text or plain data.
-    ///
-    /// # Errors
-    /// Returns `INVALID_REQUEST` or a format error, with the field path.
-    pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let base = ClusterModel::default();
-        let (model, (plan, options)) = read(&base, request)?;
-        Ok(Self::from_model(model, plan, options.max_disk_percent))
-    }
-
-    pub(crate) fn from_model(mut model: ClusterModel<'_>, plan: Plan, max_disk_percent: Option<u32>) -> Self {
-        Self {
-            plan,
-            current: model.take_topics().ok(),
-            min_insync_replicas: model.min_isr,
-            kafka_version: model.kafka_version(),
-            notes: model.notes_on(&PARTS),
-            log_dirs: model.log_dirs(),
-            disks: model.disk_limits(max_disk_percent),
-            cluster: Some(model.cluster),
-        }
-    }
-
-    /// Returns the request's facts with these sizes.
-    pub(crate) fn model(&self, log_dirs: Option<&LogDirs>) -> ClusterModel<'_> {
-        ClusterModel::of(self.cluster.as_ref(), self.current.as_ref(), &self.notes)
-            .with_min_insync_replicas(self.min_insync_replicas)
-            .with_kafka_version(self.kafka_version)
-            .with_storage(log_dirs, &self.disks)
-    }
 }
 
 /// The result of validating a plan.
@@ -248,7 +193,7 @@ pub struct Validation {
 /// Returns `INVALID_REQUEST` for a plan without partitions; `CONFLICTING_POD_RULES`.
 pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
     let options = ValidateOptions { max_disk_percent: request.disks.max_percent };
-    request.model(request.log_dirs.as_ref()).validate(&request.plan, &options)
+    request.facts().model().validate(&request.plan, &options)
 }
 
 /// Returns whether the input is a plan file that Kafka's JSON parser rejects. That parser ignores trailing text.

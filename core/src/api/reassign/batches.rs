@@ -12,7 +12,8 @@ use crate::{
             cluster::ClusterModel,
             options::{BYTES, COUNT, DISK_PERCENT, Kind, RATE, options},
         },
-        request::{declared::Signature, parts},
+        plan_checks::validate::ValidateOptions,
+        request::{adapter::Facts, declared::Signature, parts},
     },
     error::Error,
     reassign::{Batch, BatchLimits, Splitter, Turn, execution_notes},
@@ -145,7 +146,8 @@ impl BatchesRequest {
         let base = ClusterModel::default();
         let (model, (plan, options)): (_, (Plan, BatchesOptions)) = base.with_request(&SIGNATURE, request)?;
         let limits = options.limits(&model)?;
-        let mut checked = ValidateRequest::from_model(model, plan, options.max_disk_percent);
+        let options = ValidateOptions { max_disk_percent: options.max_disk_percent };
+        let mut checked = ValidateRequest::from_model(model, (plan, options))?;
         Ok(Self { log_dirs: checked.log_dirs.take(), checked, limits })
     }
 }
@@ -187,6 +189,7 @@ pub struct Batches {
 /// Returns the errors of [`validate()`](crate::api::validate()); `UNKNOWN_TOPIC_OR_PARTITION` for a partition that the listing does not show.
 pub fn batches(request: &BatchesRequest) -> Result<Batches, Error> {
     let BatchesRequest { checked, log_dirs, limits } = request;
-    let model = checked.model(log_dirs.as_ref().or(checked.log_dirs.as_ref()));
+    let model =
+        Facts { log_dirs: log_dirs.as_ref().or(checked.log_dirs.as_ref()), ..checked.facts() }.model();
     model.split(&checked.plan, *limits, checked.disks.max_percent)
 }

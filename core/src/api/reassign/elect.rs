@@ -6,11 +6,10 @@ use crate::{
     analysis::{BrokerStatus, KafkaVersion},
     api::{
         model::cluster::ClusterModel,
-        request::{declared::Signature, parts},
+        request::{adapter::adapter, declared::Signature, parts},
     },
     cluster::Cluster,
     error::Error,
-    planning::ruled_cluster::RuledCluster,
     reassign::{Election, election},
     setter::setter,
     state::{ClusterState, Part, Plan},
@@ -45,64 +44,41 @@ impl ClusterModel<'_> {
     }
 }
 
-/// Request for [`elect()`].
-///
-/// ```
-/// use podstripe::{
-///     api::{ElectRequest, elect},
-///     state::{ClusterState, Leader, PartitionState, TopicState},
-/// };
-///
-/// let row = PartitionState { replicas: vec![1, 2], leader: Leader::Broker(2), ..PartitionState::default() };
-/// let current = ClusterState { topics: vec![TopicState { name: "t".into(), partitions: vec![row], ..TopicState::default() }] };
-/// assert_eq!(elect(&ElectRequest::new(current)).partitions.len(), 1);
-/// ```
-#[derive(Clone, Debug, Default)]
-#[non_exhaustive]
-pub struct ElectRequest {
-    /// The current topics.
-    pub current: ClusterState,
-    /// A plan that is executed before the election.
-    pub plan: Option<Plan>,
-    /// The brokers. Fenced brokers cannot lead; if the cluster is empty, any broker can.
-    pub cluster: Cluster,
-    /// The Kafka release that runs the plan. Defaults to the newest known release.
-    pub kafka_version: KafkaVersion,
-    /// Notes from parsing the inputs, copied to the result.
-    pub notes: Vec<Note>,
-}
-
-impl ElectRequest {
-    /// Creates a request for the current topics.
-    #[must_use]
-    pub fn new(current: ClusterState) -> Self {
-        Self { current, ..Self::default() }
+adapter! {
+    /// Request for [`elect()`].
+    ///
+    /// ```
+    /// use podstripe::{
+    ///     api::{ElectRequest, elect},
+    ///     state::{ClusterState, Leader, PartitionState, TopicState},
+    /// };
+    ///
+    /// let row = PartitionState { replicas: vec![1, 2], leader: Leader::Broker(2), ..PartitionState::default() };
+    /// let current = ClusterState { topics: vec![TopicState { name: "t".into(), partitions: vec![row], ..TopicState::default() }] };
+    /// assert_eq!(elect(&ElectRequest::new(current)).partitions.len(), 1);
+    /// ```
+    #[derive(Clone, Debug, Default)]
+    pub struct ElectRequest from |model, plan: Option<Plan>| {
+        facts {
+            current, kafka_version, notes(&PARTS),
+            /// Fenced brokers cannot lead; if the cluster is empty, any broker can.
+            cluster as brokers_or_empty,
+        }
+        /// A plan that is executed before the election.
+        pub plan: Option<Plan> = None => plan,
     }
+
+    /// Creates a request for the current topics.
+    pub fn new(current: ClusterState);
+    pub fn from_value() = |base, request| base.with_request(&SIGNATURE, request);
 
     setter!(fn with_plan, plan: Some(Plan));
     setter!(fn with_cluster, cluster: Cluster);
-
-    /// Reads a request from plain data.
-    ///
-    /// Requires `current`, and optionally `plan`, `half`, `brokers` and `kafkaVersion`; `canary`, `rules` and
-    /// `rackAware` are read and checked, so that one request works for other calls too.
-    ///
-    /// # Errors
-    /// Returns `INVALID_REQUEST` or a format error, with the field path.
-    pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let base = ClusterModel::default();
-        let (mut model, plan) = base.with_request(&SIGNATURE, request)?;
-        let (current, kafka_version, notes) =
-            (model.take_topics()?, model.kafka_version(), model.notes_on(&PARTS));
-        Ok(Self { current, plan, cluster: model.cluster.cluster, kafka_version, notes })
-    }
 }
 
 /// Finds the partitions that are not led by their preferred leader, now or after a plan.
 #[must_use]
 pub fn elect(request: &ElectRequest) -> Election {
-    let cluster = RuledCluster::new(request.cluster.clone());
-    let model = ClusterModel::of(Some(&cluster), Some(&request.current), &request.notes);
     // It only fails without topics.
-    model.with_kafka_version(request.kafka_version).elect(request.plan.as_ref()).unwrap_or_default()
+    request.facts().model().elect(request.plan.as_ref()).unwrap_or_default()
 }

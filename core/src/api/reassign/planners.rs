@@ -138,7 +138,7 @@ pub(super) const fn signature(purpose: Purpose) -> &'static Signature {
 pub(super) const PARTS: [Part; 3] = [Part::Topics, Part::Brokers, Part::LogDirs];
 
 /// A goal and its limits, checked against the cluster.
-pub(super) struct Task {
+pub(crate) struct Task {
     pub(super) goal: Goal,
     pub(super) limits: Limits,
     /// The brokers to put last in every replica list, sorted.

@@ -1,5 +1,6 @@
 //! Reads the fields that several requests share.
 
+pub(super) mod adapter;
 pub(super) mod broker_set;
 pub(super) mod declared;
 pub(super) mod inputs;
