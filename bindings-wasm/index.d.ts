@@ -1,28 +1,46 @@
 // The functions and their inputs. The request and result types are generated.
 import type {
+  AddPartitionsOptions,
   ApplyStepRequest,
+  AssignPartitionsRequest,
   AuditRequest,
   BalanceLeadersRequest,
   BatchesRequest,
   BlastRadiusRequest,
   CompareOptions,
+  CompareRequest,
+  ConvertOptions,
+  CopyTimeRequest,
   DeployStepRequest,
+  DiffOptions,
   ElectRequest,
+  ExplainRequest,
+  FollowerStartRequest,
   GenerateRequest,
+  GroupHashRequest,
   ImpactRequest,
+  KeyGrowthRequest,
   LoadOptions,
+  MergeRequest,
+  ParseOptions,
+  PartitionForRequest,
+  PlaceRequest,
   PreflightRequest,
   ProbeStepRequest,
   ProbeVerdictRequest,
+  Producer,
   ReassignRequest,
   RecommendRequest,
+  RollbackRequest,
   RolloutRequest,
   SavePlanRequest,
+  SnapshotRequest,
   StraysRequest,
+  TopicHashesRequest,
+  TopicHashRequest,
   ValidateRequest,
 } from "./requests.js";
 import type {
-  Algorithm,
   ApplyStep,
   Assigned,
   Audit,
@@ -46,6 +64,7 @@ import type {
   Group,
   Hash,
   Impact,
+  IsolationRule,
   KeyGrowth,
   KeyPartitions,
   Merged,
@@ -57,16 +76,16 @@ import type {
   Preflight,
   ProbeStep,
   ProbeVerdict,
-  ReadableFormat,
   Reassigned,
   Recommendation,
+  RecommendedChoice,
   Results,
   Rollout,
   Snapshot,
   Spread,
   Strays,
   TopicHashes,
-  UnknownFact,
+  TopicState,
   Validation,
   WritableFormat,
 } from "./results.js";
@@ -119,43 +138,9 @@ export type DescribedBroker = { host?: string; port?: number; rack?: string | nu
   { nodeId: number } | { brokerId: number }
 );
 
-/** The result of a client's `describeCluster()` or `metadata()`. */
+/** A `Cluster`, or the result of a client's `describeCluster()` or `metadata()`. */
 export interface DescribedCluster {
-  brokers: readonly DescribedBroker[] | ReadonlyMap<number, { host: string; port: number; rack?: string | null }>;
-}
-
-export interface PlaceRequest {
-  /** @remarks A list, a Map or object keyed by id, or a Kafka client's description. */
-  brokers:
-    | readonly Broker[]
-    | ReadonlyMap<number | string, Partial<Broker>>
-    | Readonly<Record<string, Partial<Broker>>>
-    | readonly DescribedBroker[]
-    | DescribedCluster;
-  topics: readonly Topic[];
-  canary?: Canary | null;
-  rules?: readonly Rule[] | null;
-  /**
-   * Defaults to a random seed, included in the result.
-   * @remarks The default requires `crypto`.
-   */
-  seed?: Seed | null;
-  /** The number of consecutive seeds to try. The most balanced placement is returned with its seed. */
-  bestOf?: number | null;
-  /** `"striped"` matches the controller, `"classic"` the tools up to Kafka 4.0. Defaults to `"striped"`. */
-  algorithm?: Algorithm | null;
-  spread?: Spread | null;
-  brokerOrder?: "controller" | "given" | null;
-  /** With `"report"`, a failed topic is returned as an error and placement continues. */
-  errors?: "fail" | "report" | null;
-  rackAware?: boolean | null;
-  requireRacks?: boolean | null;
-  fixedStartIndex?: number | null;
-  /**
-   * The existing topics. A topic to create that is among them gets the note `TOPIC_EXISTS`.
-   * @remarks Not supported by `placeFlat` and `podstripe/place`.
-   */
-  current?: CurrentLike | null;
+  brokers: readonly Broker[] | readonly DescribedBroker[] | ReadonlyMap<number, { host: string; port: number; rack?: string | null }>;
 }
 
 /** @deprecated Use `PlacementWarning`. */
@@ -241,18 +226,36 @@ export type OptionsOf<Request> = Omit<Request, "brokers" | "current" | "logDirs"
 /** A plan as text in any format, as data, or in the result of a planner. */
 export type PlanInput = string | PlanLike | PlacementLike | { plan: PlanLike } | { proposed: PlacementLike | PlanLike };
 
-/** A cluster that has been parsed. It never changes, and needs no freeing. Each method is a function of this package. */
+/**
+ * A cluster that has been parsed. It never changes, and needs no freeing.
+ *
+ * Every function accepts it in place of brokers, topics or a rule. They also accept a copy from `structuredClone`,
+ * `postMessage` or JSON, which has no methods: `load` restores them.
+ */
 export interface Cluster {
   /** What the inputs hold. */
   readonly summary: ClusterSummary;
   /** The brokers with their racks and pods. */
   readonly brokers: ClusterSummary["brokers"];
+  /** The topics with their partitions, or `null` if no input lists them. */
+  readonly topics: readonly TopicState[] | null;
+  /** The isolation rules. A canary rule is one with an interval. */
+  readonly rules: readonly IsolationRule[];
   /** Notes about the inputs. */
   readonly notes: ClusterSummary["notes"];
   /** Returns the cluster as it is once a plan has completed. Replica sizes and free space move with the replicas. */
   after(plan: PlanInput): Cluster;
-  /** Returns the cluster as a snapshot, which has its pods but not its rules. `redact` replaces names, for sharing. */
+  /** Returns the cluster as a snapshot, with its pods, rules and settings. `redact` replaces names, for sharing. */
   toJson(options?: { redact?: boolean | null } | null): string;
+  /** Returns the cluster with the pods, rule and exemptions of a choice of `recommend`. No replica moves. */
+  adopt(choice: RecommendedChoice): Cluster;
+  /** Places topics under the cluster's rules. */
+  place(topics: readonly Topic[], options?: Omit<OptionsOf<PlaceRequest>, "topics">): Placement;
+  /** Places more partitions of an existing topic: `partitions` of them, or up to `totalPartitions`. */
+  addPartitions(topic: string, partitions?: number | null, options?: AddPartitionsOptions): Placement;
+  explain(topics: readonly Topic[], options?: Omit<OptionsOf<ExplainRequest>, "topics">): Explanation;
+  /** Compares this cluster with another, or with a plan. A note says if their rules differ. */
+  diff(after: CurrentLike, options?: OptionsOf<DiffOptions>): Diff;
   audit(options?: OptionsOf<AuditRequest>): Audit;
   recommend(options?: OptionsOf<RecommendRequest>): Recommendation;
   preflight(options?: OptionsOf<PreflightRequest>): Preflight;
@@ -301,39 +304,9 @@ export interface SnapshotV2 extends Omit<Snapshot, "podstripeSnapshot"> {
   podstripeSnapshot: 2;
 }
 
-/** Cluster metadata from a Kafka client, or a snapshot to rewrite. All fields are optional. */
-export interface SnapshotRequest {
-  snapshot?: string | null;
-  /** Whether to replace the names of topics, groups and log directories. */
-  redact?: boolean | null;
-  clusterId?: string | null;
-  brokers?: PlaceRequest["brokers"] | null;
-  /** The newest `metadata.version` a broker supports, which identifies the release. */
-  metadataVersion?: Wide | null;
-  topics?: object | null;
-  /** All topic names, including those the user may not describe. */
-  topicNames?: readonly string[] | null;
-  /** By topic and name. */
-  configs?: Readonly<Record<string, Readonly<Record<string, string | { value?: string | null } | null>>>> | null;
-  reassignments?:
-    readonly { topic: string; partition: number; adding?: readonly number[]; removing?: readonly number[] }[] | null;
-  logDirs?: object | null;
-  /** Log directories without replicas, to detect cordoned brokers. */
-  emptyLogDirs?: object | null;
-  groups?: readonly GroupLike[] | null;
-  unknown?: readonly UnknownFact[] | null;
-  /** The release, for brokers without a `metadata.version`. */
-  kafkaVersion?: string | null;
-  /** The metadata partition of a DescribeQuorum response. */
-  quorum?: object | null;
-  /** Capacities, in the form that a snapshot stores. */
-  disks?: object | null;
-  /** Broker throttles, in the form that a snapshot stores. */
-  throttles?: object | null;
-  /** A plan. The snapshot then shows the topics just after it starts. */
-  duringPlan?: string | PlanLike | null;
-  /** A plan. The snapshot then shows the topics once it completes. Replica sizes and free space move too. */
-  afterPlan?: string | PlanLike | null;
+/** A snapshot that also has rules or settings. */
+export interface SnapshotV3 extends Omit<Snapshot, "podstripeSnapshot"> {
+  podstripeSnapshot: 3;
 }
 
 /** A group in a request. */
@@ -451,25 +424,11 @@ export function toClientCall(placement: PlacementLike | PlanLike, client: string
 /** Selects one of the two plans in `kafka-reassign-partitions --generate` output. */
 export type Half = "current" | "proposed";
 
-export interface ParseOptions {
-  /** The input format. Defaults to auto-detection. */
-  format?: ReadableFormat | null;
-  half?: Half | null;
-  /** The topics to read. Defaults to all. */
-  topics?: readonly string[] | null;
-  /** Whether to read internal topics, such as `__consumer_offsets`. Defaults to true. */
-  internalTopics?: boolean | null;
-}
-
 /** Parses any supported input: Kafka tool or kcat output, plans, and Cruise Control or topicctl JSON. */
 export function parse(text: string, options?: ParseOptions | null): Document;
 
 /** Converts input to another format. `topic` names the topic if either format holds only one. */
-export function convert(
-  text: string,
-  to: WritableFormat,
-  options?: (ParseOptions & { topic?: string | null }) | null,
-): string;
+export function convert(text: string, to: WritableFormat, options?: ConvertOptions | null): string;
 
 /**
  * The current topics: text in any format, topics from `parse` or a Kafka client, a plan, or a placement.
@@ -485,16 +444,7 @@ export function generate(request: GenerateRequest): Generated;
 export function generateText(request: GenerateRequest): string;
 
 /** Compares two assignments, or an assignment and a plan, given as text in any format or as plain data. */
-export function diff(
-  before: CurrentLike,
-  after: CurrentLike,
-  options?: {
-    half?: Half | null;
-    /** Used to check that `after` is reachable. */
-    brokers?: BrokersLike | null;
-    kafkaVersion?: string | null;
-  } | null,
-): Diff;
+export function diff(before: CurrentLike, after: CurrentLike, options?: DiffOptions | null): Diff;
 
 /** Checks a plan against brokers, rules and current topics. Omitted inputs are not checked. */
 export function validate(request: ValidateRequest): Validation;
@@ -540,11 +490,7 @@ export function rebalance(request: ReassignRequest): Reassigned;
 export function batches(request: BatchesRequest): Batches;
 
 /** Returns the rollback plan. `current` is the assignment before `plan` runs. */
-export function rollback(request: {
-  current: CurrentLike;
-  plan: string | PlanLike;
-  half?: Half | null;
-}): Results["rollback"];
+export function rollback(request: RollbackRequest): Results["rollback"];
 
 /** Lists partitions not led by their preferred leader, as input for kafka-leader-election. */
 export function elect(request: ElectRequest): Results["elect"];
@@ -580,18 +526,13 @@ export interface Choice {
 }
 
 /** Compares the exposure and cost of canary intervals, pod sizes and plans on one cluster. */
-export function compare(request: { current: CurrentLike; choices: readonly Choice[] } & CompareOptions): Comparison;
+export function compare(request: CompareRequest): Comparison;
 
 /** Finds the partitions exposed to a pod, rack or set of brokers. */
 export function blastRadius(request: BlastRadiusRequest): BlastRadius;
 
 /** Orders brokers for a deployment: canary pod first, in groups that can restart together. */
 export function rollout(request: RolloutRequest): Rollout;
-
-export interface MergeRequest {
-  /** Texts in any supported format, oldest first. */
-  inputs: readonly string[];
-}
 
 /** Merges several inputs into one cluster, field by field. Inputs that agree give the same result in any order. */
 export function merge(request: MergeRequest): Merged;
@@ -667,11 +608,6 @@ export interface BrokerHost {
 /** Returns the next actions of a canary deployment, or the reason to wait or stop. Store the journal before acting. */
 export function deployStep(request: DeployStepRequest): DeployStep;
 
-export interface ExplainRequest extends Omit<PlaceRequest, "bestOf" | "current"> {
-  /** The number of seeds to sample for the leader distribution, or 0 for none. Defaults to 100. */
-  resonance?: { seeds?: number | null } | null;
-}
-
 /** Places topics as `place` does and explains each replica's location. */
 export function explain(request: ExplainRequest): Explanation;
 
@@ -725,63 +661,25 @@ export type LogDirsLike =
 export function findStrays(request: StraysRequest): Strays;
 
 /** Computes Kafka's topic hash (KIP-1101, Kafka 4.1 and later). */
-export function topicHash(request: {
-  topicId: string;
-  name: string;
-  /** The replica racks of each partition; `null` for no rack. */
-  partitionRacks: readonly (readonly (string | null)[])[];
-}): Hash;
+export function topicHash(request: TopicHashRequest): Hash;
 
 /** Computes the current hashes of topics and their subscribed groups. */
-export function topicHashes(request: {
-  brokers: BrokersLike;
-  current: CurrentLike;
-  groups?: readonly GroupLike[] | string | null;
-}): TopicHashes;
+export function topicHashes(request: TopicHashesRequest): TopicHashes;
 
 /** Computes Kafka's group hash from topic hashes. */
-export function groupHash(request: {
-  topicHashes: Readonly<Record<string, Wide>>;
-  missingTopics?: readonly string[] | null;
-}): Hash;
+export function groupHash(request: GroupHashRequest): Hash;
 
 /** Computes the start offset of an empty or returning follower (KIP-1023). Flags default to false. */
-export function followerStart(request: {
-  remoteLogEnabled?: boolean | null;
-  lastTieredEnabled?: boolean | null;
-  compact?: boolean | null;
-  /** Defaults to 0, an empty follower. */
-  followerLogEnd?: Wide | null;
-  leader: LogState & { localBytes: Wide };
-}): Results["followerStart"];
+export function followerStart(request: FollowerStartRequest): Results["followerStart"];
 
 /** Estimates the minimum copy time. Rates are in bytes per second. */
-export function copyTime(request: {
-  moves: readonly { leader: number; dest: number; bytes: Wide; writeRate?: Wide | null }[];
-  leaderRate?: Wide | null;
-  followerRate?: Wide | null;
-}): CopyTime;
+export function copyTime(request: CopyTimeRequest): CopyTime;
 
 /** The traffic class: clients that run a new build first, or all others. */
 export type Traffic = "canary" | "other";
 
 /** The key hash of the Java client and kafkajs, of librdkafka, or of `@platformatic/kafka`. */
 export type KeyHash = "murmur2" | "crc32" | "murmur2-unsigned";
-
-/** Producer settings for a topic. */
-export interface Producer {
-  /** The topic's partition count. */
-  partitions: number;
-  canary?: Canary | null;
-  /** Defaults to `"other"`. */
-  traffic?: Traffic | null;
-  /** The bytes of keyless records sent before switching partition (`batch.size`). Defaults to 16384. */
-  batchSize?: number | null;
-  /** Defaults to `"murmur2"`. With `preserveKeys`, a plug-in defaults to its client's hash. */
-  hash?: KeyHash | null;
-  /** Whether a key keeps its stock partition, unless that belongs to the other traffic. Defaults to false. */
-  preserveKeys?: boolean | null;
-}
 
 /** Chooses a partition for each record. */
 export interface Partitioner {
@@ -827,28 +725,10 @@ export function canaryPartitioner(
 ) => number;
 
 /** Returns the partition for each key. Use `null` for a keyless record. */
-export function partitionFor(
-  request: Producer & {
-    keys: readonly (string | Uint8Array | readonly number[] | null)[];
-    /** Record sizes in bytes, used for keyless records. */
-    sizes?: readonly number[] | Int32Array | null;
-    /** Numbers from 0 to 2147483647, consumed one per batch to pick a partition. */
-    random?: readonly number[] | Int32Array | null;
-    /** The partitions that have a leader. */
-    available?: readonly number[] | Int32Array | null;
-    /** Required if the rule exempts topics by name or prefix. */
-    topic?: string | null;
-  },
-): KeyPartitions;
+export function partitionFor(request: PartitionForRequest): KeyPartitions;
 
 /** Computes how many keys change partition when a topic grows. */
-export function keyGrowth(request: {
-  partitions: number;
-  totalPartitions: number;
-  canary?: Canary | null;
-  /** Required if the rule exempts topics by name or prefix. */
-  topic?: string | null;
-}): KeyGrowth;
+export function keyGrowth(request: KeyGrowthRequest): KeyGrowth;
 
 /** A member of a consumer group. */
 export interface Member {
@@ -866,16 +746,4 @@ export interface Member {
 }
 
 /** Assigns partitions as the group coordinator does, restricting canary members to canary partitions. */
-export function assignPartitions(request: {
-  /** The members, or the output of `kafka-consumer-groups --describe --members --verbose`. */
-  members: readonly Member[] | string;
-  topics?: readonly { name: string; partitions: number; topicId?: string | null }[] | null;
-  /** All topics of a cluster, instead of `topics`. */
-  current?: CurrentLike | null;
-  /** Defaults to `"uniform"`, as in Kafka. */
-  assignor?: "uniform" | "range" | null;
-  canary?: Canary | null;
-  /** The client id prefixes of canary members. */
-  canaryClientIds?: readonly string[] | null;
-  canaryInstanceIds?: readonly string[] | null;
-}): Assigned;
+export function assignPartitions(request: AssignPartitionsRequest): Assigned;

@@ -3,26 +3,64 @@
 import type {
   ActionFailure,
   Algorithm,
+  Broker,
   BrokerHost,
   BrokersLike,
   Canary,
+  Choice,
+  Cluster,
   ClusterInput,
   CommandState,
   CurrentLike,
+  DescribedBroker,
+  DescribedCluster,
   Exemptions,
   GroupLike,
   Half,
+  KeyHash,
   LogDirsLike,
   LogState,
+  Member,
   PlanLike,
   ProbeSample,
   ProbeThresholds,
+  ReadableFormat,
   Rule,
   Seed,
   Spread,
+  Topic,
+  Traffic,
+  UnknownFact,
   WhatIfChoices,
   Wide,
 } from "./index.js";
+
+export interface AddPartitionsOptions {
+  /** The final partition count, in place of `partitions`. */
+  totalPartitions?: number | null;
+  /** The seed, which the result includes. Python and JavaScript draw one by default. */
+  seed?: Seed | null;
+  /** The number of consecutive seeds to try. The most balanced placement is returned with its seed. */
+  bestOf?: number | null;
+  /** "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0. */
+  algorithm?: Algorithm | null;
+  /** Whether each run of partitions is placed alone, as the controller does, or each pod's partitions together. */
+  spread?: Spread | null;
+  /** Whether brokers are taken in the controller's order, which is the default, or as given. */
+  brokerOrder?: "controller" | "given" | null;
+  /** With "report", a topic that cannot be placed is returned as an error and placement continues. */
+  errors?: "fail" | "report" | null;
+  /** Whether unknown racks are an error. */
+  requireRacks?: boolean | null;
+  /** The start index of the classic algorithm, in place of a random one. */
+  fixedStartIndex?: number | null;
+  /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
+  canary?: Canary | null;
+  /** Further isolation rules. */
+  rules?: readonly Rule[] | null;
+  /** Whether replicas are spread over racks. Defaults to true. */
+  rackAware?: boolean | null;
+}
 
 export interface ApplyStepRequest {
   /** A snapshot of the cluster as it is now. */
@@ -67,6 +105,23 @@ export interface ApplyStepRequest {
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
+}
+
+export interface AssignPartitionsRequest {
+  /** The members, or the output of `kafka-consumer-groups --describe --members --verbose`. */
+  members: readonly Member[] | string;
+  /** The topics with their partition counts. */
+  topics?: readonly { name: string; partitions: number; topicId?: string | null }[] | null;
+  /** All topics of a cluster, instead of `topics`. */
+  current?: CurrentLike | null;
+  /** Defaults to "uniform", as in Kafka. */
+  assignor?: "uniform" | "range" | null;
+  /** The canary rule. Defaults to that of a cluster given as `current`. */
+  canary?: Canary | null;
+  /** The client id prefixes of canary members. */
+  canaryClientIds?: readonly string[] | null;
+  /** The instance ids of canary members. */
+  canaryInstanceIds?: readonly string[] | null;
 }
 
 export interface AuditRequest {
@@ -220,6 +275,56 @@ export interface CompareOptions {
   kafkaVersion?: string | null;
 }
 
+export interface CompareRequest {
+  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  current: CurrentLike;
+  /** The canary intervals, pod sizes and plans to compare. */
+  choices: readonly Choice[];
+  /** The name of the canary pod. Defaults to that of the cluster's only rule, or else to `canary-broker`. */
+  pod?: string | null;
+  /** Whether Kafka's internal topics may move. */
+  internalTopics?: boolean | null;
+  /** The topics that stay out of the pod in every choice. Defaults to those of the cluster's rule for the pod. */
+  exempt?: Exemptions | null;
+  /**
+   * The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100
+   * an error.
+   */
+  maxDiskPercent?: number | null;
+  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  brokers?: BrokersLike | null;
+  /** Whether replicas are spread over racks. Defaults to true. */
+  rackAware?: boolean | null;
+  /** The `min.insync.replicas` of topics that do not show their own. Defaults to 1. */
+  minInsyncReplicas?: number | null;
+  /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
+  logDirs?: LogDirsLike | null;
+  /** The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest known. */
+  kafkaVersion?: string | null;
+}
+
+export interface ConvertOptions {
+  /** The input format. Defaults to auto-detection. */
+  format?: ReadableFormat | null;
+  /** Selects one of the two plans in the output of `kafka-reassign-partitions --generate`. */
+  half?: Half | null;
+  /** The topics to read. Defaults to all. */
+  topics?: readonly string[] | null;
+  /** Whether to read internal topics, such as `__consumer_offsets`. Defaults to true. */
+  internalTopics?: boolean | null;
+  /** The topic's name, if either format holds only one. */
+  topic?: string | null;
+}
+
+export interface CopyTimeRequest {
+  /** The replicas to copy. */
+  moves: readonly { leader: number; dest: number; bytes: Wide; writeRate?: Wide | null }[];
+  /** The throttle of each leader, in bytes per second. */
+  leaderRate?: Wide | null;
+  /** The throttle of each follower, in bytes per second. */
+  followerRate?: Wide | null;
+}
+
 export interface DeployStepRequest {
   /** A snapshot of the cluster as it is now. */
   cluster: string;
@@ -293,6 +398,15 @@ export interface DeployStepRequest {
   rackAware?: boolean | null;
 }
 
+export interface DiffOptions {
+  /** Selects the plan if `after` is the output of `kafka-reassign-partitions --generate`. */
+  half?: Half | null;
+  /** The brokers, with which `findings` lists the obstacles to reaching `after`. */
+  brokers?: BrokersLike | null;
+  /** The Kafka release that runs the plan. */
+  kafkaVersion?: string | null;
+}
+
 export interface ElectRequest {
   /** The current topics. A snapshot also supplies every other fact that the request does not give. */
   current: CurrentLike;
@@ -310,6 +424,58 @@ export interface ElectRequest {
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
+}
+
+export interface ExplainRequest {
+  /**
+   * The brokers: a list, a map by id, or a Kafka client's description. A cluster also supplies its rules and
+   * topics.
+   */
+  brokers:
+    | readonly Broker[]
+    | ReadonlyMap<number | string, Partial<Broker>>
+    | Readonly<Record<string, Partial<Broker>>>
+    | readonly DescribedBroker[]
+    | DescribedCluster;
+  /** The topics, which are placed in order from one random stream. One that exists and has `totalPartitions` grows. */
+  topics: readonly Topic[];
+  /** The seed, which the result includes. Python and JavaScript draw one by default. */
+  seed?: Seed | null;
+  /** "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0. */
+  algorithm?: Algorithm | null;
+  /** Whether each run of partitions is placed alone, as the controller does, or each pod's partitions together. */
+  spread?: Spread | null;
+  /** Whether brokers are taken in the controller's order, which is the default, or as given. */
+  brokerOrder?: "controller" | "given" | null;
+  /** With "report", a topic that cannot be placed is returned as an error and placement continues. */
+  errors?: "fail" | "report" | null;
+  /** Whether unknown racks are an error. */
+  requireRacks?: boolean | null;
+  /** The start index of the classic algorithm, in place of a random one. */
+  fixedStartIndex?: number | null;
+  /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
+  canary?: Canary | null;
+  /** Further isolation rules. */
+  rules?: readonly Rule[] | null;
+  /** Whether replicas are spread over racks. Defaults to true. */
+  rackAware?: boolean | null;
+  /** `seeds` is the number of seeds to sample for the leader distribution, or 0 for none. Defaults to 100. */
+  resonance?: { seeds?: number | null } | null;
+  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  current?: CurrentLike | null;
+}
+
+export interface FollowerStartRequest {
+  /** Whether the topic is tiered. */
+  remoteLogEnabled?: boolean | null;
+  /** Whether the broker has `follower.fetch.last.tiered.offset.enable`. */
+  lastTieredEnabled?: boolean | null;
+  /** Whether the topic is compacted. */
+  compact?: boolean | null;
+  /** The follower's end offset. Defaults to 0, an empty follower. */
+  followerLogEnd?: Wide | null;
+  /** The leader's log. */
+  leader: LogState & { localBytes: Wide };
 }
 
 export interface GenerateRequest {
@@ -352,6 +518,13 @@ export interface GenerateRequest {
   rackAware?: boolean | null;
   /** @deprecated Use `brokerIds`. */
   brokerList?: readonly number[] | string | null;
+}
+
+export interface GroupHashRequest {
+  /** The hash of each subscribed topic, by name. */
+  topicHashes: Readonly<Record<string, Wide>>;
+  /** Subscribed topics that do not exist, which do not affect the hash. */
+  missingTopics?: readonly string[] | null;
 }
 
 export interface ImpactRequest {
@@ -416,6 +589,17 @@ export interface ImpactRequest {
   rackAware?: boolean | null;
 }
 
+export interface KeyGrowthRequest {
+  /** The current partition count. */
+  partitions: number;
+  /** The new partition count. */
+  totalPartitions: number;
+  /** The canary rule. */
+  canary?: Canary | null;
+  /** The topic's name. Required if the rule exempts topics by name or prefix. */
+  topic?: string | null;
+}
+
 export interface LoadOptions {
   /** The brokers' racks, by broker id or by name: `{1: "a"}` or `{"a": [1]}`, as data or text. */
   racks?: ClusterInput | null;
@@ -443,6 +627,86 @@ export interface LoadOptions {
   minInsyncReplicas?: number | null;
   /** The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest known. */
   kafkaVersion?: string | null;
+}
+
+export interface MergeRequest {
+  /** Texts in any supported format, oldest first. */
+  inputs: readonly string[];
+}
+
+export interface ParseOptions {
+  /** The input format. Defaults to auto-detection. */
+  format?: ReadableFormat | null;
+  /** Selects one of the two plans in the output of `kafka-reassign-partitions --generate`. */
+  half?: Half | null;
+  /** The topics to read. Defaults to all. */
+  topics?: readonly string[] | null;
+  /** Whether to read internal topics, such as `__consumer_offsets`. Defaults to true. */
+  internalTopics?: boolean | null;
+}
+
+export interface PartitionForRequest {
+  /** The topic's partition count. */
+  partitions: number;
+  /** The canary rule, or a cluster that has one. */
+  canary?: Canary | Cluster | null;
+  /** Defaults to "other". */
+  traffic?: Traffic | null;
+  /** The bytes of keyless records sent before switching partition (`batch.size`). Defaults to 16384. */
+  batchSize?: number | null;
+  /** Defaults to "murmur2". With `preserveKeys`, a plug-in defaults to its client's hash. */
+  hash?: KeyHash | null;
+  /** Whether a key keeps its stock partition, unless that belongs to the other traffic. Defaults to false. */
+  preserveKeys?: boolean | null;
+  /** The keys, with null for a keyless record. */
+  keys: readonly (string | Uint8Array | readonly number[] | null)[];
+  /** Record sizes in bytes, used for keyless records. */
+  sizes?: readonly number[] | Int32Array | null;
+  /** Numbers from 0 to 2147483647, consumed one per batch to pick a partition. */
+  random?: readonly number[] | Int32Array | null;
+  /** The partitions that have a leader. */
+  available?: readonly number[] | Int32Array | null;
+  /** The topic's name. Required if the rule exempts topics by name or prefix. */
+  topic?: string | null;
+}
+
+export interface PlaceRequest {
+  /**
+   * The brokers: a list, a map by id, or a Kafka client's description. A cluster also supplies its rules and
+   * topics.
+   */
+  brokers:
+    | readonly Broker[]
+    | ReadonlyMap<number | string, Partial<Broker>>
+    | Readonly<Record<string, Partial<Broker>>>
+    | readonly DescribedBroker[]
+    | DescribedCluster;
+  /** The topics, which are placed in order from one random stream. One that exists and has `totalPartitions` grows. */
+  topics: readonly Topic[];
+  /** The seed, which the result includes. Python and JavaScript draw one by default. */
+  seed?: Seed | null;
+  /** The number of consecutive seeds to try. The most balanced placement is returned with its seed. */
+  bestOf?: number | null;
+  /** "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0. */
+  algorithm?: Algorithm | null;
+  /** Whether each run of partitions is placed alone, as the controller does, or each pod's partitions together. */
+  spread?: Spread | null;
+  /** Whether brokers are taken in the controller's order, which is the default, or as given. */
+  brokerOrder?: "controller" | "given" | null;
+  /** With "report", a topic that cannot be placed is returned as an error and placement continues. */
+  errors?: "fail" | "report" | null;
+  /** Whether unknown racks are an error. */
+  requireRacks?: boolean | null;
+  /** The start index of the classic algorithm, in place of a random one. */
+  fixedStartIndex?: number | null;
+  /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
+  canary?: Canary | null;
+  /** Further isolation rules. */
+  rules?: readonly Rule[] | null;
+  /** Whether replicas are spread over racks. Defaults to true. */
+  rackAware?: boolean | null;
+  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  current?: CurrentLike | null;
 }
 
 export interface PlannerOptions {
@@ -536,6 +800,21 @@ export interface ProbeVerdictRequest {
   thresholds?: ProbeThresholds | null;
 }
 
+export interface Producer {
+  /** The topic's partition count. */
+  partitions: number;
+  /** The canary rule, or a cluster that has one. */
+  canary?: Canary | Cluster | null;
+  /** Defaults to "other". */
+  traffic?: Traffic | null;
+  /** The bytes of keyless records sent before switching partition (`batch.size`). Defaults to 16384. */
+  batchSize?: number | null;
+  /** Defaults to "murmur2". With `preserveKeys`, a plug-in defaults to its client's hash. */
+  hash?: KeyHash | null;
+  /** Whether a key keeps its stock partition, unless that belongs to the other traffic. Defaults to false. */
+  preserveKeys?: boolean | null;
+}
+
 export interface ReassignRequest {
   /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
   brokers: BrokersLike;
@@ -617,6 +896,15 @@ export interface RecommendRequest {
   kafkaVersion?: string | null;
 }
 
+export interface RollbackRequest {
+  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  current: CurrentLike;
+  /** The plan, as text in any format, as data, or as the result of a planner. */
+  plan: string | PlanLike;
+  /** Selects one of the two plans in the output of `kafka-reassign-partitions --generate`. */
+  half?: Half | null;
+}
+
 export interface RolloutRequest {
   /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
   brokers: BrokersLike;
@@ -674,6 +962,54 @@ export interface SavePlanRequest {
   current?: CurrentLike | null;
 }
 
+export interface SnapshotRequest {
+  /** A snapshot to rewrite, in place of the facts below. */
+  snapshot?: string | null;
+  /** Whether to replace the names of topics, groups and log directories. */
+  redact?: boolean | null;
+  /** The cluster's id. */
+  clusterId?: string | null;
+  /** The brokers. */
+  brokers?:
+    | readonly Broker[]
+    | ReadonlyMap<number | string, Partial<Broker>>
+    | Readonly<Record<string, Partial<Broker>>>
+    | readonly DescribedBroker[]
+    | DescribedCluster
+    | null;
+  /** The newest `metadata.version` that a broker supports, which identifies its release. */
+  metadataVersion?: Wide | null;
+  /** The topics with their partitions. */
+  topics?: object | null;
+  /** All topic names, including those that the user may not describe. */
+  topicNames?: readonly string[] | null;
+  /** The configs, by topic and name. */
+  configs?: Readonly<Record<string, Readonly<Record<string, string | { value?: string | null } | null>>>> | null;
+  /** The partitions that are being reassigned. */
+  reassignments?:
+    readonly { topic: string; partition: number; adding?: readonly number[]; removing?: readonly number[] }[] | null;
+  /** The brokers' log directories. */
+  logDirs?: object | null;
+  /** Log directories without replicas, to detect cordoned brokers. */
+  emptyLogDirs?: object | null;
+  /** The groups with the topics that they read. */
+  groups?: readonly GroupLike[] | null;
+  /** What could not be read. */
+  unknown?: readonly UnknownFact[] | null;
+  /** The release, for brokers without a `metadata.version`. */
+  kafkaVersion?: string | null;
+  /** The metadata partition of a response to `DescribeQuorum`. */
+  quorum?: object | null;
+  /** Capacities, in the form that a snapshot stores. */
+  disks?: object | null;
+  /** Broker throttles, in the form that a snapshot stores. */
+  throttles?: object | null;
+  /** A plan. The snapshot then shows the topics just after it starts. */
+  duringPlan?: string | PlanLike | null;
+  /** A plan. The snapshot then shows the topics once it completes. Replica sizes and free space move too. */
+  afterPlan?: string | PlanLike | null;
+}
+
 export interface StepRequest {
   /** A snapshot of the cluster as it is now. */
   cluster: string;
@@ -711,6 +1047,24 @@ export interface StraysRequest {
   allowEmptyMetadata?: boolean | null;
 }
 
+export interface TopicHashRequest {
+  /** The topic's id. */
+  topicId: string;
+  /** The topic's name. */
+  name: string;
+  /** The replica racks of each partition, with null for no rack. */
+  partitionRacks: readonly (readonly (string | null)[])[];
+}
+
+export interface TopicHashesRequest {
+  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  brokers: BrokersLike;
+  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  current: CurrentLike;
+  /** The consumer groups and their topics. Defaults to those of a snapshot. */
+  groups?: readonly GroupLike[] | string | null;
+}
+
 export interface ValidateRequest {
   /** The plan, as text in any format, as data, or as the result of a planner. */
   plan: string | PlanLike;
@@ -731,6 +1085,8 @@ export interface ValidateRequest {
    * an error.
    */
   maxDiskPercent?: number | null;
+  /** Whether the plan creates the partitions that do not exist yet. Defaults to true for a result of `place`. */
+  creates?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
   /** Further isolation rules. */

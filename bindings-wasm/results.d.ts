@@ -92,7 +92,9 @@ export type NoteCode =
   | "TOPIC_RECREATED"
   | "TOPICS_MISSING"
   | "UNKNOWN_BROKERS"
-  | "TOPIC_EXISTS";
+  | "TOPIC_EXISTS"
+  | "RULE_REPLACED"
+  | "RULES_DIFFER";
 /** A Kafka placement algorithm. */
 export type Algorithm = "striped" | "classic";
 /** How partitions are passed to the placer: `"controller"` restarts it for each consecutive run, as Kafka does, and `"grouped"` places all partitions of a broker set together. */
@@ -352,12 +354,14 @@ export interface PartitionMetadata {
 }
 /** The state of a cluster as one document. A part that was not read is absent. */
 export interface Snapshot {
-  /** The format version: 2 if the snapshot has `quorum`, `disks` or `throttles`, and otherwise 1. */
+  /** The format version: 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1. */
   podstripeSnapshot: 1;
   /** The cluster id. */
   clusterId?: string;
   /** The Kafka release of the brokers, such as `"4.4"`. */
   kafkaVersion?: string;
+  /** The rules and settings that the cluster was loaded with. */
+  settings?: Settings;
   /** The brokers. */
   brokers?: Broker[];
   /** The topics. */
@@ -400,6 +404,35 @@ export interface Snapshot {
   throttles?: BrokerThrottle[];
   /** The facts that could not be read, with the reasons. */
   unknown: UnknownFact[];
+  /** The kinds of input that the cluster was loaded from, and the notes about them. Only podstripe writes and reads it. */
+  source?: object;
+}
+/** The rules and settings that a cluster was loaded with. */
+export interface Settings {
+  /** The isolation rules. A canary rule is one with an interval. */
+  rules: IsolationRule[];
+  /** Whether replicas are spread over racks. Defaults to true. */
+  rackAware?: boolean;
+  /** The `min.insync.replicas` of topics that do not show their own. */
+  minInsyncReplicas?: number;
+}
+/** An isolation rule, in the form that `rules` accepts. */
+export interface IsolationRule {
+  /** The pod. */
+  pod: string;
+  /** The canary interval: every Nth partition of each topic is confined to the pod. */
+  interval?: number;
+  /** The confined partitions of a rule without an interval, as pairs of the first id and the exclusive end. */
+  ranges?: number[][];
+  /** The topics that stay out of the pod. */
+  exempt?: {
+    /** The topics that are exempt by name, sorted. */
+    topics: string[];
+    /** The prefixes of exempt topic names, sorted. */
+    prefixes: string[];
+    /** Whether Kafka's internal topics are exempt. */
+    internal: boolean;
+  };
 }
 /** A broker. */
 export interface Broker {
@@ -535,6 +568,8 @@ export interface ClusterSummary {
   isolatedPods: string[];
   /** Notes about the inputs. */
   notes: Note[];
+  /** The rules and settings, or `null` if all have their defaults. */
+  settings?: Settings;
 }
 /** A note about an input, such as skipped lines or missing information. */
 export interface Note {
@@ -766,6 +801,8 @@ export interface Document {
   notes: Note[];
   /** The capacities of the log directories. */
   disks?: DiskCapacity[];
+  /** The rules and settings in a snapshot. */
+  settings?: Settings;
 }
 /** A reassignment plan in the format of `kafka-reassign-partitions`. */
 export interface Plan {
@@ -1523,6 +1560,8 @@ export interface RecommendedChoice {
   podsJson: string;
   /** The contents of `podstripe.toml`, which sets the rule and names `pods.json`. */
   settingsToml: string;
+  /** The canary rule, with its pod and exemptions. */
+  rule: IsolationRule;
 }
 /** The partitions that a bad build in the pod can reach. */
 export interface PodExposure {
@@ -1821,6 +1860,8 @@ export interface Explanation {
   )[];
   /** Warnings to review before using the placement. */
   warnings: PlacementWarning[];
+  /** Notes about the cluster. */
+  notes?: Note[];
 }
 /** A topic and the reasons for its placement. */
 export interface ExplainedTopic {

@@ -40,7 +40,8 @@ pub fn place_flat(
     texts: Vec<String>,
 ) -> napi::Result<Vec<Either3<String, Int32Array, Undefined>>> {
     guarded(|| {
-        let answer = api::place_flat(read(arguments, texts)?.first().unwrap_or(&Value::Null))?;
+        let answer = api::ClusterModel::default()
+            .place_flat(read(arguments, texts)?.first().unwrap_or(&Value::Null))?;
         let mut parts = vec![Either3::A(answer.to_json())];
         for topic in answer.into_topics() {
             // Topics that failed have no lists.

@@ -30,13 +30,13 @@ impl Model {
         guarded(|| self.0.call(&name, &read(arguments, texts)?)?.into_text_within(MAX_UTF16_TEXT))
     }
 
-    /// Returns the cluster after a plan.
+    /// Returns the cluster that `after` or `adopt` derives.
     ///
     /// # Errors
     /// The core's, whose JSON text is the message.
     #[napi]
-    pub fn after(&self, arguments: String, texts: Vec<String>) -> napi::Result<Self> {
-        guarded(|| self.0.after_value(read(arguments, texts)?.first().unwrap_or(&Value::Null))).map(Self)
+    pub fn derive(&self, name: String, arguments: String, texts: Vec<String>) -> napi::Result<Self> {
+        guarded(|| self.0.derive(&name, read(arguments, texts)?.first().unwrap_or(&Value::Null))).map(Self)
     }
 
     /// Releases the cluster's memory now, and not when the object is collected.

@@ -81,7 +81,7 @@ pub(crate) fn place_json(py: Python<'_>, request: &str) -> PyResult<Placement> {
 
 fn placed(py: Python<'_>, request: Value) -> PyResult<Placement> {
     let answer = guarded(py, || api::place_input(&request))?;
-    Ok(Placement::new(Arc::new(Placed { request, answer })))
+    Ok(Placement::new(Arc::new(Placed { method: None, request, answer })))
 }
 
 /// Takes the answers of core's calls.

@@ -2,8 +2,12 @@
 
 use podstripe::api::ClusterModel;
 use pyo3::prelude::*;
+use std::sync::Arc;
 
-use crate::{call::call_on, convert::value_of, errors::guarded};
+use crate::{
+    answer::object_of, call::call_on, convert::value_of, errors::guarded, placed::Placed,
+    placement::Placement,
+};
 
 /// A cluster that has been parsed. It never changes, so threads may share it.
 #[pyclass(frozen, module = "podstripe._native")]
@@ -30,9 +34,24 @@ impl Model {
         call_on(py, Some(&self.0), name, &arguments)
     }
 
-    /// Returns the cluster after a plan.
-    fn after(&self, py: Python<'_>, plan: &Bound<'_, PyAny>) -> PyResult<Self> {
-        let plan = value_of(plan)?;
-        guarded(py, move || self.0.after_value(&plan)).map(Self)
+    /// Returns the cluster that `after` or `adopt` derives.
+    fn derive(&self, py: Python<'_>, name: &str, argument: &Bound<'_, PyAny>) -> PyResult<Self> {
+        let argument = value_of(argument)?;
+        guarded(py, move || self.0.derive(name, &argument)).map(Self)
+    }
+
+    /// Runs `place` or `addPartitions`.
+    fn place(&self, py: Python<'_>, name: String, request: &Bound<'_, PyAny>) -> PyResult<Placement> {
+        let request = value_of(request)?;
+        guarded(py, move || {
+            let answer = self.0.place_value(&name, &request)?;
+            let cluster = self.0.for_placing(answer.topics.iter().map(|topic| topic.name.as_str()));
+            Ok(Placement::new(Arc::new(Placed { method: Some((cluster, name)), request, answer })))
+        })
+    }
+
+    /// Returns the topics, or `None` if no input lists them.
+    fn topics<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
+        object_of(py, || self.0.topics().map(|state| &state.topics))
     }
 }

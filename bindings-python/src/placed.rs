@@ -2,8 +2,10 @@
 
 use podstripe::{api, value::Value};
 
-/// A result and its request. Copies and pickles are placed again from the request.
+/// A result and its call. Copies and pickles are placed again from the call.
 pub(crate) struct Placed {
+    /// As much as matters of the cluster that it was placed on, with the name of the method.
+    pub(crate) method: Option<(api::ClusterModel<'static>, String)>,
     pub(crate) request: Value,
     pub(crate) answer: api::Placement,
 }

@@ -194,9 +194,16 @@ impl Placement {
     }
 
     /// Rebuilds copies and pickles from the request, which includes the seed.
-    fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<(Bound<'py, PyAny>, (String,))> {
+    fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<(Bound<'py, PyAny>, Bound<'py, PyTuple>)> {
         let request = guarded(py, || Ok(self.placed.request.to_json()))?;
-        Ok((py.import("podstripe._native")?.getattr("place_json")?, (request,)))
+        let Some((cluster, name)) = &self.placed.method else {
+            return Ok((
+                py.import("podstripe._native")?.getattr("place_json")?,
+                PyTuple::new(py, [request])?,
+            ));
+        };
+        let arguments = PyTuple::new(py, [&cluster.to_exact_json(), name, &request])?;
+        Ok((py.import("podstripe._place")?.getattr("place_again")?, arguments))
     }
 
     fn __repr__(&self) -> String {

@@ -7,6 +7,7 @@
 // WebAssembly frames would leak their stack and allocations.
 
 import { isIterableRanges } from "./deprecated.js";
+import { CLUSTER, isOpaque } from "./fields.js";
 
 /** More than core reads, so that it refuses what has been written until there: nothing endless is written. */
 const [DEEPEST, MOST] = [33, 2 ** 25];
@@ -105,6 +106,7 @@ class Writer {
 
   #parts(value, depth) {
     if (depth > DEEPEST) this.#left = 0;
+    if (Object.hasOwn(value, CLUSTER) && this.#left > 0) return this.value(value[CLUSTER], depth + 1);
     if (this.#form === TEXT && depth <= LARGE) {
       const budget = { left: this.#left };
       const plain = plainText(value, depth, budget);
@@ -116,7 +118,8 @@ class Writer {
     if (this.#form === TEXT && value instanceof Int32Array) return `[${Int32Array.prototype.join.call(value)}]`;
     if (value instanceof DataView) return this.#form.mark("DataView");
     if (Array.isArray(value) || ArrayBuffer.isView(value)) return this.#list(value, depth);
-    return value instanceof Map ? this.#map(value, depth) : this.#object(value, depth);
+    if (value instanceof Map) return this.#map(value, depth);
+    return isOpaque(value) ? this.#form.mark(`${value.constructor?.name || "object"}`) : this.#object(value, depth);
   }
 
   #list(list, depth) {
@@ -190,7 +193,7 @@ function isPlain(value, depth, budget) {
 }
 
 function hasPlainParts(value, depth, budget) {
-  if (value.toJSON !== undefined) return false;
+  if (value.toJSON !== undefined || Object.hasOwn(value, CLUSTER)) return false;
   if (Array.isArray(value)) {
     for (let at = 0; at < value.length; at += 1) if (!isPlain(value[at], depth + 1, budget)) return false;
     return true;

@@ -5,14 +5,14 @@
 // keeps only the clusters that were used last. Each object keeps its inputs, and is parsed again if it was evicted.
 import { argumentsText, decoded } from "./arguments.js";
 import { CALLS } from "./calls.js";
-import { isMissing, withFields } from "./fields.js";
+import { CLUSTER, isMissing, withFields } from "./fields.js";
 import { METHODS } from "./methods.js";
 import { seeded } from "./seed.js";
 
 /**
  * @typedef {object} Model the engine's parsed cluster
  * @property {(name: string, text: string, texts: string[]) => string} call
- * @property {(text: string, texts: string[]) => Model} after
+ * @property {(name: string, text: string, texts: string[]) => Model} derive
  * @property {() => void} free
  * @typedef {() => Model} Parse
  */
@@ -20,11 +20,17 @@ import { seeded } from "./seed.js";
 /** The number of parsed clusters that an engine keeps. */
 const CAPACITY = 8;
 
-/** @param {unknown} item */
-const isInput = (item) => typeof item === "string" || item instanceof Uint8Array || Array.isArray(item);
+/** The key of a function that returns the cluster behind a proxy. */
+const TARGET = Symbol("target");
+
+const SEEDED = /^(place|addPartitions|explain|generate)/;
+
+/** @param {any} item */
+const isInput = (item) =>
+  typeof item === "string" || item instanceof Uint8Array || Array.isArray(item) || CLUSTER in Object(item) || item?.podstripeSnapshot;
 
 /**
- * A list that holds texts, bytes or lists is several inputs. Any other list is decoded JSON, such as brokers.
+ * A list that holds texts, bytes, clusters or lists is several inputs. Any other list is decoded JSON, such as brokers.
  *
  * @param {unknown} inputs
  */
@@ -71,48 +77,108 @@ export function withClusters(api) {
     return () => api.enter(() => written, null, run);
   }
 
-  class Cluster {
-    #parse;
-    /** @type {any} */
-    #summary;
+  /** @type {WeakMap<object, { parse: Parse, summary?: any, topics?: any }>} */
+  const states = new WeakMap();
 
+  /**
+   * Returns a cluster's state. It is not in private fields, which a proxy or a deep copy of the object would lack.
+   *
+   * @param {any} cluster
+   */
+  function stateOf(cluster) {
+    return states.get(cluster[TARGET]?.() ?? cluster) ?? register(cluster, parserOf(cluster[CLUSTER]));
+  }
+
+  /**
+   * @param {object} cluster
+   * @param {Parse} parse
+   * @returns {NonNullable<ReturnType<typeof states.get>>}
+   */
+  function register(cluster, parse) {
+    const state = { parse };
+    modelOf(parse);
+    states.set(cluster, state);
+    collected.register(cluster, parse);
+    return state;
+  }
+
+  /**
+   * @param {unknown} inputs
+   * @param {unknown} [options]
+   * @returns {Parse}
+   */
+  function parserOf(inputs, options) {
+    return bound([withFields(options, { inputs: listOf(inputs) })], ({ Model }, text, texts) => new Model(text, texts));
+  }
+
+  /**
+   * @param {object} cluster
+   * @param {string} name
+   * @param {unknown[]} values
+   */
+  function call(cluster, name, ...values) {
+    const { parse } = stateOf(cluster);
+    return bound(values, (_, text, texts) => modelOf(parse).call(name, text, texts))();
+  }
+
+  /**
+   * @param {object} cluster
+   * @param {string} name
+   * @param {unknown} argument
+   */
+  function derived(cluster, name, argument) {
+    const { parse } = stateOf(cluster);
+    return new Cluster(bound([decoded(argument)], (_, text, texts) => modelOf(parse).derive(name, text, texts)));
+  }
+
+  class Cluster {
     /** @param {Parse} parse */
     constructor(parse) {
-      this.#parse = parse;
-      modelOf(parse);
-      collected.register(this, parse);
-    }
-
-    /**
-     * @param {string} name
-     * @param {unknown[]} values
-     */
-    #call(name, ...values) {
-      return bound(values, (_, text, texts) => modelOf(this.#parse).call(name, text, texts))();
+      register(this, parse);
+      // Every way of copying an object reads its enumerable properties.
+      Object.defineProperty(this, CLUSTER, { enumerable: true, get: () => call(this, "toExactJson") });
+      // A reactive proxy wraps the objects that it returns, but not functions.
+      Object.defineProperty(this, TARGET, { value: () => this });
     }
 
     get summary() {
-      this.#summary ??= JSON.parse(this.#call("summary"));
-      return this.#summary;
+      return (stateOf(this).summary ??= JSON.parse(call(this, "summary")));
     }
 
     get brokers() {
       return this.summary.brokers;
     }
 
+    get topics() {
+      return (stateOf(this).topics ??= JSON.parse(call(this, "topics")));
+    }
+
+    get rules() {
+      return this.summary.settings?.rules ?? [];
+    }
+
     get notes() {
       return this.summary.notes;
     }
 
+    /** @param {unknown} choice */
+    adopt(choice) {
+      return derived(this, "adopt", choice);
+    }
+
     /** @param {unknown} plan */
     after(plan) {
-      const parse = this.#parse;
-      return new Cluster(bound([decoded(plan)], (_, text, texts) => modelOf(parse).after(text, texts)));
+      return derived(this, "after", plan);
     }
 
     /** @param {{ redact?: boolean }} [options] */
     toJson(options) {
-      return this.#call("toJson", options?.redact);
+      return call(this, "toJson", options?.redact);
+    }
+
+    /** Makes `JSON.stringify` write a snapshot. */
+    toJSON() {
+      return JSON.parse(call(this, "toExactJson"));
     }
 
     static {
@@ -123,9 +189,10 @@ export function withClusters(api) {
          * @param {unknown[]} values
          */
         const method = function (...values) {
-          const fields = Object.fromEntries(positional.map((field, at) => [field, values[at]]));
+          const given = positional.map((field, at) => [field, values[at]]);
+          const fields = Object.fromEntries(given.filter(([, value]) => !isMissing(value)));
           const request = withFields(values[positional.length], fields);
-          const result = this.#call(name, name.startsWith("generate") ? seeded(request) : request);
+          const result = call(this, name, SEEDED.test(name) ? seeded(request) : request);
           return isText ? result : JSON.parse(result);
         };
         Object.defineProperty(this.prototype, name, { value: method, writable: true, configurable: true });
@@ -137,9 +204,6 @@ export function withClusters(api) {
    * @param {unknown} inputs
    * @param {unknown} [options]
    */
-  const load = (inputs, options) => {
-    const request = withFields(options, { inputs: listOf(inputs) });
-    return new Cluster(bound([request], ({ Model }, text, texts) => new Model(text, texts)));
-  };
+  const load = (inputs, options) => new Cluster(parserOf(inputs, options));
   return { ...api, load };
 }

@@ -3,7 +3,7 @@ export const isMissing = (value) => value === null || value === undefined;
 /** Options, if there are any, with these fields too. What are no options stays as it is: core refuses it. */
 export function withFields(options, fields) {
   if (options instanceof Map) return new Map([...options, ...Object.entries(fields)]);
-  const areOptions = isMissing(options) || (typeof options === "object" && !Array.isArray(options));
+  const areOptions = isMissing(options) || (typeof options === "object" && !Array.isArray(options) && !isOpaque(options));
   return areOptions ? { ...options, ...fields } : options;
 }
 
@@ -12,4 +12,20 @@ export function withDrawn(request, name, draw) {
   if (isMissing(request)) return request;
   const own = request instanceof Map ? request.get(name) : request[name];
   return isMissing(own) ? withFields(request, { [name]: draw() }) : request;
+}
+
+/** The property that holds a cluster as text. It is the only one that remains of a copy. */
+export const CLUSTER = "podstripeCluster";
+
+/** Returns whether an object shows nothing of what it holds, as a promise, a file or one with private fields does. */
+export function isOpaque(object) {
+  const prototype = Object.getPrototypeOf(object);
+  // A plain object of another realm has another Object.prototype.
+  return prototype !== null && Object.getPrototypeOf(prototype) !== null && Object.keys(object).length === 0;
+}
+
+/** Options with the settings of a cluster in its place as `canary`, for a plug-in that reads them many times. */
+export function withRuleOnly(options) {
+  const summary = options?.canary?.summary;
+  return summary ? withFields(options, { canary: { settings: summary.settings ?? { rules: [] } } }) : options;
 }

@@ -2,6 +2,8 @@
 
 /** The methods of a cluster, with the fields that each takes by position. */
 export const METHODS = {
+  addPartitions: ["topic", "partitions"],
+  place: ["topics"],
   generate: [],
   generateText: [],
   isolate: [],
@@ -14,6 +16,7 @@ export const METHODS = {
   batches: ["plan"],
   rollback: ["plan"],
   elect: ["plan"],
+  diff: ["after"],
   validate: ["plan"],
   audit: [],
   preflight: [],
@@ -21,6 +24,7 @@ export const METHODS = {
   recommend: [],
   rollout: [],
   blastRadius: [],
+  explain: ["topics"],
   impact: ["plan"],
   findStrays: [],
   topicHashes: [],

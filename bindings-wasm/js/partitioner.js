@@ -1,4 +1,4 @@
-import { isMissing, withDrawn, withFields } from "./fields.js";
+import { isMissing, withDrawn, withFields, withRuleOnly } from "./fields.js";
 
 const encoder = new TextEncoder();
 
@@ -37,7 +37,8 @@ export function partitionersOf(enter) {
     isKey(key) ? own.partition(encoded(key) ?? undefined, size, drawn(), available) : checked(own, { key });
 
   /** For each record of a client: its topic's partitioner, made anew when the topic has more partitions. */
-  const plugin = (options, clientHash) => {
+  const plugin = (given, clientHash) => {
+    const options = withRuleOnly(given);
     const topics = new Map();
     const preserveKeys = optionOf(options, "preserveKeys");
     const hash = optionOf(options, "hash") ?? clientHash;

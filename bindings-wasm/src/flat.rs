@@ -13,7 +13,11 @@ use crate::{read, thrown, to_js};
 #[wasm_bindgen(js_name = placeFlat)]
 pub fn place_flat(arguments: String, texts: Vec<String>) -> Result<Array, JsValue> {
     let values = read(arguments, texts).map_err(thrown)?;
-    let answer = api::place_flat(values.first().unwrap_or(&Value::Null)).map_err(thrown)?;
+    let request = values.first().unwrap_or(&Value::Null);
+    #[cfg(feature = "whole")]
+    let answer = api::ClusterModel::default().place_flat(request).map_err(thrown)?;
+    #[cfg(not(feature = "whole"))]
+    let answer = api::place_flat(request).map_err(thrown)?;
     let parts = Array::of(&[to_js(&answer)?]);
     for topic in answer.into_topics() {
         // Topics that failed have no lists.

@@ -32,12 +32,12 @@ impl Model {
             .map_err(thrown)
     }
 
-    /// Returns the cluster after a plan.
+    /// Returns the cluster that `after` or `adopt` derives.
     ///
     /// # Errors
     /// Throws the core's error.
-    pub fn after(&self, arguments: String, texts: Vec<String>) -> Result<Self, JsValue> {
+    pub fn derive(&self, name: &str, arguments: String, texts: Vec<String>) -> Result<Self, JsValue> {
         let values = read(arguments, texts).map_err(thrown)?;
-        self.0.after_value(values.first().unwrap_or(&Value::Null)).map(Self).map_err(thrown)
+        self.0.derive(name, values.first().unwrap_or(&Value::Null)).map(Self).map_err(thrown)
     }
 }

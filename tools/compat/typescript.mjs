@@ -41,18 +41,20 @@ function host() {
  *
  * @param {string} item
  * @param {ts.Type} type
+ * @param {boolean} [expands] whether to describe a named interface as an anonymous object
  * @returns {string}
  */
-function shape(item, type) {
+function shape(item, type, expands = false) {
   if (type.isStringLiteral()) {
     facts.push([item, `may be ${JSON.stringify(type.value)}`]);
     return "literal";
   }
-  if (type.isUnion()) return [...new Set(type.types.map((each) => shape(item, each)))].sort().join(" | ");
+  if (type.isUnion()) return [...new Set(type.types.map((each) => shape(item, each, expands)))].sort().join(" | ");
   if (checker.isArrayType(type)) {
     return `${type.symbol.name}<${shape(`${item}[]`, checker.getTypeArguments(/** @type {ts.TypeReference} */ (type))[0])}>`;
   }
-  if (!type.aliasSymbol && (type.isIntersection() || type.symbol?.name === "__type")) {
+  const isGenerated = expands && type.symbol?.declarations?.[0].getSourceFile().fileName.endsWith("/requests.d.ts");
+  if (isGenerated || (!type.aliasSymbol && (type.isIntersection() || type.symbol?.name === "__type"))) {
     members(item, type);
     return "object";
   }
@@ -78,6 +80,8 @@ function members(item, type) {
     for (const [index, parameter] of signature.parameters.entries()) {
       const taken = shape(`${item}(${index})`, checker.getTypeOfSymbol(parameter));
       facts.push([item, `argument ${index}: ${taken}`]);
+      // Types are structural, so a named type may replace an anonymous one with the same members.
+      facts.push([item, `argument ${index}: ${shape(`${item}(${index})`, checker.getTypeOfSymbol(parameter), true)}`]);
       if (!taken.includes("undefined")) facts.push([item, `requires argument ${index}`]);
     }
     facts.push([item, `returns ${shape(`${item}()`, signature.getReturnType())}`]);

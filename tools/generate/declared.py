@@ -37,7 +37,13 @@ def requests(core: Core) -> dict[str, list[Field]]:
 def methods(core: Core) -> dict[str, list[Field]]:
     """Returns the calls that are methods of a loaded cluster, with their other fields."""
     return {
-        call: [field for field in fields if field.name not in (*PARTS, "brokerList")]
+        call: [field for field in fields if field.name not in (*PARTS, "before", "brokerList")]
         for call, fields in requests(core).items()
-        if call != "load" and any(field.name == "current" for field in fields)
+        if call in ("addPartitions", "diff")
+        or (call not in ("load", *SETTINGS["hand-written"]) and any(field.name == "current" for field in fields))
     }
+
+
+def by_position(fields: list[Field]) -> list[Field]:
+    """Returns the fields that a method takes by position."""
+    return [field for field in fields if field.is_required or field.name in ("plan", "partitions")]

@@ -4,12 +4,17 @@ from __future__ import annotations
 
 import argparse
 import sys
+from dataclasses import replace
 
 import python
 import schemas
 import signatures
 import typescript
+from declared import SETTINGS
 from schemas import ROOT, Core
+
+NOT_GENERATED = ("addPartitions", *SETTINGS["hand-written"])
+"""The calls that have no generated function in Python."""
 
 
 def codes_page(core: Core) -> str:
@@ -33,8 +38,9 @@ def codes_page(core: Core) -> str:
 def main(check: bool) -> None:
     """Writes the files that have changed, or with `check`, fails if there are any."""
     core = schemas.load()
-    texts = schemas.published(core) | typescript.files(core) | python.files(core)
-    texts |= signatures.files(core) | {"docs/codes.md": codes_page(core)}
+    functions = {call: fields for call, fields in core.requests.items() if call not in NOT_GENERATED}
+    texts = schemas.published(core) | typescript.files(core) | python.files(replace(core, requests=functions))
+    texts |= signatures.files(core, functions) | {"docs/codes.md": codes_page(core)}
     files = {ROOT / path: text.encode() for path, text in texts.items()}
     stale = [path for path, data in files.items() if not path.exists() or path.read_bytes() != data]
     stale += [path for path in (ROOT / python.PACKAGE / "_results").glob("*.py") if path not in files]

@@ -6,9 +6,10 @@ import json
 import re
 import textwrap
 import tomllib
+from collections.abc import Collection
 from pathlib import Path
 
-from declared import Field, methods, requests
+from declared import Field, by_position, methods, requests
 from python import PACKAGE, formatted, homes_of, snake_case
 from schemas import ROOT, Core, target
 
@@ -28,18 +29,19 @@ from ._dispatch import call, prepared
 from ._loaded import Loaded
 {cluster}
 if TYPE_CHECKING:
+    from ._native import Placement
     from ._types import Exemptions, PartitionLog
     from .typing import (Algorithm, BrokerOrder, BrokersLike, CanaryLike, CurrentLike, GroupsLike, Half, IdsLike,
         LogDirsLike, NamesLike, PlanLike, RulesLike, Spread, TextLike, TopicsLike)
 """
 
 
-def files(core: Core) -> dict[str, str]:
-    """Returns the generated files, by path."""
+def files(core: Core, calls: Collection[str]) -> dict[str, str]:
+    """Returns the generated files, by path. Only `calls` get a function."""
     results = "".join(
         f"    from ._results.{home} import {name}\n" for name, home in homes_of(core).items() if home != "enums"
     )
-    functions = "".join(_function(core, call, fields) for call, fields in requests(core).items())
+    functions = "".join(_function(core, call, fields) for call, fields in requests(core).items() if call in calls)
     members = "".join(_method(core, call, fields) for call, fields in methods(core).items())
     texts = {
         "_calls.py": '"""`load`, and the functions that take a cluster in pieces."""\n'
@@ -58,31 +60,31 @@ def _function(core: Core, call: str, fields: list[Field]) -> str:
         parameters = ", ".join([f"*inputs: {inputs.python}", *map(_keyword, options)])
         return f"def load({parameters}) -> Cluster:\n{docstring}    return Cluster(_native.Model(prepared(locals())))\n"
     released = dict(re.findall(r"takes (\w+) at (\d+)", "\n".join(RELEASED.get(f"podstripe.{name}", ()))))
-    by_position = [field for field in fields if snake_case(field.name) in released]
-    by_position.sort(key=lambda field: released[snake_case(field.name)])
-    parameters = _parameters(fields, by_position or [field for field in fields if field.is_required])
+    first = [field for field in fields if snake_case(field.name) in released]
+    first.sort(key=lambda field: released[snake_case(field.name)])
+    parameters = _parameters(fields, first or [field for field in fields if field.is_required])
     parameters += ", **unlisted: Never" * (name in OPEN_ENDED)
     return _definition(core, call, parameters, docstring, "")
 
 
 def _method(core: Core, call: str, fields: list[Field]) -> str:
-    parameters = _parameters(fields, [field for field in fields if field.is_required or field.name == "plan"], "None")
+    parameters = _parameters(fields, by_position(fields), "None")
     docstring = _docstring(snake_case(call), fields, "        ", has_example=False)
     return _definition(core, call, f"self, {parameters}", docstring, "    ")
 
 
 def _definition(core: Core, call: str, parameters: str, docstring: str, indent: str) -> str:
-    result = target(core.calls[call]) or "str"
+    result = target(core.calls["place" if call == "addPartitions" else call]) or "str"
     return (
         f"{indent}def {snake_case(call)}({parameters}) -> {result}:\n{docstring}"
         f'{indent}    result: {result} = call("{call}", locals())\n{indent}    return result\n'
     )
 
 
-def _parameters(fields: list[Field], by_position: list[Field], default: str = "") -> str:
+def _parameters(fields: list[Field], leading: list[Field], default: str = "") -> str:
     optional = f" | None = {default}" if default else " | None"
-    first = [f"{snake_case(each.name)}: {each.python}{optional * (not each.is_required)}" for each in by_position]
-    keywords = [_keyword(field) for field in fields if field not in by_position]
+    first = [f"{snake_case(each.name)}: {each.python}{optional * (not each.is_required)}" for each in leading]
+    keywords = [_keyword(field) for field in fields if field not in leading]
     return ", ".join([*first, *["*"] * bool(keywords), *keywords])
 
 

@@ -8,11 +8,12 @@ import textwrap
 import tomllib
 from pathlib import Path
 
-from declared import SETTINGS, Field, methods, requests
+from declared import SETTINGS, Field, by_position, methods, requests
 from schemas import MARK, ROOT, Core, Schema, literals, map_values, run, target, variants
 
 BIN = ROOT / "tools/npm/node_modules/.bin"
 RELEASED = tomllib.loads(Path(__file__).with_name("typescript.toml").read_text(encoding="utf-8"))
+BUILT_IN = {"Int32Array", "Omit", "Partial", "Readonly", "ReadonlyMap", "Record", "Uint8Array"}
 NOT_CALLS = ["load", "placeJson", "placeFlat", "partitioner", "createPartitioner", "canaryPartitioner"]
 
 
@@ -20,10 +21,7 @@ def files(core: Core) -> dict[str, str]:
     """Returns the generated files, by path."""
     kinds = {name: "data" if target(result) else "text" for name, result in core.calls.items()}
     exports = f"export const {{ {', '.join([*core.calls, *NOT_CALLS])} }} = api;"
-    positional = {
-        call: [each.name for each in fields if each.is_required or each.name == "plan"]
-        for call, fields in methods(core).items()
-    }
+    positional = {call: [each.name for each in by_position(fields)] for call, fields in methods(core).items()}
     texts = {
         "bindings-wasm/requests.d.ts": _requests(core),
         "bindings-wasm/js/methods.js": "/** The methods of a cluster, with the fields that each takes by position. */\n"
@@ -55,7 +53,7 @@ def _requests(core: Core) -> str:
         text += f"\nexport interface {name} {{\n{members}}}\n"
     types = " ".join(re.sub(r"/\*.*?\*/", "", kinds[0]) for kinds in SETTINGS["kinds"].values())
     used = {name for name in re.findall(r"\b[A-Z]\w+", types) if re.search(rf"[ <(]{name}\b", text)}
-    return f'import type {{ {", ".join(sorted(used - {"Omit", "Readonly", "Record"}))} }} from "./index.js";\n{text}'
+    return f'import type {{ {", ".join(sorted(used - BUILT_IN))} }} from "./index.js";\n{text}'
 
 
 def _declarations(core: Core) -> str:

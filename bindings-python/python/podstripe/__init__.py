@@ -1,6 +1,15 @@
 """Kafka replica placement with broker pods and canary partitions (KIP-1095).
 
-Start with `load` for an existing cluster, or with `place` for new topics.
+    cluster = podstripe.load(Path("cluster.json"))
+    cluster = cluster.adopt(cluster.recommend().choices[0])
+    placed = cluster.place([podstripe.Topic("orders", 20, 3)])
+    print(cluster.after(placed).audit().verdict)
+
+`load` returns a `Cluster`, whose methods place topics, report and plan. `podstripe.kafka` reads and changes live
+clusters, and `podstripe.fleet` compares many.
+
+`help` and `dir` show the names that most programs need. `__all__` lists all others too, such as every result class and
+the functions that take a cluster in pieces.
 """
 
 from collections.abc import Sequence
@@ -13,6 +22,14 @@ from ._native import VERSION, Replicas
 __version__ = VERSION
 
 __all__ = list(_HOMES)
+
+_MAIN = (
+    *("load", "Cluster", "place", "records"),
+    *("Broker", "Topic", "Canary", "Exemptions", "Rule"),
+    *("Placement", "Recommendation", "RecommendedChoice", "Audit", "BlastRadius", "Reassigned", "Validation"),
+    *("Finding", "Note", "Share", "PlacementError"),
+)
+"""The names that the help and the API reference lead with."""
 
 # It has all that a sequence has: polars takes it for one.
 Sequence.register(Replicas)
@@ -29,4 +46,4 @@ def __getattr__(name: str) -> object:
 
 
 def __dir__() -> list[str]:
-    return ["__version__", *__all__]
+    return ["__version__", *_MAIN]

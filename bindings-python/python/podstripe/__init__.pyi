@@ -9,8 +9,10 @@ from ._calls import (
     change_replication_factor as change_replication_factor,
     compare as compare,
     deploy_step as deploy_step,
+    diff as diff,
     drain as drain,
     elect as elect,
+    explain as explain,
     fill as fill,
     find_strays as find_strays,
     fix as fix,
@@ -19,6 +21,7 @@ from ._calls import (
     impact as impact,
     isolate as isolate,
     load as load,
+    place as place,
     preflight as preflight,
     probe_step as probe_step,
     probe_verdict as probe_verdict,
@@ -32,7 +35,7 @@ from ._calls import (
 )
 from ._clients import TopicPartition as TopicPartition
 from ._cluster import Cluster as Cluster
-from ._documents import convert as convert, diff as diff, merge as merge, parse as parse
+from ._documents import convert as convert, merge as merge, parse as parse
 from ._errors import (
     BadDirNameError as BadDirNameError,
     BadPartitionNameError as BadPartitionNameError,
@@ -63,7 +66,6 @@ from ._errors import (
     UnexpectedFormatError as UnexpectedFormatError,
     UnknownTopicOrPartitionError as UnknownTopicOrPartitionError,
 )
-from ._explain import explain as explain
 from ._native import (
     Placement as Placement,
     Replicas as Replicas,
@@ -76,7 +78,7 @@ from ._partitioner import (
     partition_for as partition_for,
     partitioner as partitioner,
 )
-from ._place import place as place, place_request as place_request
+from ._place import place_request as place_request
 from ._read import read_brokers as read_brokers, read_metadata as read_metadata
 from ._records import records as records
 from ._replication import (
@@ -142,6 +144,7 @@ from ._results.common import (
     ProbeWork as ProbeWork,
     Remedy as Remedy,
     RolloutStep as RolloutStep,
+    Settings as Settings,
     Share as Share,
     TopicState as TopicState,
     WhatIf as WhatIf,

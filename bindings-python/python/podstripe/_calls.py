@@ -11,6 +11,7 @@ from ._cluster import Cluster
 from ._dispatch import call, prepared
 
 if TYPE_CHECKING:
+    from ._native import Placement
     from ._results.apply_step import ApplyStep
     from ._results.audit import Audit
     from ._results.batches import Batches
@@ -22,7 +23,11 @@ if TYPE_CHECKING:
     )
     from ._results.comparison import Comparison
     from ._results.deploy_step import DeployStep
+    from ._results.diff import Diff
     from ._results.election import Election
+    from ._results.explanation import (
+        Explanation,
+    )
     from ._results.generated import Generated
     from ._results.impact import (
         Impact,
@@ -110,6 +115,63 @@ def load(
     Share(part=1, whole=2, percent='50')
     """
     return Cluster(_native.Model(prepared(locals())))
+
+
+def place(
+    brokers: BrokersLike,
+    topics: TopicsLike,
+    *,
+    seed: int | None = None,
+    best_of: int | None = None,
+    algorithm: Algorithm | None = None,
+    spread: Spread | None = None,
+    broker_order: BrokerOrder | None = None,
+    errors: Literal["fail", "report"] | None = None,
+    require_racks: bool | None = None,
+    fixed_start_index: int | None = None,
+    canary: CanaryLike | None = None,
+    rules: RulesLike | None = None,
+    rack_aware: bool | None = None,
+    current: CurrentLike | None = None,
+) -> Placement:
+    """Place topics with Kafka's placement algorithm, extended with pods and canary partitions (KIP-1095).
+
+    On a cluster, they follow its rules, and the result's `notes` name the topics that it already has. On failure,
+    places nothing and raises a `PlacementError` that names the field and value.
+
+    Args:
+        brokers: The brokers: a list, a map by id, or a Kafka client's description. A cluster also supplies its rules
+            and topics.
+        topics: The topics, which are placed in order from one random stream. One that exists and has `total_partitions`
+            grows.
+        seed: The seed, which the result includes. Python and JavaScript draw one by default.
+        best_of: The number of consecutive seeds to try. The most balanced placement is returned with its seed.
+        algorithm: "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
+        spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
+            together.
+        broker_order: Whether brokers are taken in the controller's order, which is the default, or as given.
+        errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
+        require_racks: Whether unknown racks are an error.
+        fixed_start_index: The start index of the classic algorithm, in place of a random one.
+        canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
+            it.
+        rules: Further isolation rules.
+        rack_aware: Whether replicas are spread over racks. Defaults to true.
+        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+
+    >>> import podstripe
+    >>> brokers = [podstripe.Broker(i, pod="stable" if i <= 3 else "canary", rack=None) for i in range(1, 7)]
+    >>> placed = podstripe.place(
+    ...     brokers,
+    ...     [podstripe.Topic("orders", partitions=20, replication_factor=3)],
+    ...     canary=podstripe.Canary("canary", interval=10),
+    ...     seed=42,
+    ... )
+    >>> placed.topics["orders"].replicas[9]
+    [6, 4, 5]
+    """
+    result: Placement = call("place", locals())
+    return result
 
 
 def generate(
@@ -746,6 +808,31 @@ def elect(
     return result
 
 
+def diff(
+    before: CurrentLike,
+    after: CurrentLike,
+    *,
+    half: Half | None = None,
+    brokers: BrokersLike | None = None,
+    kafka_version: str | None = None,
+) -> Diff:
+    """Compare two clusters or assignments, or one of them with a plan. A note says if the clusters' rules differ.
+
+    Args:
+        before: The first assignment, in any format.
+        after: A second assignment or cluster, or a plan.
+        half: Selects the plan if `after` is the output of `kafka-reassign-partitions --generate`.
+        brokers: The brokers, with which `findings` lists the obstacles to reaching `after`.
+        kafka_version: The Kafka release that runs the plan.
+
+    >>> topics = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2]}]}]
+    >>> diff(topics, '{"partitions": [{"topic": "t", "partition": 0, "replicas": [2, 3]}]}').partitions[0].reason
+    'adds 3; removes 1; preferred leader 1 -> 2'
+    """
+    result: Diff = call("diff", locals())
+    return result
+
+
 def validate(
     plan: PlanLike,
     *,
@@ -756,6 +843,7 @@ def validate(
     kafka_version: str | None = None,
     log_dirs: LogDirsLike | None = None,
     max_disk_percent: int | None = None,
+    creates: bool | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -774,6 +862,8 @@ def validate(
             snapshot.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
+        creates: Whether the plan creates the partitions that do not exist yet. Defaults to true for a result of
+            `place`.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -1072,6 +1162,55 @@ def blast_radius(
     Share(part=1, whole=2, percent='50')
     """
     result: BlastRadius = call("blastRadius", locals())
+    return result
+
+
+def explain(
+    brokers: BrokersLike,
+    topics: TopicsLike,
+    *,
+    seed: int | None = None,
+    algorithm: Algorithm | None = None,
+    spread: Spread | None = None,
+    broker_order: BrokerOrder | None = None,
+    errors: Literal["fail", "report"] | None = None,
+    require_racks: bool | None = None,
+    fixed_start_index: int | None = None,
+    canary: CanaryLike | None = None,
+    rules: RulesLike | None = None,
+    rack_aware: bool | None = None,
+    resonance: Mapping[str, int] | None = None,
+    current: CurrentLike | None = None,
+) -> Explanation:
+    """Place topics as `place` does, explain each replica's location, and report the balance under other seeds.
+
+    Args:
+        brokers: The brokers: a list, a map by id, or a Kafka client's description. A cluster also supplies its rules
+            and topics.
+        topics: The topics, which are placed in order from one random stream. One that exists and has `total_partitions`
+            grows.
+        seed: The seed, which the result includes. Python and JavaScript draw one by default.
+        algorithm: "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
+        spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
+            together.
+        broker_order: Whether brokers are taken in the controller's order, which is the default, or as given.
+        errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
+        require_racks: Whether unknown racks are an error.
+        fixed_start_index: The start index of the classic algorithm, in place of a random one.
+        canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
+            it.
+        rules: Further isolation rules.
+        rack_aware: Whether replicas are spread over racks. Defaults to true.
+        resonance: `seeds` is the number of seeds to sample for the leader distribution, or 0 for none. Defaults to 100.
+        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+
+    >>> brokers = [{"id": id, "rack": None, "pod": "canary" if id > 3 else "stable"} for id in range(1, 7)]
+    >>> topic = {"name": "orders", "partitions": 20, "replicationFactor": 3}
+    >>> explained = explain(brokers, [topic], canary={"pod": "canary", "interval": 10}, seed=42)
+    >>> [replica.broker for replica in explained.topics[0].partitions[9].replicas]
+    [6, 4, 5]
+    """
+    result: Explanation = call("explain", locals())
     return result
 
 

@@ -2,27 +2,28 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable, Mapping
 from functools import cached_property
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any, Self
 
+from . import _native
 from ._methods import Methods
 
 if TYPE_CHECKING:
-    from ._results.cluster_summary import ClusterSummary
-    from ._results.common import Note
-    from ._types import Broker
+    from . import Broker, ClusterSummary, Note, RecommendedChoice, Rule, TopicState
     from .typing import PlanLike
 
 
 class Cluster(Methods):
-    """Everything that is known about a cluster, as `load` returns it. Every report and planner is a method.
+    """Everything that is known about a cluster, as `load` returns it. It places topics, and runs every report and planner.
 
-    A cluster never changes, so threads may share it. To store it or to send it to another process, use `to_json`.
+    A cluster never changes, so threads may share it. It keeps its rules when it is pickled, saved with `to_json`, or
+    passed to a function in place of brokers, topics or a rule.
     """
 
     @cached_property
     def summary(self) -> ClusterSummary:
-        """What the inputs hold: the brokers, and the numbers of topics, partitions and known sizes."""
+        """What the inputs hold: the brokers, the settings, and the numbers of topics, partitions and known sizes."""
         summary: ClusterSummary = self._model.call("summary")
         return summary
 
@@ -31,20 +32,35 @@ class Cluster(Methods):
         """The brokers with their racks and pods. Empty if no input lists them."""
         return self.summary.brokers
 
+    @cached_property
+    def topics(self) -> tuple[TopicState, ...] | None:
+        """The topics with their partitions, or `None` if no input lists them."""
+        topics: tuple[TopicState, ...] | None = self._model.topics()
+        return topics
+
+    @property
+    def rules(self) -> tuple[Rule, ...]:
+        """The isolation rules. A canary rule is one with an interval."""
+        return self.summary.settings.rules if self.summary.settings else ()
+
     @property
     def notes(self) -> tuple[Note, ...]:
         """Notes about the inputs."""
         return self.summary.notes
+
+    def adopt(self, choice: RecommendedChoice | Mapping[str, Any]) -> Cluster:
+        """Return the cluster with the pods, rule and exemptions of a choice of `recommend`. No replica moves."""
+        return Cluster(self._model.derive("adopt", choice))
 
     def after(self, plan: PlanLike) -> Cluster:
         """Return the cluster as it is once a plan has completed. Replica sizes and free space move with the replicas.
 
         Partitions that only the plan names are added, so a result of `place` works too.
         """
-        return Cluster(self._model.after(plan))
+        return Cluster(self._model.derive("after", plan))
 
     def to_json(self, *, redact: bool = False) -> str:
-        """Return the cluster as a snapshot, which has its pods but not its rules.
+        """Return the cluster as a snapshot, with its pods, rules and settings.
 
         `redact` replaces the names of topics, groups and log directories, for sharing.
         """
@@ -53,7 +69,17 @@ class Cluster(Methods):
 
     def _as_snapshot(self) -> str:
         """Returns the text that stands for the cluster in a call that is not one of its methods."""
-        return self.to_json()
+        text: str = self._model.call("toExactJson")
+        return text
+
+    def __reduce__(self) -> tuple[Callable[[str], Cluster], tuple[str]]:
+        return _unpickled, (self._as_snapshot(),)
+
+    def __copy__(self) -> Self:
+        return self
+
+    def __deepcopy__(self, memo: object) -> Self:
+        return self
 
     def __repr__(self) -> str:
         it = self.summary
@@ -61,3 +87,7 @@ class Cluster(Methods):
             f"Cluster(brokers={len(it.brokers)}, topics={it.topics}, partitions={it.partitions}, sizes={it.sizes}, "
             f"capacities={it.capacities}, isolated_pods={it.isolated_pods})"
         )
+
+
+def _unpickled(snapshot: str) -> Cluster:
+    return Cluster(_native.Model({"inputs": [snapshot]}))

@@ -13,22 +13,25 @@ from ._types import Topic
 
 PARTS = ("current", "brokers", "log_dirs", "groups", "voters", "kafka_version")
 """The arguments for which a loaded cluster can stand."""
+INPUT = str | bytes | PathLike | Loaded
+SEEDED = ("place", "addPartitions", "explain", "generate", "generateText")
 
 
 def call(name: str, arguments: dict[str, Any]) -> Any:
     """Runs a call, on the cluster among its arguments if there is one. Any further cluster is read as a snapshot."""
-    cluster = arguments["self"] if "self" in arguments else arguments.get("current")
     given = {key: value for key, value in arguments.items() if key not in ("self", "unlisted") and value is not None}
     request = prepared(given | arguments.get("unlisted", {}))
-    if name in ("generate", "generateText"):
+    if name in SEEDED:
         request["seed"] = seed_or_drawn(request.get("seed"))
         if "broker_list" in request:
             _deprecated.warn("broker_list", "broker_ids", stacklevel=3)
     if name == "preflight" and isinstance(request.get("topics"), list | tuple):
         request["topics"] = [_planned(topic) for topic in request["topics"]]
+    cluster = arguments.get("self", None if name == "diff" else given.get("current", given.get("brokers")))
     if not isinstance(cluster, Loaded):
-        return _native.call(name, request)
-    return cluster._model.call(name, {k: v for k, v in request.items() if v is not cluster or k not in PARTS})
+        return _native.place(request) if name == "place" else _native.call(name, request)
+    request = {key: value for key, value in request.items() if value is not cluster or key not in PARTS}
+    return (cluster._model.place if name in ("place", "addPartitions") else cluster._model.call)(name, request)
 
 
 def prepared(request: dict[str, Any]) -> dict[str, Any]:
@@ -37,10 +40,10 @@ def prepared(request: dict[str, Any]) -> dict[str, Any]:
 
 
 def _inputs(arguments: tuple[Any, ...]) -> list[Any]:
-    """Returns the inputs of `load`. A list of texts or paths is several inputs, and any other is decoded JSON."""
+    """Returns the inputs of `load`. A list of texts, paths or clusters is several inputs, and any other is decoded JSON."""
     inputs: list[Any] = []
     for each in arguments:
-        is_several = isinstance(each, list | tuple) and any(isinstance(it, str | bytes | PathLike) for it in each)
+        is_several = isinstance(each, list | tuple) and any(isinstance(it, INPUT) for it in each)
         inputs += map(_opened, each if is_several else [each])
     return inputs
 

@@ -1,4 +1,4 @@
-"""Parses, merges, converts and compares the output of Kafka's tools. Keyword arguments become the request."""
+"""Parses, merges and converts the output of Kafka's tools. Keyword arguments become the request."""
 
 from __future__ import annotations
 
@@ -8,12 +8,9 @@ from typing import TYPE_CHECKING
 from . import _native
 
 if TYPE_CHECKING:
-    from ._results.diff import Diff
     from ._results.document import Document
     from ._results.merged import Merged
     from .typing import (
-        BrokersLike,
-        CurrentLike,
         Half,
         ReadableFormat,
         TextLike,
@@ -69,22 +66,3 @@ def convert(
     """
     converted: str = _native.call("convert", dict(locals()))
     return converted
-
-
-def diff(
-    before: CurrentLike,
-    after: CurrentLike,
-    *,
-    half: Half | None = None,
-    brokers: BrokersLike | None = None,
-    kafka_version: str | None = None,
-) -> Diff:
-    """Compare two assignments, or an assignment and a plan, given as text in any format or as plain data. With
-    `brokers`, `findings` lists obstacles to reaching `after`.
-
-    >>> topics = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2]}]}]
-    >>> diff(topics, '{"partitions": [{"topic": "t", "partition": 0, "replicas": [2, 3]}]}').partitions[0].reason
-    'adds 3; removes 1; preferred leader 1 -> 2'
-    """
-    answer: Diff = _native.call("diff", dict(locals()))
-    return answer

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from . import _native
 
 
@@ -12,3 +14,11 @@ class Loaded:
 
     def __init__(self, model: _native.Model) -> None:
         self._model = model
+
+
+def rule_only(canary: Any) -> Any:
+    """Returns a cluster's settings in its place, for a plug-in that reads the rule many times."""
+    if not isinstance(canary, Loaded):
+        return canary
+    settings = canary._model.call("summary").settings
+    return {"settings": settings or {"rules": []}}

@@ -10,13 +10,18 @@ from ._dispatch import call
 from ._loaded import Loaded
 
 if TYPE_CHECKING:
+    from ._native import Placement
     from ._results.audit import Audit
     from ._results.batches import Batches
     from ._results.blast_radius import (
         BlastRadius,
     )
     from ._results.comparison import Comparison
+    from ._results.diff import Diff
     from ._results.election import Election
+    from ._results.explanation import (
+        Explanation,
+    )
     from ._results.generated import Generated
     from ._results.impact import (
         Impact,
@@ -38,6 +43,7 @@ if TYPE_CHECKING:
         Algorithm,
         BrokerOrder,
         CanaryLike,
+        CurrentLike,
         Half,
         IdsLike,
         NamesLike,
@@ -50,6 +56,88 @@ if TYPE_CHECKING:
 
 class Methods(Loaded):
     """The reports and planners of a loaded cluster."""
+
+    def add_partitions(
+        self,
+        topic: str,
+        partitions: int | None = None,
+        *,
+        total_partitions: int | None = None,
+        seed: int | None = None,
+        best_of: int | None = None,
+        algorithm: Algorithm | None = None,
+        spread: Spread | None = None,
+        broker_order: BrokerOrder | None = None,
+        errors: Literal["fail", "report"] | None = None,
+        require_racks: bool | None = None,
+        fixed_start_index: int | None = None,
+        canary: CanaryLike | None = None,
+        rules: RulesLike | None = None,
+        rack_aware: bool | None = None,
+    ) -> Placement:
+        """Place more partitions of an existing topic, with its replication factor and under the cluster's rules.
+
+        Args:
+            topic: The name of an existing topic.
+            partitions: The number of partitions to add.
+            total_partitions: The final partition count, in place of `partitions`.
+            seed: The seed, which the result includes. Python and JavaScript draw one by default.
+            best_of: The number of consecutive seeds to try. The most balanced placement is returned with its seed.
+            algorithm: "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
+            spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
+                together.
+            broker_order: Whether brokers are taken in the controller's order, which is the default, or as given.
+            errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
+            require_racks: Whether unknown racks are an error.
+            fixed_start_index: The start index of the classic algorithm, in place of a random one.
+            canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
+                of it.
+            rules: Further isolation rules.
+            rack_aware: Whether replicas are spread over racks. Defaults to true.
+        """
+        result: Placement = call("addPartitions", locals())
+        return result
+
+    def place(
+        self,
+        topics: TopicsLike,
+        *,
+        seed: int | None = None,
+        best_of: int | None = None,
+        algorithm: Algorithm | None = None,
+        spread: Spread | None = None,
+        broker_order: BrokerOrder | None = None,
+        errors: Literal["fail", "report"] | None = None,
+        require_racks: bool | None = None,
+        fixed_start_index: int | None = None,
+        canary: CanaryLike | None = None,
+        rules: RulesLike | None = None,
+        rack_aware: bool | None = None,
+    ) -> Placement:
+        """Place topics with Kafka's placement algorithm, extended with pods and canary partitions (KIP-1095).
+
+        On a cluster, they follow its rules, and the result's `notes` name the topics that it already has. On failure,
+        places nothing and raises a `PlacementError` that names the field and value.
+
+        Args:
+            topics: The topics, which are placed in order from one random stream. One that exists and has
+                `total_partitions` grows.
+            seed: The seed, which the result includes. Python and JavaScript draw one by default.
+            best_of: The number of consecutive seeds to try. The most balanced placement is returned with its seed.
+            algorithm: "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
+            spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
+                together.
+            broker_order: Whether brokers are taken in the controller's order, which is the default, or as given.
+            errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
+            require_racks: Whether unknown racks are an error.
+            fixed_start_index: The start index of the classic algorithm, in place of a random one.
+            canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
+                of it.
+            rules: Further isolation rules.
+            rack_aware: Whether replicas are spread over racks. Defaults to true.
+        """
+        result: Placement = call("place", locals())
+        return result
 
     def generate(
         self,
@@ -551,6 +639,17 @@ class Methods(Loaded):
         result: Election = call("elect", locals())
         return result
 
+    def diff(self, after: CurrentLike, *, half: Half | None = None, kafka_version: str | None = None) -> Diff:
+        """Compare two clusters or assignments, or one of them with a plan. A note says if the clusters' rules differ.
+
+        Args:
+            after: A second assignment or cluster, or a plan.
+            half: Selects the plan if `after` is the output of `kafka-reassign-partitions --generate`.
+            kafka_version: The Kafka release that runs the plan.
+        """
+        result: Diff = call("diff", locals())
+        return result
+
     def validate(
         self,
         plan: PlanLike,
@@ -559,6 +658,7 @@ class Methods(Loaded):
         min_insync_replicas: int | None = None,
         kafka_version: str | None = None,
         max_disk_percent: int | None = None,
+        creates: bool | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
@@ -573,6 +673,8 @@ class Methods(Loaded):
                 latest known.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
                 warning and over 100 an error.
+            creates: Whether the plan creates the partitions that do not exist yet. Defaults to true for a result of
+                `place`.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -791,6 +893,45 @@ class Methods(Loaded):
             rack_aware: Whether replicas are spread over racks. Defaults to true.
         """
         result: BlastRadius = call("blastRadius", locals())
+        return result
+
+    def explain(
+        self,
+        topics: TopicsLike,
+        *,
+        seed: int | None = None,
+        algorithm: Algorithm | None = None,
+        spread: Spread | None = None,
+        broker_order: BrokerOrder | None = None,
+        errors: Literal["fail", "report"] | None = None,
+        require_racks: bool | None = None,
+        fixed_start_index: int | None = None,
+        canary: CanaryLike | None = None,
+        rules: RulesLike | None = None,
+        rack_aware: bool | None = None,
+        resonance: Mapping[str, int] | None = None,
+    ) -> Explanation:
+        """Place topics as `place` does, explain each replica's location, and report the balance under other seeds.
+
+        Args:
+            topics: The topics, which are placed in order from one random stream. One that exists and has
+                `total_partitions` grows.
+            seed: The seed, which the result includes. Python and JavaScript draw one by default.
+            algorithm: "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
+            spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
+                together.
+            broker_order: Whether brokers are taken in the controller's order, which is the default, or as given.
+            errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
+            require_racks: Whether unknown racks are an error.
+            fixed_start_index: The start index of the classic algorithm, in place of a random one.
+            canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
+                of it.
+            rules: Further isolation rules.
+            rack_aware: Whether replicas are spread over racks. Defaults to true.
+            resonance: `seeds` is the number of seeds to sample for the leader distribution, or 0 for none. Defaults to
+                100.
+        """
+        result: Explanation = call("explain", locals())
         return result
 
     def impact(

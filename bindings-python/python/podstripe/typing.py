@@ -156,8 +156,10 @@ MembersLike: TypeAlias = TextLike | Sequence[Member | Mapping[str, Any]]
 TopicsLike: TypeAlias = Sequence[Topic | Mapping[str, Any]]
 """Topics to place."""
 
-CanaryLike: TypeAlias = Canary | Mapping[str, Any]
-RulesLike: TypeAlias = Sequence[Rule | Mapping[str, Any]]
+CanaryLike: TypeAlias = Canary | Mapping[str, Any] | Loaded
+"""The canary rule, or a `Cluster` that has one."""
+RulesLike: TypeAlias = Sequence[Rule | Mapping[str, Any]] | Loaded
+"""Isolation rules, or a `Cluster` that has some."""
 
 NamesLike: TypeAlias = Sequence[str] | TextLike | Mapping[str, Any]
 """Names of topics, or a topics-to-move file."""

@@ -1,7 +1,7 @@
 // <podstripe-placement>: which brokers hold which partitions, and what they can hurt, in a sentence and a picture.
 import { LitElement, css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import type { BlastRadius, BlastRadiusRequest, Broker, Document, Exemptions } from "podstripe";
+import type { BlastRadius, BlastRadiusRequest, Broker, Cluster, Document, Exemptions } from "podstripe";
 import { LoadError, defaultEngine } from "./engine.js";
 import { EMPTY, columnsOfRows, type Grid } from "./grid.js";
 import { inRows } from "./in-rows.js";
@@ -58,13 +58,13 @@ const BLANK: Shown = { topic: "", sentence: "", grid: EMPTY };
 export class PodstripePlacement extends LitElement {
   /** Defaults to the brokers in the assignment. */
   @property({ type: Array }) brokers: readonly Broker[] = [];
-  /** The current topics, a plan, a placement, a snapshot, or any text that podstripe reads. */
-  @property() assignment: Input | string | null | undefined;
+  /** The current topics, a plan, a placement, a cluster, a snapshot, or any text that podstripe reads. */
+  @property() assignment: Input | Cluster | string | null | undefined;
   /** The topic that is drawn: the first one, if none is named. The sentence is about all of them. */
   @property() topic = "";
-  /** The pod that the sentence is about. */
+  /** The pod that the sentence is about. Defaults to that of the cluster's first rule. */
   @property() pod = "";
-  /** Every so many partitions are to be in that pod; 0: there is no rule. */
+  /** Every so many partitions are to be in that pod; 0: the cluster's rules apply, if it has any. */
   @property({ type: Number }) interval = 0;
   /** The topics that the rule does not apply to. */
   @property({ type: Object }) exempt: Exemptions | null = null;
@@ -143,19 +143,26 @@ export class PodstripePlacement extends LitElement {
   }
 
   private async answer(): Promise<Shown> {
-    const { assignment, pod, interval, exempt, minIsr, broken } = this;
-    if (assignment === undefined || assignment === null || assignment === "") return BLANK;
+    const { interval, exempt, minIsr, broken } = this;
+    // The type lists only brokers, but a cluster stands for them too.
+    const given = Array.isArray(this.brokers) ? undefined : contentsOf(this.brokers as unknown as Cluster);
+    const assignment = this.assignment || given?.current;
+    if (!assignment) return BLANK;
     const engine = this.engine ?? defaultEngine;
     const contents = contentsOf(typeof assignment === "string" ? await engine.parse(assignment) : assignment);
     const { current } = contents;
     if (!current) throw new Error("The input contains no partitions.");
-    const brokers = this.brokers.length > 0 ? this.brokers : contents.brokers;
+    const brokers = given?.brokers ?? (this.brokers.length > 0 ? this.brokers : contents.brokers);
+    const settings = given?.settings ?? contents.settings;
+    const pod = this.pod || (settings?.rules[0]?.pod ?? "");
+    const rules = interval === 0 && settings?.rules.length ? { rules: settings.rules } : undefined;
     const answer = await engine.blastRadius({
       brokers: brokers.length > 0 ? brokers : null,
       current,
       brokerIds: broken.length > 0 ? broken : null,
-      minInsyncReplicas: minIsr ?? null,
-      ...(pod === "" ? {} : { canary: { pod, interval, exempt } }),
+      minInsyncReplicas: minIsr ?? settings?.minInsyncReplicas ?? null,
+      rackAware: settings?.rackAware ?? null,
+      ...(rules ?? (pod === "" ? {} : { canary: { pod, interval, exempt } })),
       whatIf: { intervals: [], podSizes: [] },
       listPartitions: true,
     });

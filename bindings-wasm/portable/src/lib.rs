@@ -60,7 +60,7 @@ pub unsafe extern "C" fn place_flat(address: *mut u8, length: usize, random: u64
         if let Some(Value::Map(fields)) = arguments.first_mut() {
             add_seed(fields, random);
         }
-        api::place_flat(arguments.first().unwrap_or(&Value::Null))
+        api::ClusterModel::default().place_flat(arguments.first().unwrap_or(&Value::Null))
     });
     returned(match placed {
         Ok(placed) => flat::encode(&response(Ok(placed.to_json())), &placed.into_topics()),

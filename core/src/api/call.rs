@@ -27,14 +27,20 @@ use super::{
 };
 #[cfg(feature = "schema")]
 use super::{
+    clients::{assign_partitions, key_growth, partition_for},
+    documents::{convert, merge, snapshot},
     execute::{apply, deploy, probe, save_plan},
+    hashes::single,
+    impact::{copy_time, follower_start},
     model::load,
+    placement::{existing, explain},
+    plan_checks::diff,
 };
 use crate::{
     api,
     error::{Error, ErrorCode},
     formats::Half,
-    value::{Top, Value},
+    value::{ToJson as _, Top, Value},
 };
 
 /// What a call was given. Missing arguments are null.
@@ -80,7 +86,7 @@ macro_rules! calls {
             let fields = |signature: Signature| {
                 signature.fields().map(|it| (it.name, it.kind, it.doc, signature.required.contains(&it.name))).collect()
             };
-            alloc::vec![("load", fields(load::SIGNATURE)), $($(($name, fields($signature)),)?)+]
+            alloc::vec![("load", fields(load::SIGNATURE)), ("addPartitions", fields(existing::ADD_PARTITIONS)), $($(($name, fields($signature)),)?)+]
         }
 
         /// Returns the schema of each call's result. Also adds errors, snapshots and format names to the generator's
@@ -101,16 +107,16 @@ macro_rules! calls {
 }
 
 calls! { it:
-    "place" => data(api::place_input(it.request())?),
+    "place" [existing::SIGNATURE] => data(it.cluster.place_value("place", it.request())?),
     "readBrokers" => data(api::read_brokers(&api::BrokersRequest::from_values(it.at(0), it.at(1))?)?),
     "readMetadata" => data(api::read_metadata(text_from("metadata", "the metadata", it.at(0))?)?),
     "toReassignmentJson" => text(api::reassignment_json(it.at(0))?),
     "toReplicaAssignment" => text(api::replica_assignment(it.at(0), it.at(1))?),
     "toClientCall" => text(api::client_call(it.at(0), it.at(1), it.at(2))?),
-    "parse" => data(api::parse(&api::ParseRequest::from_value(it.request())?)?),
-    "convert" => text(api::convert(&api::ConvertRequest::from_value(it.request())?)?),
-    "snapshot" => text(snapshot_from_value(it.request())?),
-    "merge" => data(api::merge(it.request())?),
+    "parse" [convert::PARSE] => data(api::parse(&api::ParseRequest::from_value(it.request())?)?),
+    "convert" [convert::CONVERT] => text(api::convert(&api::ConvertRequest::from_value(it.request())?)?),
+    "snapshot" [snapshot::SIGNATURE] => text(snapshot_from_value(it.request())?),
+    "merge" [merge::SIGNATURE] => data(api::merge(it.request())?),
     "generate" [generate::SIGNATURE] => data(generated(it)?),
     "generateText" [generate::SIGNATURE] => text(generated(it)?.to_text()),
     "isolate" [planners::ISOLATE] => data(it.cluster.plan(Purpose::Isolate, it.request())?),
@@ -123,7 +129,7 @@ calls! { it:
     "batches" [batches::SIGNATURE] => data(it.read(&batches::SIGNATURE).and_then(|(it, (plan, options))| it.batches(&plan, &options))?),
     "rollback" [rollback::SIGNATURE] => data(it.read(&rollback::SIGNATURE).and_then(|(it, plan)| it.rollback(&plan))?),
     "elect" [elect::SIGNATURE] => data(it.read(&elect::SIGNATURE).and_then(|(it, plan)| it.elect(Option::as_ref(&plan)))?),
-    "diff" => data(api::diff(&api::DiffRequest::from_value(it.request())?)?),
+    "diff" [diff::SIGNATURE] => data(api::diff(&api::DiffRequest::read(it.cluster, it.request())?)?),
     "validate" [validate::SIGNATURE] => data(validate::read(it.cluster, it.request()).and_then(|(it, (plan, options))| it.validate(&plan, &options))?),
     "audit" [current::SIGNATURE] => data(it.read(&current::SIGNATURE).and_then(|(it, options)| it.audit(&options))?),
     "preflight" [preflight::SIGNATURE] => data(it.read(&preflight::SIGNATURE).and_then(|(it, options)| it.preflight(&options))?),
@@ -131,17 +137,17 @@ calls! { it:
     "recommend" [recommend::SIGNATURE] => data(it.read(&recommend::SIGNATURE).and_then(|(it, options)| it.recommend(&options))?),
     "rollout" [rollout::SIGNATURE] => data(it.read(&rollout::SIGNATURE).and_then(|(it, options)| it.rollout(&options))?),
     "blastRadius" [radius::SIGNATURE] => data(it.read(&radius::SIGNATURE).and_then(|(it, (set, options))| it.blast_radius(Option::as_ref(&set), &options))?),
-    "explain" => data(api::explain(&api::ExplainRequest::from_value(it.request())?)?),
+    "explain" [explain::SIGNATURE] => data(it.cluster.explain_value(it.request())?),
     "impact" [report::SIGNATURE] => data(it.read(&report::SIGNATURE).and_then(|(it, (GivenPlan { plan, has_rows }, options))| it.estimate(&plan, has_rows, &options))?),
     "findStrays" [strays::SIGNATURE] => data(strays::read(it.cluster, it.request()).and_then(|(it, options)| it.find_strays(&options))?),
-    "topicHash" => data(api::topic_hash(&api::TopicHashRequest::from_value(it.request())?)),
+    "topicHash" [single::TOPIC] => data(api::topic_hash(&api::TopicHashRequest::from_value(it.request())?)),
     "topicHashes" [hashes::SIGNATURE] => data(it.read(&hashes::SIGNATURE).and_then(|(it, ())| it.topic_hashes())?),
-    "groupHash" => data(api::group_hash(&api::GroupHashRequest::from_value(it.request())?)),
-    "followerStart" => data(api::follower_start(&api::FollowerStartRequest::from_value(it.request())?)?),
-    "partitionFor" => data(api::partition_for(api::PartitionForRequest::from_value(it.request())?)),
-    "assignPartitions" => data(api::assign_partitions(&api::AssignPartitionsRequest::from_value(it.request())?)),
-    "keyGrowth" => data(api::key_growth(&api::KeyGrowthRequest::from_value(it.request())?)),
-    "copyTime" => data(api::copy_time(&api::CopyTimeRequest::from_value(it.request())?)),
+    "groupHash" [single::GROUP] => data(api::group_hash(&api::GroupHashRequest::from_value(it.request())?)),
+    "followerStart" [follower_start::SIGNATURE] => data(api::follower_start(&api::FollowerStartRequest::from_value(it.request())?)?),
+    "partitionFor" [partition_for::SIGNATURE] => data(api::partition_for(api::PartitionForRequest::from_value(it.request())?)),
+    "assignPartitions" [assign_partitions::SIGNATURE] => data(api::assign_partitions(&api::AssignPartitionsRequest::from_value(it.request())?)),
+    "keyGrowth" [key_growth::SIGNATURE] => data(api::key_growth(&api::KeyGrowthRequest::from_value(it.request())?)),
+    "copyTime" [copy_time::SIGNATURE] => data(api::copy_time(&api::CopyTimeRequest::from_value(it.request())?)),
     "savePlan" [save_plan::SIGNATURE] => text(it.cluster.save_plan_from(it.request())?),
     "applyStep" [apply::SIGNATURE] => data(api::apply_step(&api::ApplyRequest::from_value(it.request())?)?),
     "deployStep" [deploy::SIGNATURE] => data(api::deploy_step(&api::DeployRequest::from_value(it.request())?)?),
@@ -182,7 +188,7 @@ pub fn call_with<R: Receive>(name: &str, arguments: &[Value], receiver: R) -> Re
 
 impl ClusterModel<'_> {
     /// Like [`call`], with this cluster's facts as the defaults of the request. A call that takes no cluster ignores
-    /// them. Two more names are known: `summary`, and `toJson` with the argument `redact`.
+    /// them. It also knows `addPartitions`, `summary`, `topics`, `toExactJson`, and `toJson` with the argument `redact`.
     ///
     /// # Errors
     /// Returns the errors of [`call`].
@@ -202,6 +208,9 @@ impl ClusterModel<'_> {
     ) -> Result<R::Received, Error> {
         match (name, arguments) {
             ("summary", _) => Ok(receiver.data(self.summary())),
+            ("topics", _) => Ok(receiver.text(self.topics().map(|state| &state.topics).to_json())),
+            ("addPartitions", [request, ..]) => Ok(receiver.data(self.place_value(name, request)?)),
+            ("toExactJson", _) => Ok(receiver.text(self.to_exact_json())),
             ("toJson", [] | [Value::Null]) => Ok(receiver.text(self.to_json(false))),
             ("toJson", [redact, ..]) => {
                 Ok(receiver.text(self.to_json(Top::new("redact", redact).field().flag()?)))
@@ -218,6 +227,14 @@ impl ClusterModel<'_> {
         let top = Top::new("plan", plan);
         let half = matches!(plan, Value::Text(_)).then_some(Half::Proposed);
         self.after(&plan_or_nothing(&top.field(), half, &mut Vec::new())?)
+    }
+
+    /// Runs [`adopt`](Self::adopt) or else [`after`](Self::after) by name, on plain data.
+    ///
+    /// # Errors
+    /// Returns their errors, or a format error.
+    pub fn derive(&self, name: &str, argument: &Value) -> Result<ClusterModel<'static>, Error> {
+        if name == "adopt" { self.adopt_value(argument) } else { self.after_value(argument) }
     }
 
     fn dispatch<R: Receive>(&self, name: &str, values: &[Value], receiver: R) -> Result<R::Received, Error> {

@@ -68,7 +68,7 @@ pub use crate::value::{Note, NoteCode};
 #[cfg(feature = "schema")]
 pub(crate) use any::SnapshotData;
 pub use any::{BrokersText, Content, Document, parse_brokers, parse_name_map, read_document, snapshot_json};
-pub(crate) use any::{facts_json, is_snapshot, missing_part, read_snapshot, unknown_from};
+pub(crate) use any::{facts_json, is_snapshot, missing_part, read_snapshot, snapshot_settings, unknown_from};
 pub use api_versions::parse_api_versions;
 pub use broker_list::{broker_list_text, parse_broker_list};
 pub use client_calls::client_call;
@@ -86,9 +86,10 @@ pub use log_dirs::{log_dirs_text, parse_log_dirs};
 pub use move_commands::{kafkactl_text, kcl_text, rpk_text};
 pub use reassignment::{GenerateOutput, Half, generate_text, parse_generate, parse_reassignment};
 pub(crate) use records::{
-    DiskReader, SAVED_PLAN, brokers_from, capacities_from, check_rows, check_whole, described_quorum_from,
-    disks_from, groups_from, names_from, nothing, one_topic, placed_rows, plan_from, rows_of_topic,
-    state_from, throttles_from, topic_id_from, topic_name, write_reassignment,
+    DiskReader, SAVED_PLAN, brokers_from, canary_from, capacities_from, check_rows, check_whole,
+    described_quorum_from, disks_from, exempting, exemptions_in, groups_from, names_from, nothing, one_topic,
+    placed_rows, plan_from, rows_of_topic, rule_from, settings_from, state_from, throttles_from,
+    topic_id_from, topic_name, write_reassignment,
 };
 pub use records::{attribute_names, reassignment_json};
 pub use replica_assignment::{parse_replica_assignment, replica_assignment};

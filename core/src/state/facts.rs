@@ -1,6 +1,7 @@
 //! What one or more inputs say about a cluster.
 
 use alloc::{string::String, vec::Vec};
+use serde::Serialize;
 
 use super::{LogDirs, Part, Sizes, Snapshot};
 use crate::value::Note;
@@ -12,10 +13,35 @@ pub(crate) struct ClusterFacts {
     pub(crate) snapshot: Snapshot,
     pub(crate) sizes: Option<Sizes>,
     pub(crate) notes: PartNotes,
+    pub(crate) source: Option<Source>,
+}
+
+/// Where the topics come from, which says whether they are all that the cluster has.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) enum Origin {
+    Snapshot,
+    Text,
+    Data,
+}
+
+/// How a cluster was loaded. With it, a snapshot gives the same answers as the original inputs.
+#[derive(Clone, Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct Source {
+    pub(crate) topics: Origin,
+    /// Whether the log directories were an input of their own, or `None` if no input could have had them.
+    pub(crate) explicit_sizes: Option<bool>,
+    /// A listing of the brokers' disks, as JSON.
+    pub(crate) listing: Option<String>,
+    /// The notes about the inputs, or `None` to use those about the snapshot.
+    pub(crate) notes: Option<PartNotes>,
+    pub(crate) other_notes: Vec<Note>,
 }
 
 /// Notes about the input, by the part that they concern. A result lists those of the parts that it uses.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub(crate) struct PartNotes {
     brokers: Vec<Note>,
     topics: Vec<Note>,
@@ -54,7 +80,7 @@ impl PartNotes {
 impl From<Snapshot> for ClusterFacts {
     fn from(mut snapshot: Snapshot) -> Self {
         let sizes = snapshot.log_dirs.take().map(|dirs| Sizes::from(&dirs));
-        Self { snapshot, sizes, notes: PartNotes::default() }
+        Self { snapshot, sizes, ..Self::default() }
     }
 }
 
@@ -65,7 +91,7 @@ impl ClusterFacts {
     }
 
     /// Adds a later description. Returns the names of the brokers, topics and partitions on which the two disagree.
-    pub(crate) fn merge(&mut self, Self { snapshot, sizes, mut notes }: Self) -> Vec<String> {
+    pub(crate) fn merge(&mut self, Self { snapshot, sizes, mut notes, .. }: Self) -> Vec<String> {
         for part in Part::ALL {
             self.notes.of(part).append(notes.of(part));
         }

@@ -30,8 +30,9 @@ impl Snapshot {
             quorum,
             disks,
             throttles,
+            settings,
         } = later;
-        let mut conflicts = Vec::new();
+        let mut conflicts = Vec::from_iter(self.settings.merge(settings).then(|| "the rules".into()));
         update(&mut self.cluster_id, cluster_id);
         update(&mut self.kafka_version, kafka_version);
         update(&mut self.quorum, quorum);

@@ -12,7 +12,7 @@
 //! kafka-log-dirs ───────────> LogDirs ───────┘
 //! ```
 //!
-//! This module does not depend on formats, rules or placers.
+//! This module does not depend on formats or placers.
 //!
 //! # As JSON
 //! These types serialize to the form that the state and plan parsers accept. Unknown values are omitted;
@@ -45,6 +45,7 @@ mod plan;
 mod probe_topic;
 mod redact;
 mod replica_counts;
+mod settings;
 mod sizes;
 mod snapshot;
 mod topic;
@@ -54,7 +55,7 @@ mod topic_id;
 pub(crate) use brokers::{BrokerList, add_stopped_brokers, as_brokers, is_stopped_in_unknown_rack};
 pub(crate) use disk_log::SharedName;
 pub use disk_log::{DiskLog, Disks, IdOnDisk, MovedState, UnscannedDir};
-pub(crate) use facts::{ClusterFacts, PartNotes};
+pub(crate) use facts::{ClusterFacts, Origin, PartNotes, Source};
 pub use group::{Group, GroupType};
 pub(crate) use ids::ids_where;
 pub use ids::{missing, repeated};
@@ -65,6 +66,10 @@ pub use plan::{Plan, PlanEntry, Row};
 pub(crate) use plan::{PrintedPlan, partition_repeated, sort_rows};
 pub(crate) use probe_topic::PROBE_TOPIC;
 pub use replica_counts::ReplicaCounts;
+#[cfg(feature = "schema")]
+pub(crate) use settings::RuleData;
+pub use settings::Settings;
+pub(crate) use settings::{as_rule, rules_text};
 pub(crate) use sizes::{Log, NO_SIZES, Sizes, SizesBuilder, current_logs};
 pub use snapshot::{Fact, Part, Snapshot, Unknown};
 pub(crate) use topic::THROTTLED_REPLICAS;

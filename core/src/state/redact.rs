@@ -4,9 +4,11 @@ use alloc::{
     collections::{BTreeMap, BTreeSet},
     format,
     string::{String, ToString as _},
+    vec::Vec,
 };
 
 use super::{ClusterFacts, PROBE_TOPIC, Sizes, Snapshot, TopicId, is_internal};
+use crate::placement::{Exemptions, IsolationRule, IsolationRules};
 
 /// The topic configs that are kept, unless their value has a word that is not in [`WORDS`].
 const CONFIGS: [&str; 5] = [
@@ -39,12 +41,25 @@ impl Names {
     fn of(&self, name: &str) -> String {
         self.0.get(name).cloned().unwrap_or_default()
     }
+
+    /// Returns a rule that exempts the same topics under their new names.
+    fn in_rule(&self, rule: &IsolationRule) -> IsolationRule {
+        let internal = rule.matcher.exemptions().has_internal();
+        let exempt = if internal { Exemptions::INTERNAL } else { Exemptions::NONE };
+        let named = self.0.iter().filter(|(old, _)| rule.exempts(old) && !exempt.contains(old));
+        let named: Vec<&str> = named.map(|(_, new)| new.as_str()).collect();
+        IsolationRule {
+            pod: rule.pod.clone(),
+            matcher: rule.matcher.clone().with_exemptions(exempt.with_topics(&named)),
+        }
+    }
 }
 
 impl Snapshot {
     /// Returns a redacted copy. Topics, groups and log directories get numbered names, and topic ids are replaced. The
     /// cluster id and the reasons for unknown facts are removed, because they may name hosts. Racks, pods, broker ids
-    /// and internal topic names are unchanged. Error text and configs that no report uses are dropped.
+    /// and internal topic names are unchanged. Rules exempt the same topics, by their new names. Error text and configs
+    /// that no report uses are dropped.
     #[must_use]
     pub fn redacted(&self) -> Self {
         let mut facts = ClusterFacts::from(self.clone());
@@ -68,6 +83,7 @@ impl ClusterFacts {
             quorum: _,
             disks,
             throttles: _,
+            settings,
         } = &mut self.snapshot;
         let (listed, sizes) = (state.iter().flat_map(|state| &state.topics), self.sizes.iter());
         let logged = sizes.clone().flat_map(Sizes::topics).map(|(topic, _)| topic);
@@ -82,6 +98,12 @@ impl ClusterFacts {
         let paths = reported.chain(disks.iter().map(|disk| &disk.log_dir)).chain(assigned);
         let dirs = Names::new("/log-dir-", paths.map(String::as_str));
 
+        let rules = settings.rules.as_slice().iter().map(|rule| topics.in_rule(rule));
+        // The pods are unchanged, so the rules are still valid.
+        settings.rules = IsolationRules::new(rules.collect()).unwrap_or_default();
+        if let Some(source) = &mut self.source {
+            (source.listing, source.notes, source.other_notes) = (None, None, Vec::new());
+        }
         *cluster_id = None;
         kafka_version.take_if(|version| !is_anonymous(version));
         for disk in disks {

@@ -3,7 +3,7 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use super::{BrokerThrottle, ClusterState, DiskCapacity, Group, LogDirs, Quorum};
+use super::{BrokerThrottle, ClusterState, DiskCapacity, Group, LogDirs, Quorum, Settings};
 use crate::cluster::Broker;
 
 /// The state read from a cluster. A part that was not read is `None`.
@@ -30,6 +30,8 @@ pub struct Snapshot {
     pub disks: Vec<DiskCapacity>,
     /// The throttles of the brokers whose configs were read. Those of any other broker are unknown.
     pub throttles: Vec<BrokerThrottle>,
+    /// The rules and settings that the cluster was loaded with.
+    pub settings: Settings,
 }
 
 impl Snapshot {

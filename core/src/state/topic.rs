@@ -244,6 +244,12 @@ impl TopicState {
         Self { name: name.into(), ..Self::default() }
     }
 
+    /// Returns the stated partition count, or else that of a complete listing.
+    pub(crate) fn known_partition_count(&self) -> Option<i32> {
+        self.partition_count
+            .or_else(|| self.partitions.len().try_into().ok().filter(|_| self.shows_all_partitions()))
+    }
+
     /// Returns whether the source shows all partitions of the topic: the stated count, with ids starting at 0.
     #[must_use]
     pub fn shows_all_partitions(&self) -> bool {

@@ -98,6 +98,10 @@ codes! {
         UnknownBrokers = "UNKNOWN_BROKERS",
         /// A topic to create already exists in the cluster.
         TopicExists = "TOPIC_EXISTS",
+        /// The given rules or pods differ from those that the cluster carries, and replace them.
+        RuleReplaced = "RULE_REPLACED",
+        /// The two clusters of a comparison have different rules.
+        RulesDiffer = "RULES_DIFFER",
     }
 }
 

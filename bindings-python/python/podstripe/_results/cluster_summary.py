@@ -7,6 +7,7 @@ from .._answer import Answer, Rows, with_rows
 from .._types import Broker
 from .common import (
     Note,
+    Settings,
 )
 
 
@@ -31,3 +32,5 @@ class ClusterSummary(Answer):
     """The pods that have an isolation rule."""
     notes: Rows[Note]
     """Notes about the inputs."""
+    settings: Settings | None = None
+    """The rules and settings, or `None` if all have their defaults."""

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._mixins import _Fraction, _PlanExports, _SnakeCaseCall
-from .._types import UNKNOWN, Unknown
+from .._types import UNKNOWN, Rule, Unknown
 from .enums import (
     ActionKind,
     Direction,
@@ -138,6 +138,19 @@ class Plan(_PlanExports):
     """The partitions and their target replicas."""
     version: int = 1
     """The format version."""
+
+
+@with_rows
+@dataclass(frozen=True, slots=True)
+class Settings:
+    """The rules and settings that a cluster was loaded with."""
+
+    rules: Rows[Rule]
+    """The isolation rules. A canary rule is one with an interval."""
+    rack_aware: bool | None = None
+    """Whether replicas are spread over racks. Defaults to true."""
+    min_insync_replicas: int | None = None
+    """The `min.insync.replicas` of topics that do not show their own."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,6 +8,7 @@ from .._types import Broker, Group
 from .common import (
     Note,
     Plan,
+    Settings,
     TopicState,
 )
 from .enums import (
@@ -55,6 +56,8 @@ class Document(Answer):
     """Notes about the input."""
     disks: Rows[DiskCapacity] = ()
     """The capacities of the log directories."""
+    settings: Settings | None = None
+    """The rules and settings in a snapshot."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -48,6 +48,8 @@ NoteCode = Literal[
     "TOPICS_MISSING",
     "UNKNOWN_BROKERS",
     "TOPIC_EXISTS",
+    "RULE_REPLACED",
+    "RULES_DIFFER",
 ]
 """A stable code to match on. See docs/codes.md."""
 

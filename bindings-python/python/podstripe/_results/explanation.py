@@ -6,6 +6,7 @@ from typing import Any
 
 from .._answer import Answer, Rows, with_rows
 from .common import (
+    Note,
     PlacementWarning,
 )
 from .enums import (
@@ -31,6 +32,8 @@ class Explanation(Answer):
     """The topics, in the order of the request."""
     warnings: Rows[PlacementWarning] = ()
     """Warnings to review before using the placement."""
+    notes: Rows[Note] = ()
+    """Notes about the cluster."""
 
 
 @dataclass(frozen=True, slots=True)

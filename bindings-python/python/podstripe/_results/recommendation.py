@@ -4,7 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
-from .._types import Counts
+from .._types import Counts, Rule
 from .common import (
     Finding,
     NotChecked,
@@ -95,6 +95,8 @@ class RecommendedChoice:
     """The contents of `pods.json`, which assigns every broker to a pod."""
     settings_toml: str
     """The contents of `podstripe.toml`, which sets the rule and names `pods.json`."""
+    rule: Rule
+    """The canary rule, with its pod and exemptions."""
 
 
 @dataclass(frozen=True, slots=True)

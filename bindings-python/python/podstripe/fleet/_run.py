@@ -14,7 +14,7 @@ from .._types import Exemptions
 from ._engines import Engine, Threads
 from ._journal import Journal
 from ._overview import Fleet, Overview
-from ._snapshots import Source, find_snapshots
+from ._snapshots import Source, Sources, find_snapshots, with_clusters_saved
 from ._table import check_output, write_table
 from ._work import Progress, Work
 
@@ -31,7 +31,7 @@ class Options(TypedDict, total=False):
 
 
 def compare(
-    snapshots: Source | Sequence[Source],
+    snapshots: Sources,
     choices: Sequence[Mapping[str, Any]],
     *,
     plans: Source | None = None,
@@ -43,8 +43,8 @@ def compare(
 ) -> Fleet:
     """Evaluates each choice on each snapshot, and writes the table to `output` (.parquet or .csv).
 
-    `snapshots` is one or more directories, glob patterns or fsspec URLs. If `plans` contains a file named after a
-    cluster, that plan is evaluated in additional rows. Completed rows are saved in a .journal file next to the table,
+    `snapshots` is one or more directories, glob patterns, fsspec URLs or loaded clusters, or clusters by name. If
+    `plans` contains a file named after a cluster, that plan is evaluated in additional rows. Completed rows are saved in a .journal file next to the table,
     so the next run computes only missing rows. `progress` is called with the completed and total row counts. With
     `require_readable`, raises `ValueError` and writes no table if no snapshot can be read.
 
@@ -56,10 +56,11 @@ def compare(
     _check(choices, options)
     # The table may lie among the snapshots.
     own = () if target is None else (str(target), f"{target}.journal")
-    files = find_snapshots(snapshots, but=own)
-    proposed = {} if plans is None else {plan.name: plan for plan in find_snapshots(plans)}
     with ExitStack() as held:
-        place = Path(held.enter_context(TemporaryDirectory())) / "rows" if target is None else target
+        folder = Path(held.enter_context(TemporaryDirectory()))
+        files = with_clusters_saved(snapshots, folder, but=own)
+        proposed = {} if plans is None else {plan.name: plan for plan in find_snapshots(plans)}
+        place = folder / "rows" if target is None else target
         journal = Journal(held.enter_context(place.with_name(place.name + ".journal").open("a+b")))
         if engine is None:
             engine = Threads()

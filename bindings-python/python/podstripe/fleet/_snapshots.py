@@ -6,15 +6,17 @@ import glob
 import os
 import re
 from collections import Counter
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from hashlib import blake2b
 from pathlib import Path, PurePosixPath
 from typing import Any
 
+from .._cluster import Cluster
 from .._files import MOST
 
 Source = str | os.PathLike[str]
+Sources = Source | Cluster | Sequence[Source | Cluster] | Mapping[str, Cluster]
 
 
 @dataclass(frozen=True, slots=True)
@@ -62,6 +64,25 @@ def read_bytes(path: str) -> bytes:
     with opened as file:
         content: bytes = file.read(MOST)
     return content
+
+
+def with_clusters_saved(sources: Sources, folder: Path, *, but: Collection[str]) -> list[SnapshotFile]:
+    """Like `find_snapshots`, and saves loaded clusters in `folder`. Each is named by its key, its id or its position."""
+    given = [sources] if isinstance(sources, str | os.PathLike | Cluster) else sources
+    files: list[SnapshotFile] = []
+    paths = []
+    for key, source in given.items() if isinstance(given, Mapping) else enumerate(given, 1):
+        if isinstance(source, Cluster):
+            name = key if isinstance(key, str) else source.summary.cluster_id or f"cluster-{key}"
+            if any(file.name == name for file in files):
+                name = f"{name}-{key}"
+            path = folder / f"{len(files)}.json"
+            files.append(SnapshotFile(name, str(path), path.write_bytes(source.to_json().encode())))
+        elif isinstance(key, str):
+            raise TypeError(f"snapshots[{key!r}]: expected a Cluster, got {type(source).__name__}")
+        else:
+            paths.append(source)
+    return sorted(files + (find_snapshots(paths, but=but) if paths or not files else []), key=lambda file: file.name)
 
 
 def find_snapshots(sources: Source | Sequence[Source], *, but: Collection[str] = ()) -> list[SnapshotFile]:

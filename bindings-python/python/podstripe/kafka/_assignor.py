@@ -12,6 +12,7 @@ from kafka.coordinator.assignors.abstract import (
 )
 
 from .._assign import assign_partitions
+from .._loaded import rule_only
 from ..typing import CanaryLike
 
 
@@ -30,12 +31,12 @@ class CanaryAssignor(AbstractPartitionAssignor):  # type: ignore[misc]
     def __init__(
         self, canary: CanaryLike, *, is_canary: bool = False, assignor: Literal["uniform", "range"] | None = None
     ) -> None:
-        self._canary = canary
+        self._canary = rule_only(canary)
         self._is_canary = is_canary
         self._assignor = assignor
         self._held: dict[str, Any] = {}
         # What is wrong is said now, and not when the group meets.
-        assign_partitions([{"id": "own", "canary": is_canary}], [], canary=canary, assignor=assignor)
+        assign_partitions([{"id": "own", "canary": is_canary}], [], canary=self._canary, assignor=assignor)
 
     def metadata(self, topics: Any) -> Any:
         """Returns the subscription that this member sends when it joins the group."""

@@ -11,6 +11,7 @@ from types import NoneType
 from typing import Any, NamedTuple
 
 from .. import _native
+from .._loaded import rule_only
 from .._partitioner import partitioner
 from ..typing import CanaryLike, KeyHash, Traffic
 
@@ -68,7 +69,7 @@ class CanaryPartitioner(Base):  # type: ignore[misc]
         hash: KeyHash | None = None,
         preserve_keys: bool | None = None,
     ) -> None:
-        self._create = partial(partitioner, canary=canary, traffic=traffic)
+        self._create = partial(partitioner, canary=rule_only(canary), traffic=traffic)
         self._hash = hash
         self._preserve_keys = preserve_keys
         self._should_warn = preserve_keys is None

@@ -92,6 +92,15 @@ impl Matcher {
         }
     }
 
+    /// Returns the matching ranges in ascending order, unless this is an interval matcher.
+    #[must_use]
+    pub fn as_ranges(&self) -> Option<&[Range<u32>]> {
+        match &self.0 {
+            Kind::Interval(_) => None,
+            Kind::Ranges(ranges) => Some(ranges),
+        }
+    }
+
     /// Returns the first run of consecutive matching partitions. Partition ids end at 2^31 - 2.
     #[must_use]
     pub fn first_run(&self) -> Option<Range<u32>> {

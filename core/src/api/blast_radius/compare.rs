@@ -13,11 +13,10 @@ use crate::{
             inputs::{brokers_from_input, plan_from_input},
             object::missing,
             parts,
-            place::exemptions_in,
         },
     },
     error::{Error, ErrorCode},
-    formats::Half,
+    formats::{Half, exemptions_in},
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
     placement::{Exemptions, Spread},
     planning::{

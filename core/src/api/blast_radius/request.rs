@@ -21,7 +21,7 @@ use crate::{
         },
     },
     cluster::Cluster,
-    error::Error,
+    error::{Error, ErrorCode},
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
@@ -174,6 +174,12 @@ adapter! {
             parts::RACK_AWARE,
         ];
         Signature { groups, ..SIGNATURE }.open(request, |object| {
+            for field in [object.get("current")?, object.get("brokers")?].into_iter().flatten() {
+                if field.value().at("settings").is_some() {
+                    let what = format_args!("a cluster with rules or settings is supported only by the full library");
+                    return Err(field.error(ErrorCode::InvalidRequest, what));
+                }
+            }
             let mut notes = Vec::new();
             let current = state_from_objects(&object.required("current", "the current topics")?, &mut notes)?;
             let mut model = ClusterModel::of(None, Some(&current), &notes);

@@ -9,20 +9,44 @@ use alloc::{
 
 use super::{
     held_partitions::HeldPartitions,
-    partitioner::{canary_in, partitions_from},
+    partitioner::{canary_in, only_canary, partitions_from},
 };
 use crate::{
-    api::request::{inputs::state_from_input, object::requested},
+    api::model::carried::{replacement_note, settings_in},
+    api::request::{
+        declared::{Declared, Signature, fields},
+        inputs::state_from_input,
+    },
     client::{self, Assigned, Assignor, CanaryMembers, GroupTopic, Member},
     error::{Error, ErrorCode},
-    formats::{group_members, names_from},
+    formats::{exempting, group_members, names_from},
     limits::{MAX_MEMBERS, MAX_NAME_BYTES, MAX_PARTITIONS, MAX_SUBSCRIPTIONS, MAX_TOPICS},
-    placement::{CanarySpec, Exemptions},
+    placement::{CanarySpec, Exemptions, IsolationRules},
     planning::place::checks::{check_unique, over},
     setter::setter,
-    state::{ClusterState, TopicId},
+    state::{ClusterState, Settings, TopicId},
     value::{Field, Note, Object, Top, Value, brief, opens_json},
 };
+
+const FIELDS: &[Declared] = fields! {
+    /// The members, or the output of `kafka-consumer-groups --describe --members --verbose`.
+    members: "members",
+    /// The topics with their partition counts.
+    topics: "groupTopics",
+    /// All topics of a cluster, instead of `topics`.
+    current: "current",
+    /// Defaults to "uniform", as in Kafka.
+    assignor: "assignor",
+    /// The canary rule. Defaults to that of a cluster given as `current`.
+    canary: "canary",
+    /// The client id prefixes of canary members.
+    canary_client_ids: "names",
+    /// The instance ids of canary members.
+    canary_instance_ids: "names",
+};
+
+pub(crate) const SIGNATURE: Signature =
+    Signature { what: "an assign-partitions request", groups: &[FIELDS], required: &["members"] };
 
 /// Request for [`assign_partitions()`].
 ///
@@ -81,14 +105,12 @@ impl AssignPartitionsRequest {
     /// Returns `INVALID_REQUEST`, `UNKNOWN_TOPIC_OR_PARTITION` for a member's partitions, or a format error, with the
     /// field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let known =
-            ["members", "topics", "current", "assignor", "canary", "canaryClientIds", "canaryInstanceIds"];
-        requested(request, "an assign-partitions request", &[&known], |object| {
+        SIGNATURE.open(request, |object| {
             let mut notes = Vec::new();
             let topics = topics_in(&object, &mut notes)?;
             let members = object.required("members", "the members of the group")?;
             let members = members_in(&members, &topics, &mut notes)?;
-            let (canary, exempt) = canary_in(&object)?.unwrap_or_default();
+            let (canary, exempt) = rule_in(&object, &mut notes)?.unwrap_or_default();
             Ok(Self {
                 members,
                 topics,
@@ -103,6 +125,22 @@ impl AssignPartitionsRequest {
             })
         })
     }
+}
+
+/// Reads `canary`, which defaults to the rule of a cluster given as `current`.
+fn rule_in(object: &Object<'_>, notes: &mut Vec<Note>) -> Result<Option<(CanarySpec, Exemptions)>, Error> {
+    let given = canary_in(object)?;
+    let Some(current) = object.get("current")? else { return Ok(given) };
+    let Some(Settings { rules, .. }) = settings_in(&current)?.filter(Settings::has_rules) else {
+        return Ok(given);
+    };
+    let Some((canary, exempt)) = &given else { return only_canary(&current, &rules).map(Some) };
+    // Clients ignore the pod.
+    let pod = rules.as_slice().first().map(|rule| rule.pod.clone()).unwrap_or_default();
+    let rule =
+        CanarySpec { pod, interval: canary.interval }.rule().map(|rule| exempting(rule, exempt.clone()));
+    notes.extend(replacement_note(&rules, &IsolationRules::new(rule.into_iter().collect())?));
+    Ok(given)
 }
 
 fn texts_in(object: &Object<'_>, name: &'static str) -> Result<Vec<String>, Error> {

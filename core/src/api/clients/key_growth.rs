@@ -1,13 +1,28 @@
 //! `keyGrowth`: which share of the keys changes partition when a topic grows.
 
-use super::partitioner::{partitions_from, partitions_in, topic_canary_in};
+use super::partitioner::{TOPIC, partitions_from, partitions_in, topic_canary_in};
 use crate::{
-    api::request::object::requested,
+    api::request::declared::{Declared, Signature, fields},
     client::{self, KeyGrowth},
     error::{Error, ErrorCode},
     placement::CanarySpec,
     setter::setter,
     value::Value,
+};
+
+const FIELDS: &[Declared] = fields! {
+    /// The current partition count.
+    partitions: "integer",
+    /// The new partition count.
+    total_partitions: "integer",
+    /// The canary rule.
+    canary: "canary",
+};
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a key growth request",
+    groups: &[FIELDS, TOPIC],
+    required: &["partitions", "totalPartitions"],
 };
 
 /// Request for [`key_growth()`].
@@ -36,8 +51,7 @@ impl KeyGrowthRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST`, `INVALID_PARTITIONS`, `INVALID_CONFIG`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let known = ["partitions", "totalPartitions", "canary", "topic"];
-        requested(request, "a key growth request", &[&known], |object| {
+        SIGNATURE.open(request, |object| {
             let partitions = partitions_in(&object, "partitions")?;
             let total = object.required("totalPartitions", "the new partition count")?;
             let total_partitions = partitions_from(&total)?;

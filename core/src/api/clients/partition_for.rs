@@ -4,14 +4,31 @@ use alloc::vec::Vec;
 use core::iter;
 use serde::Serialize;
 
-use super::partitioner::{PRODUCER, available_in, key_from, partitioner_from};
+use super::partitioner::{PRODUCER, TOPIC, available_in, key_from, partitioner_from};
 use crate::{
     analysis::Share,
-    api::request::object::requested,
+    api::request::declared::{Declared, Signature, fields},
     client::{Draw, Partitioner},
     error::Error,
     limits::MAX_VALUES,
     value::{Note, Value},
+};
+
+const FIELDS: &[Declared] = fields! {
+    /// The keys, with null for a keyless record.
+    keys: "keys",
+    /// Record sizes in bytes, used for keyless records.
+    sizes: "int32s",
+    /// Numbers from 0 to 2147483647, consumed one per batch to pick a partition.
+    random: "int32s",
+    /// The partitions that have a leader.
+    available: "int32s",
+};
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a partition-for request",
+    groups: &[PRODUCER, FIELDS, TOPIC],
+    required: &["partitions", "keys"],
 };
 
 /// Request for [`partition_for()`].
@@ -57,8 +74,7 @@ impl PartitionForRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST`, `INVALID_PARTITIONS`, `INVALID_CONFIG`, `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let own = ["keys", "sizes", "random", "available", "topic"];
-        requested(request, "a partition-for request", &[&PRODUCER, &own], |object| {
+        SIGNATURE.open(request, |object| {
             let most = MAX_VALUES as usize;
             let (partitioner, note) = partitioner_from(&object)?;
             let keys = object.required("keys", "a list of keys")?.list("keys", most)?;

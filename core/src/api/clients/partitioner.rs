@@ -3,17 +3,45 @@
 use alloc::{borrow::ToOwned as _, vec::Vec};
 
 use crate::{
-    api::request::{object::requested, place::canary_from},
+    api::{
+        model::carried::rules_in,
+        request::{
+            declared::{Declared, Signature, fields},
+            object::requested,
+        },
+    },
     client::{DEFAULT_BATCH_SIZE, Draw, KeyHash, PartitionSet, Partitioner, Traffic},
     error::{Error, ErrorCode},
+    formats::canary_from,
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_VALUES},
-    placement::{CanarySpec, Exemptions},
+    placement::{CanarySpec, Exemptions, IsolationRules},
+    state::rules_text,
     value::{Field, Note, NoteCode, Object, Value},
 };
 
 /// The fields that say what a producer sends to a topic.
-pub(crate) const PRODUCER: [&str; 6] =
-    ["partitions", "canary", "traffic", "batchSize", "hash", "preserveKeys"];
+pub(crate) const PRODUCER: &[Declared] = fields! {
+    /// The topic's partition count.
+    partitions: "integer",
+    /// The canary rule, or a cluster that has one.
+    canary: "clientCanary",
+    /// Defaults to "other".
+    traffic: "traffic",
+    /// The bytes of keyless records sent before switching partition (`batch.size`). Defaults to 16384.
+    batch_size: "integer",
+    /// Defaults to "murmur2". With `preserveKeys`, a plug-in defaults to its client's hash.
+    hash: "keyHash",
+    /// Whether a key keeps its stock partition, unless that belongs to the other traffic. Defaults to false.
+    preserve_keys: "flag",
+};
+
+pub(crate) const TOPIC: &[Declared] = fields! {
+    /// The topic's name. Required if the rule exempts topics by name or prefix.
+    topic: "text",
+};
+
+const PARTITIONER: Signature =
+    Signature { what: "a partitioner", groups: &[TOPIC, PRODUCER], required: &["partitions"] };
 
 /// Creates a partitioner for one topic from `{topic, partitions, canary, traffic, batchSize, hash, preserveKeys}`.
 /// Errors name the topic, if it is given.
@@ -31,7 +59,7 @@ pub(crate) const PRODUCER: [&str; 6] =
 /// # Errors
 /// Returns `INVALID_REQUEST`, `INVALID_PARTITIONS`, `INVALID_CONFIG`, with the field path.
 pub fn partitioner(request: &Value) -> Result<Partitioner, Error> {
-    requested(request, "a partitioner", &[&["topic"], &PRODUCER], |object| {
+    PARTITIONER.open(request, |object| {
         let topic = object.optional_text("topic", "the topic's name", MAX_NAME_BYTES)?;
         match (partitioner_from(&object), topic) {
             (Err(error), Some(topic)) => Err(error.with_topic(topic)),
@@ -133,7 +161,27 @@ pub(crate) fn partitions_from(field: &Field<'_>) -> Result<u32, Error> {
 
 /// The canary rule, of which only the interval is of use to clients.
 pub(crate) fn canary_in(object: &Object<'_>) -> Result<Option<(CanarySpec, Exemptions)>, Error> {
-    object.get("canary")?.map(|canary| canary_from(&canary)).transpose()
+    let read = |field: Field<'_>| {
+        rules_in(&field)?.map_or_else(|| canary_from(&field), |it| only_canary(&field, &it))
+    };
+    object.get("canary")?.map(read).transpose()
+}
+
+/// Returns the canary rule among the rules of the cluster in a field.
+pub(crate) fn only_canary(
+    field: &Field<'_>,
+    rules: &IsolationRules,
+) -> Result<(CanarySpec, Exemptions), Error> {
+    if let [rule] = rules.as_slice()
+        && let Some(interval) = rule.matcher.every().and_then(|interval| interval.try_into().ok())
+    {
+        return Ok((CanarySpec { pod: rule.pod.clone(), interval }, rule.matcher.exemptions().clone()));
+    }
+    let what = format_args!(
+        "clients follow one rule with an interval, but the cluster has {}; give that rule as canary",
+        rules_text(rules)
+    );
+    Err(field.error(ErrorCode::InvalidRequest, what))
 }
 
 /// Reads the canary rule as it applies to the field `topic`. An exempt topic has no rule, and a note that says so.

@@ -8,7 +8,10 @@ use serde::{Serialize, Serializer};
 
 use crate::{
     analysis::{PartitionCondition, listed_conditions},
-    api::request::{inputs::half_from, object::requested},
+    api::request::{
+        declared::{Declared, Signature, fields},
+        inputs::half_from,
+    },
     cluster::BrokerId,
     error::Error,
     formats::{
@@ -17,9 +20,25 @@ use crate::{
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES},
     setter::setter,
     spelling::Name,
-    state::{BrokerList, DiskCapacity, Group, LogDirs, Plan, TopicFilter, TopicState},
+    state::{BrokerList, DiskCapacity, Group, LogDirs, Plan, Settings, TopicFilter, TopicState},
     value::{Note, Object, Value},
 };
+
+const PARSE_FIELDS: &[Declared] = fields! {
+    /// The input.
+    text: "text",
+    /// The input format. Defaults to auto-detection.
+    format: "readableFormat",
+    /// Selects one of the two plans in the output of `kafka-reassign-partitions --generate`.
+    half: "half",
+    /// The topics to read. Defaults to all.
+    topics: "names",
+    /// Whether to read internal topics, such as `__consumer_offsets`. Defaults to true.
+    internal_topics: "flag",
+};
+
+pub(crate) const PARSE: Signature =
+    Signature { what: "a parse request", groups: &[PARSE_FIELDS], required: &["text"] };
 
 /// Request for [`parse()`].
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,8 +53,6 @@ pub struct ParseRequest<'a> {
     /// The topics to read.
     pub topics: TopicFilter,
 }
-
-const KNOWN: [&str; 5] = ["text", "format", "half", "topics", "internalTopics"];
 
 impl<'a> ParseRequest<'a> {
     /// Creates a request to read the whole input.
@@ -53,7 +70,7 @@ impl<'a> ParseRequest<'a> {
     /// # Errors
     /// Returns `INVALID_REQUEST` and `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &'a Value) -> Result<Self, Error> {
-        requested(request, "a parse request", &[&KNOWN], |object| Self::read(&object, request))
+        PARSE.open(request, |object| Self::read(&object, request))
     }
 
     fn read(object: &Object<'_>, request: &'a Value) -> Result<Self, Error> {
@@ -95,6 +112,19 @@ pub fn parse(request: &ParseRequest<'_>) -> Result<Document, Error> {
     Ok(document)
 }
 
+const CONVERT_FIELDS: &[Declared] = fields! {
+    /// The format to write.
+    to: "text",
+    /// The topic's name, if either format holds only one.
+    topic: "text",
+};
+
+pub(crate) const CONVERT: Signature = Signature {
+    what: "a convert request",
+    groups: &[PARSE_FIELDS, CONVERT_FIELDS],
+    required: &["text", "to"],
+};
+
 /// Request for [`convert()`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -122,7 +152,7 @@ impl<'a> ConvertRequest<'a> {
     /// # Errors
     /// Returns `INVALID_REQUEST` and `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &'a Value) -> Result<Self, Error> {
-        requested(request, "a convert request", &[&KNOWN, &["to", "topic"]], |object| {
+        CONVERT.open(request, |object| {
             let writable: Vec<(&str, Format)> = Format::writable().collect();
             let to = object.required("to", "the name of a format")?.choice(&writable)?;
             object.optional_text("topic", "the topic's name", MAX_NAME_BYTES)?;
@@ -213,6 +243,9 @@ struct DocumentData<'a> {
     /// The capacities of the log directories.
     #[serde(skip_serializing_if = "Option::is_none")]
     disks: Option<&'a [DiskCapacity]>,
+    /// The rules and settings in a snapshot.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    settings: Option<&'a Settings>,
 }
 
 impl<'a> From<&'a Document> for DocumentData<'a> {
@@ -231,6 +264,7 @@ impl<'a> From<&'a Document> for DocumentData<'a> {
         };
         match content {
             Content::Snapshot(snapshot) => {
+                data.settings = snapshot.settings.if_any();
                 data.groups = snapshot.groups.as_deref();
                 data.disks = Some(snapshot.disks.as_slice()).filter(|disks| !disks.is_empty());
             }

@@ -11,7 +11,7 @@ use crate::{
     analysis::known_min_isr,
     api::{
         model::merger::{MAX_INPUTS, MergedInput, Merger, UNNAMED, unknown_broker},
-        request::object::requested,
+        request::declared::{Declared, Signature, fields},
     },
     cluster::{Broker, BrokerId},
     error::Error,
@@ -20,6 +20,14 @@ use crate::{
     state::Plan,
     value::{Note, Value},
 };
+
+const FIELDS: &[Declared] = fields! {
+    /// Texts in any supported format, oldest first.
+    inputs: "names",
+};
+
+pub(crate) const SIGNATURE: Signature =
+    Signature { what: "a merge request", groups: &[FIELDS], required: &["inputs"] };
 
 /// The cluster that several inputs describe together.
 #[derive(Clone, Debug, Serialize)]
@@ -54,7 +62,7 @@ pub struct Merged {
 /// Returns `INVALID_REQUEST` and `LIMIT_EXCEEDED`, with the field path. An input that cannot be parsed is reported in
 /// [`MergedInput::error`] instead.
 pub fn merge(request: &Value) -> Result<Merged, Error> {
-    requested(request, "a merge request", &[&["inputs"]], |object| {
+    SIGNATURE.open(request, |object| {
         let mut merger = Merger::default();
         let mut inputs = Vec::new();
         for field in object.required("inputs", "a list of texts")?.list("inputs", MAX_INPUTS)? {

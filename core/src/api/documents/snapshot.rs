@@ -4,7 +4,11 @@ use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
 
 use crate::{
     analysis::{KafkaVersion, sizes_after},
-    api::request::{inputs::plan_from_input, object::requested},
+    api::model::carried::settings_in,
+    api::request::{
+        declared::{Declared, Signature, fields},
+        inputs::plan_from_input,
+    },
     cluster::BrokerId,
     error::{Error, count_of, listed},
     formats::{
@@ -16,6 +20,50 @@ use crate::{
     state::{ClusterFacts, ClusterState, Fact, Plan, Snapshot, TopicState, Unknown, add_stopped_brokers},
     value::{Object, Value},
 };
+
+const FIELDS: &[Declared] = fields! {
+    /// A snapshot to rewrite, in place of the facts below.
+    snapshot: "text",
+    /// Whether to replace the names of topics, groups and log directories.
+    redact: "flag",
+    /// The cluster's id.
+    cluster_id: "text",
+    /// The brokers.
+    brokers: "brokerObjects",
+    /// The newest `metadata.version` that a broker supports, which identifies its release.
+    metadata_version: "wide",
+    /// The topics with their partitions.
+    topics: "object",
+    /// All topic names, including those that the user may not describe.
+    topic_names: "names",
+    /// The configs, by topic and name.
+    configs: "configs",
+    /// The partitions that are being reassigned.
+    reassignments: "reassignments",
+    /// The brokers' log directories.
+    log_dirs: "object",
+    /// Log directories without replicas, to detect cordoned brokers.
+    empty_log_dirs: "object",
+    /// The groups with the topics that they read.
+    groups: "groupObjects",
+    /// What could not be read.
+    unknown: "unknownFacts",
+    /// The release, for brokers without a `metadata.version`.
+    kafka_version: "text",
+    /// The metadata partition of a response to `DescribeQuorum`.
+    quorum: "object",
+    /// Capacities, in the form that a snapshot stores.
+    disks: "object",
+    /// Broker throttles, in the form that a snapshot stores.
+    throttles: "object",
+    /// A plan. The snapshot then shows the topics just after it starts.
+    during_plan: "plan",
+    /// A plan. The snapshot then shows the topics once it completes. Replica sizes and free space move too.
+    after_plan: "plan",
+};
+
+pub(crate) const SIGNATURE: Signature =
+    Signature { what: "a snapshot request", groups: &[FIELDS], required: &[] };
 
 /// Request for [`snapshot()`].
 #[derive(Clone, Debug, Default)]
@@ -36,27 +84,8 @@ impl SnapshotRequest {
 
     setter!(const fn with_redact, redact: bool);
 
-    /// Reads a request from plain data: `redact`, and either a `snapshot` as text or any of these, as clients return
-    /// them.
-    ///
-    /// | field | what |
-    /// |---|---|
-    /// | `clusterId`, `brokers` | the cluster's id and its brokers |
-    /// | `metadataVersion` | the newest `metadata.version` that a broker supports, which identifies its release |
-    /// | `kafkaVersion` | the release, for brokers without a `metadata.version` |
-    /// | `quorum` | the metadata partition of a `DescribeQuorum` response |
-    /// | `disks`, `throttles` | capacities and broker throttles, in the form that a snapshot stores |
-    /// | `topics` | topics with their partitions |
-    /// | `topicNames` | the names of all topics, including those that the user may not describe |
-    /// | `configs` | configs by topic and name |
-    /// | `reassignments` | the partitions being reassigned: `{topic, partition, adding, removing}` |
-    /// | `logDirs` | the brokers' log directories |
-    /// | `emptyLogDirs` | log directories without replicas, to detect cordoned brokers |
-    /// | `groups` | groups with the topics that they read |
-    /// | `unknown` | what could not be read: `{what, why}` |
-    ///
-    /// With `duringPlan` or `afterPlan`, the topics are those that the cluster would have just after that plan starts, or
-    /// once it completes. Replica sizes and free space move with a completed plan.
+    /// Reads a request from plain data: `redact`, and either a `snapshot` as text or the facts as clients return them.
+    /// The npm package's `SnapshotRequest` documents each field.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` with the field path, or an error from parsing the snapshot.
@@ -67,28 +96,7 @@ impl SnapshotRequest {
 }
 
 fn facts_from(request: &Value) -> Result<(ClusterFacts, bool), Error> {
-    let known = [
-        "snapshot",
-        "redact",
-        "clusterId",
-        "brokers",
-        "metadataVersion",
-        "topics",
-        "topicNames",
-        "configs",
-        "reassignments",
-        "logDirs",
-        "emptyLogDirs",
-        "groups",
-        "unknown",
-        "kafkaVersion",
-        "quorum",
-        "disks",
-        "throttles",
-        "duringPlan",
-        "afterPlan",
-    ];
-    requested(request, "a snapshot request", &[&known], |object| {
+    SIGNATURE.open(request, |object| {
         let mut facts = match object.get("snapshot")? {
             Some(field) => read_snapshot(&field.path(), field.text("a snapshot", MAX_TEXT_BYTES)?)?,
             None => read_from(&object)?.into(),
@@ -147,6 +155,7 @@ fn read_from(object: &Object<'_>) -> Result<Snapshot, Error> {
         cordoned = all_cordoned;
     }
     if let Some(brokers) = object.get("brokers")? {
+        read.settings = settings_in(&brokers)?.unwrap_or_default();
         let mut brokers = brokers_from(&brokers)?;
         brokers.sort_by_key(|broker| broker.id);
         for broker in &mut brokers {

@@ -4,7 +4,7 @@ use alloc::{string::ToString as _, vec::Vec};
 
 use crate::{
     api::{
-        model::cluster::ClusterModel,
+        model::{carried::settings_in, cluster::ClusterModel},
         request::{
             declared::{Declared, fields},
             inputs::{brokers_from_input, plan_from_input, state_from_input, version_from_text},
@@ -15,7 +15,7 @@ use crate::{
     formats::{Format, Half, SAVED_PLAN, is_snapshot, read_snapshot},
     limits::MAX_TEXT_BYTES,
     planning::ruled_cluster::RuledCluster,
-    state::{Snapshot, missing},
+    state::{Settings, Snapshot, missing},
     value::{Field, Object, Top, Value, checked_text},
 };
 
@@ -50,13 +50,20 @@ pub(super) fn time_from(field: &Field<'_>, unit: &str) -> Result<u64, Error> {
     field.wide_integer()?.try_into().map_err(|_| field.expected(format_args!("{unit}, at least 0")))
 }
 
-/// Reads `brokers` with the rules, if there are any.
+/// Reads `brokers` with the rules. A snapshot with rules, as `brokers` or as `cluster`, supplies both.
 pub(super) fn rules_from(object: &Object<'_>) -> Result<Option<RuledCluster>, Error> {
-    let mut model = ClusterModel::default();
-    if let Some(brokers) = object.get("brokers")? {
+    let (mut model, mut carried) = (ClusterModel::default(), Vec::new());
+    // A driver passes a new snapshot in every step, and most have no settings.
+    let has_settings =
+        |field: &Field<'_>| matches!(field.value(), Value::Text(text) if text.contains("\"settings\""));
+    let (cluster, brokers) = (object.get("cluster")?.filter(has_settings), object.get("brokers")?);
+    for field in cluster.iter().chain(&brokers) {
+        carried.extend(settings_in(field)?);
+    }
+    if let Some(brokers) = brokers.or(cluster.filter(|_| carried.iter().any(Settings::has_rules))) {
         model.set_brokers(brokers_from_input(&brokers, &mut Vec::new())?)?;
     }
-    model.read_settings(object)?;
+    model.read_settings_over(carried, object)?;
     Ok(Some(model.cluster))
 }
 

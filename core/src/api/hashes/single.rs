@@ -9,7 +9,7 @@ use serde::Serialize;
 
 use crate::{
     analysis::{self, hex},
-    api::request::object::requested,
+    api::request::declared::{Declared, Signature, fields},
     error::{Error, ErrorCode},
     formats::{names_from, topic_id_from, topic_name},
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TOPICS},
@@ -38,6 +38,21 @@ impl From<i64> for HashAnswer {
         Self { hash: hash.into(), hex: hex(hash) }
     }
 }
+
+const TOPIC_FIELDS: &[Declared] = fields! {
+    /// The topic's id.
+    topic_id: "text",
+    /// The topic's name.
+    name: "text",
+    /// The replica racks of each partition, with null for no rack.
+    partition_racks: "partitionRacks",
+};
+
+pub(crate) const TOPIC: Signature = Signature {
+    what: "a topic hash request",
+    groups: &[TOPIC_FIELDS],
+    required: &["topicId", "name", "partitionRacks"],
+};
 
 /// Request for [`topic_hash()`].
 ///
@@ -76,7 +91,7 @@ impl TopicHashRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST`, `INVALID_TOPIC_EXCEPTION`, `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        requested(request, "a topic hash request", &[&["topicId", "name", "partitionRacks"]], |object| {
+        TOPIC.open(request, |object| {
             let id = topic_id_from(&object.required("topicId", "the topic's id")?)?;
             let name = object.required("name", "the topic's name")?;
             let partitions = object.required("partitionRacks", "a list of racks for each partition")?;
@@ -107,6 +122,16 @@ pub fn topic_hash(request: &TopicHashRequest) -> HashAnswer {
     analysis::topic_hash(request.topic_id, &request.name, &racks).into()
 }
 
+const GROUP_FIELDS: &[Declared] = fields! {
+    /// The hash of each subscribed topic, by name.
+    topic_hashes: "bytesByBroker",
+    /// Subscribed topics that do not exist, which do not affect the hash.
+    missing_topics: "names",
+};
+
+pub(crate) const GROUP: Signature =
+    Signature { what: "a group hash request", groups: &[GROUP_FIELDS], required: &["topicHashes"] };
+
 /// Request for [`group_hash()`].
 ///
 /// ```
@@ -134,7 +159,7 @@ impl GroupHashRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST`, `INVALID_TOPIC_EXCEPTION`, `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        requested(request, "a group hash request", &[&["topicHashes", "missingTopics"]], |object| {
+        GROUP.open(request, |object| {
             let field = object.required("topicHashes", "the hashes of topics by name")?;
             let mut hashes = Vec::new();
             for (name, hash) in field.entries("hashes by topic", MAX_TOPICS)? {

@@ -4,11 +4,23 @@ use alloc::vec::Vec;
 
 use crate::{
     analysis::{self, CopyMove, CopyRates, CopyTime},
-    api::request::object::requested,
+    api::request::declared::{Declared, Signature, fields},
     error::{Error, ErrorCode},
     limits::MAX_PARTITIONS,
     value::{Field, Object, Value},
 };
+
+const FIELDS: &[Declared] = fields! {
+    /// The replicas to copy.
+    moves: "copies",
+    /// The throttle of each leader, in bytes per second.
+    leader_rate: "wide",
+    /// The throttle of each follower, in bytes per second.
+    follower_rate: "wide",
+};
+
+pub(crate) const SIGNATURE: Signature =
+    Signature { what: "a copy time request", groups: &[FIELDS], required: &["moves"] };
 
 /// Request for [`copy_time()`].
 ///
@@ -57,7 +69,7 @@ impl CopyTimeRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST`, `NEGATIVE_SIZE`, `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        requested(request, "a copy time request", &[&["moves", "leaderRate", "followerRate"]], |object| {
+        SIGNATURE.open(request, |object| {
             let rates = CopyRates {
                 leader: amount_in(&object, "leaderRate")?,
                 follower: amount_in(&object, "followerRate")?,

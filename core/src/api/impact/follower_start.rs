@@ -4,12 +4,28 @@ use alloc::vec::Vec;
 
 use crate::{
     analysis::{self, FollowerCase, FollowerStart, KnownLog, LeaderLog, Segment},
-    api::request::object::requested,
+    api::request::declared::{Declared, Signature, fields},
     error::Error,
     limits::MAX_PARTITIONS,
     setter::setter,
     value::{Field, Object, Value},
 };
+
+const FIELDS: &[Declared] = fields! {
+    /// Whether the topic is tiered.
+    remote_log_enabled: "flag",
+    /// Whether the broker has `follower.fetch.last.tiered.offset.enable`.
+    last_tiered_enabled: "flag",
+    /// Whether the topic is compacted.
+    compact: "flag",
+    /// The follower's end offset. Defaults to 0, an empty follower.
+    follower_log_end: "wide",
+    /// The leader's log.
+    leader: "leaderLog",
+};
+
+pub(crate) const SIGNATURE: Signature =
+    Signature { what: "a follower start request", groups: &[FIELDS], required: &["leader"] };
 
 /// Request for [`follower_start()`].
 ///
@@ -68,8 +84,7 @@ impl FollowerStartRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST`, `LIMIT_EXCEEDED`, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let own = ["remoteLogEnabled", "lastTieredEnabled", "compact", "followerLogEnd", "leader"];
-        requested(request, "a follower start request", &[&own], |object| {
+        SIGNATURE.open(request, |object| {
             let leader = object.required("leader", "the leader's log")?;
             let leader = leader.object("a leader's log", &LOG_FIELDS)?;
             let known = known_log(&leader)?;

@@ -8,16 +8,18 @@ use crate::{
     api::request::object::missing,
     cluster::{Broker, Cluster},
     error::{Error, ErrorCode},
-    formats::{facts_json, missing_part, nothing, refused},
-    placement::IsolationRules,
+    formats::{missing_part, nothing, refused},
+    placement::{IsolationRule, IsolationRules},
     planning::ruled_cluster::RuledCluster,
     spelling::Name,
     state::{
-        ClusterFacts, ClusterState, Disks, Group, LogDirs, NO_SIZES, PROBE_TOPIC, Part, PartNotes, Sizes,
+        ClusterState, Disks, Group, LogDirs, NO_SIZES, PROBE_TOPIC, Part, PartNotes, Settings, Sizes,
         Snapshot, TopicState,
     },
     value::Note,
 };
+
+pub(crate) use crate::state::Origin;
 
 /// Everything that is known about a cluster: brokers, pods, rules, topics, sizes, disks, groups, quorum and release.
 ///
@@ -26,7 +28,7 @@ use crate::{
 ///
 /// ```
 /// use podstripe::{
-///     api::{ClusterModel, Failing, options::{BlastRadiusOptions, PlanOptions}},
+///     api::{ClusterModel, Failing, TopicRequest, options::{BlastRadiusOptions, PlaceOptions, PlanOptions}},
 ///     placement::CanarySpec,
 /// };
 ///
@@ -39,6 +41,9 @@ use crate::{
 /// let planned = cluster.isolate(&PlanOptions::default().max_moves(10))?;
 /// assert_eq!((planned.moves[0].partition, &planned.moves[0].after[..]), (0, &[1][..]));
 ///
+/// let placed = cluster.place(&PlaceOptions::default().topics([TopicRequest::new("new", 2, 1)]).seed(7))?;
+/// assert_eq!(placed.to_replica_assignment(None)?, "1,2");
+///
 /// let pod = Failing::Pod("canary".into());
 /// let after = cluster.after(&planned.plan)?.blast_radius(Some(&pod), &BlastRadiusOptions::default())?;
 /// assert_eq!(after.radius.map(|radius| radius.hosted.part), Some(1));
@@ -49,7 +54,11 @@ pub struct ClusterModel<'a> {
     /// The brokers and rules. It has no brokers if they are unknown.
     pub(crate) cluster: RuledCluster,
     pub(crate) has_brokers: bool,
+    /// Whether a snapshot supplied rules. Other pods may then replace its pods.
+    pub(super) has_carried_rules: bool,
     pub(super) topics: Option<Cow<'a, ClusterState>>,
+    /// The indexes of the topics in the order of their names, or empty.
+    pub(super) by_name: Cow<'a, [usize]>,
     /// The topic of a running probe, which only the search for strays sees.
     pub(super) probe_topic: Option<TopicState>,
     pub(crate) topics_origin: Origin,
@@ -58,6 +67,8 @@ pub struct ClusterModel<'a> {
     pub(crate) sizes_are_explicit: bool,
     /// A listing of the brokers' disks, which shows more than Kafka's API does.
     pub(crate) listing: Option<Cow<'a, Disks>>,
+    /// The input of `listing`, which a copy of the cluster reads again.
+    pub(super) listing_json: Option<Cow<'a, str>>,
     /// The cluster id, groups, quorum, capacities, throttles and unknown facts.
     pub(crate) details: Cow<'a, Snapshot>,
     pub(super) kafka_version: Option<KafkaVersion>,
@@ -67,20 +78,15 @@ pub struct ClusterModel<'a> {
     pub(crate) other_notes: Vec<Note>,
 }
 
-/// Where the topics come from, which says whether they are all that the cluster has.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Origin {
-    Snapshot,
-    Text,
-    Data,
-}
-
 impl Default for ClusterModel<'_> {
     fn default() -> Self {
         Self {
             cluster: RuledCluster::new(Cluster::default()),
             has_brokers: false,
+            has_carried_rules: false,
             topics: None,
+            by_name: Cow::default(),
+            listing_json: None,
             probe_topic: None,
             topics_origin: Origin::Data,
             sizes: None,
@@ -141,23 +147,66 @@ impl<'a> ClusterModel<'a> {
         self.kafka_version.unwrap_or(KafkaVersion::NEWEST)
     }
 
-    /// Returns the cluster as a snapshot, which has its pods but not its rules. See [`Snapshot::redacted`] for `redact`.
+    /// Returns the topic with this name, if it is known.
     #[must_use]
-    pub fn to_json(&self, redact: bool) -> alloc::string::String {
-        let mut snapshot = Snapshot {
-            brokers: self.has_brokers.then(|| self.brokers().to_vec()),
-            topics: self.topics_with_probe().map(Cow::into_owned),
-            ..self.details.clone().into_owned()
-        };
-        if let Some(version) = self.kafka_version {
-            snapshot.kafka_version = Some(alloc::format!("{version}"));
+    pub fn topic(&self, name: &str) -> Option<&TopicState> {
+        let state = self.topics()?;
+        if self.by_name.is_empty() {
+            return state.topic(name);
         }
-        let mut facts =
-            ClusterFacts { snapshot, sizes: self.read_sizes().cloned(), notes: PartNotes::default() };
-        if redact {
-            facts.redact();
+        let at = self
+            .by_name
+            .binary_search_by_key(&Some(name), |at| state.topics.get(*at).map(|it| it.name.as_str()));
+        state.topics.get(*self.by_name.get(at.ok()?)?)
+    }
+
+    /// Returns the isolation rules.
+    #[must_use]
+    pub fn rules(&self) -> &[IsolationRule] {
+        self.cluster.rules.as_slice()
+    }
+
+    /// Returns the rules, and the settings that differ from the defaults.
+    pub(crate) fn settings(&self) -> Settings {
+        Settings {
+            rules: self.cluster.rules.clone(),
+            rack_aware: (!self.cluster.rack_aware).then_some(false),
+            min_insync_replicas: self.min_isr,
         }
-        facts_json(&facts)
+    }
+
+    /// Sorts the names of the topics, for a model that is kept.
+    pub(crate) fn indexed(mut self) -> Self {
+        let topics = self.topics().map_or(&[][..], |state| &state.topics);
+        let mut by_name: Vec<usize> = (0..topics.len()).collect();
+        by_name.sort_unstable_by_key(|at| topics.get(*at).map(|topic| &topic.name));
+        self.by_name = by_name.into();
+        self
+    }
+
+    /// Returns a copy that owns its data.
+    pub(super) fn owned(&self) -> ClusterModel<'static> {
+        let copy = self.borrowed();
+        ClusterModel {
+            topics: copy.topics.map(|it| Cow::Owned(it.into_owned())),
+            by_name: copy.by_name.into_owned().into(),
+            sizes: self
+                .sizes()
+                .map(|_| self.read_sizes().cloned().map_or(Cow::Borrowed(&NO_SIZES), Cow::Owned)),
+            listing: copy.listing.map(|it| Cow::Owned(it.into_owned())),
+            listing_json: copy.listing_json.map(|it| it.into_owned().into()),
+            details: Cow::Owned(copy.details.into_owned()),
+            cluster: copy.cluster,
+            probe_topic: copy.probe_topic,
+            notes: copy.notes,
+            other_notes: copy.other_notes,
+            has_brokers: self.has_brokers,
+            has_carried_rules: self.has_carried_rules,
+            topics_origin: self.topics_origin,
+            sizes_are_explicit: self.sizes_are_explicit,
+            kafka_version: self.kafka_version,
+            min_isr: self.min_isr,
+        }
     }
 
     /// Borrows the facts of a typed request.
@@ -189,6 +238,8 @@ impl<'a> ClusterModel<'a> {
         ClusterModel {
             cluster: self.cluster.clone(),
             topics: self.topics.as_deref().map(Cow::Borrowed),
+            by_name: Cow::Borrowed(&self.by_name),
+            listing_json: self.listing_json.as_deref().map(Cow::Borrowed),
             probe_topic: self.probe_topic.clone(),
             sizes: self.sizes.as_deref().map(Cow::Borrowed),
             listing: self.listing.as_deref().map(Cow::Borrowed),
@@ -204,7 +255,7 @@ impl<'a> ClusterModel<'a> {
         if self.probe_topic.is_some() {
             topics.to_mut().remove_probe_topic();
         }
-        (self.topics, self.topics_origin) = (Some(topics), origin);
+        (self.topics, self.topics_origin, self.by_name) = (Some(topics), origin, Cow::default());
     }
 
     pub(crate) fn topics_with_probe(&self) -> Option<Cow<'_, ClusterState>> {

@@ -1,10 +1,10 @@
 //! Loads a cluster from inputs in any format.
 
-use alloc::{borrow::Cow, format, string::String, vec::Vec};
+use alloc::{borrow::Cow, collections::BTreeMap, format, string::String, vec::Vec};
 use serde::Serialize;
 
 use super::{
-    cluster::{ClusterModel, Origin},
+    cluster::ClusterModel,
     merger::{MAX_INPUTS, MergedInput, Merger},
 };
 use crate::{
@@ -18,14 +18,16 @@ use crate::{
             parts,
         },
     },
-    cluster::Broker,
-    error::{Error, ErrorCode},
+    cluster::{Broker, BrokerId},
+    error::{Error, ErrorCode, named},
     formats::{parse_name_map, refused},
     placement::CanarySpec,
     planning::place::checks::checked_rules,
-    state::{ClusterFacts, Part, Sizes, Snapshot, as_brokers},
+    state::{ClusterFacts, Origin, Part, Settings, Sizes, Snapshot, as_brokers, ids_where},
     value::{Field, Note, NoteCode, Value},
 };
+
+type Pods = BTreeMap<BrokerId, Option<String>>;
 
 const INPUTS: &[Declared] = fields! {
     /// Snapshots and tool outputs in any format, oldest first. They are merged field by field, and the other fields of
@@ -80,6 +82,9 @@ pub struct ClusterSummary {
     pub isolated_pods: Vec<String>,
     /// Notes about the inputs.
     pub notes: Vec<Note>,
+    /// The rules and settings, or `None` if all have their defaults.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub settings: Option<Settings>,
 }
 
 impl ClusterModel<'static> {
@@ -109,7 +114,7 @@ impl ClusterModel<'static> {
         merger.add_generated_from();
         let origin = if merger.has_snapshot { Origin::Snapshot } else { Origin::Text };
         let mut model = Self::from_facts(merger.facts, origin)?;
-        model.other_notes = merger.conflicts;
+        model.other_notes.append(&mut merger.conflicts);
         if !model.cluster.cluster.racks_unknown() {
             for part in Part::ALL {
                 model.notes.of(part).retain(|note| note.code != NoteCode::RacksUnknown);
@@ -117,9 +122,9 @@ impl ClusterModel<'static> {
         }
         if !merger.pods.is_empty() {
             let pods = merger.pods.into_iter().map(|(id, pod)| (id, Some(pod))).collect();
-            model.label("pods", |brokers, notes| apply_pods(brokers, &pods, notes))?;
+            model.set_pods(&pods)?;
         }
-        Ok(model)
+        Ok(model.indexed())
     }
 
     /// Loads a cluster from plain data: `inputs`, `racks`, `pods`, and the fields that describe a cluster in any request.
@@ -142,26 +147,28 @@ impl ClusterModel<'static> {
             {
                 return Err(object.missing("inputs", "a snapshot, or the output of Kafka's tools"));
             }
+            if let Some(field) =
+                object.get("logDirs")?.filter(|_| model.listing.is_some() && model.listing_json.is_none())
+            {
+                model.listing_json = Some(text(field, "a listing")?.into());
+            }
             if let Some(racks) = object.get("racks")? {
                 model = model.with_racks(&text(racks, "a rack map")?)?;
             }
             if let Some(pods) = object.get("pods")? {
                 model = model.with_pods(&text(pods, "a pod map")?)?;
             }
-            Ok(model)
+            Ok(model.indexed())
         })
     }
 
     pub(crate) fn from_facts(mut facts: ClusterFacts, origin: Origin) -> Result<Self, Error> {
-        let mut model = Self { topics_origin: origin, ..Self::default() };
-        if let Some(topics) = facts.snapshot.topics.take() {
-            model.set_topics(Cow::Owned(topics), origin);
-        }
-        model.adopt_notes(&mut facts, Part::Topics);
+        let mut model = Self::default();
+        model.adopt_topics(&mut facts, origin);
         if facts.snapshot.brokers.is_none() {
             model.adopt_notes(&mut facts, Part::Brokers);
         }
-        model.details.to_mut().cluster_id = facts.snapshot.cluster_id.take();
+        model.carry(facts.snapshot.settings.clone());
         model.supply(facts, origin == Origin::Snapshot)?;
         Ok(model)
     }
@@ -177,7 +184,7 @@ impl TryFrom<Snapshot> for ClusterModel<'static> {
     type Error = Error;
 
     fn try_from(snapshot: Snapshot) -> Result<Self, Error> {
-        Self::from_facts(snapshot.into(), Origin::Snapshot)
+        Self::from_facts(snapshot.into(), Origin::Snapshot).map(Self::indexed)
     }
 }
 
@@ -198,9 +205,31 @@ impl ClusterModel<'_> {
     /// # Errors
     /// As [`with_racks`](Self::with_racks).
     pub fn with_pods(mut self, map: &str) -> Result<Self, Error> {
-        let pods = parse_name_map("pods", map)?;
-        self.label("pods", |brokers, notes| apply_pods(brokers, &pods, notes))?;
+        self.set_pods(&parse_name_map("pods", map)?)?;
         Ok(self)
+    }
+
+    /// Adds pods. If they contradict those that were saved with a rule, they replace them all.
+    fn set_pods(&mut self, pods: &Pods) -> Result<(), Error> {
+        let differs = |it: &Broker| {
+            it.pod.is_some() && pods.get(&it.id).is_some_and(|pod| pod.is_some() && *pod != it.pod)
+        };
+        let moved = ids_where(self.brokers(), differs);
+        if moved.is_empty() || !self.has_carried_rules {
+            return self.label("pods", |brokers, notes| apply_pods(brokers, pods, notes));
+        }
+        let message = format!("using the given pods, which differ from the cluster's for {}", named(&moved));
+        self.other_notes.push(Note::new(NoteCode::RuleReplaced, message));
+        self.replace_pods("pods", pods)
+    }
+
+    pub(super) fn replace_pods(&mut self, field: &str, pods: &Pods) -> Result<(), Error> {
+        self.label(field, |brokers, notes| {
+            for broker in &mut *brokers {
+                broker.pod = None;
+            }
+            apply_pods(brokers, pods, notes)
+        })
     }
 
     /// Replaces the isolation rules with a canary rule.
@@ -230,6 +259,7 @@ impl ClusterModel<'_> {
             sizes: self.sizes().map_or(0, Sizes::count) as u64,
             capacities: self.details.disks.len() as u64,
             isolated_pods,
+            settings: self.settings().if_any().cloned(),
             notes: self.notes_on(&Part::ALL).into_iter().chain(similar).collect(),
         }
     }

@@ -6,10 +6,12 @@
 //! AuditRequest ───────── borrows ┘
 //! ```
 
+pub(super) mod carried;
 pub(super) mod cluster;
 pub(super) mod load;
 pub(super) mod merger;
 pub(super) mod options;
 mod projection;
 mod read;
+mod saved;
 mod source;

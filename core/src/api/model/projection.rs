@@ -1,13 +1,16 @@
-//! The cluster after a plan.
+//! Clusters that are derived from another.
 
-use alloc::borrow::Cow;
+use alloc::{borrow::Cow, vec};
 
 use super::cluster::ClusterModel;
 use crate::{
     analysis::sizes_after,
     error::Error,
-    formats::check_rows,
+    formats::{check_rows, parse_name_map, rule_from},
+    placement::{IsolationRule, IsolationRules},
+    planning::recommend::result::RecommendedChoice,
     state::{ClusterState, NO_SIZES, Plan},
+    value::{NoteCode, Top, Value},
 };
 
 impl ClusterModel<'_> {
@@ -27,20 +30,54 @@ impl ClusterModel<'_> {
             Some(sizes) => Some(Cow::Owned(sizes_after(current, plan, sizes, &mut details.disks))),
             None => self.sizes().map(|_| Cow::Borrowed(&NO_SIZES)),
         };
-        Ok(ClusterModel {
-            cluster: self.cluster.clone(),
-            topics: Some(Cow::Owned(topics)),
-            probe_topic: self.probe_topic.clone(),
-            sizes,
+        let mut model = self.without_partitions();
+        (model.topics, model.sizes, model.details) = (Some(Cow::Owned(topics)), sizes, Cow::Owned(details));
+        Ok(model.indexed())
+    }
+
+    /// Returns the cluster with the pods, rule and exemptions of a choice of [`recommend`](Self::recommend). No replica
+    /// moves: [`isolate`](Self::isolate) plans that.
+    ///
+    /// # Errors
+    /// Returns `BROKER_ID_NOT_REGISTERED` if the choice is for other brokers.
+    pub fn adopt(&self, choice: &RecommendedChoice) -> Result<ClusterModel<'static>, Error> {
+        self.with_choice(&choice.pods_json, choice.rule.clone())
+    }
+
+    /// Like [`adopt`](Self::adopt), for a choice as plain data.
+    pub(crate) fn adopt_value(&self, choice: &Value) -> Result<ClusterModel<'static>, Error> {
+        let top = Top::new("choice", choice);
+        let expected = || top.field().expected(format_args!("one of the choices of a result of recommend"));
+        let pods = choice.text_at("podsJson").ok_or_else(expected)?;
+        let rule = top.field().open_object("a choice")?.required("rule", "the choice's rule")?;
+        self.with_choice(pods, rule_from(&rule)?.ok_or_else(expected)?)
+    }
+
+    fn with_choice(&self, pods: &str, rule: IsolationRule) -> Result<ClusterModel<'static>, Error> {
+        let mut model = self.owned().with_rules(IsolationRules::new(vec![rule])?);
+        model.other_notes.retain(|note| note.code != NoteCode::RuleReplaced);
+        model.replace_pods("choice", &parse_name_map("pods", pods)?)?;
+        Ok(model)
+    }
+
+    /// Returns a small cluster on which a placement of these topics has the same result.
+    #[must_use]
+    pub fn for_placing<'n>(&self, names: impl IntoIterator<Item = &'n str>) -> ClusterModel<'static> {
+        let topics = names.into_iter().filter_map(|name| self.topic(name).cloned()).collect();
+        ClusterModel { topics: Some(Cow::Owned(ClusterState { topics })), ..self.without_partitions() }
+    }
+
+    fn without_partitions(&self) -> ClusterModel<'static> {
+        let (by_name, details) = (Cow::default(), Cow::default());
+        ClusterModel {
+            topics: None,
+            by_name,
+            sizes: None,
             listing: None,
-            details: Cow::Owned(details),
-            notes: self.notes.clone(),
-            other_notes: self.other_notes.clone(),
-            has_brokers: self.has_brokers,
-            topics_origin: self.topics_origin,
-            sizes_are_explicit: self.sizes_are_explicit,
-            kafka_version: self.kafka_version,
-            min_isr: self.min_isr,
-        })
+            listing_json: None,
+            details,
+            ..self.borrowed()
+        }
+        .owned()
     }
 }

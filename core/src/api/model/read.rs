@@ -1,13 +1,17 @@
 //! Reads the fields that describe a cluster.
 //!
 //! A field replaces that part of the model. A snapshot given as `current` or `brokers` also supplies every part that is
-//! still unknown, except that `brokers` never supplies topics. A snapshot given in several fields is parsed once.
+//! still unknown, except that `brokers` supplies topics only from version 3 on. A snapshot given in several fields is
+//! parsed once.
+//!
+//! Rules are those of `canary` and `rules`, or else the first that `brokers`, `current`, the model or `plan` carries.
 
 use alloc::{borrow::Cow, vec::Vec};
 use core::mem;
 
 use super::{
-    cluster::{ClusterModel, Origin},
+    carried::{replacement_note, rules_in, settings_in},
+    cluster::ClusterModel,
     source::snapshot_in,
 };
 use crate::{
@@ -24,9 +28,10 @@ use crate::{
     cluster::{Broker, Cluster},
     error::{Error, ErrorCode},
     formats::missing_part,
+    placement::IsolationRules,
     planning::place::checks::checked_rules,
-    state::{ClusterFacts, ClusterState, NO_SIZES, Part, Quorum},
-    value::{Field, Note, Object, Value},
+    state::{ClusterFacts, ClusterState, NO_SIZES, Origin, Part, Quorum, Settings},
+    value::{Field, Note, Object, Top, Value},
 };
 
 /// The snapshots among a request's fields.
@@ -68,11 +73,81 @@ impl ClusterModel<'_> {
         if let Some(facts) = concatenated {
             self.supply(facts, false)?;
         }
+        let mut carried = Vec::new();
+        for field in [object.get("current")?, object.get("brokers")?].into_iter().flatten() {
+            let known = snapshots.0.iter().find(|(value, _)| *value == field.value());
+            carried.extend(
+                known
+                    .map_or_else(|| settings_in(&field), |(_, it)| Ok(Some(it.snapshot.settings.clone())))?,
+            );
+        }
         for (_, facts) in snapshots.0.into_iter().take(suppliers) {
             self.supply(facts, true)?;
         }
-        self.read_settings(object)?;
+        if let Some(plan) = object.get("plan")?.filter(|_| self.rules().is_empty())
+            && let Some(settings) = settings_in(&plan)?.filter(Settings::has_rules)
+            && !carried.iter().any(Settings::has_rules)
+        {
+            snapshot_in(&plan)?.map_or(Ok(()), |facts| self.supply(facts, true))?;
+            carried.insert(
+                0,
+                Settings { min_insync_replicas: self.min_isr.or(settings.min_insync_replicas), ..settings },
+            );
+        }
+        self.read_settings_over(carried, object)?;
         Ok(self)
+    }
+
+    /// Takes the settings that clusters carry, the last one first, and then those of a request.
+    pub(crate) fn read_settings_over(
+        &mut self,
+        carried: Vec<Settings>,
+        object: &Object<'_>,
+    ) -> Result<(), Error> {
+        for settings in carried {
+            self.carry(settings);
+        }
+        let (canary, rules) = (object.get("canary")?, object.get("rules")?);
+        for field in canary.iter().chain(&rules) {
+            let Some(of_cluster) = rules_in(field)? else { continue };
+            if canary.is_some() && rules.is_some() {
+                let what = format_args!("a cluster supplies all rules; give only one of canary and rules");
+                return Err(field.error(ErrorCode::InvalidRequest, what));
+            }
+            self.cluster.rack_aware = object.flag_or("rackAware", self.cluster.rack_aware)?;
+            return self.set_given(Some(of_cluster), object);
+        }
+        self.read_settings(object)
+    }
+
+    /// Takes the settings of a snapshot.
+    pub(super) fn carry(&mut self, settings: Settings) {
+        self.cluster.rack_aware = settings.rack_aware.unwrap_or(self.cluster.rack_aware);
+        self.min_isr = settings.min_insync_replicas.or(self.min_isr);
+        if settings.has_rules() {
+            self.has_carried_rules = true;
+            self.replace_rules(settings.rules);
+        }
+    }
+
+    fn replace_rules(&mut self, rules: IsolationRules) {
+        self.other_notes.extend(replacement_note(&self.cluster.rules, &rules));
+        self.cluster.rules = rules;
+    }
+
+    /// Takes the topics of a snapshot, and returns whether it has them.
+    pub(super) fn adopt_topics(&mut self, facts: &mut ClusterFacts, origin: Origin) -> bool {
+        self.topics_origin = facts.source.as_ref().map_or(origin, |source| source.topics);
+        self.adopt_notes(facts, Part::Topics);
+        if let Some(id) = facts.snapshot.cluster_id.take() {
+            self.details.to_mut().cluster_id = Some(id);
+        }
+        facts
+            .snapshot
+            .topics
+            .take()
+            .map(|topics| self.set_topics(Cow::Owned(topics), self.topics_origin))
+            .is_some()
     }
 
     /// Returns the other facts of an input that holds the outputs of several tools.
@@ -83,12 +158,8 @@ impl ClusterModel<'_> {
         snapshots: &mut Snapshots<'v>,
     ) -> Result<Option<ClusterFacts>, Error> {
         if let Some(facts) = snapshots.get(field)? {
-            let topics = facts.snapshot.topics.take();
-            let topics = topics.ok_or_else(|| missing_part(&field.path(), &facts.snapshot, Part::Topics))?;
-            self.set_topics(Cow::Owned(topics), Origin::Snapshot);
-            self.adopt_notes(facts, Part::Topics);
-            if let Some(id) = facts.snapshot.cluster_id.take() {
-                self.details.to_mut().cluster_id = Some(id);
+            if !self.adopt_topics(facts, Origin::Snapshot) {
+                return Err(missing_part(&field.path(), &facts.snapshot, Part::Topics));
             }
             return Ok(None);
         }
@@ -109,11 +180,19 @@ impl ClusterModel<'_> {
         place.rack_aware = self.cluster.rack_aware;
         place.read_rules(object)?;
         self.cluster.rack_aware = place.rack_aware;
-        if object.has("canary")? || object.has("rules")? {
-            if !self.has_brokers && (place.canary.is_some() || !place.rules.is_empty()) {
-                return Err(object.missing("brokers", "the brokers with their pods, because rules are given"));
+        let is_given = object.has("canary")? || object.has("rules")?;
+        if !self.has_brokers && (place.canary.is_some() || !place.rules.is_empty()) {
+            return Err(missing_brokers(object));
+        }
+        self.set_given(is_given.then(|| checked_rules(&place)).transpose()?, object)
+    }
+
+    fn set_given(&mut self, rules: Option<IsolationRules>, object: &Object<'_>) -> Result<(), Error> {
+        if let Some(rules) = rules {
+            if !self.has_brokers && !rules.as_slice().is_empty() {
+                return Err(missing_brokers(object));
             }
-            self.cluster.rules = checked_rules(&place)?;
+            self.replace_rules(rules);
         }
         self.min_isr = min_isr_in(object)?.or(self.min_isr);
         Ok(())
@@ -139,10 +218,9 @@ impl ClusterModel<'_> {
     }
 
     fn read_sizes_from<'v>(&mut self, field: &Field<'v>, snapshots: &mut Snapshots<'v>) -> Result<(), Error> {
-        (self.sizes_are_explicit, self.listing) = (true, None);
+        (self.sizes_are_explicit, self.listing, self.listing_json) = (true, None, None);
         if let Some(facts) = snapshots.get(field)? {
-            self.adopt_sizes(facts);
-            return Ok(());
+            return self.adopt_sizes(facts);
         }
         let mut notes = Vec::new();
         self.listing = listing_from_input(field)?.map(Cow::Owned);
@@ -182,14 +260,26 @@ impl ClusterModel<'_> {
         Ok(())
     }
 
-    /// Takes every part but the topics that is still unknown.
+    /// Takes every part that is still unknown. Only a snapshot of version 3, which is a whole cluster, supplies topics.
     pub(super) fn supply(&mut self, mut facts: ClusterFacts, is_snapshot: bool) -> Result<(), Error> {
+        let is_whole = facts.source.is_some() || facts.snapshot.settings.if_any().is_some();
+        if is_whole && self.topics.is_none() && facts.snapshot.topics.is_some() {
+            self.adopt_topics(&mut facts, Origin::Snapshot);
+        }
+        for note in facts.source.iter().flat_map(|source| &source.other_notes) {
+            if !self.other_notes.contains(note) {
+                self.other_notes.push(note.clone());
+            }
+        }
+        let could_have_sizes = facts.source.as_ref().map_or(is_snapshot, |it| it.explicit_sizes.is_some());
         if let Some(brokers) = facts.snapshot.brokers.take().filter(|_| !self.has_brokers) {
             self.adopt_notes(&mut facts, Part::Brokers);
             self.set_brokers(brokers)?;
         }
-        if (facts.sizes.is_some() && self.read_sizes().is_none()) || (is_snapshot && self.sizes.is_none()) {
-            self.adopt_sizes(&mut facts);
+        if (facts.sizes.is_some() && self.read_sizes().is_none())
+            || (could_have_sizes && self.sizes.is_none())
+        {
+            self.adopt_sizes(&mut facts)?;
         }
         let has_read_groups = self.details.groups.is_some()
             || self.details.unknown.iter().any(|unknown| unknown.what.part() == Part::Groups);
@@ -208,12 +298,21 @@ impl ClusterModel<'_> {
         Ok(())
     }
 
-    fn adopt_sizes(&mut self, facts: &mut ClusterFacts) {
+    fn adopt_sizes(&mut self, facts: &mut ClusterFacts) -> Result<(), Error> {
         self.sizes = Some(facts.sizes.take().map_or(Cow::Borrowed(&NO_SIZES), Cow::Owned));
         self.adopt_notes(facts, Part::LogDirs);
         if !facts.snapshot.disks.is_empty() {
             self.details.to_mut().disks = mem::take(&mut facts.snapshot.disks);
         }
+        let Some(source) = &mut facts.source else { return Ok(()) };
+        self.sizes_are_explicit |= source.explicit_sizes == Some(true);
+        if let Some(json) = source.listing.take() {
+            let listing = Value::from_json("source.listing", &json)?;
+            self.listing =
+                listing_from_input(&Top::of_text("source.listing", &listing).field())?.map(Cow::Owned);
+            self.listing_json = Some(json.into());
+        }
+        Ok(())
     }
 
     fn adopt_groups(&mut self, facts: &mut ClusterFacts) {
@@ -233,6 +332,10 @@ impl ClusterModel<'_> {
         *self.notes.of(part) = notes;
         self.details.to_mut().unknown.retain(|unknown| unknown.what.part() != part);
     }
+}
+
+fn missing_brokers(object: &Object<'_>) -> Error {
+    object.missing("brokers", "the brokers with their pods, because rules are given")
 }
 
 fn min_isr_in(object: &Object<'_>) -> Result<Option<u32>, Error> {

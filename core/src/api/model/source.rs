@@ -5,7 +5,9 @@ use alloc::vec::Vec;
 use crate::{
     api::request::{inputs::parsed_note, log_dirs::sizes_from_input},
     error::Error,
-    formats::{Format, brokers_from, disks_from, groups_from, is_snapshot, read_snapshot, state_from},
+    formats::{
+        Format, brokers_from, disks_from, groups_from, is_snapshot, read_snapshot, settings_from, state_from,
+    },
     limits::MAX_TEXT_BYTES,
     state::{ClusterFacts, Part},
     value::{Field, NoteCode, ToJson as _, Value},
@@ -28,13 +30,14 @@ pub(super) fn snapshot_in(field: &Field<'_>) -> Result<Option<ClusterFacts>, Err
 
 fn parsed_snapshot(field: &Field<'_>) -> Result<ClusterFacts, Error> {
     let (object, mut facts) = (field.open_object("a snapshot")?, ClusterFacts::default());
-    let ClusterFacts { snapshot, sizes, notes } = &mut facts;
+    let ClusterFacts { snapshot, sizes, notes, .. } = &mut facts;
     notes.of(Part::Topics).extend(parsed_note(field.value(), NoteCode::PartialView));
     snapshot.brokers = object.get("brokers")?.as_ref().map(brokers_from).transpose()?;
     snapshot.topics =
         object.get("topics")?.map(|topics| state_from(&topics, notes.of(Part::Topics))).transpose()?;
     snapshot.groups = object.get("groups")?.as_ref().map(groups_from).transpose()?;
     snapshot.disks = object.get("disks")?.as_ref().map_or(Ok(Vec::new()), disks_from)?;
+    snapshot.settings = object.get("settings")?.as_ref().map(settings_from).transpose()?.unwrap_or_default();
     if let Some(dirs) = object.get("logDirs")? {
         *sizes = Some(sizes_from_input(&dirs, notes.of(Part::LogDirs))?.0);
     }

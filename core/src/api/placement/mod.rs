@@ -1,7 +1,7 @@
 //! The calls that place topics and export placements.
 
 pub(super) mod existing;
-mod explain;
+pub(super) mod explain;
 pub(super) mod export;
 pub(super) mod flat;
 pub(super) mod generate;

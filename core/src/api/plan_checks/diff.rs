@@ -5,19 +5,35 @@ use alloc::{collections::BTreeMap, format, vec::Vec};
 use crate::{
     analysis::{self, Diff, KafkaVersion, unfinishable, with_advice},
     api::{
-        model::cluster::ClusterModel,
+        model::{carried::settings_in, cluster::ClusterModel},
         request::{
+            declared::{Declared, Signature, fields},
             inputs::{StateOrPlan, half_from, state_or_plan_from},
-            object::requested,
         },
     },
     cluster::Broker,
     error::{Error, count_of, listed},
     formats::Half,
     setter::setter,
-    state::{Part, TopicId},
+    state::{Part, Settings, TopicId, rules_text},
     value::{Note, NoteCode, Value},
 };
+
+const FIELDS: &[Declared] = fields! {
+    /// The first assignment, in any format.
+    before: "current",
+    /// A second assignment or cluster, or a plan.
+    after: "current",
+    /// Selects the plan if `after` is the output of `kafka-reassign-partitions --generate`.
+    half: "half",
+    /// The brokers, with which `findings` lists the obstacles to reaching `after`.
+    brokers: "brokers",
+    /// The Kafka release that runs the plan.
+    kafka_version: "text",
+};
+
+pub(crate) const SIGNATURE: Signature =
+    Signature { what: "a diff request", groups: &[FIELDS], required: &["before", "after"] };
 
 /// Request for [`diff()`].
 ///
@@ -69,29 +85,56 @@ impl DiffRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        requested(
-            request,
-            "a diff request",
-            &[&["before", "after", "half", "brokers", "kafkaVersion"]],
-            |object| {
-                let mut notes = Vec::new();
-                let before = object.required("before", "an assignment")?;
-                let before = state_or_plan_from(&before, Some(Half::Current), &mut notes)?;
-                let half = half_from(&object)?;
-                let after = object.required("after", "an assignment or a plan")?;
-                let after = state_or_plan_from(&after, half, &mut notes)?;
-                let model = ClusterModel::default().read(&object)?;
-                notes.extend(model.notes_on(&[Part::Brokers]));
-                Ok(Self {
-                    before,
-                    after,
-                    brokers: model.brokers().to_vec(),
-                    kafka_version: model.kafka_version(),
-                    notes,
-                })
-            },
-        )
+        Self::read(&ClusterModel::default(), request)
     }
+
+    /// Reads a request in which `before` defaults to a cluster.
+    pub(crate) fn read(base: &ClusterModel<'_>, request: &Value) -> Result<Self, Error> {
+        SIGNATURE.open(request, |object| {
+            let mut notes = Vec::new();
+            let (before, settings) = if base.topics().is_some() && !object.has("before")? {
+                notes = base.notes.collect(&[Part::Topics]);
+                (StateOrPlan::State(base.current()?.clone()), Some(base.settings()))
+            } else {
+                let before = object.required("before", "an assignment")?;
+                (state_or_plan_from(&before, Some(Half::Current), &mut notes)?, settings_in(&before)?)
+            };
+            let half = half_from(&object)?;
+            let field = object.required("after", "an assignment or a plan")?;
+            let after = state_or_plan_from(&field, half, &mut notes)?;
+            let model = ClusterModel::default().read(&object)?;
+            notes.extend(model.notes_on(&[Part::Brokers]));
+            notes.extend(settings.zip(settings_in(&field)?).and_then(|(old, new)| rules_note(&old, &new)));
+            Ok(Self {
+                before,
+                after,
+                brokers: model.brokers().to_vec(),
+                kafka_version: model.kafka_version(),
+                notes,
+            })
+        })
+    }
+}
+
+impl ClusterModel<'_> {
+    /// Compares this cluster's assignment with that of another. A note says if their rules differ.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` if one of them has no topics.
+    pub fn diff(&self, after: &ClusterModel<'_>) -> Result<Diff, Error> {
+        let state = |model: &ClusterModel<'_>| model.current().cloned().map(StateOrPlan::State);
+        let mut request = DiffRequest::new(state(self)?, state(after)?);
+        request.notes = [self, after].map(|model| model.notes.collect(&[Part::Topics])).concat();
+        request.notes.extend(rules_note(&self.settings(), &after.settings()));
+        diff(&request)
+    }
+}
+
+fn rules_note(before: &Settings, after: &Settings) -> Option<Note> {
+    let (old, new) = (rules_text(&before.rules), rules_text(&after.rules));
+    (before.rules != after.rules).then(|| {
+        Note::new(NoteCode::RulesDiffer, format!("the first cluster has {old}, and the second {new}"))
+    })
 }
 
 /// Compares two assignments.

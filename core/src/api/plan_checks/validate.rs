@@ -1,25 +1,29 @@
 //! `validate`: a plan against a cluster, its rules and the topics as they stand.
 
-use alloc::vec::Vec;
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    vec::Vec,
+};
 use serde::Serialize;
 
 use crate::{
     analysis::{
-        BrokerDisk, BrokerLoad, Cause, Counts, DiskLimits, Finding, InputFindings, Judge, KafkaVersion,
-        Ledger, NotChecked, PlanOptions, Review, Verdict,
+        BrokerDisk, BrokerLoad, Cause, Counts, DiskLimits, Finding, FindingCode, InputFindings, Judge,
+        KafkaVersion, Ledger, NotChecked, PlanOptions, Review, Verdict,
     },
     api::{
         model::{
             cluster::ClusterModel,
-            options::{DISK_PERCENT, options},
+            options::{DISK_PERCENT, FLAG, options},
         },
+        placement::existing::exists_note,
         request::{adapter::adapter, declared::Signature, inputs::parsed_note, parts},
     },
     error::Error,
-    formats::{Format, nothing, read_document},
+    formats::{Format, SAVED_PLAN, nothing, read_document},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, LogDirs, Part, Plan},
+    state::{ClusterState, LogDirs, Part, Plan, PlanEntry, TopicState},
     value::{Note, NoteCode, Value},
 };
 
@@ -29,6 +33,8 @@ options! {
     /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
     /// error.
     max_disk_percent: Option<u32> = DISK_PERCENT,
+    /// Whether the plan creates the partitions that do not exist yet. Defaults to true for a result of `place`.
+    creates: Option<bool> = FLAG,
     }
 }
 
@@ -55,13 +61,15 @@ pub(crate) fn read<'a>(
     base: &'a ClusterModel<'_>,
     request: &Value,
 ) -> Result<(ClusterModel<'a>, (Plan, ValidateOptions)), Error> {
-    let (mut model, arguments) = base.with_request(&SIGNATURE, request)?;
+    let (mut model, (plan, mut options)): (_, (_, ValidateOptions)) =
+        base.with_request(&SIGNATURE, request)?;
+    options.creates = options.creates.or(request.at("plan").map(is_placement));
     if request.at("plan").is_some_and(has_text_before_json) {
         let message = "the plan file has a comment, a byte order mark or other text before its JSON, so \
                        kafka-reassign-partitions rejects it; save only the JSON, as UTF-8";
         model.other_notes.push(Note::new(NoteCode::PlanNotJson, message));
     }
-    Ok((model, arguments))
+    Ok((model, (plan, options)))
 }
 
 impl ClusterModel<'_> {
@@ -70,7 +78,11 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns `INVALID_REQUEST` for an empty plan; `CONFLICTING_POD_RULES`.
     pub fn validate(&self, plan: &Plan, options: &ValidateOptions) -> Result<Validation, Error> {
-        self.review(plan, |review, _| {
+        let mut existing = BTreeSet::new();
+        let mut validation = self.review(plan, |review, _| {
+            if options.creates == Some(true) {
+                existing = self.accept_new_partitions(plan, &mut review.findings);
+            }
             if let Some((current, sizes)) = self.topics().zip(self.sizes()) {
                 let ledger = Ledger::new(current, sizes, &self.disk_limits(options.max_disk_percent));
                 review.check_disks(&plan.rows(), current, sizes, ledger);
@@ -78,7 +90,35 @@ impl ClusterModel<'_> {
                 review.not_checked.push(NotChecked::DISKS);
             }
             Ok(())
-        })
+        })?;
+        validation.notes.extend(exists_note(existing));
+        Ok(validation)
+    }
+
+    /// Drops the findings about new partitions that directly follow those of their topic. Returns the topics in which
+    /// the plan names a partition that exists.
+    fn accept_new_partitions<'p>(&self, plan: &'p Plan, findings: &mut Vec<Finding>) -> BTreeSet<&'p str> {
+        let planned: BTreeSet<_> = plan.entries.iter().map(PlanEntry::key).collect();
+        let (mut counts, mut existing) = (BTreeMap::new(), BTreeSet::new());
+        for (topic, partition) in planned {
+            let (first, end) = counts.entry(topic).or_insert_with(|| {
+                // Nothing can be added to a topic of unknown length.
+                let count =
+                    self.topic(topic).map_or(Some(0), TopicState::known_partition_count).unwrap_or(i32::MAX);
+                (count, count)
+            });
+            if partition < *first {
+                existing.insert(topic);
+            } else if partition == *end {
+                *end = end.saturating_add(1);
+            }
+        }
+        findings.retain(|it| {
+            let new = it.topic.as_deref().and_then(|topic| counts.get(topic)).zip(it.partition);
+            it.code != FindingCode::UnknownPartition
+                || !new.is_some_and(|((first, end), id)| (*first..*end).contains(&id))
+        });
+        existing
     }
 
     /// Checks a plan, and leaves its disks to `check_disks`.
@@ -140,6 +180,8 @@ adapter! {
         }
         /// The plan.
         pub plan: Plan => plan,
+        /// Whether the plan creates the partitions that do not exist yet.
+        pub creates: bool = false => options.creates == Some(true),
     }
 
     /// Creates a request to check a plan on its own.
@@ -192,7 +234,8 @@ pub struct Validation {
 /// # Errors
 /// Returns `INVALID_REQUEST` for a plan without partitions; `CONFLICTING_POD_RULES`.
 pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
-    let options = ValidateOptions { max_disk_percent: request.disks.max_percent };
+    let options =
+        ValidateOptions { max_disk_percent: request.disks.max_percent, creates: Some(request.creates) };
     request.facts().model().validate(&request.plan, &options)
 }
 
@@ -208,5 +251,20 @@ fn has_text_before_json(plan: &Value) -> bool {
             parsed.text_at("format") == Some(Format::Reassignment.name())
                 && parsed_note(parsed, NoteCode::LinesSkipped).is_some()
         }
+    }
+}
+
+/// Returns whether the input is a result of `place`, or the plan that was saved from one.
+fn is_placement(plan: &Value) -> bool {
+    match (plan, plan.at("partitions")) {
+        (Value::Text(text), _) => {
+            (text.contains("\"startPartition\"") || text.contains(SAVED_PLAN))
+                && Value::from_json("plan", text)
+                    .is_ok_and(|value| !matches!(value, Value::Text(_)) && is_placement(&value))
+        }
+        (_, Some(Value::List(rows))) => {
+            rows.iter().all(|row| row.at("from") == Some(&Value::List(Vec::new())))
+        }
+        _ => plan.at("seed").is_some() && plan.at("topics").is_some(),
     }
 }

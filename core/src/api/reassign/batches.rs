@@ -146,7 +146,7 @@ impl BatchesRequest {
         let base = ClusterModel::default();
         let (model, (plan, options)): (_, (Plan, BatchesOptions)) = base.with_request(&SIGNATURE, request)?;
         let limits = options.limits(&model)?;
-        let options = ValidateOptions { max_disk_percent: options.max_disk_percent };
+        let options = ValidateOptions::default().max_disk_percent(options.max_disk_percent);
         let mut checked = ValidateRequest::from_model(model, (plan, options))?;
         Ok(Self { log_dirs: checked.log_dirs.take(), checked, limits })
     }

@@ -11,10 +11,11 @@ use crate::{
             cluster::ClusterModel,
             options::{COUNT, DISK_PERCENT, IDS, Kind, PERCENT, options},
         },
-        request::{declared::Signature, parts, place::exemptions_in},
+        request::{declared::Signature, parts},
     },
     cluster::BrokerId,
     error::{Error, ErrorCode, are, named},
+    formats::exemptions_in,
     limits::MAX_NAME_BYTES,
     placement::{DEFAULT_CANARY_POD, Exemptions, IsolationRule},
     planning::recommend::{

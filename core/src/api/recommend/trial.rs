@@ -51,8 +51,8 @@ impl ClusterModel<'_> {
     ) -> Result<Trial, Error> {
         let Setup { pod, max_disk_percent, .. } = *setup;
         let matcher = Matcher::interval(interval).with_exemptions(setup.exemptions.clone());
-        let rules = IsolationRules::new([IsolationRule { pod: pod.into(), matcher }].into())?;
-        let mut model = self.borrowed().with_rules(rules);
+        let rule = IsolationRule { pod: pod.into(), matcher };
+        let mut model = self.borrowed().with_rules(IsolationRules::new([rule.clone()].into())?);
         model.cluster.cluster = Cluster::new(with_members(self.brokers(), pod, members))?;
         let preflight = model.preflight(&PreflightOptions::default().max_disk_percent(max_disk_percent))?;
         let planned = model.isolate(&PlanOptions::default().max_disk_percent(max_disk_percent))?;
@@ -85,6 +85,7 @@ impl ClusterModel<'_> {
             findings,
             pods_json: pods_json(model.brokers().iter().filter_map(|it| Some((it.pod.as_deref()?, it.id)))),
             settings_toml: settings_toml(pod, interval, setup.exempt),
+            rule,
         };
         Ok(Trial { choice, failure })
     }

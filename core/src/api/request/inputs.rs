@@ -74,6 +74,15 @@ pub(crate) fn parsed_note(parsed: &Value, code: NoteCode) -> Option<Note> {
     Some(Note::new(code, note.text_at("message")?))
 }
 
+/// Rejects `{}`, which is what remains of many objects after they are copied or sent.
+fn reject_empty(field: &Field<'_>, what: &str) -> Result<(), Error> {
+    if !matches!(field.value(), Value::Map(entries) if entries.is_empty()) {
+        return Ok(());
+    }
+    let what = format_args!("expected {what}, got an object without fields; for none, pass an empty list");
+    Err(field.error(ErrorCode::InvalidRequest, what))
+}
+
 /// Reads brokers.
 pub(crate) fn brokers_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Vec<Broker>, Error> {
     let Value::Text(_) = field.value() else { return brokers_from_objects(field) };
@@ -84,6 +93,7 @@ pub(crate) fn brokers_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Re
 
 /// Like [`brokers_from_input`], but does not accept text.
 pub(crate) fn brokers_from_objects(field: &Field<'_>) -> Result<Vec<Broker>, Error> {
+    reject_empty(field, "brokers")?;
     brokers_from(&part_of_answer(field, "brokers", &["brokers"])?.unwrap_or(*field))
 }
 
@@ -191,6 +201,7 @@ fn state_or_plan_from_objects(
     half: Option<Half>,
     notes: &mut Vec<Note>,
 ) -> Result<StateOrPlan, Error> {
+    reject_empty(field, "topics or a plan")?;
     notes.extend(parsed_note(field.value(), NoteCode::PartialView));
     let parts: &[&str] = match half {
         Some(Half::Current) => &["topics", "current", "plan"],

@@ -7,6 +7,11 @@ pub(crate) const BROKERS: &[Declared] = fields! {
     brokers: "brokers",
 };
 
+pub(crate) const BROKER_OBJECTS: &[Declared] = fields! {
+    /// The brokers: a list, a map by id, or a Kafka client's description. A cluster also supplies its rules and topics.
+    brokers: "brokerObjects",
+};
+
 pub(crate) const CURRENT: &[Declared] = fields! {
     /// The current topics. A snapshot also supplies every other fact that the request does not give.
     current: "current",

@@ -1,16 +1,14 @@
 //! Reads a place request, and the rules that other requests share with it.
 
 use alloc::{borrow::ToOwned as _, vec::Vec};
-use core::ops::Range;
 use serde::de::{Deserialize, Deserializer, Error as _};
 
-use super::inputs::brokers_from_input;
 use crate::{
     cluster::{Broker, BrokerOrder},
     error::{Error, ErrorCode},
-    formats::{brokers_from, topic_name},
-    limits::{MAX_NAME_BYTES, MAX_RULE_ITEMS, MAX_RULES, MAX_TOPICS},
-    placement::{CanarySpec, DEFAULT_CANARY_POD, Exemptions, IsolationRule, Matcher, Spread},
+    formats::{brokers_from, canary_from, exempting, rule_from},
+    limits::{MAX_NAME_BYTES, MAX_RULES, MAX_TOPICS},
+    placement::{Exemptions, Spread},
     planning::place::request::{Algorithm, OnError, Partitions, PlaceRequest, TopicRequest},
     spelling::Name,
     value::{Field, Object, Top, Value},
@@ -32,25 +30,18 @@ const OPTIONS: [&str; 9] = [
 pub(crate) const BROKER_ORDERS: [(&str, BrokerOrder); 2] =
     [("controller", BrokerOrder::Controller), ("given", BrokerOrder::Given)];
 
+pub(crate) const ON_ERROR: [(&str, OnError); 2] = [("fail", OnError::Fail), ("report", OnError::Report)];
+
 impl PlaceRequest {
     /// Reads a request from plain data.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` and others, with the field path; see [`crate::value`].
     pub fn from_value(value: &Value) -> Result<Self, Error> {
-        Self::read(value, brokers_from)
+        Self::read(value, plain_brokers)
     }
 
-    /// Like [`from_value`](Self::from_value), but also accepts brokers as text in any format, or as a result that
-    /// contains them. This links in all parsers, which a program that only places topics does not need.
-    ///
-    /// # Errors
-    /// Returns the errors of [`from_value`](Self::from_value), or a format error.
-    pub fn from_input(value: &Value) -> Result<Self, Error> {
-        Self::read(value, brokers_of_any_kind)
-    }
-
-    fn read(value: &Value, brokers: BrokersReader) -> Result<Self, Error> {
+    pub(crate) fn read(value: &Value, brokers: BrokersReader) -> Result<Self, Error> {
         let top = Top::new("", value);
         let object = Self::open(&top.field())?;
         if let Some(current) = object.get("current")? {
@@ -87,8 +78,7 @@ impl PlaceRequest {
         }
         let mut request = Self::new(brokers, topics, 0);
         request.read_options(object)?;
-        let on_error = [("fail", OnError::Fail), ("report", OnError::Report)];
-        request.errors = object.optional_choice("errors", &on_error)?.unwrap_or(request.errors);
+        request.errors = object.optional_choice("errors", &ON_ERROR)?.unwrap_or(request.errors);
         Ok(request)
     }
 
@@ -147,17 +137,35 @@ impl<'de> Deserialize<'de> for PlaceRequest {
 /// What reads the field `brokers`.
 type BrokersReader = fn(&Field<'_>) -> Result<Vec<Broker>, Error>;
 
-/// Reads brokers in any form. What there is to remark on them, a placement says itself.
-pub(crate) fn brokers_of_any_kind(field: &Field<'_>) -> Result<Vec<Broker>, Error> {
-    brokers_from_input(field, &mut Vec::new())
+/// Reads brokers as objects. Rejects a cluster, whose rules would be ignored.
+pub(crate) fn plain_brokers(field: &Field<'_>) -> Result<Vec<Broker>, Error> {
+    if field.value().at("settings").is_some() {
+        return Err(field.error(
+            ErrorCode::InvalidRequest,
+            format_args!("a cluster is supported only by place in the full library"),
+        ));
+    }
+    brokers_from(field)
 }
 
-fn topic_from(field: &Field<'_>) -> Result<TopicRequest, Error> {
+pub(crate) fn topic_from(field: &Field<'_>) -> Result<TopicRequest, Error> {
     let known = ["name", "partitions", "totalPartitions", "replicationFactor", "startPartition"];
     let object = field.object("a topic", &known)?;
     let name = object.text("name", "the topic's name", MAX_NAME_BYTES)?;
+    let partitions = partitions_in(&object)?;
+    let factor = object.required("replicationFactor", "an integer from 1 to 32767")?;
+    Ok(TopicRequest {
+        name: name.to_owned(),
+        partitions,
+        replication_factor: factor.count(i16::MAX.into(), ErrorCode::InvalidReplicationFactor)?,
+        start_partition: object.optional_id("startPartition")?.unwrap_or(0),
+    })
+}
+
+/// Reads `partitions` or `totalPartitions`.
+pub(crate) fn partitions_in(object: &Object<'_>) -> Result<Partitions, Error> {
     let number = |field: Field<'_>| field.count::<i32>(i32::MAX.into(), ErrorCode::InvalidPartitions);
-    let partitions = match (object.get("partitions")?, object.get("totalPartitions")?) {
+    Ok(match (object.get("partitions")?, object.get("totalPartitions")?) {
         (Some(new), None) => Partitions::New(number(new)?),
         (None, Some(total)) => Partitions::Total(number(total)?),
         (None, None) => return Err(object.missing("partitions", "a number of partitions")),
@@ -170,92 +178,5 @@ fn topic_from(field: &Field<'_>) -> Result<TopicRequest, Error> {
                 ),
             ));
         }
-    };
-    let factor = object.required("replicationFactor", "an integer from 1 to 32767")?;
-    Ok(TopicRequest {
-        name: name.to_owned(),
-        partitions,
-        replication_factor: factor.count(i16::MAX.into(), ErrorCode::InvalidReplicationFactor)?,
-        start_partition: object.optional_id("startPartition")?.unwrap_or(0),
     })
-}
-
-/// Reads the canary rule: `{interval, pod, exempt}`.
-pub(crate) fn canary_from(field: &Field<'_>) -> Result<(CanarySpec, Exemptions), Error> {
-    let object = field.object("a canary rule", &["pod", "interval", "exempt"])?;
-    let canary = CanarySpec {
-        pod: object.optional_text("pod", "the pod", MAX_NAME_BYTES)?.unwrap_or(DEFAULT_CANARY_POD).to_owned(),
-        interval: interval_from(
-            &object.required("interval", "an integer N: every Nth partition is a canary")?,
-        )?,
-    };
-    Ok((canary, exemptions_in(&object)?))
-}
-
-/// Reads the field `exempt`: `{topics, prefixes, internal}`.
-pub(crate) fn exemptions_in(object: &Object<'_>) -> Result<Exemptions, Error> {
-    let Some(field) = object.get("exempt")? else { return Ok(Exemptions::NONE) };
-    let object = field.object("an exemption", &["topics", "prefixes", "internal"])?;
-    let (mut topics, mut prefixes) = (Vec::new(), Vec::new());
-    for (name, names) in [("topics", &mut topics), ("prefixes", &mut prefixes)] {
-        if let Some(list) = object.get(name)? {
-            for item in list.list(name, MAX_TOPICS)? {
-                names.push(topic_name(&item)?);
-            }
-        }
-    }
-    let exempt = if object.flag_or("internal", false)? { Exemptions::INTERNAL } else { Exemptions::NONE };
-    Ok(exempt.with_topics(&topics).with_prefixes(&prefixes))
-}
-
-fn exempting(rule: IsolationRule, exempt: Exemptions) -> IsolationRule {
-    IsolationRule { matcher: rule.matcher.with_exemptions(exempt), ..rule }
-}
-
-fn interval_from(field: &Field<'_>) -> Result<i32, Error> {
-    let interval = field.integer(0, i32::MAX.into(), ErrorCode::InvalidConfig)?;
-    i32::try_from(interval).map_err(|_| field.expected(format_args!("a 32-bit integer")))
-}
-
-/// One rule; none for an interval of 0, which switches the rule off.
-fn rule_from(field: &Field<'_>) -> Result<Option<IsolationRule>, Error> {
-    let object = field.object("a rule", &["pod", "interval", "ranges", "partitions", "exempt"])?;
-    let pod = object.required("pod", "the pod's name")?.text("the pod", MAX_NAME_BYTES)?.to_owned();
-    let exempt = exemptions_in(&object)?;
-    let mut given = Vec::new();
-    match (object.get("interval")?, object.get("ranges")?, object.get("partitions")?) {
-        (Some(interval), None, None) => {
-            let rule = CanarySpec { pod, interval: interval_from(&interval)? }.rule();
-            return Ok(rule.map(|rule| exempting(rule, exempt)));
-        }
-        (None, Some(ranges), None) => {
-            for range in ranges.list("ranges", MAX_RULE_ITEMS)? {
-                given.push(range_from(&range)?);
-            }
-        }
-        (None, None, Some(partitions)) => {
-            for id in partitions.list("partitions", MAX_RULE_ITEMS)? {
-                let id = id.id()?.unsigned_abs();
-                given.push(id..id.saturating_add(1));
-            }
-        }
-        _ => {
-            return Err(field.expected(format_args!(
-                "exactly one of interval, ranges and partitions in addition to pod"
-            )));
-        }
-    }
-    Ok(Some(IsolationRule { pod, matcher: Matcher::ranges(given).with_exemptions(exempt) }))
-}
-
-fn range_from(field: &Field<'_>) -> Result<Range<u32>, Error> {
-    let wanted = "a range [first, end) of two partition ids, with first <= end";
-    let mut ids = field.list("two partition ids", MAX_RULE_ITEMS)?;
-    match (ids.next(), ids.next(), ids.next()) {
-        (Some(first), Some(end), None) => {
-            let range = first.id()?.unsigned_abs()..end.id()?.unsigned_abs();
-            if range.start > range.end { Err(field.expected(format_args!("{wanted}"))) } else { Ok(range) }
-        }
-        _ => Err(field.expected(format_args!("{wanted}"))),
-    }
 }

@@ -8,13 +8,14 @@ mod name_map;
 mod several;
 mod snapshot;
 mod snapshot_parts;
+mod snapshot_source;
 mod snapshot_writer;
 
 pub use brokers::{BrokersText, parse_brokers};
 pub use content::Content;
 pub use document::{Document, read_document};
 pub use name_map::parse_name_map;
-pub(crate) use snapshot::{is_snapshot, missing_part, read_snapshot, unknown_from};
+pub(crate) use snapshot::{is_snapshot, missing_part, read_snapshot, snapshot_settings, unknown_from};
 #[cfg(feature = "schema")]
 pub(crate) use snapshot_writer::SnapshotData;
 pub(crate) use snapshot_writer::facts_json;

@@ -6,12 +6,13 @@
 //! {"brokerSets": [{"brokerSetId": "canary", "brokerIds": [4, 5], "doc": "first to get a new build"}]}
 //! ```
 //!
-//! The last is Cruise Control's `brokerSets.json`. A CSV inventory and Strimzi's node pools are read too.
+//! The last is Cruise Control's `brokerSets.json`. A CSV inventory, Strimzi's node pools and a snapshot are read too.
 
 use alloc::{borrow::ToOwned as _, collections::BTreeMap, string::String, vec::Vec};
 
+use super::snapshot::{is_snapshot, snapshot_brokers};
 use crate::{
-    cluster::BrokerId,
+    cluster::{Broker, BrokerId},
     error::{Error, ErrorCode},
     formats::{
         cruise_control::broker_sets::broker_sets_from,
@@ -36,6 +37,9 @@ use crate::{
 /// names.
 pub fn parse_name_map(source: &str, text: &str) -> Result<BTreeMap<BrokerId, Option<String>>, Error> {
     let expected = "a map from broker id to name, from name to broker ids, or a brokerSets file";
+    if is_snapshot(text) {
+        return Ok(names_of(source, snapshot_brokers(source, text, &mut Vec::new())?));
+    }
     let plain = checked_text(source, text, MAX_JSON_BYTES)?;
     if let Some(table) = Table::find(plain) {
         return names_in_table(source, table);
@@ -104,13 +108,15 @@ fn column_of(source: &str) -> (&'static str, &'static [&'static str]) {
 }
 
 fn names_in_table(source: &str, table: Table<'_>) -> Result<BTreeMap<BrokerId, Option<String>>, Error> {
-    let is_racks = source == "racks";
     let (column, names) = column_of(source);
     if table.columns(names).is_empty() {
         return Err(invalid(source, format_args!("the table has no {column} column"), &column));
     }
-    let brokers = parse_inventory(source, table, &mut Vec::new())?.into_iter();
-    Ok(brokers
-        .map(|broker| (broker.id, if is_racks { broker.rack.name().map(Into::into) } else { broker.pod }))
-        .collect())
+    Ok(names_of(source, parse_inventory(source, table, &mut Vec::new())?))
+}
+
+fn names_of(source: &str, brokers: Vec<Broker>) -> BTreeMap<BrokerId, Option<String>> {
+    let name =
+        |broker: Broker| if source == "racks" { broker.rack.name().map(Into::into) } else { broker.pod };
+    brokers.into_iter().map(|broker| (broker.id, name(broker))).collect()
 }

@@ -14,19 +14,26 @@
 //!
 //! Version 2 adds `quorum`, `disks` and `throttles`, and always lists the stopped brokers that hold replicas. A snapshot
 //! without these three parts is written as version 1, so that older releases can read it.
+//!
+//! Version 3 adds `settings` and `source`, and is likewise written only with one of them.
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::snapshot_parts::{SnapshotParts, VERSION};
+use super::{
+    snapshot_parts::{SnapshotParts, VERSION},
+    snapshot_source::source_from,
+};
 use crate::{
     cluster::Broker,
     error::{Error, ErrorCode, listed},
     formats::{
-        records::{brokers_from, disks_from, groups_from, quorum_from, throttles_from},
+        records::{brokers_from, disks_from, groups_from, quorum_from, settings_from, throttles_from},
         text::{Format, refused, state_notes},
     },
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
-    state::{ClusterFacts, ClusterState, Fact, Part, PartNotes, Snapshot, Unknown, add_stopped_brokers},
+    state::{
+        ClusterFacts, ClusterState, Fact, Part, PartNotes, Settings, Snapshot, Unknown, add_stopped_brokers,
+    },
     value::{Field, Note, NoteCode, opens_json},
 };
 
@@ -51,6 +58,7 @@ pub(crate) fn read_snapshot(source: &str, text: &str) -> Result<ClusterFacts, Er
         quorum: parts.part("quorum", quorum_from)?,
         disks: parts.part("disks", disks_from)?.unwrap_or_default(),
         throttles: parts.part("throttles", throttles_from)?.unwrap_or_default(),
+        settings: parts.part("settings", settings_from)?.unwrap_or_default(),
         topics: parts.topics(notes.of(Part::Topics))?,
         ..unknown_in(&parts)?
     };
@@ -69,7 +77,14 @@ pub(crate) fn read_snapshot(source: &str, text: &str) -> Result<ClusterFacts, Er
     for part in [Part::LogDirs, Part::Groups] {
         note_unread(&snapshot, part, notes.of(part));
     }
-    Ok(ClusterFacts { snapshot, sizes, notes })
+    let loaded = parts.part("source", source_from)?;
+    let notes = loaded.as_ref().and_then(|loaded| loaded.notes.clone()).unwrap_or(notes);
+    Ok(ClusterFacts { snapshot, sizes, notes, source: loaded })
+}
+
+/// Reads only the settings of a snapshot.
+pub(crate) fn snapshot_settings(source: &str, text: &str) -> Result<Settings, Error> {
+    Ok(SnapshotParts::split(source, text)?.part("settings", settings_from)?.unwrap_or_default())
 }
 
 /// Reads only the brokers of a snapshot.

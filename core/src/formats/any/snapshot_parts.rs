@@ -21,7 +21,7 @@ use crate::{
 };
 
 pub(super) const VERSION: &str = "podstripeSnapshot";
-const KNOWN: [&str; 11] = [
+const KNOWN: [&str; 13] = [
     VERSION,
     "clusterId",
     "kafkaVersion",
@@ -33,6 +33,8 @@ const KNOWN: [&str; 11] = [
     "quorum",
     "disks",
     "throttles",
+    "settings",
+    "source",
 ];
 
 /// A snapshot whose small parts are still text.
@@ -72,8 +74,8 @@ impl<'t> SnapshotParts<'t> {
             }
         }
         match self.version() {
-            "1" | "2" => Ok(self),
-            other => error(VERSION, format_args!("expected version 1 or 2, got {other}"), &other),
+            "1" | "2" | "3" => Ok(self),
+            other => error(VERSION, format_args!("expected version 1, 2 or 3, got {other}"), &other),
         }
     }
 

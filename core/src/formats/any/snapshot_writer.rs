@@ -6,10 +6,9 @@ use serde::Serialize;
 use crate::{
     formats::records::ToolLogDirs,
     state::{
-        BrokerList, BrokerThrottle, ClusterFacts, DiskCapacity, Group, Quorum, Sizes, Snapshot, TopicState,
-        Unknown,
+        BrokerList, BrokerThrottle, ClusterFacts, DiskCapacity, Group, Quorum, Settings, Sizes, Snapshot,
+        Source, TopicState, Unknown,
     },
-    value::ToJson,
 };
 
 /// The state of a cluster as one document. A part that was not read is absent.
@@ -17,8 +16,8 @@ use crate::{
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename = "Snapshot", rename_all = "camelCase")]
 pub(crate) struct SnapshotData<'a> {
-    /// The format version: 2 if the snapshot has `quorum`, `disks` or `throttles`, and otherwise 1.
-    #[cfg_attr(feature = "schema", schemars(extend("enum" = [1, 2])))]
+    /// The format version: 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1.
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = [1, 2, 3])))]
     podstripe_snapshot: u8,
     /// The cluster id.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -26,6 +25,9 @@ pub(crate) struct SnapshotData<'a> {
     /// The Kafka release of the brokers, such as `"4.4"`.
     #[serde(skip_serializing_if = "Option::is_none")]
     kafka_version: Option<&'a str>,
+    /// The rules and settings that the cluster was loaded with.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    settings: Option<&'a Settings>,
     /// The brokers.
     #[serde(skip_serializing_if = "Option::is_none")]
     brokers: Option<BrokerList<'a>>,
@@ -49,23 +51,36 @@ pub(crate) struct SnapshotData<'a> {
     throttles: &'a [BrokerThrottle],
     /// The facts that could not be read, with the reasons.
     unknown: &'a [Unknown],
+    /// The kinds of input that the cluster was loaded from, and the notes about them. Only podstripe writes and reads it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<SourceSchema>"))]
+    source: Option<&'a Source>,
 }
+
+crate::schema::named_schema!(struct SourceSchema, "SnapshotSource", {
+    "description": "How a cluster was loaded.",
+    "type": "object",
+});
 
 /// Returns a snapshot as one line of JSON.
 #[must_use]
 pub fn snapshot_json(snapshot: &Snapshot) -> String {
-    write(snapshot, snapshot.log_dirs.as_ref().map(Sizes::from).as_ref())
+    write(snapshot, snapshot.log_dirs.as_ref().map(Sizes::from).as_ref(), None)
 }
 
 /// Returns the facts as a snapshot.
 pub(crate) fn facts_json(facts: &ClusterFacts) -> String {
-    write(&facts.snapshot, facts.sizes.as_ref())
+    write(&facts.snapshot, facts.sizes.as_ref(), facts.source.as_ref())
 }
 
-fn write(snapshot: &Snapshot, sizes: Option<&Sizes>) -> String {
+fn write(snapshot: &Snapshot, sizes: Option<&Sizes>, source: Option<&Source>) -> String {
     let Snapshot { quorum, disks, throttles, unknown, .. } = snapshot;
-    SnapshotData {
-        podstripe_snapshot: if quorum.is_none() && disks.is_empty() && throttles.is_empty() { 1 } else { 2 },
+    let settings = snapshot.settings.if_any();
+    let older = if quorum.is_none() && disks.is_empty() && throttles.is_empty() { 1 } else { 2 };
+    let data = SnapshotData {
+        podstripe_snapshot: if settings.is_some() || source.is_some() { 3 } else { older },
+        settings,
+        source,
         cluster_id: snapshot.cluster_id.as_deref(),
         kafka_version: snapshot.kafka_version.as_deref(),
         brokers: snapshot.brokers.as_deref().map(BrokerList),
@@ -76,6 +91,7 @@ fn write(snapshot: &Snapshot, sizes: Option<&Sizes>) -> String {
         disks,
         throttles,
         unknown,
-    }
-    .to_json()
+    };
+    // `to_json` would add the numeric fields of results, which are not part of the format.
+    serde_json::to_string(&data).unwrap_or_default()
 }

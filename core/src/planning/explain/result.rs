@@ -48,6 +48,9 @@ pub struct Explanation {
     pub topics: Vec<TopicExplanation>,
     /// Warnings to review before using the placement.
     pub warnings: Vec<PlacementWarning>,
+    /// Notes about the cluster.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub notes: Vec<crate::value::Note>,
 }
 
 /// A broker as seen by the placer.

@@ -101,6 +101,7 @@ pub fn explain(request: &ExplainRequest) -> Result<Explanation, Error> {
         brokers: reasons.brokers(),
         topics: topics.collect(),
         warnings: placement.warnings,
+        notes: Vec::new(),
     })
 }
 

@@ -15,7 +15,7 @@ use crate::{
     error::Error,
     formats::{self, check_whole, one_topic},
     placement::{EligibleSet, Spread},
-    state::Row,
+    state::{Plan, Row},
     value::Note,
 };
 
@@ -157,6 +157,12 @@ impl Placement {
         let mut topics: Vec<_> = self.placed().collect();
         topics.sort_by_key(|(topic, _)| *topic);
         formats::write_reassignment(topics.into_iter().flat_map(rows_of), write)
+    }
+
+    /// Returns the placed partitions as a plan, for `ClusterModel::validate` and `ClusterModel::after`.
+    #[must_use]
+    pub fn to_plan(&self) -> Plan {
+        Plan::of(&self.rows())
     }
 
     /// Returns all placed partitions in request order.

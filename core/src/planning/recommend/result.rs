@@ -6,6 +6,8 @@ use serde::Serialize;
 use crate::{
     analysis::{Counts, Finding, NotChecked, Share, Verdict},
     cluster::BrokerId,
+    placement::IsolationRule,
+    state::as_rule,
     value::{Decimal, Note},
 };
 
@@ -88,6 +90,10 @@ pub struct RecommendedChoice {
     pub pods_json: String,
     /// The contents of `podstripe.toml`, which sets the rule and names `pods.json`.
     pub settings_toml: String,
+    /// The canary rule, with its pod and exemptions.
+    #[serde(serialize_with = "as_rule")]
+    #[cfg_attr(feature = "schema", schemars(with = "crate::state::RuleData<'static>"))]
+    pub rule: IsolationRule,
 }
 
 /// What a choice is best at.

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 from typing import Annotated
 
-import podstripe
-
 from ..errors import CommandError
 from ..framework.command import REPORT, Result, command
 from ..framework.options import number
@@ -48,15 +46,12 @@ def explain(
     """
     from ..reports.explain import write_reasons
 
-    rules = options.rules.arguments(run)
-    cluster = options.load(run, ("brokers",), rules=rules)
+    cluster = options.load(run, ("brokers",), also=("topics",))
     run.notes = cluster.notes
     if plot is not None and len(new.topic) > 1:
         raise CommandError(f"--plot draws one topic; --topic is given {len(new.topic)} times")
     seeds = None if resonance is None else {"seeds": resonance}
-    explained = podstripe.explain(
-        cluster.brokers, **rules, **vars(placer), topics=new.topics(), require_racks=True, resonance=seeds
-    )
+    explained = cluster.explain(new.topics(), **vars(placer), require_racks=True, resonance=seeds)
     if plot is not None:
         from ..reports.plot import plot_explanation
 

@@ -19,10 +19,10 @@ from ..framework.shared import PlacerOptions
 NewPartitions = Annotated[int | None, number("--partitions", "Number of new partitions per topic.")]
 ReplicationFactor = Annotated[int | None, number("--replication-factor", "Replicas per partition.")]
 StartPartition = Annotated[
-    int | None, number("--start-partition", "Current partition count, when adding partitions to a topic. [default: 0]")
+    int | None, number("--start-partition", "Id of the first new partition. [default: 0, or the current count]")
 ]
 TotalPartitions = Annotated[
-    int | None, number("--total-partitions", "Final partition count. Alternative to --partitions.")
+    int | None, number("--total-partitions", "Final partition count, to add partitions to an existing topic.")
 ]
 Topics = Annotated[
     list[str], option("--topic", "Topic to place. Repeat to place several topics with one seed.", metavar="NAME")
@@ -78,20 +78,11 @@ def place(
     """
     from ..reports.place import write_placement
 
-    rules = options.rules.arguments(run)
-    cluster = options.load(run, ("brokers",), also=("topics",), rules=rules)
+    cluster = options.load(run, ("brokers",), also=("topics",))
     run.notes = cluster.notes
     if run.format == "--replica-assignment" and len(new.topic) > 1:
         raise CommandError(f"--replica-assignment supports one topic; --topic is given {len(new.topic)} times")
-    placement = podstripe.place(
-        cluster.brokers,
-        **rules,
-        **vars(placer),
-        topics=new.topics(),
-        best_of=best_of,
-        require_racks=True,
-        current=cluster if cluster.summary.topics else None,
-    )
+    placement = cluster.place(new.topics(), **vars(placer), best_of=best_of, require_racks=True)
     return Result(
         placement,
         lambda page: write_placement(page, cluster.brokers, placement),

@@ -5,26 +5,29 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Annotated
 
-from ... import _native, parse
+from ... import parse
 from ..._answer import unbuilt
 from ...kafka import PARTS
 from ..errors import CommandError
-from ..framework.cluster import Source
+from ..framework.cluster import ClusterOptions, MinIsr, PodsFile, RacksFile, Source
 from ..framework.command import OutputFile, Result, command
+from ..framework.groups import Only, Without
 from ..framework.options import option
+from ..framework.rules import IgnoreUnknownPod, RuleOptions
 from ..framework.run import Run
 
 
 @command(OutputFile)
 def snapshot(
     run: Run,
-    source: Source,
+    options: Annotated[ClusterOptions, Only(Source, RacksFile, PodsFile, RuleOptions, MinIsr), Without(IgnoreUnknownPod)],
     redact: Annotated[bool, option("--redact", "Replace the names of topics, groups and log directories.")] = False,
 ) -> Result:
     """Save a live cluster's state to a file.
 
     Saves brokers, topics and their configs, ongoing reassignments, replica sizes, disk capacities, throttles, the
-    quorum and consumer groups. Pass the file to other commands with --snapshot. Does not modify the cluster.
+    quorum and consumer groups, with the pods and rules in effect. Pass the file to other commands with --snapshot.
+    Does not modify the cluster.
 
     \b
     Examples:
@@ -32,15 +35,14 @@ def snapshot(
       podstripe audit --snapshot cluster.json --pods pods.json
       podstripe snapshot --snapshot cluster.json --redact -o redacted.json
     """
+    source = options.source
     text = source.read(run, PARTS)
     if text is None:
         raise run.missing("option --bootstrap-server or --snapshot")
     remarks = [] if source.snapshot else _gaps(text)
-    if isinstance(text, str) and not (redact or source.snapshot):
-        return Result(text=text, remarks=remarks)
-    # The core reads the whole document, so a damaged file is rejected instead of copied.
-    run.names["snapshot"] = source.name
-    return Result(text=_native.call("snapshot", {"snapshot": text, "redact": redact}), remarks=remarks)
+    cluster = options.load(run, snapshot=text)
+    run.notes = [*run.notes, *(note for note in cluster.notes if note.code == "RULE_REPLACED")]
+    return Result(text=cluster.to_json(redact=redact), remarks=remarks)
 
 
 def _gaps(snapshot: str | Path) -> list[str]:
