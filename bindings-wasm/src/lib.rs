@@ -1,7 +1,7 @@
 //! The WebAssembly binding of `podstripe::api`.
 //!
-//! Requests and results can be large, so they cross the boundary as JSON text or typed arrays. Small structured values
-//! cross through serde-wasm-bindgen: errors, the head of `placeFlat` and partitioner options.
+//! Requests and results can be large, so they cross the boundary as JSON text or typed arrays. Errors and the head of
+//! `placeFlat` are parsed from their JSON here. Partitioner options cross through serde-wasm-bindgen.
 //!
 //! All input comes from `js/arguments.js`, so the caller's getters and proxies never run while this module is on the
 //! stack.
@@ -18,10 +18,12 @@ mod partitioner;
 #[cfg(not(feature = "whole"))]
 mod subset;
 
-use podstripe::{Error, limits::MAX_UTF16_TEXT, value::Value};
+use podstripe::{
+    Error,
+    limits::MAX_UTF16_TEXT,
+    value::{ToJson, Value},
+};
 use rlsf::SmallGlobalTlsf;
-use serde::Serialize;
-use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 
 #[cfg(feature = "whole")]
@@ -50,9 +52,9 @@ fn read(arguments: String, texts: Vec<String>) -> Result<Vec<Value>, Error> {
     Value::arguments(&arguments, texts)
 }
 
-/// Converts a value to the objects that `JSON.parse` would build from its JSON.
-fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
-    Ok(value.serialize(&Serializer::json_compatible())?)
+/// Converts a value to objects through its JSON, so that both have the same fields and one serializer is linked.
+fn to_js(value: &impl ToJson) -> Result<JsValue, JsValue> {
+    js_sys::JSON::parse(&value.to_json())
 }
 
 /// Converts an error to the value to throw.
