@@ -7,7 +7,7 @@
 //! ```
 //!
 //! A struct becomes the dataclass of its name, of the package; a map a dict, a list a tuple, a unit variant its name,
-//! a `Decimal` an int. A field that core left out takes the dataclass's default.
+//! a `Decimal` an int, the number of a percentage a float. A field that core left out takes the dataclass's default.
 
 use podstripe::{
     Error,
@@ -219,6 +219,7 @@ impl<'py, 't> Builder<'py, 't> {
             Token::Bool(flag) => flag.into_pyobject(py)?.to_owned().into_any(),
             Token::Int(number) => number.into_pyobject(py)?.into_any(),
             Token::Wide(number) => number.into_pyobject(py)?.into_any(),
+            Token::Float(number) => number.into_pyobject(py)?.into_any(),
             Token::Text(text) => PyString::new(py, text).into_any(),
             Token::List { end } if lazy && end > self.at => self.rows(end)?.into_any(),
             Token::List { end } => self.items(end)?.into_any(),

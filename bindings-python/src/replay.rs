@@ -38,6 +38,7 @@ impl<'t> Replay<'t> {
             Token::Bool(flag) => Value::Bool(flag),
             Token::Int(number) => Value::Int(number),
             Token::Wide(number) => Value::Huge(number.to_string()),
+            Token::Float(number) => Value::Float(number),
             Token::Text(text) => Value::Text(text.into()),
             Token::List { end } => self.list(end, depth)?,
             Token::Map { end } => {

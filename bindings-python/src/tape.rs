@@ -17,6 +17,7 @@
 //!          RECORD 2  TEXT 1 B
 //! ```
 
+use podstripe::value::WithNumbers;
 use serde::{
     Serialize, Serializer,
     de::value::Error,
@@ -34,12 +35,13 @@ pub(crate) struct Tape {
 }
 
 /// A value on a tape; a list, a map and a record are followed by their parts.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Token<'t> {
     Null,
     Bool(bool),
     Int(i64),
     Wide(i128),
+    Float(f64),
     Text(&'t str),
     /// Items up to this place.
     List {
@@ -64,6 +66,7 @@ const TEXT: u8 = 5;
 const LIST: u8 = 6;
 const MAP: u8 = 7;
 const RECORD: u8 = 8;
+const FLOAT: u8 = 9;
 
 /// A number that is written before it is known: the length of a list, the shape of a record.
 const WORD: usize = size_of::<u32>();
@@ -72,7 +75,7 @@ impl Tape {
     /// Writes an answer. Takes no lock: call it without the interpreter's.
     pub(crate) fn of(answer: &impl Serialize) -> Result<Self, String> {
         let mut tape = Self::default();
-        answer.serialize(&mut tape).map_err(|error| error.to_string())?;
+        WithNumbers::percentages(answer).serialize(&mut tape).map_err(|error| error.to_string())?;
         tape.bytes.shrink_to_fit();
         Ok(tape)
     }
@@ -103,7 +106,12 @@ impl Tape {
         match self.read(at) {
             Token::List { end } | Token::Map { end } => *at = end,
             Token::Record { shape } => (0..self.shapes.0[shape].fields).for_each(|_| self.skip(at)),
-            Token::Null | Token::Bool(_) | Token::Int(_) | Token::Wide(_) | Token::Text(_) => {}
+            Token::Null
+            | Token::Bool(_)
+            | Token::Int(_)
+            | Token::Wide(_)
+            | Token::Float(_)
+            | Token::Text(_) => {}
         }
     }
 
@@ -122,6 +130,7 @@ impl Tape {
                 Token::Int((number >> 1).cast_signed() ^ -(number & 1).cast_signed())
             }
             WIDE => Token::Wide(i128::from_le_bytes(self.array(at))),
+            FLOAT => Token::Float(f64::from_le_bytes(self.array(at))),
             TEXT => {
                 let length = usize::try_from(self.varint(at)).unwrap_or(usize::MAX);
                 let text = &self.bytes[*at..*at + length];
@@ -315,11 +324,13 @@ impl<'t> Serializer for &'t mut Tape {
     }
 
     fn serialize_f32(self, _: f32) -> Result<(), Error> {
-        none_such("a float")
+        none_such("a 32-bit float")
     }
 
-    fn serialize_f64(self, _: f64) -> Result<(), Error> {
-        none_such("a float")
+    fn serialize_f64(self, number: f64) -> Result<(), Error> {
+        self.bytes.push(FLOAT);
+        self.bytes.extend_from_slice(&number.to_le_bytes());
+        Ok(())
     }
 
     fn serialize_char(self, letter: char) -> Result<(), Error> {
@@ -358,7 +369,7 @@ impl<'t> Serializer for &'t mut Tape {
         self.serialize_str(variant)
     }
 
-    /// A `Decimal` is the text of a number, and becomes the number.
+    /// A `Decimal` is the text of a number, and becomes the number. A `Number` is a float even if it is whole.
     fn serialize_newtype_struct<T: Serialize + ?Sized>(
         self,
         name: &'static str,
@@ -372,6 +383,12 @@ impl<'t> Serializer for &'t mut Tape {
             let number = digits.parse().map_err(Error::custom)?;
             self.bytes.truncate(start);
             self.write_wide(number);
+        } else if name == "Number"
+            && let Token::Int(whole) = self.read(&mut start.clone())
+        {
+            self.bytes.truncate(start);
+            #[expect(clippy::cast_precision_loss, reason = "it has at most 53 bits")]
+            self.serialize_f64(whole as f64)?;
         }
         Ok(())
     }

@@ -15,7 +15,7 @@ import textwrap
 from collections import defaultdict
 from pathlib import Path
 
-from schemas import MARK, ROOT, Core, Schema, literals, map_values, run, target, variants
+from schemas import MARK, ROOT, Core, Schema, literals, map_values, run, target, variants, walk, without
 
 PACKAGE = "bindings-python/python/podstripe"
 RELEASED: dict[str, list[str]] = json.loads((ROOT / "tests/compat/releases/900cf7f/python.json").read_bytes())
@@ -28,7 +28,9 @@ MAPPED = {
     "ErrorDetails": "dict[str, Any]",
     "Exemptions": "Exemptions",
     "Group": "Group",
+    "Percentage": "float",
     "Rule": "Rule",
+    "SafeInteger": "int",
     "TopicExplanation": "ExplainedTopic",
     "UnplacedTopic": "ExplainedTopic",
 }
@@ -113,7 +115,8 @@ def _alias(core: Core, name: str) -> str:
 
 
 def _class(core: Core, name: str) -> str:
-    node, facts = core.types[name], "\n".join(RELEASED.get(f"podstripe.{name}", ()))
+    # Sizes are integers in Python, and need no second field.
+    node, facts = without(core.types[name], "SafeInteger"), "\n".join(RELEASED.get(f"podstripe.{name}", ()))
     positions = {key: int(at) for key, at in re.findall(r"takes (\w+) at (\d+)", facts)}
     defaults = dict(re.findall(r"defaults (\w+)=(.*)", facts))
     properties = node["properties"] | (core.types["UnplacedTopic"]["properties"] if name == "ExplainedTopic" else {})
@@ -122,7 +125,10 @@ def _class(core: Core, name: str) -> str:
     for key, schema in properties.items():
         own = snake_case(key) + "_" * keyword.iskeyword(key)
         kind, default = _type(core, schema), defaults.get(own, "")
-        if own not in positions and key not in node.get("required", ()):
+        is_number = "Percentage" in map(target, walk(schema))
+        if is_number:
+            default = "field(default=NOT_SET, compare=False, repr=False)"
+        elif own not in positions and key not in node.get("required", ()):
             default = "()" if "items" in schema else "None"
         elif own not in positions and facts:
             # An added field must not make its class unhashable, or shift the arguments of a subclass.
@@ -134,7 +140,7 @@ def _class(core: Core, name: str) -> str:
             kind += " | None"
         if key not in inherited:
             line = f"    {own}: {kind}{default and ' = '}{default}\n{_docstring(schema, '    ')}"
-            fields.append((positions.get(own, len(positions) + bool(default)), line))
+            fields.append((positions.get(own, len(positions) + bool(default) + is_number), line))
     body = "".join(line for _, line in sorted(fields, key=lambda each: each[0]))
     is_result = name in (*map(target, core.calls.values()), "ClusterSummary")
     bases = ", ".join(filter(None, (BASES.get(name), "Answer" * is_result)))

@@ -6,7 +6,7 @@ import { pascal, wrapped, write } from "./text.mjs";
 
 // An error of a topic is what a call returns too: error.go has it.
 const BY_HAND = { ErrorDetails: "Error" };
-const SCALARS = { number: "int", wide: "int64", text: "string", boolean: "bool", any: "any" };
+const SCALARS = { number: "int", wide: "int64", float: "float64", text: "string", boolean: "bool", any: "any" };
 
 /** A name as Go spells it: with `ID` and `ISR`. */
 const exported = (name) =>

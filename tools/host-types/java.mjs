@@ -10,6 +10,7 @@ import { pascal, wrapped, write } from "./text.mjs";
 const SCALARS = {
   number: "int",
   wide: "long",
+  float: "double",
   text: "String",
   boolean: "boolean",
   any: "Object",
@@ -18,8 +19,8 @@ const SCALARS = {
   rack: "Rack",
   leader: "Leader",
 };
-const BOXED = { int: "Integer", long: "Long", boolean: "Boolean" };
-const EMPTY = { int: "0", long: "0", boolean: "false" };
+const BOXED = { int: "Integer", long: "Long", double: "Double", boolean: "Boolean" };
+const EMPTY = { int: "0", long: "0", double: "0", boolean: "false" };
 const HEAD = "// Made by tools/host-types/java.mjs from bindings-wasm/index.d.ts.\npackage podstripe;\n";
 
 function typeOf({ kind, of, name, isOptional }) {
@@ -58,11 +59,13 @@ function record({ name, doc, fields }, isAsked) {
     const marks = [
       ...(own === field.name ? [] : [`@JsonProperty("${field.name}") `]),
       ...(field.isOptional && !field.mayBeAbsent ? ["@JsonInclude "] : []),
+      ...(field.type.kind === "float" ? ["@JsonSerialize(using = PercentageWriter.class) "] : []),
     ];
     return {
       own,
       type,
       isAdded: field.isAdded,
+      isNumber: field.isNumber,
       isOptional: field.isOptional,
       text: `${type} ${own}`,
       marks: marks.join(""),
@@ -73,10 +76,14 @@ function record({ name, doc, fields }, isAsked) {
   // Existing programs must still compile. The short constructor may already have the released signature.
   const isShort = body.length > 0 && components.every(({ isAdded, isOptional }) => !isAdded === !isOptional);
   const needsReleasedConstructor = !isShort && components.some(({ isAdded }) => isAdded);
+  // A record that had grown before it got its numbers keeps that constructor too.
+  const hadGrown = components.some(({ isAdded, isNumber }) => isAdded && !isNumber);
+  const needsGrownConstructor = hadGrown && components.some(({ isNumber }) => isNumber);
   return [
     HEAD,
     "import com.fasterxml.jackson.annotation.JsonInclude;",
     "import com.fasterxml.jackson.annotation.JsonProperty;",
+    "import com.fasterxml.jackson.databind.annotation.JsonSerialize;",
     "import java.util.List;",
     "import java.util.Map;",
     "",
@@ -85,6 +92,7 @@ function record({ name, doc, fields }, isAsked) {
     `public record ${name}(`,
     `    ${listed.join(",\n    ")}) {`,
     ...(needsReleasedConstructor ? constructorWithout(name, components, ({ isAdded }) => isAdded) : []),
+    ...(needsGrownConstructor ? constructorWithout(name, components, ({ isNumber }) => isNumber) : []),
     ...body,
     "}",
     "",

@@ -2,6 +2,7 @@
 //
 // A type is one of
 //   { kind: "number" | "wide" | "text" | "boolean" | "any" }   `wide` is a whole number of 64 bits; `any` may be a list `of`
+//   { kind: "float" }                                          a number of 64 bits that may have a fraction
 //   { kind: "list" | "map", of: type }                         maps have texts as keys
 //   { kind: "struct", name }                                   a struct of the model
 //   { kind: "rack" }                                           a name, none, or not known, which are three things
@@ -36,6 +37,8 @@ const BY_HAND = new Set([
 /** What only clients of JavaScript give: other languages have the other members of its unions. */
 const OF_CLIENTS = new Set(["DescribedCluster"]);
 const TRANSPARENT = new Set(["Readonly", "Partial"]);
+/** The types of the numbers beside strings. Any other `number` is a 32-bit integer. */
+const NUMBERS = { Percentage: { kind: "float" }, SafeInteger: { kind: "wide", isOptional: true } };
 /** The fields that have a kind of their own. */
 const SPECIAL_KINDS = {
   "Broker.rack": "rack",
@@ -91,6 +94,11 @@ export function read() {
       entry.isOptional ||= entry.mayBeAbsent || mayBeNull(written);
       const kind = SPECIAL_KINDS[`${name}.${symbol.name}`];
       entry.type ??= kind === undefined ? map(written, [name, symbol.name]) : { kind };
+      if (entry.type === NUMBERS.SafeInteger) {
+        // It is written whenever its string is, so that a null survives being read and written again.
+        entry.isOptional = true;
+        entry.mayBeAbsent = seen.get(symbol.name.replace(/Number$/, "")).mayBeAbsent;
+      }
       entry.doc ||= docOf(symbol) || docOfType(written);
       seen.set(symbol.name, entry);
     }
@@ -195,6 +203,7 @@ export function read() {
 
   function reference(node, place) {
     const name = node.typeName.getText();
+    if (name in NUMBERS) return NUMBERS[name];
     if (LISTS.has(name)) {
       return { kind: "list", of: node.typeArguments ? map(node.typeArguments[0], place) : { kind: "number" } };
     }
@@ -255,10 +264,13 @@ function reached(types, structs, words) {
   return { structs: named(structs).map(inReleasedOrder), words: named(words) };
 }
 
-/** Puts the released fields first, and marks the others with `isAdded`. */
+/** Puts the released fields first, and marks the others with `isAdded`. The numbers beside strings also get `isNumber`. */
 function inReleasedOrder(struct) {
-  const names = RELEASED[struct.name];
-  if (names === undefined) return struct;
-  const added = struct.fields.filter(({ name }) => !names.includes(name)).map((field) => ({ ...field, isAdded: true }));
+  const isNumber = ({ type }) => Object.values(NUMBERS).includes(type.of ?? type);
+  // A struct that is not listed was released with all its other fields.
+  const names = RELEASED[struct.name] ?? struct.fields.filter((field) => !isNumber(field)).map(({ name }) => name);
+  const added = struct.fields
+    .filter(({ name }) => !names.includes(name))
+    .map((field) => ({ ...field, isAdded: true, isNumber: isNumber(field) }));
   return { ...struct, fields: [...names.map((name) => struct.fields.find((field) => field.name === name)), ...added] };
 }

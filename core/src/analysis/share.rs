@@ -4,6 +4,8 @@ use alloc::{format, string::String};
 
 use serde::{Serialize, Serializer};
 
+use crate::value::{Complete, Number};
+
 /// An exact ratio of `part` to `whole`. The percentage is computed with integer arithmetic.
 ///
 /// ```
@@ -48,7 +50,11 @@ impl Share {
 
 impl Serialize for Share {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        ShareData { part: self.part, whole: self.whole, percent: self.percent() }.serialize(serializer)
+        // A placement has shares and bypasses the adapter, so a share writes its own number.
+        let percent = self.percent();
+        let percent_number = Number::of(&percent);
+        Complete(ShareData { part: self.part, whole: self.whole, percent, percent_number })
+            .serialize(serializer)
     }
 }
 
@@ -57,7 +63,7 @@ crate::schema::schema_as!(Share => ShareData);
 /// A part of a whole.
 #[derive(Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename = "Share")]
+#[serde(rename = "Share", rename_all = "camelCase")]
 struct ShareData {
     /// The numerator.
     part: u64,
@@ -65,4 +71,6 @@ struct ShareData {
     whole: u64,
     /// The percentage, rounded to one decimal: `"10"`, `"5.3"`, `"<0.1"`.
     percent: String,
+    #[cfg_attr(feature = "schema", schemars(skip))]
+    percent_number: Number,
 }

@@ -1,6 +1,6 @@
 //! Prints the schemas of all results and of the snapshot, the code tables and the fields of requests, as JSON for `tools/generate`.
 
-use podstripe::{ErrorCode, analysis::FindingCode, api};
+use podstripe::{ErrorCode, analysis::FindingCode, api, value::NUMBER_FIELDS};
 use schemars::generate::SchemaSettings;
 use serde_json::{Value, json};
 
@@ -13,6 +13,6 @@ fn main() {
     let types = generator.take_definitions(true);
     let requests: Value =
         api::request_fields().into_iter().map(|(call, fields)| (call, json!(fields))).collect();
-    let all = json!({"calls": calls, "types": types, "severities": severities, "kafkaCodes": numbers, "requests": requests});
+    let all = json!({"calls": calls, "types": types, "severities": severities, "kafkaCodes": numbers, "requests": requests, "numbers": NUMBER_FIELDS});
     println!("{all}");
 }

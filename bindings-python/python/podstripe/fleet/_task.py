@@ -84,11 +84,10 @@ def _row(found: Comparison, choice: Mapping[str, Any], row: ComparedChoice) -> R
     if (outcome := row.outcome) is not None:
         flat |= {name: getattr(outcome, name) for name in outcome.__slots__ if name != "disks"}
         for disk in outcome.disks:
-            percent = None if disk.percent is None else float(disk.percent)
             if disk.pod is None:
-                flat["other_disk_percent"] = percent
+                flat["other_disk_percent"] = disk.percent_number
             else:
-                flat |= {"pod_bytes": min(disk.bytes, LARGEST), "pod_disk_percent": percent}
+                flat |= {"pod_bytes": min(disk.bytes, LARGEST), "pod_disk_percent": disk.percent_number}
         flat |= {
             "findings": ",".join(outcome.findings) or None,
             "reached_percent": round(100 * outcome.reached / found.partitions, 2),

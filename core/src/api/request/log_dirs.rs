@@ -82,7 +82,8 @@ fn log_dirs_of_answer(field: &Field<'_>) -> Result<Option<LogDirs>, Error> {
         found.failed.push(FailedLogDir { broker: broker_of(&row)?, log_dir: dir_of(&row)?, error });
     }
     for row in object.required("sizes", "a list of replicas")?.list("replicas", most)? {
-        let known = ["topic", "partition", "broker", "logDir", "size", "offsetLag", "isFuture"];
+        // `sizeNumber` is ignored: the string is exact.
+        let known = ["topic", "partition", "broker", "logDir", "size", "sizeNumber", "offsetLag", "isFuture"];
         let row = row.object("a replica", &known)?;
         let size = row.required("size", "bytes")?;
         let bytes = size.wide_integer()?;

@@ -48,7 +48,10 @@ pub(crate) fn described_quorum_from(field: &Field<'_>) -> Result<Quorum, Error> 
 pub(crate) fn disks_from(field: &Field<'_>) -> Result<Vec<DiskCapacity>, Error> {
     let mut disks = Vec::new();
     for disk in field.list("disks", MAX_VALUES as usize)? {
-        let disk = disk.object("a disk", &["broker", "logDir", "totalBytes", "usableBytes"])?;
+        // The numbers of a result are accepted and ignored: the strings are exact.
+        let known =
+            ["broker", "logDir", "totalBytes", "totalBytesNumber", "usableBytes", "usableBytesNumber"];
+        let disk = disk.object("a disk", &known)?;
         disks.push(DiskCapacity {
             broker: disk.id("broker", "the broker's id")?,
             log_dir: disk.text("logDir", "the directory's path", MAX_NAME_BYTES)?.into(),

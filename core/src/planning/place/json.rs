@@ -11,8 +11,8 @@
 //!  "topics": [{"name": "orders", "startPartition": 0, "replicationFactor": 3,
 //!              "replicas": [[3, 1, 2], [1, 2, 3]],
 //!              "specs": [{"start": 0, "count": 2, "pod": null, "eligible": 0}],
-//!              "exposure": [{"pod": "canary", "confined": {"part": 0, "whole": 2, "percent": "0"},
-//!                            "exposed": {"part": 0, "whole": 2, "percent": "0"}}]}],
+//!              "exposure": [{"pod": "canary", "confined": {"part": 0, "whole": 2, "percent": "0", "percentNumber": 0},
+//!                            "exposed": {"part": 0, "whole": 2, "percent": "0", "percentNumber": 0}}]}],
 //!  "load": [{"broker": 1, "rack": null, "pod": "stable", "leaders": 1, "replicas": 2}],
 //!  "warnings": [{"code": "NO_ISOLATED_PARTITION", "message": "...", "topics": ["orders"]}]}
 //! ```
@@ -35,7 +35,7 @@ use crate::{
     cluster::BrokerId,
     error::Error,
     placement::{Assignment, EligibleSet, Spread},
-    value::{Decimal, Note},
+    value::{Complete, Decimal, Note},
 };
 
 impl Serialize for Placement {
@@ -87,10 +87,11 @@ pub(crate) struct PlacementData<'a> {
 }
 
 impl<'a> PlacementData<'a> {
-    pub(crate) fn new(placement: &'a Placement, lists: Lists) -> Self {
+    /// Only shares have numbers here, and they write their own. This keeps the adapter out of `podstripe/place`.
+    pub(crate) fn new(placement: &'a Placement, lists: Lists) -> Complete<Self> {
         let Placement { seed, algorithm, spread, eligible, topics, warnings, .. } = placement;
         let pods = placement.pod_index();
-        Self {
+        Complete(Self {
             seed: seed.map(Decimal::from),
             algorithm: *algorithm,
             spread: *spread,
@@ -99,7 +100,7 @@ impl<'a> PlacementData<'a> {
             load: (lists == Lists::Within).then(|| placement.load()),
             warnings,
             notes: &placement.notes,
-        }
+        })
     }
 }
 
