@@ -48,7 +48,7 @@ function comment(doc, fields, indent = "") {
   return about.length + parameters.length === 0 ? [] : [`${indent}/**`, ...about, ...parameters, `${indent} */`];
 }
 
-function record({ name, doc, fields }, isAsked) {
+function record({ name, doc, fields, releasedLengths }, isAsked) {
   const components = fields.map((field) => {
     // A limit that an error names may be beyond 32 bits; counts and ids of answers are not.
     const isWide = name === "ErrorDetails" && field.type.kind === "number";
@@ -64,8 +64,6 @@ function record({ name, doc, fields }, isAsked) {
     return {
       own,
       type,
-      isAdded: field.isAdded,
-      isNumber: field.isNumber,
       isOptional: field.isOptional,
       text: `${type} ${own}`,
       marks: marks.join(""),
@@ -74,11 +72,8 @@ function record({ name, doc, fields }, isAsked) {
   const listed = components.map(({ text, marks }) => `${marks}${text}`);
   const body = isAsked && components.some(({ isOptional }) => isOptional) ? making(name, components) : [];
   // Existing programs must still compile. The short constructor may already have the released signature.
-  const isShort = body.length > 0 && components.every(({ isAdded, isOptional }) => !isAdded === !isOptional);
-  const needsReleasedConstructor = !isShort && components.some(({ isAdded }) => isAdded);
-  // A record that had grown before it got its numbers keeps that constructor too.
-  const hadGrown = components.some(({ isAdded, isNumber }) => isAdded && !isNumber);
-  const needsGrownConstructor = hadGrown && components.some(({ isNumber }) => isNumber);
+  const isShort = (length) => body.length > 0 && components.every(({ isOptional }, at) => at < length === !isOptional);
+  const released = releasedLengths.filter((length) => length < components.length && !isShort(length));
   return [
     HEAD,
     "import com.fasterxml.jackson.annotation.JsonInclude;",
@@ -91,8 +86,7 @@ function record({ name, doc, fields }, isAsked) {
     "@JsonInclude(JsonInclude.Include.NON_NULL)",
     `public record ${name}(`,
     `    ${listed.join(",\n    ")}) {`,
-    ...(needsReleasedConstructor ? constructorWithout(name, components, ({ isAdded }) => isAdded) : []),
-    ...(needsGrownConstructor ? constructorWithout(name, components, ({ isNumber }) => isNumber) : []),
+    ...released.flatMap((length) => constructorWithout(name, components, (it) => components.indexOf(it) >= length)),
     ...body,
     "}",
     "",

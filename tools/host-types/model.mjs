@@ -20,7 +20,7 @@ import ts from "../typedoc/node_modules/typescript/lib/typescript.js";
 import { pascal } from "./text.mjs";
 
 const FILE = join(import.meta.dirname, "../../bindings-wasm/index.d.ts");
-/** The fields of each released struct, in order. Programs may pass them by position. */
+/** The fields that each release added to a struct, in order. Programs may pass them by position. */
 const RELEASED = JSON.parse(readFileSync(join(import.meta.dirname, "released.json"), "utf8"));
 const { SyntaxKind } = ts;
 const LISTS = new Set(["Int32Array", "Uint32Array", "Iterable"]);
@@ -264,13 +264,11 @@ function reached(types, structs, words) {
   return { structs: named(structs).map(inReleasedOrder), words: named(words) };
 }
 
-/** Puts the released fields first, and marks the others with `isAdded`. The numbers beside strings also get `isNumber`. */
+/** Puts the released fields first. `releasedLengths` has the number of fields that each release had. */
 function inReleasedOrder(struct) {
-  const isNumber = ({ type }) => Object.values(NUMBERS).includes(type.of ?? type);
-  // A struct that is not listed was released with all its other fields.
-  const names = RELEASED[struct.name] ?? struct.fields.filter((field) => !isNumber(field)).map(({ name }) => name);
-  const added = struct.fields
-    .filter(({ name }) => !names.includes(name))
-    .map((field) => ({ ...field, isAdded: true, isNumber: isNumber(field) }));
-  return { ...struct, fields: [...names.map((name) => struct.fields.find((field) => field.name === name)), ...added] };
+  const releases = RELEASED[struct.name] ?? [];
+  const names = releases.flat();
+  const released = names.map((name) => struct.fields.find((field) => field.name === name));
+  const fields = [...released, ...struct.fields.filter(({ name }) => !names.includes(name))];
+  return { ...struct, fields, releasedLengths: releases.map((_, at) => releases.slice(0, at + 1).flat().length) };
 }
