@@ -11,8 +11,16 @@ import podstripe
 ROOT = Path(__file__).parents[2]
 # The parts of the package: title, what it says at its head, and the modules that a name may come from.
 PARTS = {
-    "cluster": ("Clusters", "Load a cluster once, and call any report or planner on it.", "_cluster"),
-    "place": ("Place topics", "Place new topics and added partitions.", "_place _explain _types _native"),
+    "cluster": (
+        "Start here",
+        "The names that most programs need. Load a cluster once, and call its methods.",
+        "_cluster",
+    ),
+    "place": (
+        "Other inputs and placements",
+        "Further input classes, and the parts of a placement.",
+        "_place _types _native",
+    ),
     "read": ("Read files", "Parse the output of Kafka's tools and clients.", "_read _documents _clients _records"),
     "functions": ("Functions that take a cluster in pieces", "Most are also methods of `Cluster`.", "_calls"),
     "cost": ("Hashes and copies", "Compute Kafka's hashes, a follower's start and copy times.", "_replication"),
@@ -29,7 +37,7 @@ def python_library() -> dict[str, str]:
     package = ast.parse((ROOT / "bindings-python/python/podstripe/__init__.pyi").read_text(encoding="utf-8"))
     imports = [node for node in package.body if isinstance(node, ast.ImportFrom) and node.level == 1]
     module = {alias.name: str(node.module).split(".")[0] for node in imports for alias in node.names}
-    module["load"] = "_cluster"
+    module |= dict.fromkeys(dir(podstripe), "_cluster")
     pages = {
         f"python/{name}.md": f"# {title}\n\n::: podstripe.{name}\n    options:\n      show_root_heading: false\n"
         for name, title in MODULES.items()
@@ -38,13 +46,13 @@ def python_library() -> dict[str, str]:
     for part, (title, head, modules) in PARTS.items():
         names = sorted(name for name in left if module[name] in modules.split())
         left -= set(names)
-        names.sort(key=lambda name: (not name.islower(), name != "PlacementError"))
+        names.sort(key=lambda name: (name not in ("load", "Cluster"), not name.islower()))
         # How an error is made is nothing to a reader.
         options = "    options:\n      merge_init_into_class: false\n" if part == "errors" else ""
-        if part == "cluster":
-            options = "    options:\n      merge_init_into_class: false\n      inherited_members: true\n"
+        plain = "    options:\n      merge_init_into_class: false\n"
+        own = {"Cluster": f"{plain}      inherited_members: true\n", "PlacementError": plain}
         pages[f"python/{part}.md"] = f"# {title}\n\n{head}\n\n" + "".join(
-            f"::: podstripe.{name}\n{options}\n" for name in names
+            f"::: podstripe.{name}\n{own.get(name, options)}\n" for name in names
         )
     if left:
         sys.exit(f"tools/site/library.py: no part of the Python library has {', '.join(sorted(left))}")

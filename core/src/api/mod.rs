@@ -1,6 +1,6 @@
 //! The API that every binding calls.
 //!
-//! To work with an existing cluster, load a [`ClusterModel`] and call its methods, with [`options`]. Each function below
+//! Load a [`ClusterModel`] and call its methods, with [`options`], to place topics, report and plan. Each function below
 //! takes a request with all its inputs instead, and returns the same result.
 //!
 //! | call | request | result |
