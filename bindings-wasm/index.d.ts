@@ -93,7 +93,10 @@ import type {
 export type * from "./requests.js";
 export type * from "./results.js";
 
-/** A topic to place, or to add partitions to: exactly one of `partitions` and `totalPartitions`. */
+/**
+ * A topic to place, or to add partitions to: exactly one of `partitions` and `totalPartitions`.
+ * @group Start here
+ */
 export interface Topic {
   name: string;
   /** The number of new partitions. */
@@ -105,7 +108,10 @@ export interface Topic {
   startPartition?: number | null;
 }
 
-/** Topics that stay entirely out of a rule's pod. */
+/**
+ * Topics that stay entirely out of a rule's pod.
+ * @group Start here
+ */
 export interface Exemptions {
   topics?: readonly string[] | null;
   prefixes?: readonly string[] | null;
@@ -113,14 +119,20 @@ export interface Exemptions {
   internal?: boolean | null;
 }
 
-/** Every `interval`th partition of each topic goes to the pod, all others stay out of it. */
+/**
+ * Every `interval`th partition of each topic goes to the pod, all others stay out of it.
+ * @group Start here
+ */
 export interface Canary {
   pod?: string | null;
   interval: number;
   exempt?: Exemptions | null;
 }
 
-/** An isolation rule: exactly one of `interval`, `ranges` and `partitions`. */
+/**
+ * An isolation rule: exactly one of `interval`, `ranges` and `partitions`.
+ * @group Start here
+ */
 export interface Rule {
   pod: string;
   interval?: number | null;
@@ -140,7 +152,10 @@ export type DescribedBroker = { host?: string; port?: number; rack?: string | nu
 
 /** A `Cluster`, or the result of a client's `describeCluster()` or `metadata()`. */
 export interface DescribedCluster {
-  brokers: readonly Broker[] | readonly DescribedBroker[] | ReadonlyMap<number, { host: string; port: number; rack?: string | null }>;
+  brokers:
+    | readonly Broker[]
+    | readonly DescribedBroker[]
+    | ReadonlyMap<number, { host: string; port: number; rack?: string | null }>;
 }
 
 /** @deprecated Use `PlacementWarning`. */
@@ -168,7 +183,10 @@ export interface FlatTopic extends Omit<PlacedTopic, "replicas" | "specs"> {
   specs: Int32Array;
 }
 
-/** A failed call. Match on `code`; show `message` to the user. */
+/**
+ * A failed call. Match on `code`; show `message` to the user.
+ * @group Start here
+ */
 export class PlacementError extends Error implements Readonly<ErrorDetails> {
   constructor(details: ErrorDetails);
   readonly code: ErrorCode;
@@ -197,6 +215,7 @@ export type WasmSource = BufferSource | WebAssembly.Module | URL | Request | Res
 /**
  * Initializes the package. Required in browsers and workers, harmless elsewhere. Repeated calls load it only once.
  * `podstripe/slim` requires `source`.
+ * @group Start here
  */
 export function init(source?: WasmSource | Promise<WasmSource>): Promise<void>;
 export default init;
@@ -217,7 +236,10 @@ export function engine(): Engine;
 /** A snapshot or tool output: text, its bytes in UTF-8, or decoded JSON. */
 export type ClusterInput = string | Uint8Array | object;
 
-/** Loads a cluster from inputs in any format, oldest first. `options` add pods and rules, or replace a part. */
+/**
+ * Loads a cluster from inputs in any format, oldest first. `options` add pods and rules, or replace a part.
+ * @group Start here
+ */
 export function load(inputs: ClusterInput | readonly ClusterInput[] | null, options?: LoadOptions | null): Cluster;
 
 /** The options of a method: the request of the function of the same name, without the cluster and the plan. */
@@ -231,6 +253,7 @@ export type PlanInput = string | PlanLike | PlacementLike | { plan: PlanLike } |
  *
  * Every function accepts it in place of brokers, topics or a rule. They also accept a copy from `structuredClone`,
  * `postMessage` or JSON, which has no methods: `load` restores them.
+ * @group Start here
  */
 export interface Cluster {
   /** What the inputs hold. */
@@ -281,7 +304,10 @@ export interface Cluster {
   savePlan(plan: PlanInput): string;
 }
 
-/** Places topics with Kafka's placement algorithm, extended with pods and canary partitions (KIP-1095). */
+/**
+ * Places topics with Kafka's placement algorithm, extended with pods and canary partitions (KIP-1095).
+ * @group Start here
+ */
 export function place(request: PlaceRequest): Placement;
 
 /** Returns the placement as JSON, byte-identical across engines. */
@@ -338,12 +364,18 @@ export interface PlacementLike {
   }[];
 }
 
-/** Returns all placed topics as a `kafka-reassign-partitions` plan, byte-identical to the tool's own. */
+/**
+ * Returns all placed topics as a `kafka-reassign-partitions` plan, byte-identical to the tool's own.
+ * @group Start here
+ */
 export function toReassignmentJson(placement: PlacementLike | PlanLike): string;
 /** Returns the plan of a planner's result. */
 export function toReassignmentJson(result: { plan: PlanLike } | { proposed: PlacementLike | PlanLike }): string;
 
-/** Returns a topic's `kafka-topics --replica-assignment` argument. `topic` is optional if there is only one. */
+/**
+ * Returns a topic's `kafka-topics --replica-assignment` argument. `topic` is optional if there is only one.
+ * @group Start here
+ */
 export function toReplicaAssignment(placement: PlacementLike | PlanLike, topic?: string | null): string;
 
 /** Partitions and their replicas, as a reassignment plan lists them. */
@@ -706,7 +738,7 @@ export function partitioner(
  * traffic: "canary" }) })`.
  */
 export function createPartitioner(
-  producer: Omit<Producer, "partitions">,
+  producer: Omit<Producer, "partitions"> | ClusterProducer,
 ): () => (record: {
   topic: string;
   partitionMetadata: { partitionId: number; leader: number }[];
@@ -717,12 +749,15 @@ export function createPartitioner(
  * Creates a `partitioner` for `@platformatic/kafka`. Load the topics first: `await producer.metadata({ topics })`.
  */
 export function canaryPartitioner(
-  producer: Omit<Producer, "partitions">,
+  producer: Omit<Producer, "partitions"> | ClusterProducer,
 ): (
   message: { topic: string; value?: unknown },
   key: Uint8Array | undefined,
   context: { metadata: { topics: Map<string, { partitions: { leader: number }[] }> } | undefined },
 ) => number;
+
+/** The options of a plug-in, with a cluster in place of its rule. */
+export type ClusterProducer = Omit<Producer, "partitions" | "canary"> & { canary: Cluster };
 
 /** Returns the partition for each key. Use `null` for a keyless record. */
 export function partitionFor(request: PartitionForRequest): KeyPartitions;

@@ -8,7 +8,6 @@ import type {
   BrokersLike,
   Canary,
   Choice,
-  Cluster,
   ClusterInput,
   CommandState,
   CurrentLike,
@@ -648,8 +647,8 @@ export interface ParseOptions {
 export interface PartitionForRequest {
   /** The topic's partition count. */
   partitions: number;
-  /** The canary rule, or a cluster that has one. */
-  canary?: Canary | Cluster | null;
+  /** The canary rule. */
+  canary?: Canary | null;
   /** Defaults to "other". */
   traffic?: Traffic | null;
   /** The bytes of keyless records sent before switching partition (`batch.size`). Defaults to 16384. */
@@ -803,8 +802,8 @@ export interface ProbeVerdictRequest {
 export interface Producer {
   /** The topic's partition count. */
   partitions: number;
-  /** The canary rule, or a cluster that has one. */
-  canary?: Canary | Cluster | null;
+  /** The canary rule. */
+  canary?: Canary | null;
   /** Defaults to "other". */
   traffic?: Traffic | null;
   /** The bytes of keyless records sent before switching partition (`batch.size`). Defaults to 16384. */
@@ -886,6 +885,8 @@ export interface RecommendRequest {
    * and never exceed 100.
    */
   maxDiskPercent?: number | null;
+  /** Topics that stay out of the pod in addition to the default ones. Ignored if `exempt` is given. */
+  alsoExempt?: Exemptions | null;
   /** The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot. */
   voters?: readonly number[] | string | null;
   /** Whether replicas are spread over racks. Defaults to true. */

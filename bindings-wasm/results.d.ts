@@ -267,6 +267,10 @@ export type ActionKind =
 export type ProbeStatus = "good" | "inconclusive" | "bad";
 /** Why a broker has its status. */
 export type ProbeReason = "healthy" | "corruption" | "errors" | "slow" | "tooFewSamples" | "warmingUp" | "noBaseline";
+/** A percentage as a number. `"<0.1"` is 0.05 and `">99.9"` is 99.95. */
+export type Percentage = number;
+/** An integer as a number, or `null` if it is unknown or beyond 2^53 - 1. */
+export type SafeInteger = number | null;
 
 /** The result of each call, by name. */
 export interface Results {
@@ -330,6 +334,8 @@ export interface Results {
     lastTiered: FetchStart;
     /** Bytes saved by fetching from the last tiered offset, or `null` if unknown. */
     savedBytes: string | null;
+    /** `savedBytes` as a number, or `null` beyond 2^53 - 1. */
+    savedBytesNumber: SafeInteger;
   };
   partitionFor: KeyPartitions;
   assignPartitions: Assigned;
@@ -519,8 +525,12 @@ export interface DiskCapacity {
   logDir: string;
   /** The size of the volume, in bytes. */
   totalBytes: string;
+  /** `totalBytes` as a number, or `null` beyond 2^53 - 1. */
+  totalBytesNumber?: SafeInteger;
   /** The free space on the volume, in bytes. */
   usableBytes: string;
+  /** `usableBytes` as a number, or `null` beyond 2^53 - 1. */
+  usableBytesNumber?: SafeInteger;
 }
 /** A broker's replication throttles, in bytes per second. `null` means that the throttle is not set. */
 export interface BrokerThrottle {
@@ -652,6 +662,8 @@ export interface Share {
   whole: number;
   /** The percentage, rounded to one decimal: `"10"`, `"5.3"`, `"<0.1"`. */
   percent: string;
+  /** `percent` as a number. */
+  percentNumber: Percentage;
 }
 /** A topic that could not be placed, with `errors: "report"`. */
 export interface FailedTopic {
@@ -732,6 +744,8 @@ export interface BrokersText {
   brokers: Broker[];
   /** Notes about the input. */
   notes: Note[];
+  /** The rules and settings of a snapshot. They apply where this result is given as brokers. */
+  settings?: Settings;
 }
 /** Cluster metadata from `kcat -L -J`. */
 export interface Metadata {
@@ -855,6 +869,8 @@ export interface ReplicaSize {
   logDir: string;
   /** The size in bytes. */
   size: string;
+  /** `size` as a number, or `null` beyond 2^53 - 1. */
+  sizeNumber?: SafeInteger;
   /** The lag in offsets, or -1 if unknown. */
   offsetLag: string;
   /** Whether this is the target of a move between directories. */
@@ -1072,16 +1088,28 @@ export interface BrokerDisk {
   broker: number;
   /** The size of its replicas before the plan, in bytes. */
   bytesBefore: string;
+  /** `bytesBefore` as a number, or `null` beyond 2^53 - 1. */
+  bytesBeforeNumber: SafeInteger;
   /** The size of its replicas after the plan, in bytes, or `null` if it receives a replica of unknown size. */
   bytesAfter: string | null;
+  /** `bytesAfter` as a number, or `null` beyond 2^53 - 1. */
+  bytesAfterNumber: SafeInteger;
   /** The size of its volumes in bytes, or `null` if unknown. */
   capacity: string | null;
+  /** `capacity` as a number, or `null` beyond 2^53 - 1. */
+  capacityNumber: SafeInteger;
   /** The disk use before the plan in percent, including other files, or `null` if unknown. */
   percentBefore: string | null;
+  /** `percentBefore` as a number. */
+  percentBeforeNumber: Percentage | null;
   /** The highest possible disk use while the plan runs, in percent, or `null` if unknown. */
   percentPeak: string | null;
+  /** `percentPeak` as a number. */
+  percentPeakNumber: Percentage | null;
   /** The disk use after the plan in percent, or `null` if unknown. */
   percentAfter: string | null;
+  /** `percentAfter` as a number. */
+  percentAfterNumber: Percentage | null;
 }
 /** The balance that part of a rebalance achieves. */
 export interface BalanceStep {
@@ -1089,8 +1117,12 @@ export interface BalanceStep {
   moves: number;
   /** The bytes copied so far, or `null` if sizes are unknown. */
   bytes: string | null;
+  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
+  bytesNumber: SafeInteger;
   /** How far the fullest broker is above the mean of its pod, in percent. Without sizes, this counts replicas. */
   percentAboveMean: string;
+  /** `percentAboveMean` as a number. */
+  percentAboveMeanNumber: Percentage;
   /** The replicas that exceed an even share of their topic within their pod. */
   surplusReplicas: number;
 }
@@ -1110,6 +1142,8 @@ export interface PartitionMove {
   removed: number[];
   /** The bytes that the new replicas copy together, or `null` if the size is unknown. */
   bytes: string | null;
+  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
+  bytesNumber: SafeInteger;
 }
 /** A plan split into batches that run one after another. */
 export interface Batches {
@@ -1131,8 +1165,12 @@ export interface Batches {
     replicasAdded: number;
     /** Bytes to copy, or `null` if a size is unknown. */
     bytes: string | null;
+    /** `bytes` as a number, or `null` beyond 2^53 - 1. */
+    bytesNumber: SafeInteger;
     /** The minimum copy time in seconds, or `null` without a throttle or sizes. */
     seconds: string | null;
+    /** `seconds` as a number, or `null` beyond 2^53 - 1. */
+    secondsNumber: SafeInteger;
   }[];
   /** The checks that were skipped. */
   notChecked: NotChecked[];
@@ -1414,10 +1452,16 @@ export interface PodDisk {
   brokers: number[];
   /** The size of all replicas of its partitions, in bytes. Partitions of unknown size are not counted. */
   bytes: string;
+  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
+  bytesNumber: SafeInteger;
   /** The size of the brokers' volumes in bytes, or `null` if that of any broker is unknown. */
   capacity: string | null;
+  /** `capacity` as a number, or `null` beyond 2^53 - 1. */
+  capacityNumber: SafeInteger;
   /** The disk use in percent if the data is spread evenly, including other files, or `null` if unknown. */
   percent: string | null;
+  /** `percent` as a number. */
+  percentNumber: Percentage | null;
 }
 /** A cluster summary and the outcome of each choice. */
 export interface Comparison {
@@ -1483,6 +1527,8 @@ export interface ChoiceOutcome {
   replicasMoved: number;
   /** Bytes to copy, or `null` if no size is known. */
   bytesMoved: string | null;
+  /** `bytesMoved` as a number, or `null` beyond 2^53 - 1. */
+  bytesMovedNumber: SafeInteger;
   /** Number of moved partitions of unknown size, which the byte total excludes. */
   sizesUnknown: number;
   /** Number of partitions whose preferred leader changes. */
@@ -1546,12 +1592,16 @@ export interface RecommendedChoice {
   replicasMoved: number;
   /** Bytes to copy, or `null` if no size is known. */
   bytesMoved: string | null;
+  /** `bytesMoved` as a number, or `null` beyond 2^53 - 1. */
+  bytesMovedNumber: SafeInteger;
   /** Number of moved partitions of unknown size, which the byte total excludes. */
   sizesUnknown: number;
   /** The fullest disk after the plan among those of known use, or `null` if there is none. */
   fullestDisk: FullestDisk | null;
   /** The data on an average pod broker as a percentage of that on another broker. Without sizes, this counts replicas. */
   podLoadPercent: string;
+  /** `podLoadPercent` as a number. */
+  podLoadPercentNumber: Percentage;
   /** The topics that are not exempt and get no canary partition, sorted. */
   topicsWithout: string[];
   /** The first error or warning of each kind that `preflight` and `isolate` report for the choice. */
@@ -1569,8 +1619,12 @@ export interface PodExposure {
   partitions: Share;
   /** The bytes in those partitions, or `null` if no size is known. */
   bytes: string | null;
+  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
+  bytesNumber: SafeInteger;
   /** Their share of the bytes in all partitions in percent, or `null` if no partition is known to hold data. */
   bytesPercent: string | null;
+  /** `bytesPercent` as a number. */
+  bytesPercentNumber: Percentage | null;
   /** Number of partitions that go offline if the whole pod fails. */
   offline: number;
 }
@@ -1580,6 +1634,8 @@ export interface FullestDisk {
   broker: number;
   /** Its disk use in percent, including other files. */
   percent: string;
+  /** `percent` as a number. */
+  percentNumber: Percentage;
 }
 /** Whether a pod size works with an interval. */
 export interface GridCell {
@@ -1739,10 +1795,16 @@ export interface Radius {
   shareCoordinators: Share;
   /** Size in bytes of the set's replicas, excluding future logs, or `null` if no sizes are given. */
   bytesHosted: string | null;
+  /** `bytesHosted` as a number, or `null` beyond 2^53 - 1. */
+  bytesHostedNumber: SafeInteger;
   /** Size in bytes of the set's leader replicas, or `null` if no sizes are given. */
   bytesLed: string | null;
+  /** `bytesLed` as a number, or `null` beyond 2^53 - 1. */
+  bytesLedNumber: SafeInteger;
   /** Size in bytes of all replicas in the cluster, or `null` if no sizes are given. */
   bytesTotal: string | null;
+  /** `bytesTotal` as a number, or `null` beyond 2^53 - 1. */
+  bytesTotalNumber: SafeInteger;
 }
 /** The blast radius of a pod or rack. Shares are relative to all partitions unless stated otherwise. */
 export interface NamedRadius {
@@ -1778,10 +1840,16 @@ export interface NamedRadius {
   shareCoordinators: Share;
   /** Size in bytes of the set's replicas, excluding future logs, or `null` if no sizes are given. */
   bytesHosted: string | null;
+  /** `bytesHosted` as a number, or `null` beyond 2^53 - 1. */
+  bytesHostedNumber: SafeInteger;
   /** Size in bytes of the set's leader replicas, or `null` if no sizes are given. */
   bytesLed: string | null;
+  /** `bytesLed` as a number, or `null` beyond 2^53 - 1. */
+  bytesLedNumber: SafeInteger;
   /** Size in bytes of all replicas in the cluster, or `null` if no sizes are given. */
   bytesTotal: string | null;
+  /** `bytesTotal` as a number, or `null` beyond 2^53 - 1. */
+  bytesTotalNumber: SafeInteger;
 }
 /** The health of a topic's partitions, as parallel lists with one entry per partition. */
 export interface TopicConditions {
@@ -1975,8 +2043,12 @@ export interface Impact {
       newRack: boolean;
       /** Bytes to copy when fetching the full local log, or `null` if unknown. */
       bytesFullLocal: string | null;
+      /** `bytesFullLocal` as a number, or `null` beyond 2^53 - 1. */
+      bytesFullLocalNumber: SafeInteger;
       /** Bytes to copy when fetching from the last tiered offset, or `null` if the size or offset is unknown. */
       bytesLastTiered: string | null;
+      /** `bytesLastTiered` as a number, or `null` beyond 2^53 - 1. */
+      bytesLastTieredNumber: SafeInteger;
     }[];
   };
   /** The leader changes that a plan causes. */
@@ -1996,10 +2068,16 @@ export interface Impact {
   bytes: {
     /** Bytes to copy when fetching the full local log, or `null` if unknown. */
     fullLocal: string | null;
+    /** `fullLocal` as a number, or `null` beyond 2^53 - 1. */
+    fullLocalNumber: SafeInteger;
     /** Bytes to copy when fetching from the last tiered offset, or `null` if the size or offset is unknown. */
     lastTiered: string | null;
+    /** `lastTiered` as a number, or `null` beyond 2^53 - 1. */
+    lastTieredNumber: SafeInteger;
     /** Bytes saved by fetching from the last tiered offset, or `null` unless both totals cover the same replicas. */
     saved: string | null;
+    /** `saved` as a number, or `null` beyond 2^53 - 1. */
+    savedNumber: SafeInteger;
     /** Replicas that cannot fetch from the last tiered offset until their leader knows it. */
     retryFirst: {
       /** The topic. */
@@ -2093,6 +2171,8 @@ export interface Impact {
     toDir: string;
     /** Bytes to copy, or `null` if a size is unknown. */
     bytes: string | null;
+    /** `bytes` as a number, or `null` beyond 2^53 - 1. */
+    bytesNumber: SafeInteger;
   }[];
   /** The total cost of moves between log directories, or `null` if there are none. */
   directories: {
@@ -2104,26 +2184,40 @@ export interface Impact {
       logDir: string;
       /** Bytes added, or `null` if a size is unknown. */
       extra: string | null;
+      /** `extra` as a number, or `null` beyond 2^53 - 1. */
+      extraNumber: SafeInteger;
     }[];
     /** The minimum time in seconds, with brokers copying in parallel. `null` without a throttle or if a size is unknown. */
     seconds: string | null;
+    /** `seconds` as a number, or `null` beyond 2^53 - 1. */
+    secondsNumber: SafeInteger;
   } | null;
   /** The change in disk usage. */
   disk: {
     /** Bytes added to each broker before any replica is removed. */
     peakExtraByBroker: Record<string, string>;
+    /** `peakExtraByBroker` as a number, or `null` beyond 2^53 - 1. */
+    peakExtraByBrokerNumber: Record<string, SafeInteger>;
     /** Bytes freed on each broker. */
     freedByBroker: Record<string, string>;
+    /** `freedByBroker` as a number, or `null` beyond 2^53 - 1. */
+    freedByBrokerNumber: Record<string, SafeInteger>;
     /** Bytes left in stray logs on each broker. */
     leftAsStrayByBroker: Record<string, string>;
+    /** `leftAsStrayByBroker` as a number, or `null` beyond 2^53 - 1. */
+    leftAsStrayByBrokerNumber: Record<string, SafeInteger>;
     /** Brokers without enough free space. */
     over: {
       /** The broker. */
       broker: number;
       /** Incoming data in bytes. */
       extra: string;
+      /** `extra` as a number, or `null` beyond 2^53 - 1. */
+      extraNumber: SafeInteger;
       /** Free space in bytes. */
       usable: string;
+      /** `usable` as a number, or `null` beyond 2^53 - 1. */
+      usableNumber: SafeInteger;
     }[];
   };
   /** Replicas that remain on disk although the plan removes them. */
@@ -2136,6 +2230,8 @@ export interface Impact {
     broker: number;
     /** The size in bytes, or `null` if unknown. */
     size: string | null;
+    /** `size` as a number, or `null` beyond 2^53 - 1. */
+    sizeNumber: SafeInteger;
   }[];
   /** Checks that were skipped because of missing input. */
   notChecked: NotChecked[];
@@ -2156,9 +2252,13 @@ export interface CopyTime {
     direction: "out" | "in";
     /** The time in seconds, rounded up. `null` if the copy never finishes because new writes use the whole throttle. */
     seconds: string | null;
+    /** `seconds` as a number, or `null` beyond 2^53 - 1. */
+    secondsNumber: SafeInteger;
   }[];
   /** The longest time of any broker in seconds: 0 without throttles, or `null` if a copy never finishes. */
   seconds: string | null;
+  /** `seconds` as a number, or `null` beyond 2^53 - 1. */
+  secondsNumber: SafeInteger;
 }
 /** The blast radius of a broker set. All replicas are assumed to be in sync, because the future ISR is unknown. */
 export interface ReachCounts {
@@ -2178,14 +2278,24 @@ export interface ReachCounts {
     known: number;
     /** Bytes in all partitions of known size. */
     total: string;
+    /** `total` as a number, or `null` beyond 2^53 - 1. */
+    totalNumber: SafeInteger;
     /** Bytes in partitions with a replica in the broker set. */
     anyReplica: string;
+    /** `anyReplica` as a number, or `null` beyond 2^53 - 1. */
+    anyReplicaNumber: SafeInteger;
     /** Bytes in partitions led by the broker set. */
     leader: string;
+    /** `leader` as a number, or `null` beyond 2^53 - 1. */
+    leaderNumber: SafeInteger;
     /** Bytes in partitions with all replicas in the broker set. */
     allReplicas: string;
+    /** `allReplicas` as a number, or `null` beyond 2^53 - 1. */
+    allReplicasNumber: SafeInteger;
     /** Bytes in partitions that fall below min ISR if the broker set fails. */
     belowMinIsr: string;
+    /** `belowMinIsr` as a number, or `null` beyond 2^53 - 1. */
+    belowMinIsrNumber: SafeInteger;
   } | null;
   /** Number of partitions that go offline if the broker set fails, because it has all their live in-sync replicas. */
   offline: number;
@@ -2229,8 +2339,12 @@ export interface Strays {
   }[];
   /** Total size of stray logs in bytes. */
   strayBytes: string;
+  /** `strayBytes` as a number, or `null` beyond 2^53 - 1. */
+  strayBytesNumber: SafeInteger;
   /** Size of stray logs in bytes, for each broker that has any. */
   strayBytesByBroker: Record<string, string>;
+  /** `strayBytesByBroker` as a number, or `null` beyond 2^53 - 1. */
+  strayBytesByBrokerNumber: Record<string, SafeInteger>;
   /** Notes about the input. */
   notes: Note[];
 }
@@ -2248,6 +2362,8 @@ export interface FoundLog {
   future: boolean;
   /** The size in bytes. */
   size: string;
+  /** `size` as a number, or `null` beyond 2^53 - 1. */
+  sizeNumber: SafeInteger;
 }
 /** A topic hash or group hash. */
 export interface Hash {
@@ -2293,6 +2409,8 @@ export interface FetchStart {
   auxState: boolean;
   /** Bytes to copy, or `null` if the follower must retry. */
   bytes: string | null;
+  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
+  bytesNumber: SafeInteger;
   /** Whether the byte count is estimated from offsets because no segments were given. */
   estimated: boolean;
 }
@@ -2435,12 +2553,20 @@ export interface ApplyProgress {
   moving: number;
   /** The bytes to copy when the run began, or `null` if a size was unknown. */
   bytes: string | null;
+  /** `bytes` as a number, or `null` beyond 2^53 - 1. */
+  bytesNumber: SafeInteger;
   /** The bytes still to copy, or `null` if a size is unknown. */
   bytesLeft: string | null;
+  /** `bytesLeft` as a number, or `null` beyond 2^53 - 1. */
+  bytesLeftNumber: SafeInteger;
   /** The estimated time left in seconds, from the throttle and the speed so far. `null` if unknown, or if a move makes no progress. */
   secondsLeft: string | null;
+  /** `secondsLeft` as a number, or `null` beyond 2^53 - 1. */
+  secondsLeftNumber: SafeInteger;
   /** The rate at which the bytes left have fallen since the driver started, or `null` if they have not. */
   bytesPerSecond?: string;
+  /** `bytesPerSecond` as a number, or `null` beyond 2^53 - 1. */
+  bytesPerSecondNumber?: SafeInteger;
   /** Up to three moves in progress: first those that make no progress, then those with the most bytes left. */
   slowest?: MoveProgress[];
 }
@@ -2452,6 +2578,8 @@ export interface MoveProgress {
   partition: number;
   /** The bytes still to copy, or `null` if unknown. */
   bytesLeft: string | null;
+  /** `bytesLeft` as a number, or `null` beyond 2^53 - 1. */
+  bytesLeftNumber: SafeInteger;
   /** Why the move makes no progress and what to do about it, or `null` if it does. */
   problem: string | null;
 }

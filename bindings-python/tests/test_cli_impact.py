@@ -221,7 +221,9 @@ def test_a_broker_without_room_is_named(plan: Path, tmp_path: Path) -> None:
     assert "  broker  pod     receives  free space   freed   send time  receive time\n" in ended.out
     assert "       0  stable    309673        1000  313219                5 min 10 s\n" in ended.out
     found = json.loads(podstripe("impact", plan, *EVERYTHING, "--usable-bytes", usable, "--json").out)
-    assert found["disk"]["over"] == [{"broker": 0, "extra": "309673", "usable": "1000"}]
+    assert found["disk"]["over"] == [
+        {"broker": 0, "extra": "309673", "extraNumber": 309673, "usable": "1000", "usableNumber": 1000}
+    ]
 
 
 BAD: dict[str, tuple[tuple[Any, ...], str]] = {

@@ -67,7 +67,8 @@ def assert_says(value: Any, stated: Any) -> None:
                 assert_says(camel(own) if key == "call" else own, left.pop(key))
             else:
                 assert own == field.default
-        assert not left
+        # A size is an integer in Python, and needs no second field.
+        assert all(key.endswith("Number") and not key.lower().count("percent") for key in left), left
     elif isinstance(stated, list):
         assert isinstance(value, tuple) and len(value) == len(stated)
         for own, item in zip(value, stated, strict=True):
@@ -78,6 +79,8 @@ def assert_says(value: Any, stated: Any) -> None:
             assert_says(own, item)
     elif isinstance(value, int) and isinstance(stated, str):
         assert str(value) == stated, "64 bits, which JSON carries as text"
+    elif isinstance(value, float):
+        assert value == stated, "JSON writes a whole percentage without a fraction"
     else:
         assert value == stated and type(value) is type(stated)
 

@@ -27,7 +27,11 @@ const SEEDED = /^(place|addPartitions|explain|generate)/;
 
 /** @param {any} item */
 const isInput = (item) =>
-  typeof item === "string" || item instanceof Uint8Array || Array.isArray(item) || CLUSTER in Object(item) || item?.podstripeSnapshot;
+  typeof item === "string" ||
+  item instanceof Uint8Array ||
+  Array.isArray(item) ||
+  CLUSTER in Object(item) ||
+  item?.podstripeSnapshot;
 
 /**
  * A list that holds texts, bytes, clusters or lists is several inputs. Any other list is decoded JSON, such as brokers.

@@ -3,7 +3,8 @@ export const isMissing = (value) => value === null || value === undefined;
 /** Options, if there are any, with these fields too. What are no options stays as it is: core refuses it. */
 export function withFields(options, fields) {
   if (options instanceof Map) return new Map([...options, ...Object.entries(fields)]);
-  const areOptions = isMissing(options) || (typeof options === "object" && !Array.isArray(options) && !isOpaque(options));
+  const areOptions =
+    isMissing(options) || (typeof options === "object" && !Array.isArray(options) && !isOpaque(options));
   return areOptions ? { ...options, ...fields } : options;
 }
 

@@ -5,7 +5,7 @@ import { PlacementError } from "./error.js";
 /** What runs the calls: this package always runs WebAssembly. */
 export const engine = () => ({ name: "wasm", reason: null });
 
-/** serde-wasm-bindgen reads and builds these values in the module. */
+/** The module reads options with serde-wasm-bindgen, and returns the other values as objects. */
 const CONVERT = {
   options: (options) => [inertCopy(options)],
   head: (head) => head,

@@ -32,6 +32,14 @@ import podstripe, pathlib
 plan = {"partitions": [{"topic": "prod.payments.events.v1.000000", "partition": 0, "replicas": [60, 61, 62]}]}
 podstripe.apply_step(pathlib.Path("snapshot.json"), 0, plan=plan, first=True)
 """
+PLACE = """
+import pathlib, podstripe, timeit
+rule, topics = podstripe.Canary("canary", 10), [podstripe.Topic("new", 20, 3)]
+cluster = podstripe.load(pathlib.Path("snapshot.json"), canary=rule)
+calls = lambda: cluster.place(topics), lambda: podstripe.place(cluster.brokers, topics, canary=rule)
+method, function = (min(timeit.repeat(call, number=100)) * 10_000 for call in calls)
+print(f"cluster.place: {method:.0f} us, {method / function:.2f} times place on its brokers alone")
+"""
 LOADS = {
     "Python": """
 import podstripe, resource
@@ -132,6 +140,7 @@ def main(folder: Path, partitions: int = 200_000) -> None:
         os._exit(0)
     os.waitpid(child, 0)
     Console().print(processes(), dropped_clusters(), f"An audit of the loaded cluster takes {loaded_audit():.0f} ms.")
+    subprocess.run([sys.executable, "-c", PLACE], check=True)
 
 
 if __name__ == "__main__":

@@ -59,7 +59,7 @@ test("what JSON has no word for is marked", () => {
   assert.equal(text({ "\ud800": 1 }), '{"\ufffd":1}');
 });
 
-test("Maps keep their order, views are lists, instances are objects", () => {
+test("Maps keep their order, views are lists, instances with fields are objects", () => {
   assert.equal(
     text(
       new Map([
@@ -76,7 +76,10 @@ test("Maps keep their order, views are lists, instances are objects", () => {
     `[[1,-2],[${mark("NaN")},1],[3]]`,
   );
   assert.equal(text([new Broker(1), Object.freeze({ id: 2 })]), '[{"id":1},{"id":2}]');
-  assert.equal(text([new Date(0), new Set([1]), /x/, new Number(3)]), "[{},{},{},{}]");
+  assert.equal(
+    text([new Date(0), new Set([1]), /x/, new Number(3)]),
+    `[${["Date", "Set", "RegExp", "Number"].map(mark)}]`,
+  );
   assert.equal(text({ toJSON: () => "x", a: 1 }), `{"toJSON":${mark("function")},"a":1}`);
 });
 

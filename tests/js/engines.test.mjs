@@ -1,6 +1,8 @@
-// Compares the values that WebAssembly converts with serde-wasm-bindgen and the addon converts as JSON text.
+// Compares the values that WebAssembly exchanges as objects and the addon as JSON text.
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { test } from "node:test";
+import { Worker } from "node:worker_threads";
 
 import { kip } from "./contract/requests.mjs";
 import { packageFile } from "./data.mjs";
@@ -72,4 +74,16 @@ test("a getter that throws leaves a partitioner usable", () => {
     );
     assert.equal(partitioner.partition(null, { available: [3] }), 3);
   }
+});
+
+test("a cluster of one engine works in the other, and in a worker", async () => {
+  const { brokers, topics, canary } = kip();
+  const cluster = wasm.load(brokers, { canary });
+  const expected = wasm.placeJson({ brokers, topics, canary, seed: 1 });
+  assert.equal(native.placeJson({ brokers: cluster, topics, seed: 1 }), expected);
+  const script = `const { parentPort, workerData: { file, cluster, topics } } = require("node:worker_threads");
+    import(file).then(({ load }) => parentPort.postMessage(JSON.stringify(load(cluster).place(topics, { seed: 1 }))));`;
+  const file = String(packageFile("podstripe-node/index.js"));
+  const worker = new Worker(script, { eval: true, workerData: { file, cluster, topics } });
+  assert.deepEqual(await once(worker, "message"), [expected]);
 });

@@ -73,6 +73,11 @@ def test_coordinators_fail_with_the_pod_unless_internal_topics_are_exempt(shell:
 
     shell.cluster.start(*PODS["canary"])
     predicted = isolate_and_stop(shell, "")
-    assert predicted["groupCoordinators"]["unavailable"] == {"part": 5, "whole": 50, "percent": "10"}
+    assert predicted["groupCoordinators"]["unavailable"] == {
+        "part": 5,
+        "whole": 50,
+        "percent": "10",
+        "percentNumber": 10,
+    }
     assert failing_groups(shell) == predicted["groups"]["unavailable"]
     assert len(predicted["groups"]["unavailable"]) == 4

@@ -18,7 +18,7 @@ def test_a_topic_created_with_our_assignment_is_audited_clean(shell: Shell) -> N
     assert shell("podstripe convert describe.txt --to replica-assignment --topic orders").strip() == placed
     audit = shell.json(f"podstripe audit {CLUSTER} --current describe.txt")
     assert audit["findings"] == []
-    assert audit["isolation"]["partitions"] == {"part": 2, "whole": 20, "percent": "10"}
+    assert audit["isolation"]["partitions"] == {"part": 2, "whole": 20, "percent": "10", "percentNumber": 10}
 
 
 def test_isolate_brings_a_topic_with_data_under_the_rule(shell: Shell) -> None:

@@ -18,7 +18,12 @@ from pathlib import Path
 from schemas import MARK, ROOT, Core, Schema, literals, map_values, run, target, variants, walk, without
 
 PACKAGE = "bindings-python/python/podstripe"
-RELEASED: dict[str, list[str]] = json.loads((ROOT / "tests/compat/releases/900cf7f/python.json").read_bytes())
+# A class keeps the arguments of the oldest of these releases that has it.
+RELEASED: dict[str, list[str]] = {
+    name: facts
+    for release in ("17026986", "900cf7f")
+    for name, facts in json.loads((ROOT / f"tests/compat/releases/{release}/python.json").read_bytes()).items()
+}
 SCALARS = {"integer": "int", "string": "str", "boolean": "bool", "null": "None"}
 # Types that are not generated. Broker and Group are also inputs, and accept more than results contain.
 MAPPED = {

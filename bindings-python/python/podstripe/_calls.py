@@ -1022,6 +1022,7 @@ def recommend(
     pod_size: int | None = None,
     exempt: Exemptions | Mapping[str, Any] | None = None,
     max_disk_percent: int | None = None,
+    also_exempt: Exemptions | Mapping[str, Any] | None = None,
     voters: Sequence[int] | TextLike | None = None,
     rack_aware: bool | None = None,
     min_insync_replicas: int | None = None,
@@ -1048,6 +1049,7 @@ def recommend(
             as Kafka Connect, and those that the cluster's rule exempts.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, choices stay below
             90 if they can, and never exceed 100.
+        also_exempt: Topics that stay out of the pod in addition to the default ones. Ignored if `exempt` is given.
         voters: The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.

@@ -15,7 +15,7 @@ if TYPE_CHECKING:
 
 
 class Cluster(Methods):
-    """Everything that is known about a cluster, as `load` returns it. It places topics, and runs every report and planner.
+    """Everything that is known about a cluster, as `load` returns it. It places topics, reports and plans.
 
     A cluster never changes, so threads may share it. It keeps its rules when it is pickled, saved with `to_json`, or
     passed to a function in place of brokers, topics or a rule.

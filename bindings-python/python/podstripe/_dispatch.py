@@ -13,7 +13,7 @@ from ._types import Topic
 
 PARTS = ("current", "brokers", "log_dirs", "groups", "voters", "kafka_version")
 """The arguments for which a loaded cluster can stand."""
-INPUT = str | bytes | PathLike | Loaded
+INPUT = (str, bytes, PathLike, Loaded)
 SEEDED = ("place", "addPartitions", "explain", "generate", "generateText")
 
 
@@ -27,7 +27,10 @@ def call(name: str, arguments: dict[str, Any]) -> Any:
             _deprecated.warn("broker_list", "broker_ids", stacklevel=3)
     if name == "preflight" and isinstance(request.get("topics"), list | tuple):
         request["topics"] = [_planned(topic) for topic in request["topics"]]
-    cluster = arguments.get("self", None if name == "diff" else given.get("current", given.get("brokers")))
+    cluster = arguments.get("self")
+    if "current" in arguments:
+        # Only these functions are methods too. The others would not look at the model.
+        cluster = given.get("current", given.get("brokers"))
     if not isinstance(cluster, Loaded):
         return _native.place(request) if name == "place" else _native.call(name, request)
     request = {key: value for key, value in request.items() if value is not cluster or key not in PARTS}
@@ -40,7 +43,7 @@ def prepared(request: dict[str, Any]) -> dict[str, Any]:
 
 
 def _inputs(arguments: tuple[Any, ...]) -> list[Any]:
-    """Returns the inputs of `load`. A list of texts, paths or clusters is several inputs, and any other is decoded JSON."""
+    """Returns the inputs of `load`. A list of texts, paths or clusters is several, and any other is decoded JSON."""
     inputs: list[Any] = []
     for each in arguments:
         is_several = isinstance(each, list | tuple) and any(isinstance(it, INPUT) for it in each)

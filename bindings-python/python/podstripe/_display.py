@@ -31,7 +31,7 @@ def html(result: Any) -> str:
 
 
 def _fields(result: Any) -> Iterator[tuple[str, Any]]:
-    for field in fields(result):
+    for field in (it for it in fields(result) if it.repr):
         unread = getattr(vars(type(result)).get(field.name), "unread", None)
         yield field.name, unread(result) if unread else getattr(result, field.name)
 

@@ -790,6 +790,7 @@ class Methods(Loaded):
         pod_size: int | None = None,
         exempt: Exemptions | Mapping[str, Any] | None = None,
         max_disk_percent: int | None = None,
+        also_exempt: Exemptions | Mapping[str, Any] | None = None,
         rack_aware: bool | None = None,
         min_insync_replicas: int | None = None,
         kafka_version: str | None = None,
@@ -812,6 +813,7 @@ class Methods(Loaded):
                 such as Kafka Connect, and those that the cluster's rule exempts.
             max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, choices stay
                 below 90 if they can, and never exceed 100.
+            also_exempt: Topics that stay out of the pod in addition to the default ones. Ignored if `exempt` is given.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the

@@ -87,8 +87,8 @@ pub use move_commands::{kafkactl_text, kcl_text, rpk_text};
 pub use reassignment::{GenerateOutput, Half, generate_text, parse_generate, parse_reassignment};
 pub(crate) use records::{
     DiskReader, SAVED_PLAN, brokers_from, canary_from, capacities_from, check_rows, check_whole,
-    described_quorum_from, disks_from, exempting, exemptions_in, groups_from, names_from, nothing, one_topic,
-    placed_rows, plan_from, rows_of_topic, rule_from, settings_from, state_from, throttles_from,
+    described_quorum_from, disks_from, exempting, exemptions_from, groups_from, names_from, nothing,
+    one_topic, placed_rows, plan_from, rows_of_topic, rule_from, settings_from, state_from, throttles_from,
     topic_id_from, topic_name, write_reassignment,
 };
 pub use records::{attribute_names, reassignment_json};

@@ -150,8 +150,8 @@ fn c03_brokers_without_a_pod_are_named_with_what_they_hold() {
     assert_eq!(
         answer["isolation"],
         json!({
-            "partitions": {"part": 2, "whole": 10, "percent": "20"},
-            "brokers": {"part": 2, "whole": 6, "percent": "33.3"}, "violations": 0, "podless": [3, 6],
+            "partitions": {"part": 2, "whole": 10, "percent": "20", "percentNumber": 20},
+            "brokers": {"part": 2, "whole": 6, "percent": "33.3", "percentNumber": 33.3}, "violations": 0, "podless": [3, 6],
         })
     );
     let podless: Vec<&Value> =
@@ -228,7 +228,10 @@ fn c06_pods_stay_apart_where_racks_are_not_looked_at() {
     let case = input("C06-disable-rack-aware-keeps-pods");
     let answer = generated(&case, &case["canary"], false, &case["canary"]);
     assert_eq!((&answer["verdict"], &answer["isolation"]["violations"]), (&json!("fine"), &json!(0)));
-    assert_eq!(answer["isolation"]["partitions"], json!({"part": 2, "whole": 20, "percent": "10"}));
+    assert_eq!(
+        answer["isolation"]["partitions"],
+        json!({"part": 2, "whole": 20, "percent": "10", "percentNumber": 10})
+    );
     assert_eq!(answer["racks"], json!({"partitions": 0, "narrow": null}));
     for ([id, _, replicas], of) in load(&answer).into_iter().zip([18, 18, 18, 2, 2, 2]) {
         assert_eq!(replicas, of, "broker {id}");
@@ -475,8 +478,8 @@ fn rules_that_do_nothing_are_named() {
     assert_eq!(
         vacuous["isolation"],
         json!({
-            "partitions": {"part": 0, "whole": 2, "percent": "0"},
-            "brokers": {"part": 2, "whole": 2, "percent": "100"}, "violations": 0, "podless": [],
+            "partitions": {"part": 0, "whole": 2, "percent": "0", "percentNumber": 0},
+            "brokers": {"part": 2, "whole": 2, "percent": "100", "percentNumber": 100}, "violations": 0, "podless": [],
         })
     );
     assert_eq!(vacuous["balance"].as_array().map(Vec::len), Some(1));

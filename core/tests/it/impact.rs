@@ -12,7 +12,7 @@ fn call(name: &str, request: &Value) -> Result<Value, Error> {
     let request = value::Value::from_json("", &request.to_string()).expect("it is plain data");
     api::call(name, &[request])
         .map(api::Reply::into_text)
-        .map(|answer| serde_json::from_str(&answer).expect("answers are JSON"))
+        .map(|answer| crate::support::without_numbers(&answer))
 }
 
 fn impact(request: &Value) -> Value {

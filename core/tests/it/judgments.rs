@@ -10,7 +10,7 @@ fn call(name: &str) -> calls::Call {
 }
 
 fn answer(name: &str) -> Value {
-    serde_json::from_str(&call(name).answer().expect("it answers")).expect("it is JSON")
+    crate::support::without_numbers(&call(name).answer().expect("it answers"))
 }
 
 fn codes(answer: &Value, severity: &str) -> Vec<String> {

@@ -38,3 +38,4 @@ mod strays;
 mod support;
 mod tiered;
 mod topic_hash;
+mod whole_cluster;

@@ -183,7 +183,10 @@ fn what_a_topic_is_exposed_is_less_than_one_of_every_interval() {
     let exposure: Vec<Value> = list(&answer["exposure"])
         .iter()
         .map(|row| {
-            assert_eq!(row["intended"], json!({"part": 1, "whole": 10, "percent": "10"}));
+            assert_eq!(
+                row["intended"],
+                json!({"part": 1, "whole": 10, "percent": "10", "percentNumber": 10})
+            );
             json!([
                 row["topic"],
                 row["partitions"],

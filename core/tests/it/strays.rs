@@ -10,7 +10,7 @@ fn call(request: &Value) -> Result<Value, Error> {
     let request = value::Value::from_json("", &request.to_string()).expect("it is plain data");
     api::call("findStrays", &[request])
         .map(api::Reply::into_text)
-        .map(|answer| serde_json::from_str(&answer).expect("it is JSON"))
+        .map(|answer| crate::support::without_numbers(&answer))
 }
 
 fn found(request: &Value) -> Value {

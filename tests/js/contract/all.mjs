@@ -1,4 +1,5 @@
 import { answers } from "./answers.mjs";
+import { carried } from "./carried.mjs";
 import { cases } from "./cases.mjs";
 import { clients } from "./clients.mjs";
 import { clusters } from "./clusters.mjs";
@@ -8,6 +9,7 @@ import { hostile } from "./hostile.mjs";
 import { inputs } from "./inputs.mjs";
 import { numbers } from "./numbers.mjs";
 import { partitioner } from "./partitioner.mjs";
+import { sizes } from "./sizes.mjs";
 import { surface } from "./surface.mjs";
 
 /**
@@ -18,7 +20,19 @@ import { surface } from "./surface.mjs";
 export const contract = (api, data) =>
   Object.assign(
     {},
-    ...[surface, answers, cases, inputs, clients, numbers, errors, hostile, partitioner, clusters, deprecated].map(
-      (part) => part(api, data),
-    ),
+    ...[
+      surface,
+      answers,
+      cases,
+      inputs,
+      clients,
+      numbers,
+      errors,
+      hostile,
+      partitioner,
+      clusters,
+      carried,
+      sizes,
+      deprecated,
+    ].map((part) => part(api, data)),
   );

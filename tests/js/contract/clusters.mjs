@@ -51,6 +51,7 @@ export const clusters = (api) =>
         added: [2],
         removed: [1],
         bytes: "3000000000",
+        bytesNumber: 3 * GB,
       });
       same(api.toReassignmentJson(planned), api.toReassignmentJson(planned.plan));
       same(cluster.validate(planned), cluster.validate(planned.plan));

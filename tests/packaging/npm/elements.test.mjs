@@ -24,6 +24,14 @@ const topics = [{ name: "orders", partitions: [
   { partition: 1, replicas: [4, 5, 6], leader: 5, isr: [5, 6] },
 ] }];
 `;
+const loaded = `
+import init, { load } from "podstripe";
+import "podstripe-elements";
+${state}
+await init();
+const cluster = load([brokers, topics], { canary: { pod: "canary", interval: 2 } });
+const violations = (it) => it.audit().isolation.violations + " violations";
+`;
 const mounted = (code) => `<div id="app"></div><script type="module">${code}</script>`;
 const files = {
   "plain.html": example("html"),
@@ -41,6 +49,20 @@ const files = {
     import Placement from "./Placement.vue";
     ${state}
     createApp(Placement, { brokers, topics }).mount("#app");`),
+  "vue-state.html": mounted(`
+    import { createApp, h, reactive } from "vue";
+    ${loaded}
+    const state = reactive({ cluster });
+    createApp(() => [h("podstripe-placement", { assignment: state.cluster }), h("p", violations(state.cluster))]).mount("#app");`),
+  "react-state.html": mounted(`
+    import { createElement as h, useState } from "react";
+    import { createRoot } from "react-dom/client";
+    ${loaded}
+    function App() {
+      const [state] = useState(cluster);
+      return h("div", null, h("podstripe-placement", { assignment: state }), h("p", null, violations(state)));
+    }
+    createRoot(document.getElementById("app")).render(h(App));`),
 };
 for (const [name, text] of Object.entries(files)) {
   await writeFile(
@@ -73,7 +95,7 @@ test("publint and attw", async () => {
   await run(process.execPath, [attw, archive, "--profile", "node16", "--ignore-rules", "cjs-resolves-to-esm"]);
 });
 
-for (const name of pages.filter((name) => name !== "empty.html")) {
+for (const name of pages.filter((name) => name !== "empty.html" && !name.endsWith("-state.html"))) {
   test(name, async () => {
     const page = await browser.newPage();
     const complaints = [];
@@ -244,6 +266,28 @@ test("brokers default to those of the assignment, with their pods", async (conte
   }
   await set({ brokers: brokers.map((broker) => ({ ...broker, pod: "canary" })) });
   await shows("A bad build on pod canary affects 2 of 2 partitions (100%).");
+});
+
+test("a cluster supplies the brokers, the topics and the rule", async (context) => {
+  const { diagram, set, shows } = await open(context);
+  const cluster = podstripe.load(snapshot, { canary: { pod: "canary", interval: 2 } });
+  const copy = structuredClone(cluster);
+  const inputs = [copy, cluster.toJson(), JSON.parse(JSON.stringify(cluster))].map((it) => ({ assignment: it }));
+  for (const given of [...inputs, { brokers: copy }]) {
+    await set({ assignment: null, brokers: null });
+    await diagram.waitFor({ state: "detached" });
+    await set(given);
+    await shows(SUMMARY);
+  }
+});
+
+test("a cluster works in the reactive state of Vue and React", async (context) => {
+  const { page, shows } = await open(context);
+  for (const name of ["vue-state.html", "react-state.html"]) {
+    await page.goto(new URL(name, page.url()).href);
+    await shows(SUMMARY);
+    await page.getByText("0 violations").waitFor();
+  }
 });
 
 test("only prefixed tags are registered", async (context) => {

@@ -7,6 +7,7 @@ from .._answer import Answer, Rows, with_rows
 from .._types import Broker
 from .common import (
     Note,
+    Settings,
 )
 
 
@@ -19,3 +20,5 @@ class BrokersText(Answer):
     """The brokers, in input order."""
     notes: Rows[Note] = ()
     """Notes about the input."""
+    settings: Settings | None = None
+    """The rules and settings of a snapshot. They apply where this result is given as brokers."""

@@ -44,9 +44,10 @@ def compare(
     """Evaluates each choice on each snapshot, and writes the table to `output` (.parquet or .csv).
 
     `snapshots` is one or more directories, glob patterns, fsspec URLs or loaded clusters, or clusters by name. If
-    `plans` contains a file named after a cluster, that plan is evaluated in additional rows. Completed rows are saved in a .journal file next to the table,
-    so the next run computes only missing rows. `progress` is called with the completed and total row counts. With
-    `require_readable`, raises `ValueError` and writes no table if no snapshot can be read.
+    `plans` contains a file named after a cluster, that plan is evaluated in additional rows. Completed rows are saved
+    in a .journal file next to the table, so the next run computes only missing rows. `progress` is called with the
+    completed and total row counts. With `require_readable`, raises `ValueError` and writes no table if no snapshot can
+    be read.
 
     `engine` defaults to one local thread per core. All engines produce the same rows.
     """

@@ -67,7 +67,7 @@ def read_bytes(path: str) -> bytes:
 
 
 def with_clusters_saved(sources: Sources, folder: Path, *, but: Collection[str]) -> list[SnapshotFile]:
-    """Like `find_snapshots`, and saves loaded clusters in `folder`. Each is named by its key, its id or its position."""
+    """Like `find_snapshots`, and saves loaded clusters in `folder`. Each is named by its key, id or position."""
     given = [sources] if isinstance(sources, str | os.PathLike | Cluster) else sources
     files: list[SnapshotFile] = []
     paths = []

@@ -16,7 +16,7 @@ use crate::{
         },
     },
     error::{Error, ErrorCode},
-    formats::{Half, exemptions_in},
+    formats::{Half, exemptions_from},
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
     placement::{Exemptions, Spread},
     planning::{
@@ -45,7 +45,7 @@ options! {
         /// Whether Kafka's internal topics may move.
         internal_topics: bool = FLAG,
         /// The topics that stay out of the pod in every choice. Defaults to those of the cluster's rule for the pod.
-        exempt: Option<Exemptions> = Kind::new("exemptions", |_, reading| exemptions_in(&reading.object)),
+        exempt: Option<Exemptions> = Kind::new("exemptions", |field, _| exemptions_from(field)),
     /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an
     /// error.
     max_disk_percent: Option<u32> = DISK_PERCENT,

@@ -23,8 +23,8 @@ use crate::{
 pub(crate) const PRODUCER: &[Declared] = fields! {
     /// The topic's partition count.
     partitions: "integer",
-    /// The canary rule, or a cluster that has one.
-    canary: "clientCanary",
+    /// The canary rule.
+    canary: "canary",
     /// Defaults to "other".
     traffic: "traffic",
     /// The bytes of keyless records sent before switching partition (`batch.size`). Defaults to 16384.

@@ -73,7 +73,7 @@ impl<'a> BrokersRequest<'a> {
 /// `INVALID_REQUEST` if a map and the broker input disagree.
 pub fn read_brokers(request: &BrokersRequest<'_>) -> Result<BrokersText, Error> {
     let mut read = parse_brokers("brokers", &request.brokers)?;
-    let BrokersText { brokers, notes } = &mut read;
+    let BrokersText { brokers, notes, .. } = &mut read;
     if let Some(racks) = &request.racks {
         apply_racks(brokers, &parse_name_map("racks", racks)?, notes)?;
     }

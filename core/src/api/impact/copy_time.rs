@@ -29,7 +29,7 @@ pub(crate) const SIGNATURE: Signature =
 ///
 /// let copy = CopyMove { leader: 1, dest: 4, bytes: 100, write_rate: 0 };
 /// let time = copy_time(&CopyTimeRequest::new(vec![copy]).with_leader_rate(10));
-/// assert_eq!(time.to_json(), r#"{"perBroker":[{"broker":1,"direction":"out","seconds":"10"}],"seconds":"10"}"#);
+/// assert!(time.to_json().ends_with(r#"],"seconds":"10","secondsNumber":10}"#));
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]

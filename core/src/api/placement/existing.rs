@@ -194,31 +194,20 @@ impl ClusterModel<'_> {
     }
 
     pub(super) fn place_request(&self, options: PlaceOptions) -> Result<PlaceRequest, Error> {
-        let PlaceOptions {
-            topics,
-            seed,
-            best_of,
-            algorithm,
-            spread,
-            broker_order,
-            errors,
-            require_racks,
-            fixed_start_index,
-        } = options;
         Ok(PlaceRequest {
             rack_aware: self.listed_brokers()?.rack_aware,
             brokers: self.brokers().to_vec(),
             canary: None,
             rules: self.rules().to_vec(),
-            seed: seed.ok_or_else(|| missing("seed", "a 64-bit integer"))?,
-            best_of: best_of.unwrap_or(1),
-            topics,
-            algorithm,
-            spread,
-            broker_order,
-            errors,
-            require_racks,
-            fixed_start_index,
+            seed: options.seed.ok_or_else(|| missing("seed", "a 64-bit integer"))?,
+            best_of: options.best_of.unwrap_or(1),
+            topics: options.topics,
+            algorithm: options.algorithm,
+            spread: options.spread,
+            broker_order: options.broker_order,
+            errors: options.errors,
+            require_racks: options.require_racks,
+            fixed_start_index: options.fixed_start_index,
         })
     }
 
@@ -265,7 +254,11 @@ fn partition_count(topic: &TopicState) -> Result<i32, Error> {
 
 /// Reads brokers in any form. A placement reports their problems itself, so the notes are dropped.
 fn any_brokers(field: &Field<'_>) -> Result<Vec<Broker>, Error> {
-    brokers_from_input(field, &mut Vec::new())
+    match field.value() {
+        // Placing on no broker is an error of its own.
+        Value::Map(entries) if entries.is_empty() => Ok(Vec::new()),
+        _ => brokers_from_input(field, &mut Vec::new()),
+    }
 }
 
 fn current_in(object: &Object<'_>) -> Result<Option<ClusterState>, Error> {

@@ -23,7 +23,7 @@ use crate::{
     formats::{Format, SAVED_PLAN, nothing, read_document},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, LogDirs, Part, Plan, PlanEntry, TopicState},
+    state::{ClusterState, LogDirs, Part, Plan, TopicState},
     value::{Note, NoteCode, Value},
 };
 
@@ -96,11 +96,11 @@ impl ClusterModel<'_> {
     }
 
     /// Drops the findings about new partitions that directly follow those of their topic. Returns the topics in which
-    /// the plan names a partition that exists.
+    /// the plan would move a partition that exists.
     fn accept_new_partitions<'p>(&self, plan: &'p Plan, findings: &mut Vec<Finding>) -> BTreeSet<&'p str> {
-        let planned: BTreeSet<_> = plan.entries.iter().map(PlanEntry::key).collect();
+        let planned: BTreeMap<_, _> = plan.entries.iter().map(|it| (it.key(), &it.replicas)).collect();
         let (mut counts, mut existing) = (BTreeMap::new(), BTreeSet::new());
-        for (topic, partition) in planned {
+        for ((topic, partition), replicas) in planned {
             let (first, end) = counts.entry(topic).or_insert_with(|| {
                 // Nothing can be added to a topic of unknown length.
                 let count =
@@ -108,7 +108,12 @@ impl ClusterModel<'_> {
                 (count, count)
             });
             if partition < *first {
-                existing.insert(topic);
+                let rows = self.topic(topic).map_or(&[][..], |state| &state.partitions);
+                let now = rows
+                    .binary_search_by_key(&partition, |row| row.partition)
+                    .ok()
+                    .and_then(|at| rows.get(at));
+                existing.extend(now.is_none_or(|now| now.replicas != *replicas).then_some(topic));
             } else if partition == *end {
                 *end = end.saturating_add(1);
             }

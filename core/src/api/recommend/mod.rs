@@ -15,7 +15,7 @@ use crate::{
     },
     cluster::BrokerId,
     error::{Error, ErrorCode, are, named},
-    formats::exemptions_in,
+    formats::exemptions_from,
     limits::MAX_NAME_BYTES,
     placement::{DEFAULT_CANARY_POD, Exemptions, IsolationRule},
     planning::recommend::{
@@ -46,10 +46,12 @@ options! {
         pod_size: Option<u32> = COUNT,
         /// The topics that stay out of the pod. Defaults to Kafka's internal topics, those of shared services such as
         /// Kafka Connect, and those that the cluster's rule exempts.
-        exempt: Option<Exemptions> = Kind::new("exemptions", |_, reading| exemptions_in(&reading.object)),
+        exempt: Option<Exemptions> = Kind::new("exemptions", |field, _| exemptions_from(field)),
         /// The highest allowed disk use in percent. Needs disk capacities. By default, choices stay below 90 if they can,
         /// and never exceed 100.
         max_disk_percent: Option<u32> = DISK_PERCENT,
+        /// Topics that stay out of the pod in addition to the default ones. Ignored if `exempt` is given.
+        also_exempt: Exemptions = Kind::new("exemptions", |field, _| exemptions_from(field)),
     }
 }
 
@@ -88,7 +90,8 @@ impl ClusterModel<'_> {
         let default_pod =
             rule.map_or(if is_declared { DEFAULT_CANARY_POD } else { "canary" }, |rule| &rule.pod);
         let pod = options.pod.as_deref().unwrap_or(default_pod);
-        let exemptions = options.exempt.clone().unwrap_or_else(|| self.default_exemptions(rule));
+        let exemptions =
+            options.exempt.clone().unwrap_or_else(|| self.default_exemptions(rule, &options.also_exempt));
         let exempt = ExemptTopics {
             topics: exemptions.topics().to_vec(),
             prefixes: exemptions.prefixes().to_vec(),
@@ -141,13 +144,18 @@ impl ClusterModel<'_> {
         }
     }
 
-    fn default_exemptions(&self, rule: Option<&IsolationRule>) -> Exemptions {
+    fn default_exemptions(&self, rule: Option<&IsolationRule>, more: &Exemptions) -> Exemptions {
         let none = Exemptions::NONE;
         let given = rule.map_or(&none, |rule| rule.matcher.exemptions());
         let names = self.topics().into_iter().flat_map(|state| &state.topics).map(|topic| &topic.name);
-        let topics: Vec<&str> =
-            names.filter(|name| is_shared(name)).chain(given.topics()).map(String::as_str).collect();
-        let prefixes: Vec<&str> = given.prefixes().iter().map(String::as_str).collect();
+        let topics: Vec<&str> = names
+            .filter(|name| is_shared(name))
+            .chain(given.topics())
+            .chain(more.topics())
+            .map(String::as_str)
+            .collect();
+        let prefixes: Vec<&str> =
+            given.prefixes().iter().chain(more.prefixes()).map(String::as_str).collect();
         Exemptions::INTERNAL.with_topics(&topics).with_prefixes(&prefixes)
     }
 

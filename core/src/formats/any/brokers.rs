@@ -20,7 +20,7 @@ use crate::{
         tool_brokers::tool_brokers_from,
     },
     limits::MAX_TEXT_BYTES,
-    state::as_brokers,
+    state::{Settings, as_brokers},
     value::{Field, Note, Top, Value, checked_text, opens_json},
 };
 
@@ -36,6 +36,9 @@ pub struct BrokersText {
     pub brokers: Vec<Broker>,
     /// Notes about the input.
     pub notes: Vec<Note>,
+    /// The rules and settings of a snapshot. They apply where this result is given as brokers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub settings: Option<Settings>,
 }
 
 const EXPECTED: &str =
@@ -78,7 +81,7 @@ pub fn parse_brokers(source: &str, text: &str) -> Result<BrokersText, Error> {
     let format = Format::of(text);
     let text = &*json_alone(source, text, format, notes)?;
     read.brokers = match format {
-        Some(Format::Snapshot) => snapshot_brokers(source, text, notes)?,
+        Some(Format::Snapshot) => snapshot_brokers(source, text, notes, &mut read.settings)?,
         Some(Format::ListEndpoints) => parse_list_endpoints(source, text, notes)?,
         Some(Format::ApiVersions) => parse_api_versions(source, text, notes)?,
         Some(Format::RpkClusterInfo) => parse_rpk_cluster_info(source, text, notes)?,

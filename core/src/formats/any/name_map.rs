@@ -38,7 +38,7 @@ use crate::{
 pub fn parse_name_map(source: &str, text: &str) -> Result<BTreeMap<BrokerId, Option<String>>, Error> {
     let expected = "a map from broker id to name, from name to broker ids, or a brokerSets file";
     if is_snapshot(text) {
-        return Ok(names_of(source, snapshot_brokers(source, text, &mut Vec::new())?));
+        return Ok(names_of(source, snapshot_brokers(source, text, &mut Vec::new(), &mut None)?));
     }
     let plain = checked_text(source, text, MAX_JSON_BYTES)?;
     if let Some(table) = Table::find(plain) {

@@ -87,13 +87,15 @@ pub(crate) fn snapshot_settings(source: &str, text: &str) -> Result<Settings, Er
     Ok(SnapshotParts::split(source, text)?.part("settings", settings_from)?.unwrap_or_default())
 }
 
-/// Reads only the brokers of a snapshot.
+/// Reads only the brokers and the settings of a snapshot.
 pub(super) fn snapshot_brokers(
     source: &str,
     text: &str,
     notes: &mut Vec<Note>,
+    settings: &mut Option<Settings>,
 ) -> Result<Vec<Broker>, Error> {
     let mut parts = SnapshotParts::split(source, text)?;
+    *settings = parts.part("settings", settings_from)?;
     let snapshot = unknown_in(&parts)?;
     let state = if omits_stopped_brokers(&parts, &snapshot) { parts.topics(&mut Vec::new())? } else { None };
     brokers(&parts, &snapshot, state.as_ref(), notes)?

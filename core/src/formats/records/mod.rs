@@ -48,7 +48,7 @@ pub use plan::reassignment_json;
 pub(crate) use plan::write_reassignment;
 pub(crate) use plan::{SAVED_PLAN, plan_from};
 pub(crate) use rows::{check_rows, check_whole, nothing, one_topic, rows_of_topic};
-pub(crate) use rules::{canary_from, exempting, exemptions_in, rule_from, settings_from};
+pub(crate) use rules::{canary_from, exempting, exemptions_from, rule_from, settings_from};
 pub(super) use tool_log_dirs::ToolLogDirs;
 pub(crate) use topics::state_from;
 pub(super) use topics::{FieldNames, topics_from};

@@ -9,7 +9,7 @@ use crate::{
     limits::{MAX_NAME_BYTES, MAX_RULE_ITEMS, MAX_RULES, MAX_TOPICS},
     placement::{CanarySpec, DEFAULT_CANARY_POD, Exemptions, IsolationRule, IsolationRules, Matcher},
     state::Settings,
-    value::{Field, Object},
+    value::{Field, Object, Value},
 };
 
 /// Reads `{rules, rackAware, minInsyncReplicas}`.
@@ -31,7 +31,10 @@ pub(crate) fn settings_from(field: &Field<'_>) -> Result<Settings, Error> {
 
 /// Reads the canary rule: `{interval, pod, exempt}`.
 pub(crate) fn canary_from(field: &Field<'_>) -> Result<(CanarySpec, Exemptions), Error> {
-    let object = field.object("a canary rule", &["pod", "interval", "exempt"])?;
+    let known = ["pod", "interval", "exempt", "ranges", "partitions"];
+    // One of a cluster's rules in Python also has the last two, without values.
+    let is_rule = known.iter().skip(3).all(|name| field.value().at(name).is_some_and(Value::is_null));
+    let object = field.object("a canary rule", known.split_at(if is_rule { 5 } else { 3 }).0)?;
     let canary = CanarySpec {
         pod: object.optional_text("pod", "the pod", MAX_NAME_BYTES)?.unwrap_or(DEFAULT_CANARY_POD).to_owned(),
         interval: interval_from(
@@ -41,9 +44,12 @@ pub(crate) fn canary_from(field: &Field<'_>) -> Result<(CanarySpec, Exemptions),
     Ok((canary, exemptions_in(&object)?))
 }
 
-/// Reads the field `exempt`: `{topics, prefixes, internal}`.
-pub(crate) fn exemptions_in(object: &Object<'_>) -> Result<Exemptions, Error> {
-    let Some(field) = object.get("exempt")? else { return Ok(Exemptions::NONE) };
+fn exemptions_in(object: &Object<'_>) -> Result<Exemptions, Error> {
+    object.get("exempt")?.as_ref().map_or(Ok(Exemptions::NONE), exemptions_from)
+}
+
+/// Reads `{topics, prefixes, internal}`.
+pub(crate) fn exemptions_from(field: &Field<'_>) -> Result<Exemptions, Error> {
     let object = field.object("an exemption", &["topics", "prefixes", "internal"])?;
     let (mut topics, mut prefixes) = (Vec::new(), Vec::new());
     for (name, names) in [("topics", &mut topics), ("prefixes", &mut prefixes)] {

@@ -177,7 +177,11 @@ fn kafkas_own_topics_keep_their_names() {
 #[test]
 fn what_is_wrong_is_named() {
     for (text, message) in [
-        (r#"{"podstripeSnapshot": 3}"#, "text.podstripeSnapshot: expected version 1 or 2, got 3"),
+        (r#"{"podstripeSnapshot": 4}"#, "text.podstripeSnapshot: expected version 1, 2 or 3, got 4"),
+        (
+            r#"{"podstripeSnapshot": 3, "settings": {}}"#,
+            "text.settings.rules: missing; expected a list of rules",
+        ),
         (r#"{"podstripeSnapshot": 1, "topic": []}"#, "text.topic: unknown field of a snapshot"),
         (r#"{"podstripeSnapshot": 1, "topics": 3}"#, "text.topics: expected a list of topics, got 3"),
         (

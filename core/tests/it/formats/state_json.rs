@@ -50,6 +50,6 @@ fn sizes_are_text() {
         "dirs": [{"broker": 1, "logDir": "/data"}, {"broker": 2, "logDir": "/gone"}],
         "failed": [{"broker": 2, "logDir": "/gone", "error": "KafkaStorageException"}],
         "sizes": [{"topic": "t", "partition": 3, "broker": 1, "logDir": "/data", "size": "9223372036854775807",
-                   "offsetLag": "-1", "isFuture": true}]});
+                   "sizeNumber": null, "offsetLag": "-1", "isFuture": true}]});
     assert_eq!(serde_json::from_str::<serde_json::Value>(&dirs.to_json()).unwrap(), expected);
 }

@@ -146,6 +146,16 @@ fn comparisons(calls: &mut Calls) {
         "recommend",
         with(&request, "maxExposurePercent", json!(1)),
     );
+    let ruled = read("tests/compat/snapshot-3.json");
+    let topics = json!([{"name": "new", "partitions": 8, "replicationFactor": 2}]);
+    calls.add(
+        "a snapshot with a rule, explained",
+        "explain",
+        json!({"brokers": ruled, "topics": topics, "seed": "1"}),
+    );
+    calls.add("a snapshot with a rule, parsed", "parse", json!({"text": ruled}));
+    let request = json!({"brokers": ruled, "current": ruled, "canary": {"pod": "canary", "interval": 1}});
+    calls.add("a snapshot with a rule, audited under another", "audit", request);
 }
 
 /// C01's cluster, as a request of `place`.

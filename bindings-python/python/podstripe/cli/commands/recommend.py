@@ -7,7 +7,6 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Annotated
 
-from ... import Canary
 from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, GroupsFile
 from ..framework.command import FINDINGS, Result, command
@@ -69,15 +68,7 @@ def recommend(
         check_outputs({"--output": run.output, "--write": PODS}, ())
         check_outputs({"--output": run.output, "--write": DEFAULT}, ())
     rules = options.rules
-    # A rule on the cluster adds its exemptions to the default ones. Its interval has no effect.
-    exempt = rules.exempt.exemptions()
-    cluster = options.load(
-        run,
-        ("brokers", "topics"),
-        also=("log_dirs",),
-        rules={"canary": Canary(rules.canary_name or "canary", 1, exempt)} if exempt else {},
-        voters=voters,
-    )
+    cluster = options.load(run, ("brokers", "topics"), also=("log_dirs",), rules={}, voters=voters)
     found = cluster.recommend(
         max_exposure_percent=max_exposure_percent,
         include=include,
@@ -85,6 +76,7 @@ def recommend(
         pod=rules.canary_name,
         interval=rules.canary_interval if is_typed("--canary-interval") else None,
         pod_size=pod_size,
+        also_exempt=rules.exempt.exemptions(),
         max_disk_percent=max_disk_percent,
         rack_aware=False if rules.disable_rack_aware else None,
     )

@@ -20,7 +20,9 @@ from ..framework.run import Run
 @command(OutputFile)
 def snapshot(
     run: Run,
-    options: Annotated[ClusterOptions, Only(Source, RacksFile, PodsFile, RuleOptions, MinIsr), Without(IgnoreUnknownPod)],
+    options: Annotated[
+        ClusterOptions, Only(Source, RacksFile, PodsFile, RuleOptions, MinIsr), Without(IgnoreUnknownPod)
+    ],
     redact: Annotated[bool, option("--redact", "Replace the names of topics, groups and log directories.")] = False,
 ) -> Result:
     """Save a live cluster's state to a file.

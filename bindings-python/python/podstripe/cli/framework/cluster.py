@@ -160,13 +160,13 @@ class ClusterOptions:
     ) -> tuple[Cluster, Any]:
         """Loads the parts that a command `needs`, and those that it `uses` if they are available.
 
-        The source is read only if one of them has no file, and then with the parts in `also`. `snapshot` and `rules`
-        replace the source and the rule options if the caller has read them. `keywords` are for `podstripe.load`.
+        A live cluster is read only if one of them has no file, and then with the parts in `also`. `snapshot` and
+        `rules` replace the source and the rule options if the caller has read them. `keywords` are for `load`.
         Returns the cluster and the plan, both with only the topics that pass the filter.
         """
         files = {"brokers": self.brokers, "topics": self.current, "log_dirs": self.log_dirs, "groups": self.groups}
         missing = [part for part in (*needs, *uses) if files[part] is None]
-        if missing and snapshot is None:
+        if (missing or self.source.snapshot) and snapshot is None:
             snapshot = self.source.read(run, [*missing, *also])
         if snapshot is not None:
             run.names |= dict.fromkeys(["inputs[0]", *(FIELDS[part] for part in missing)], self.source.name)

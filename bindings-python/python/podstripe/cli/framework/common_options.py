@@ -8,6 +8,7 @@ _TOPIC = ("--topic", "--partitions", "--replication-factor")
 _SELECTION = ("--broker-list", "--pod", "--rack")
 
 COMMON_OPTIONS: dict[str, tuple[str, ...]] = {
+    "snapshot": (*_SOURCE, "--output", "--redact", *_RULE),
     "audit": (*_SOURCE, *_RULE, "--fail-on"),
     "blast-radius": (*_SELECTION, *_SOURCE, "--pods"),
     "strays": (*_SOURCE, "--current", "--log-dirs"),

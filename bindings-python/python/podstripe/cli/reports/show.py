@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from ... import UNKNOWN, Broker, BrokerSet, Document, Group
+from ... import UNKNOWN, Broker, BrokerSet, Document, Exemptions, Group, Rule
 from ..layout.grid import Column, counted
 from ..layout.listing import ids, numbers, write_listing
 from ..layout.page import BLANK, Page, Span, Tone, printable
@@ -18,6 +18,8 @@ from .sections.topics import write_topics
 def write_document(page: Page, document: Document) -> None:
     """Write the kind of the text and its contents."""
     page.lines([(Span(printable(document.what), Tone.TITLE),)])
+    for rule in document.settings.rules if document.settings else ():
+        page.paragraph(printable(_rule_line(rule)))
     if document.brokers is not None:
         _write_brokers(page, document.brokers)
         if document.topics is not None:
@@ -49,6 +51,15 @@ def write_document(page: Page, document: Document) -> None:
         _write_broker_sets(page, document.broker_sets)
     if document.proposals is not None:
         write_proposals(page, document.proposals)
+
+
+def _rule_line(rule: Rule) -> str:
+    ranges = ",".join(f"{first}-{end - 1}" for first, end in rule.ranges or ())
+    line = f"rule for pod {rule.pod}: " + (f"interval {rule.interval}" if rule.interval else f"partitions {ranges}")
+    if not isinstance(exempt := rule.exempt, Exemptions):
+        return line
+    names = ["internal topics"] * bool(exempt.internal) + [*(exempt.topics or ())]
+    return f"{line}; exempt: {', '.join(names + [f'{prefix}*' for prefix in exempt.prefixes or ()])}"
 
 
 def _write_topics(page: Page, document: Document) -> None:
