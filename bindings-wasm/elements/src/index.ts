@@ -146,6 +146,7 @@ export class PodstripePlacement extends LitElement {
     const { interval, exempt, minIsr, broken } = this;
     // The type lists only brokers, but a cluster stands for them too.
     const given = Array.isArray(this.brokers) ? undefined : contentsOf(this.brokers as unknown as Cluster);
+    if (given?.brokers.length === 0) throw new Error("brokers: expected a list of brokers or a cluster.");
     const assignment = this.assignment || given?.current;
     if (!assignment) return BLANK;
     const engine = this.engine ?? defaultEngine;

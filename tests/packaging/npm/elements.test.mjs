@@ -269,7 +269,7 @@ test("brokers default to those of the assignment, with their pods", async (conte
 });
 
 test("a cluster supplies the brokers, the topics and the rule", async (context) => {
-  const { diagram, set, shows } = await open(context);
+  const { diagram, set, shows, fails } = await open(context);
   const cluster = podstripe.load(snapshot, { canary: { pod: "canary", interval: 2 } });
   const copy = structuredClone(cluster);
   const inputs = [copy, cluster.toJson(), JSON.parse(JSON.stringify(cluster))].map((it) => ({ assignment: it }));
@@ -279,6 +279,8 @@ test("a cluster supplies the brokers, the topics and the rule", async (context) 
     await set(given);
     await shows(SUMMARY);
   }
+  await set({ assignment, brokers: {} });
+  await fails("expected a list of brokers or a cluster");
 });
 
 test("a cluster works in the reactive state of Vue and React", async (context) => {
