@@ -72,6 +72,7 @@ def test_staged_npm_archives_sort_in_publishing_order(tmp_path):
     [
         ("0.2.0", "v0.2.0", ""),
         ("0.2.0", "v0.2.1", "the tag is v0.2.1, but Cargo.toml has version 0.2.0\n"),
+        ("0.2.0", "v0.2.0", "CHANGELOG.md has unreleased changes, which are not part of 0.2.0\n"),
         ("0.3.0", "v0.3.0", "CHANGELOG.md has no heading '## 0.3.0 (YYYY-MM-DD)'\n"),
     ],
 )
@@ -80,7 +81,7 @@ def test_a_tag_must_name_a_dated_version(tmp_path, version, tag, error):
     for name in ("tools/check-tag", "tools/version"):
         shutil.copy(release.ROOT / name, tmp_path / name)
     (tmp_path / "Cargo.toml").write_text(f'version = "{version}"\n')
-    (tmp_path / "CHANGELOG.md").write_text(CHANGELOG)
+    (tmp_path / "CHANGELOG.md").write_text("## Unreleased\n" * ("unreleased changes" in error) + CHANGELOG)
     ended = subprocess.run([tmp_path / "tools/check-tag", tag], capture_output=True, text=True)
     assert (ended.returncode, ended.stderr) == (1 if error else 0, error)
 
