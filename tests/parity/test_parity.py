@@ -15,8 +15,11 @@ import podstripe
 CANARY = {"pod": "canary", "interval": 4}
 RULE = ("--pods", "pods.json", "--canary-name", "canary", "--canary-interval", "4")
 FILES = {"brokers": "brokers.json", "current": "describe.txt", "log_dirs": "log-dirs.txt"}
+NEW = {"topics": [{"name": "new", "partitions": 9, "replicationFactor": 2}], "seed": 7}
 # By call: the argument that a method takes first, the options, and the command with its own arguments.
 CALLS = {
+    "place": ("topics", NEW, None),
+    "explain": ("topics", NEW, None),
     "audit": (None, {}, ["audit"]),
     "preflight": (None, {}, ["preflight"]),
     "blastRadius": (None, {"pod": "canary"}, ["blast-radius", "--pod", "canary"]),
@@ -140,4 +143,6 @@ def test_the_clusters_exercise_disks_and_health(folder):
 
 def test_every_report_and_planner_is_covered():
     methods = {name for name, _ in inspect.getmembers(podstripe.Cluster, inspect.isfunction) if name[0] != "_"}
-    assert methods - set(map(snake, CALLS)) == {"after", "generate_text", "save_plan", "to_json"}
+    # No function takes the same pieces as the first four.
+    others = {"add_partitions", "adopt", "after", "diff", "generate_text", "save_plan", "to_json"}
+    assert methods - set(map(snake, CALLS)) == others
