@@ -429,7 +429,7 @@ export interface IsolationRule {
   /** The canary interval: every Nth partition of each topic is confined to the pod. */
   interval?: number;
   /** The confined partitions of a rule without an interval, as pairs of the first id and the exclusive end. */
-  ranges?: number[][];
+  ranges?: [first: number, end: number][];
   /** The topics that stay out of the pod. */
   exempt?: {
     /** The topics that are exempt by name, sorted. */
