@@ -145,7 +145,7 @@ export class PodstripePlacement extends LitElement {
   private async answer(): Promise<Shown> {
     const { interval, exempt, minIsr, broken } = this;
     // The type lists only brokers, but a cluster stands for them too.
-    const given = Array.isArray(this.brokers) ? undefined : contentsOf(this.brokers as unknown as Cluster);
+    const given = Array.isArray(this.brokers) ? undefined : contentsOf(Object(this.brokers) as Cluster);
     if (given?.brokers.length === 0) throw new Error("brokers: expected a list of brokers or a cluster.");
     const assignment = this.assignment || given?.current;
     if (!assignment) return BLANK;
