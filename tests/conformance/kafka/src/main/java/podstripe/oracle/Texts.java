@@ -194,6 +194,7 @@ final class Texts {
     private static void writeSize(ObjectNode node, TopicPartition partition, int broker, String directory, ReplicaInfo info) {
         node.put("topic", partition.topic()).put("partition", partition.partition()).put("broker", broker)
             .put("logDir", directory).put("size", Long.toString(info.size()))
+            .put("sizeNumber", info.size() < 1L << 53 ? Long.valueOf(info.size()) : null)
             .put("offsetLag", Long.toString(info.offsetLag())).put("isFuture", info.isFuture());
     }
 
