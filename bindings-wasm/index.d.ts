@@ -600,11 +600,47 @@ export interface ProbeSample {
   broker: number;
   /** When the attempt started. */
   atMillis: Wide;
-  outcome: "ok" | "error" | "timeout" | "lost" | "altered";
+  outcome: "ok" | "error" | "timeout" | "lost" | "altered" | "skipped";
   /** How long it took, in whole milliseconds. A sample without it counts for errors only. */
   latencyMillis?: number | null;
-  /** What went wrong. */
+  /** What went wrong, or why a feature was skipped. */
   detail?: string | null;
+  /** The feature that it tests. Without one, it is a plain record. */
+  feature?: "gzip" | "snappy" | "lz4" | "zstd" | "largeRecord" | "transaction" | "group" | null;
+}
+
+/** The offsets that a driver has read in one round. An offset that is missing or negative is unknown. */
+export interface OffsetReading {
+  /** When the round began. */
+  atMillis: Wide;
+  topics: readonly TopicOffsets[];
+  /** The `survey` of the step's `watching`. */
+  survey?: boolean | null;
+  /** What the driver is not permitted to read. This becomes a warning. */
+  problem?: string | null;
+}
+
+/** The offsets of some or all partitions of a topic. */
+export interface TopicOffsets {
+  topic: string;
+  partitions: readonly PartitionOffsets[];
+  groups?: readonly GroupOffsets[] | null;
+}
+
+/** The offsets that a partition's leader has reported. */
+export interface PartitionOffsets {
+  partition: number;
+  leader: number;
+  /** The high watermark. */
+  end?: Wide | null;
+  /** The last stable offset. */
+  stable?: Wide | null;
+}
+
+/** The committed offsets of a group, in the order of the topic's `partitions`. */
+export interface GroupOffsets {
+  group: string;
+  offsets: readonly Wide[];
 }
 
 /** The limits of the probe's verdict. */
@@ -627,6 +663,8 @@ export interface ProbeThresholds {
   slowdownMillis?: number | null;
   /** The median latency above which no broker passes. Defaults to 1,000. */
   maxLatencyMillis?: number | null;
+  /** How long the applications' traffic is measured before the first restart. Defaults to 30. */
+  baselineSeconds?: number | null;
 }
 
 /** Compares each broker that has a new build with those that have the old one, over the same period. */

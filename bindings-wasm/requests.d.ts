@@ -20,6 +20,7 @@ import type {
   LogDirsLike,
   LogState,
   Member,
+  OffsetReading,
   PlanLike,
   ProbeSample,
   ProbeThresholds,
@@ -399,6 +400,14 @@ export interface DeployStepRequest {
   rackAware?: boolean | null;
   /** Whether to go on although the cluster's published rule is unknown, or differs from the given one. */
   ignoreClusterRule?: boolean | null;
+  /** The memory of the previous step. Without it, the verdict describes only the recent samples. */
+  memory?: string | null;
+  /** Whether the driver tests the features in each step's `probing`. */
+  testsFeatures?: boolean | null;
+  /** Whether the driver reads the offsets in each step's `watching`. */
+  watchesTraffic?: boolean | null;
+  /** The readings of those offsets since the previous step. */
+  offsets?: readonly OffsetReading[] | null;
 }
 
 export interface DiffOptions {
@@ -822,6 +831,18 @@ export interface ProbeStepRequest {
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
+  /** The memory of the previous step. Without it, the verdict describes only the recent samples. */
+  memory?: string | null;
+  /** Whether the driver tests the features in each step's `probing`. */
+  testsFeatures?: boolean | null;
+  /** Whether the driver reads the offsets in each step's `watching`. */
+  watchesTraffic?: boolean | null;
+  /** The readings of those offsets since the previous step. */
+  offsets?: readonly OffsetReading[] | null;
+  /** The stored baseline of the traffic before the rollout. It is needed in the first step only. */
+  baseline?: string | null;
+  /** Whether the run only measures that baseline. */
+  measuresBaseline?: boolean | null;
 }
 
 export interface ProbeVerdictRequest {
@@ -835,6 +856,10 @@ export interface ProbeVerdictRequest {
   nowMillis?: Wide | null;
   /** The limits of the verdict. */
   thresholds?: ProbeThresholds | null;
+  /** The readings of the applications' offsets, from before the rollout on. */
+  offsets?: readonly OffsetReading[] | null;
+  /** When the canaries got the new build. Earlier readings are the baseline, and earlier samples are ignored. */
+  deployedMillis?: Wide | null;
 }
 
 export interface Producer {

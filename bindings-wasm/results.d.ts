@@ -155,6 +155,7 @@ export type FindingCode =
   | "CANARY_OUTSIDE_POD"
   | "CANCEL_FIRST"
   | "CONFLICTING_POD_RULES"
+  | "COORDINATORS_OUTSIDE_POD"
   | "DIRECTORIES_IGNORED"
   | "DIRECTORIES_UNKNOWN"
   | "DIRECTORY_MOVE"
@@ -271,7 +272,19 @@ export type ActionKind =
 /** Whether the samples show that a build serves clients. */
 export type ProbeStatus = "good" | "inconclusive" | "bad";
 /** Why a broker has its status. */
-export type ProbeReason = "healthy" | "corruption" | "errors" | "slow" | "tooFewSamples" | "warmingUp" | "noBaseline";
+export type ProbeReason =
+  | "healthy"
+  | "corruption"
+  | "errors"
+  | "slow"
+  | "tooFewSamples"
+  | "warmingUp"
+  | "noBaseline"
+  | "stalls"
+  | "feature"
+  | "writes"
+  | "reads"
+  | "transactions";
 /** The status of a run's lease. */
 export type LeaseStatus = "pending" | "held" | "waiting" | "refused" | "lost" | "released" | "unknown";
 /** A percentage as a number. `"<0.1"` is 0.05 and `">99.9"` is 99.95. */
@@ -2693,6 +2706,10 @@ export interface DeployStep {
   evidence?: ProbeVerdict;
   /** Whether the deployment is being undone. An undo does not wait for the lease. */
   isUndoing?: boolean;
+  /** The offsets that the driver must read, or `null` if it should read none. */
+  watching?: TrafficWork;
+  /** What to pass to the next step, or `null` if the last one still holds. */
+  memory?: string;
 }
 /** What a driver must do to collect samples. */
 export interface ProbeWork {
@@ -2700,12 +2717,14 @@ export interface ProbeWork {
   topic: string;
   /** The configs to create it with. */
   configs: Record<string, string>;
-  /** The actions that give each broker a partition to lead. */
+  /** The actions that give each broker a partition to lead. A reassignment only adds replicas, and may be left out. */
   actions: ClusterAction[];
   /** The brokers to probe, sorted by id. */
   targets: ProbeTarget[];
   /** How long samples are needed. */
   historySeconds: number;
+  /** The features to test on each broker, if the driver tests any. */
+  features?: FeatureTarget[];
 }
 /** A broker and its partition of the probe's topic. */
 export interface ProbeTarget {
@@ -2715,6 +2734,19 @@ export interface ProbeTarget {
   partition: number;
   /** Whether the broker leads the partition. Start probing once it does, and go on while it is listed. */
   leads: boolean;
+}
+/** A broker to test with every codec and a large record, and with the ids that are given. */
+export interface FeatureTarget {
+  /** The broker. */
+  broker: number;
+  /** A group that it coordinates, or `null` if it coordinates no group. */
+  group: string | null;
+  /** The id of a transaction that writes to its partition, or `null` if the cluster has no coordinator for one. */
+  transaction: string | null;
+  /** The coordinator of that id: the broker itself if it can be, and otherwise one with the old build. */
+  transactionCoordinator: number | null;
+  /** Whether its tests count for the new build. When this becomes true, the run waits for a test of each feature. */
+  hasNewBuild: boolean;
 }
 /** The verdict on a build. */
 export interface ProbeVerdict {
@@ -2726,6 +2758,10 @@ export interface ProbeVerdict {
   brokers: ProbedBroker[];
   /** The figures of all brokers with the old build, from the first sample of the new one. */
   stable: ProbeFigures;
+  /** The verdict on the applications' traffic, or `null` if it is not watched. `brokers` includes its result. */
+  traffic?: TrafficVerdict;
+  /** What the verdict does not cover, such as features that were not tested. */
+  warnings?: string[];
 }
 /** The verdict on one broker with the new build. */
 export interface ProbedBroker {
@@ -2755,6 +2791,62 @@ export interface ProbeFigures {
   /** The 90th percentile of the same. */
   p90Millis: number | null;
 }
+/** The verdict on the applications' traffic. */
+export interface TrafficVerdict {
+  /** The worst status of any broker. It is `inconclusive` if nothing was judged, which alone fails no broker. */
+  status: ProbeStatus;
+  /** How much of the traffic was judged. */
+  message: string;
+  /** The share of the baseline's writes to the brokers with the new build that was judged, or `null` if there were none. */
+  judgedPercent: number | null;
+  /** The number of topics whose writes were judged. */
+  topics: number;
+  /** The number of groups that were judged. */
+  groups: number;
+  /** At most 50 problems, the bad ones first. */
+  problems: TrafficProblem[];
+}
+/** A partition on a broker with the new build whose traffic is worse than that of the topic's other partitions. */
+export interface TrafficProblem {
+  /** The partition's leader. */
+  broker: number;
+  /** `bad`, or `inconclusive` while it has not lasted long enough. */
+  status: ProbeStatus;
+  /** `writes`, `reads` or `transactions`. */
+  reason: ProbeReason;
+  /** The topic. */
+  topic: string;
+  /** The partition id. */
+  partition: number;
+  /** The group that has stopped, or `null` for writes and transactions. */
+  group: string | null;
+  /** For how long. */
+  seconds: number;
+  /** The records that were written in that time, or else the records that wait. */
+  records: number;
+  /** For writes, the fewest records that were expected. Otherwise `null`. */
+  expected: number | null;
+  /** A description with these figures, which follows the broker's name. */
+  message: string;
+}
+/** The offsets that a driver must read. */
+export interface TrafficWork {
+  /** The topics, sorted by name. */
+  topics: WatchedTopic[];
+  /** Whether this is the search for the busiest topics. It needs only end offsets. Copy this field to each reading. */
+  survey: boolean;
+  /** The time between two readings. */
+  intervalSeconds: number;
+}
+/** The partitions of a topic whose offsets a driver must read. */
+export interface WatchedTopic {
+  /** The topic's name. */
+  topic: string;
+  /** The partition ids. Those without a leader are left out. */
+  partitions: number[];
+  /** The leader of each. */
+  leaders: number[];
+}
 /** The next step of a probe. */
 export interface ProbeStep {
   /** `running`, `done` if the build is good, or `stopped` if it is bad or the evidence stays inconclusive. */
@@ -2767,6 +2859,12 @@ export interface ProbeStep {
   probing: ProbeWork;
   /** The verdict on the samples so far. */
   evidence: ProbeVerdict;
+  /** The offsets that the driver must read, or `null` if the traffic is not watched. */
+  watching?: TrafficWork;
+  /** What to pass to the next step. */
+  memory?: string;
+  /** In the last step of a run that measures the baseline, the text to store. */
+  baseline?: string;
 }
 /** The next step of taking, keeping or releasing the lease. */
 export interface LeaseStep {

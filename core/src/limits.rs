@@ -43,3 +43,5 @@ pub const MAX_UTF16_TEXT: usize = 0x1fff_ffe8;
 
 /// The maximum size of a record's value in the rule topic, in bytes.
 pub const MAX_RECORD_BYTES: usize = 256 << 10;
+/// The maximum number of readings of offsets in one call.
+pub const MAX_READINGS: usize = 100_000;

@@ -130,6 +130,7 @@ from ._results.common import (
     ClusterAction as ClusterAction,
     DiffSummary as DiffSummary,
     Exposure as Exposure,
+    FeatureTarget as FeatureTarget,
     Finding as Finding,
     NotChecked as NotChecked,
     Note as Note,
@@ -151,6 +152,10 @@ from ._results.common import (
     Settings as Settings,
     Share as Share,
     TopicState as TopicState,
+    TrafficProblem as TrafficProblem,
+    TrafficVerdict as TrafficVerdict,
+    TrafficWork as TrafficWork,
+    WatchedTopic as WatchedTopic,
     WhatIf as WhatIf,
 )
 from ._results.comparison import (

@@ -1448,6 +1448,10 @@ def deploy_step(
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
     ignore_cluster_rule: bool | None = None,
+    memory: str | None = None,
+    tests_features: bool | None = None,
+    watches_traffic: bool | None = None,
+    offsets: Sequence[Mapping[str, Any]] | None = None,
 ) -> DeployStep:
     """Return the next actions of a deployment, or the reason to wait or stop. Runs nothing.
 
@@ -1496,6 +1500,10 @@ def deploy_step(
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         ignore_cluster_rule: Whether to go on although the cluster's published rule is unknown, or differs from the
             given one.
+        memory: The memory of the previous step. Without it, the verdict describes only the recent samples.
+        tests_features: Whether the driver tests the features in each step's `probing`.
+        watches_traffic: Whether the driver reads the offsets in each step's `watching`.
+        offsets: The readings of those offsets since the previous step.
     """
     result: DeployStep = call("deployStep", locals())
     return result
@@ -1514,10 +1522,17 @@ def probe_step(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    memory: str | None = None,
+    tests_features: bool | None = None,
+    watches_traffic: bool | None = None,
+    offsets: Sequence[Mapping[str, Any]] | None = None,
+    baseline: str | None = None,
+    measures_baseline: bool | None = None,
 ) -> ProbeStep:
     """Return the next step of comparing the canary brokers with the others. Changes nothing.
 
-    The driver does the work in each step's `probing`, and passes the recent `samples`.
+    The driver does the work in each step's `probing` and `watching`. It passes the recent `samples`, the new `offsets`
+    and the previous step's `memory`.
 
     Args:
         cluster: A snapshot of the cluster as it is now.
@@ -1532,6 +1547,12 @@ def probe_step(
             it.
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
+        memory: The memory of the previous step. Without it, the verdict describes only the recent samples.
+        tests_features: Whether the driver tests the features in each step's `probing`.
+        watches_traffic: Whether the driver reads the offsets in each step's `watching`.
+        offsets: The readings of those offsets since the previous step.
+        baseline: The stored baseline of the traffic before the rollout. It is needed in the first step only.
+        measures_baseline: Whether the run only measures that baseline.
     """
     result: ProbeStep = call("probeStep", locals())
     return result
@@ -1544,11 +1565,14 @@ def probe_verdict(
     stable: Sequence[int] | None = None,
     now_millis: int | None = None,
     thresholds: Mapping[str, int | None] | None = None,
+    offsets: Sequence[Mapping[str, Any]] | None = None,
+    deployed_millis: int | None = None,
 ) -> ProbeVerdict:
     """Compare each broker that has a new build with those that have the old one, over the same period.
 
-    A sample is `{broker, at_millis, outcome, latency_millis, detail}`, and its outcome is `ok`, `error`, `timeout`,
-    `lost` or `altered`. docs/probe.md lists the `thresholds`.
+    A sample is `{broker, at_millis, outcome, latency_millis, detail, feature}`, and its outcome is `ok`, `error`,
+    `timeout`, `lost`, `altered` or `skipped`. docs/probe.md lists the features and the `thresholds`, and
+    docs/traffic.md describes the `offsets`.
 
     Args:
         samples: The samples of all brokers, in any order. Each is one attempt to write a record and read it back.
@@ -1557,6 +1581,9 @@ def probe_verdict(
             other.
         now_millis: The current time, against which samples are stale. Defaults to that of the latest sample.
         thresholds: The limits of the verdict.
+        offsets: The readings of the applications' offsets, from before the rollout on.
+        deployed_millis: When the canaries got the new build. Earlier readings are the baseline, and earlier samples are
+            ignored.
 
     >>> outcomes = {1: "ok", 2: "error"}
     >>> samples = [{"broker": id, "at_millis": at * 500, "outcome": outcomes[id]} for at in range(20) for id in (1, 2)]

@@ -37,6 +37,7 @@ pub(crate) use audit::throttles::{idle_entries, idle_rates, leftover_rates};
 pub use balance::{Extent, SetBalance};
 pub(crate) use balance::{set_words, times};
 pub use blast_radius::counts::{Radius, SetRadius, TouchedTopic};
+pub(crate) use blast_radius::group_coordinators::partition_of as coordinator_partition;
 pub use blast_radius::group_coordinators::{GroupCoordinator, group_coordinators};
 pub use blast_radius::indirect::{CoordinatorReach, GroupReach, IndirectReach, QuorumReach};
 pub use blast_radius::report::{BlastRadius, FailingSet, SetKind};

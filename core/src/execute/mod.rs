@@ -6,7 +6,7 @@
 //! read the cluster ──> call a step function ──> store the journal ──> perform the actions, in order
 //! ```
 //!
-//! The journal is the only state between two calls. It records each action before the driver performs it, and every
+//! The journal is the only state that must be stored. It records each action before the driver performs it, and every
 //! decision is checked against the cluster, so the driver may crash at any point and start again.
 //!
 //! A snapshot can lag behind the controller. A run therefore ends only after two consecutive snapshots agree, and
@@ -35,10 +35,18 @@ pub use deploy::{
     step::deploy_step,
 };
 pub use probe::{
+    coordinators::FeatureTarget,
     judge::probe_verdict,
-    request::{ProbeOutcome, ProbeSample, ProbeThresholds, ProbeVerdictRequest},
+    memory::ProbeMemory,
+    request::{ProbeFeature, ProbeOutcome, ProbeSample, ProbeThresholds, ProbeVerdictRequest},
     step::{ProbeRequest, ProbeStep, probe_step},
     topic::{ProbeTarget, ProbeWork},
+    traffic::{
+        baseline::TrafficBaseline,
+        plan::{TrafficWork, WatchedTopic},
+        reading::{GroupOffsets, OffsetReading, PartitionOffsets, TopicOffsets},
+        verdict::{TrafficProblem, TrafficVerdict},
+    },
     verdict::{ProbeFigures, ProbeReason, ProbeStatus, ProbeVerdict, ProbedBroker},
 };
 pub(crate) use rule_topic::publication::{adopt_published, drained_record, rule_record, unfit_topic};

@@ -497,11 +497,13 @@ class ProbeWork:
     configs: dict[str, str]
     """The configs to create it with."""
     actions: Rows[ClusterAction]
-    """The actions that give each broker a partition to lead."""
+    """The actions that give each broker a partition to lead. A reassignment only adds replicas, and may be left out."""
     targets: Rows[ProbeTarget]
     """The brokers to probe, sorted by id."""
     history_seconds: int
     """How long samples are needed."""
+    features: Rows[FeatureTarget] = ()
+    """The features to test on each broker, if the driver tests any."""
 
 
 @with_rows
@@ -517,6 +519,23 @@ class ProbeVerdict(Answer):
     """The brokers with the new build, sorted by id."""
     stable: ProbeFigures
     """The figures of all brokers with the old build, from the first sample of the new one."""
+    traffic: TrafficVerdict | None = None
+    """The verdict on the applications' traffic, or `None` if it is not watched. `brokers` includes its result."""
+    warnings: tuple[str, ...] = ()
+    """What the verdict does not cover, such as features that were not tested."""
+
+
+@with_rows
+@dataclass(frozen=True, slots=True)
+class TrafficWork:
+    """The offsets that a driver must read."""
+
+    topics: Rows[WatchedTopic]
+    """The topics, sorted by name."""
+    survey: bool
+    """Whether this is the search for the busiest topics. It needs only end offsets. Copy this field to each reading."""
+    interval_seconds: int
+    """The time between two readings."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -529,6 +548,22 @@ class ProbeTarget:
     """The partition id."""
     leads: bool
     """Whether the broker leads the partition. Start probing once it does, and go on while it is listed."""
+
+
+@dataclass(frozen=True, slots=True)
+class FeatureTarget:
+    """A broker to test with every codec and a large record, and with the ids that are given."""
+
+    broker: int
+    """The broker."""
+    group: str | None
+    """A group that it coordinates, or `None` if it coordinates no group."""
+    transaction: str | None
+    """The id of a transaction that writes to its partition, or `None` if the cluster has no coordinator for one."""
+    transaction_coordinator: int | None
+    """The coordinator of that id: the broker itself if it can be, and otherwise one with the old build."""
+    has_new_build: bool
+    """Whether its tests count for the new build. When this becomes true, the run waits for a test of each feature."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -563,3 +598,61 @@ class ProbeFigures:
     """The median latency in the latest window, or `None` without a successful sample."""
     p90_millis: int | None
     """The 90th percentile of the same."""
+
+
+@with_rows
+@dataclass(frozen=True, slots=True)
+class TrafficVerdict:
+    """The verdict on the applications' traffic."""
+
+    status: ProbeStatus
+    """The worst status of any broker. It is `inconclusive` if nothing was judged, which alone fails no broker."""
+    message: str
+    """How much of the traffic was judged."""
+    judged_percent: int | None
+    """The share of the baseline's writes to the brokers with the new build that was judged, or `None` if there were
+    none."""
+    topics: int
+    """The number of topics whose writes were judged."""
+    groups: int
+    """The number of groups that were judged."""
+    problems: Rows[TrafficProblem]
+    """At most 50 problems, the bad ones first."""
+
+
+@dataclass(frozen=True, slots=True)
+class WatchedTopic:
+    """The partitions of a topic whose offsets a driver must read."""
+
+    topic: str
+    """The topic's name."""
+    partitions: tuple[int, ...]
+    """The partition ids. Those without a leader are left out."""
+    leaders: tuple[int, ...]
+    """The leader of each."""
+
+
+@dataclass(frozen=True, slots=True)
+class TrafficProblem:
+    """A partition on a broker with the new build whose traffic is worse than that of the topic's other partitions."""
+
+    broker: int
+    """The partition's leader."""
+    status: ProbeStatus
+    """`bad`, or `inconclusive` while it has not lasted long enough."""
+    reason: ProbeReason
+    """`writes`, `reads` or `transactions`."""
+    topic: str
+    """The topic."""
+    partition: int
+    """The partition id."""
+    group: str | None
+    """The group that has stopped, or `None` for writes and transactions."""
+    seconds: int
+    """For how long."""
+    records: int
+    """The records that were written in that time, or else the records that wait."""
+    expected: int | None
+    """For writes, the fewest records that were expected. Otherwise `None`."""
+    message: str
+    """A description with these figures, which follows the broker's name."""

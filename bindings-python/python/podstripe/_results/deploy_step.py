@@ -11,6 +11,7 @@ from .common import (
     ProbeVerdict,
     ProbeWork,
     RolloutStep,
+    TrafficWork,
 )
 from .enums import (
     StepStatus,
@@ -56,3 +57,7 @@ class DeployStep(Answer):
     """The probe's verdict on the brokers with the new build. After a failure, it is the verdict at that time."""
     is_undoing: bool | None = None
     """Whether the deployment is being undone. An undo does not wait for the lease."""
+    watching: TrafficWork | None = None
+    """The offsets that the driver must read, or `None` if it should read none."""
+    memory: str | None = None
+    """What to pass to the next step, or `None` if the last one still holds."""

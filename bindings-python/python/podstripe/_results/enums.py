@@ -157,6 +157,7 @@ FindingCode = Literal[
     "CANARY_OUTSIDE_POD",
     "CANCEL_FIRST",
     "CONFLICTING_POD_RULES",
+    "COORDINATORS_OUTSIDE_POD",
     "DIRECTORIES_IGNORED",
     "DIRECTORIES_UNKNOWN",
     "DIRECTORY_MOVE",
@@ -315,7 +316,20 @@ ActionKind = Literal[
 ProbeStatus = Literal["good", "inconclusive", "bad"]
 """Whether the samples show that a build serves clients."""
 
-ProbeReason = Literal["healthy", "corruption", "errors", "slow", "tooFewSamples", "warmingUp", "noBaseline"]
+ProbeReason = Literal[
+    "healthy",
+    "corruption",
+    "errors",
+    "slow",
+    "tooFewSamples",
+    "warmingUp",
+    "noBaseline",
+    "stalls",
+    "feature",
+    "writes",
+    "reads",
+    "transactions",
+]
 """Why a broker has its status."""
 
 LeaseStatus = Literal["pending", "held", "waiting", "refused", "lost", "released", "unknown"]

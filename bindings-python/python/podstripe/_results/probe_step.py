@@ -7,6 +7,7 @@ from .._answer import Answer
 from .common import (
     ProbeVerdict,
     ProbeWork,
+    TrafficWork,
 )
 from .enums import (
     StepStatus,
@@ -27,3 +28,9 @@ class ProbeStep(Answer):
     """What the driver must do to collect samples."""
     evidence: ProbeVerdict
     """The verdict on the samples so far."""
+    watching: TrafficWork | None = None
+    """The offsets that the driver must read, or `None` if the traffic is not watched."""
+    memory: str | None = None
+    """What to pass to the next step."""
+    baseline: str | None = None
+    """In the last step of a run that measures the baseline, the text to store."""

@@ -75,7 +75,7 @@ pub fn group_coordinators(
 }
 
 /// Returns a group's partition of `__consumer_offsets`.
-pub(super) fn partition_of(group: &str, partitions: usize) -> i32 {
+pub(crate) fn partition_of(group: &str, partitions: usize) -> i32 {
     let count = i32::try_from(partitions).unwrap_or(i32::MAX);
     string_hash(group).checked_abs().unwrap_or(0).checked_rem(count).unwrap_or(0)
 }

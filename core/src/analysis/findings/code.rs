@@ -23,6 +23,8 @@ codes! {
         CancelFirst = "CANCEL_FIRST",
         /// The rules of two pods match one partition.
         ConflictingPodRules = "CONFLICTING_POD_RULES",
+        /// No coordinator is in the canary pod, so that code of a new build first runs on a stable broker.
+        CoordinatorsOutsidePod = "COORDINATORS_OUTSIDE_POD",
         /// The plan names log directories, but apply lets Kafka choose the directory of each new replica.
         DirectoriesIgnored = "DIRECTORIES_IGNORED",
         /// The plan names log directories, but the current directories of the replicas are unknown.
@@ -141,7 +143,7 @@ codes! {
         PodTooSmall = "POD_TOO_SMALL",
         /// The new preferred leader is out of sync and cannot lead.
         PreferredLeaderUnavailable = "PREFERRED_LEADER_UNAVAILABLE",
-        /// The probe cannot run, so only replication is watched on some or all brokers.
+        /// The probe cannot run, so some or all brokers are not tested as a client.
         ProbeUnavailable = "PROBE_UNAVAILABLE",
         /// Restarting a voter would leave the controller quorum without a majority.
         QuorumAtRisk = "QUORUM_AT_RISK",

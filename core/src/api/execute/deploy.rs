@@ -4,6 +4,7 @@ use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
     inputs::{OBSERVATION, OVERRIDE, RUN, cluster_from, now_from, rules_from},
+    offsets::{self, memory_from, readings_from},
     probe::{samples_from, thresholds_from},
 };
 use crate::{
@@ -74,7 +75,7 @@ const FIELDS: &[Declared] = fields! {
 
 pub(crate) const SIGNATURE: Signature = Signature {
     what: "a deployStep request",
-    groups: &[OBSERVATION, RUN, FIELDS, parts::RULES, parts::RACK_AWARE, OVERRIDE],
+    groups: &[OBSERVATION, RUN, FIELDS, parts::RULES, parts::RACK_AWARE, OVERRIDE, offsets::FIELDS],
     required: &["cluster", "now", "build"],
 };
 
@@ -132,6 +133,10 @@ impl DeployRequest {
                 unreachable: object.get("unreachable")?.as_ref().map_or(Ok(Vec::new()), ids_from_input)?,
                 leader_epochs: epochs_from(&object)?,
                 ignore_cluster_rule: object.flag_or("ignoreClusterRule", false)?,
+                memory: memory_from(&object)?,
+                tests_features: object.flag_or("testsFeatures", false)?,
+                watches_traffic: object.flag_or("watchesTraffic", false)?,
+                offsets: readings_from(&object)?,
             })
         })
     }

@@ -4,6 +4,7 @@ pub(super) mod apply;
 pub(super) mod deploy;
 mod inputs;
 pub(super) mod lease;
+mod offsets;
 pub(super) mod probe;
 pub(super) mod publish;
 pub(super) mod save_plan;

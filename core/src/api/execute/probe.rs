@@ -2,7 +2,10 @@
 
 use alloc::vec::Vec;
 
-use super::inputs::{OBSERVATION, cluster_from, now_from, rules_from, time_from};
+use super::{
+    inputs::{OBSERVATION, cluster_from, now_from, rules_from, time_from},
+    offsets::{self, memory_from, readings_from},
+};
 use crate::{
     api::request::{
         declared::{Declared, Signature, fields},
@@ -10,17 +13,31 @@ use crate::{
         parts,
     },
     error::{Error, ErrorCode},
-    execute::{ProbeOutcome, ProbeRequest, ProbeSample, ProbeThresholds, ProbeVerdictRequest},
-    limits::{MAX_NAME_BYTES, MAX_SAMPLES},
+    execute::{
+        ProbeFeature, ProbeOutcome, ProbeRequest, ProbeSample, ProbeThresholds, ProbeVerdictRequest,
+        TrafficBaseline,
+    },
+    limits::{MAX_NAME_BYTES, MAX_SAMPLES, MAX_TEXT_BYTES},
     value::{Field, Object, Value},
 };
 
-const OUTCOMES: [(&str, ProbeOutcome); 5] = [
+const OUTCOMES: [(&str, ProbeOutcome); 6] = [
     ("ok", ProbeOutcome::Ok),
     ("error", ProbeOutcome::Error),
     ("timeout", ProbeOutcome::Timeout),
     ("lost", ProbeOutcome::Lost),
     ("altered", ProbeOutcome::Altered),
+    ("skipped", ProbeOutcome::Skipped),
+];
+
+const FEATURES: [(&str, ProbeFeature); 7] = [
+    ("gzip", ProbeFeature::Gzip),
+    ("snappy", ProbeFeature::Snappy),
+    ("lz4", ProbeFeature::Lz4),
+    ("zstd", ProbeFeature::Zstd),
+    ("largeRecord", ProbeFeature::LargeRecord),
+    ("transaction", ProbeFeature::Transaction),
+    ("group", ProbeFeature::Group),
 ];
 
 const VERDICT_FIELDS: &[Declared] = fields! {
@@ -34,6 +51,17 @@ const VERDICT_FIELDS: &[Declared] = fields! {
     now_millis: "wide",
     /// The limits of the verdict.
     thresholds: "thresholds",
+    /// The readings of the applications' offsets, from before the rollout on.
+    offsets: "readings",
+    /// When the canaries got the new build. Earlier readings are the baseline, and earlier samples are ignored.
+    deployed_millis: "wide",
+};
+
+const BASELINE_FIELDS: &[Declared] = fields! {
+    /// The stored baseline of the traffic before the rollout. It is needed in the first step only.
+    baseline: "text",
+    /// Whether the run only measures that baseline.
+    measures_baseline: "flag",
 };
 
 const STEP_FIELDS: &[Declared] = fields! {
@@ -57,7 +85,7 @@ pub(crate) const VERDICT: Signature = Signature {
 
 pub(crate) const STEP: Signature = Signature {
     what: "a probeStep request",
-    groups: &[OBSERVATION, STEP_FIELDS, parts::RULES, parts::RACK_AWARE],
+    groups: &[OBSERVATION, STEP_FIELDS, parts::RULES, parts::RACK_AWARE, offsets::FIELDS, BASELINE_FIELDS],
     required: &["cluster", "now"],
 };
 
@@ -75,6 +103,11 @@ impl ProbeVerdictRequest {
                 stable: object.get("stable")?.as_ref().map(ids_from_input).transpose()?,
                 now_millis: object.get("nowMillis")?.map(|it| time_from(&it, "milliseconds")).transpose()?,
                 thresholds: thresholds_from(&object)?,
+                offsets: readings_from(&object)?,
+                deployed_millis: object
+                    .get("deployedMillis")?
+                    .map(|it| time_from(&it, "milliseconds"))
+                    .transpose()?,
             })
         })
     }
@@ -90,6 +123,7 @@ impl ProbeRequest {
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         STEP.open(request, |object| {
             let now = now_from(&object)?;
+            let baseline = object.optional_text("baseline", "a stored baseline", MAX_TEXT_BYTES)?;
             Ok(Self {
                 cluster: cluster_from(&object)?,
                 now,
@@ -99,6 +133,12 @@ impl ProbeRequest {
                 canaries: object.get("canaries")?.as_ref().map(ids_from_input).transpose()?,
                 duration_seconds: object.optional_id("durationSeconds")?.map(i32::unsigned_abs),
                 thresholds: thresholds_from(&object)?,
+                memory: memory_from(&object)?,
+                tests_features: object.flag_or("testsFeatures", false)?,
+                watches_traffic: object.flag_or("watchesTraffic", false)?,
+                offsets: readings_from(&object)?,
+                baseline: baseline.map(TrafficBaseline::from_text).transpose()?,
+                measures_baseline: object.flag_or("measuresBaseline", false)?,
             })
         })
     }
@@ -111,13 +151,15 @@ pub(super) fn samples_from(object: &Object<'_>) -> Result<Vec<ProbeSample>, Erro
 }
 
 fn sample_from(field: Field<'_>) -> Result<ProbeSample, Error> {
-    let sample = field.object("a sample", &["broker", "atMillis", "outcome", "latencyMillis", "detail"])?;
+    let sample =
+        field.object("a sample", &["broker", "atMillis", "outcome", "latencyMillis", "detail", "feature"])?;
     Ok(ProbeSample {
         broker: sample.id("broker", "the broker's id")?,
         at_millis: time_from(&sample.required("atMillis", "the time in milliseconds")?, "milliseconds")?,
         outcome: sample.required("outcome", "ok, error, timeout, lost or altered")?.choice(&OUTCOMES)?,
         latency_millis: sample.optional_id("latencyMillis")?.map(i32::unsigned_abs),
         detail: sample.optional_text("detail", "a description", MAX_NAME_BYTES)?.map(Into::into),
+        feature: sample.optional_choice("feature", &FEATURES)?,
     })
 }
 
@@ -136,6 +178,7 @@ pub(super) fn thresholds_from(object: &Object<'_>) -> Result<ProbeThresholds, Er
         ("slowdownPercent", &mut limits.slowdown_percent, 0, 1_000_000),
         ("slowdownMillis", &mut limits.slowdown_millis, 0, 1_000_000),
         ("maxLatencyMillis", &mut limits.max_latency_millis, 1, 1_000_000),
+        ("baselineSeconds", &mut limits.baseline_seconds, 1, 3_600),
     ];
     let given = field.object("thresholds", &fields.each_ref().map(|(name, ..)| *name))?;
     for (name, limit, least, most) in fields {

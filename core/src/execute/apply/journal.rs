@@ -13,7 +13,7 @@ pub(super) const VERSION: u32 = 2;
 
 journal! {
     /// The state of a run of [`apply_step`](crate::api::apply_step), including the throttles to restore.
-    ApplyJournal(Run), "podstripeApply", "apply"
+    ApplyJournal(pub(super) Run), "podstripeApply", "apply", "journal"
 }
 
 /// The number of consecutive snapshots that must agree before a conclusion is final.

@@ -4,7 +4,7 @@ use alloc::{format, string::String, vec::Vec};
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{
-    evidence::{is_unprobed, probing},
+    evidence::{coordinators_outside, is_unprobed, probing},
     journal::{DeployJournal, Deployment, Member, MemberState, Stage, VERSION},
     request::DeployRequest,
     result::DeployStep,
@@ -75,6 +75,7 @@ pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<
             blind_since: None,
             failing: None,
             evidence: None,
+            traffic: failed.filter(|earlier| earlier.is_begun()).and_then(|earlier| earlier.traffic.clone()),
         };
         let count = count_of("broker", deployment.ids(|member| member.state == MemberState::Pending).len());
         let canaries = deployment.ids(|member| member.canary);
@@ -90,9 +91,14 @@ pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<
         if request.has_probe {
             message += "; probe all brokers as a client throughout";
         }
+        if request.watches_traffic {
+            message += "; compare the applications' traffic on both builds";
+        }
+        let probing = probing(request, observed, &deployment);
+        findings.extend(probing.as_ref().and_then(|work| coordinators_outside(work, &canaries)));
         let step = DeployStep::checked(message, findings);
         let remaining = deployment.ids(|_| true);
-        let probing = probing(request, observed, &deployment).filter(|_| step.status == StepStatus::Confirm);
+        let probing = probing.filter(|_| step.status == StepStatus::Confirm);
         let journal = (step.status == StepStatus::Confirm).then_some(DeployJournal(deployment));
         Ok(DeployStep { steps: rollout.steps, remaining, journal, probing, ..step })
     })
@@ -136,14 +142,15 @@ fn risks(
         let message = format!("{} {} down and will keep the old build", named(&down), are(down.len()));
         add(FindingCode::OfflineBroker, Severity::Warning, message);
     }
+    let apart = if request.watches_traffic { "apart from the applications' offsets, " } else { "" };
     if let Some(problem) = &request.probe_problem {
         let message =
-            format!("only replication is watched, so a build that fails clients can pass: {problem}");
+            format!("{apart}only replication is watched, so a build that fails clients can pass: {problem}");
         add(FindingCode::ProbeUnavailable, Severity::Warning, message);
     }
     let unprobed: Vec<_> = members.iter().map(|it| it.id).filter(|id| is_unprobed(observed, *id)).collect();
     if request.has_probe && !unprobed.is_empty() {
-        let message = format!("only replication is watched on cordoned {}", named(&unprobed));
+        let message = format!("{apart}only replication is watched on cordoned {}", named(&unprobed));
         add(FindingCode::ProbeUnavailable, Severity::Warning, message);
     }
     findings

@@ -1,6 +1,11 @@
-//! Applies the probe to a deployment: which samples describe which build, and when they are enough to go on.
+//! Applies the probe to a deployment: which samples and offsets describe which build, and when they are enough to go on.
 
-use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
+    vec::Vec,
+};
 
 use super::{
     journal::{Deployment, Member},
@@ -8,10 +13,18 @@ use super::{
     turn::Turn,
 };
 use crate::{
+    analysis::{Finding, FindingCode, Severity},
     cluster::BrokerId,
     execute::{
-        ProbeOutcome, ProbeReason, ProbeSample, ProbeStatus, ProbeVerdict, ProbeVerdictRequest, ProbeWork,
-        ProbedBroker, observed::Observed, probe_verdict,
+        ProbeOutcome, ProbeSample, ProbeStatus, ProbeVerdict, ProbeWork, ProbedBroker, TrafficWork,
+        observed::Observed,
+        probe::{
+            builds::Builds,
+            coordinators::{feature_targets, lacks_coordinators},
+            judge::Trial,
+            memory::Memory,
+            topic::is_clear_of,
+        },
     },
 };
 
@@ -26,10 +39,41 @@ pub(super) fn probing(
 ) -> Option<ProbeWork> {
     let pods: BTreeMap<BrokerId, Option<&str>> =
         deployment.brokers.iter().map(|member| (member.id, member.pod.as_deref())).collect();
-    let pod_of = |id| pods.get(&id).copied().flatten();
-    (request.has_probe && deployment.undoing.is_none()).then(|| {
-        ProbeWork::new(&request.cluster, observed, &request.thresholds, pod_of, |id| pods.contains_key(&id))
-    })
+    let group_of = |id| (pods.get(&id).copied().flatten(), false);
+    if !request.has_probe || deployment.undoing.is_some() {
+        return None;
+    }
+    let mut work = ProbeWork::new(&request.cluster, observed, &request.thresholds, group_of, |id| {
+        pods.contains_key(&id)
+    });
+    if request.tests_features {
+        let ids = pods.keys().copied().filter(|id| !is_unprobed(observed, *id));
+        let old = deployment.ids(|member| !member.touched);
+        let new =
+            deployment.ids(|it| it.has_new_build() && it.serving_since.is_some_and(|at| at <= request.now));
+        work.features =
+            feature_targets(observed, ids, |id| old.contains(&id), |id| new.contains(&id), "deploy");
+    }
+    Some(work)
+}
+
+const fn is_watching(request: &DeployRequest, deployment: &Deployment) -> bool {
+    request.watches_traffic && deployment.undoing.is_none()
+}
+
+/// Returns the offsets to read, or `None` if the driver should read none.
+pub(super) fn watching(
+    request: &DeployRequest,
+    observed: &Observed<'_>,
+    deployment: &Deployment,
+    memory: &mut Memory,
+) -> Option<TrafficWork> {
+    let mut canaries = deployment.ids(|member| member.canary);
+    if canaries.is_empty() {
+        canaries.extend(deployment.brokers.first().map(|member| member.id));
+    }
+    is_watching(request, deployment)
+        .then(|| memory.traffic.plan(observed, deployment.traffic.as_ref(), &canaries))
 }
 
 /// Returns whether a broker cannot get a partition of the probe's topic.
@@ -42,66 +86,119 @@ pub(super) fn assess(
     request: &DeployRequest,
     observed: &Observed<'_>,
     deployment: &mut Deployment,
-    work: &ProbeWork,
+    work: Option<&ProbeWork>,
+    memory: &mut Memory,
 ) -> Option<ProbeVerdict> {
-    for member in deployment.brokers.iter_mut().filter(|member| member.has_new_build()) {
-        if member.serving_since.is_none() && work.target(member.id).is_some_and(|target| target.leads) {
+    if work.is_none() && !is_watching(request, deployment) {
+        return None;
+    }
+    for member in deployment.brokers.iter_mut().filter(|it| it.has_new_build() && it.serving_since.is_none())
+    {
+        let work = work.filter(|_| !is_unprobed(observed, member.id));
+        if work.is_none_or(|work| work.target(member.id).is_some_and(|target| target.leads)) {
             member.serving_since = Some(request.now.saturating_add(METADATA_LAG_SECONDS));
         }
     }
-    let canaries = deployment.ids(|member| member.has_new_build() && !is_unprobed(observed, member.id));
-    if canaries.is_empty() {
-        return None;
-    }
-    let oldest = request.now.saturating_sub(work.history_seconds.into());
-    let counts_from = |member: &Member| match member.serving_since {
-        _ if !member.touched => Some((member.id, oldest)),
-        since => since.filter(|_| member.has_new_build()).map(|since| (member.id, since.max(oldest))),
+    let millis = |seconds: u64| seconds.saturating_mul(1000);
+    let new = deployment.brokers.iter().filter(|member| member.has_new_build());
+    let builds = Builds {
+        new: new.map(|member| (member.id, member.serving_since.map_or(u64::MAX, millis))).collect(),
+        old: Some(deployment.ids(|it| !it.touched && observed.is_live(it.id)).into_iter().collect()),
+        calm_millis: match deployment.calm_since {
+            _ if deployment.is_restarting() => u64::MAX,
+            since => millis(since.unwrap_or(0).saturating_add(1)),
+        },
     };
-    let counts_from: BTreeMap<BrokerId, u64> = deployment.brokers.iter().filter_map(counts_from).collect();
-    let calm = if deployment.is_restarting() { u64::MAX } else { deployment.calm_since.unwrap_or(0) };
-    let counted = |sample: &ProbeSample| {
-        let second = sample.at_millis / 1000;
-        counts_from.get(&sample.broker).filter(|from| second >= **from)?;
-        // A restart delays the writes of its peers, and moves its load to them.
-        match sample.outcome {
-            ProbeOutcome::Timeout if second <= calm => None,
-            ProbeOutcome::Ok if second <= calm => {
-                Some(ProbeSample { latency_millis: None, ..sample.clone() })
-            }
-            _ => Some(sample.clone()),
+    let trial = Trial { builds: &builds, now: millis(request.now), limits: &request.thresholds };
+    let mut verdict = match work {
+        None => trial.probe(None, &[], memory),
+        Some(work) => {
+            let samples = counted(request, &builds, work);
+            let builds = &probed(request, observed, deployment, &builds, work);
+            Trial { builds, ..trial }.probe(Some(samples.iter().collect()), &work.features, memory)
         }
     };
-    Some(probe_verdict(&ProbeVerdictRequest {
-        stable: Some(
-            deployment.ids(|it| !it.touched && observed.is_live(it.id) && work.target(it.id).is_some()),
-        ),
-        now_millis: Some(request.now.saturating_mul(1000)),
-        thresholds: request.thresholds,
-        ..ProbeVerdictRequest::new(request.samples.iter().filter_map(counted).collect(), canaries)
-    }))
+    if is_watching(request, deployment) {
+        let is_late = deployment.is_begun();
+        memory.traffic.take(&request.offsets, &mut deployment.traffic, trial, is_late);
+        verdict.add_traffic(trial.traffic(memory, deployment.traffic.as_ref()));
+    }
+    (!verdict.brokers.is_empty()).then_some(verdict)
+}
+
+/// Returns the brokers that the probe compares. The new build delays the writes of each partition that it replicates, so
+/// the leaders of those are part of the baseline only if there are no others.
+fn probed(
+    request: &DeployRequest,
+    observed: &Observed<'_>,
+    deployment: &Deployment,
+    builds: &Builds,
+    work: &ProbeWork,
+) -> Builds {
+    let touched = deployment.ids(|member| member.touched);
+    let old = || builds.old.iter().flatten().filter_map(|id| work.target(*id));
+    let clear =
+        old().filter(|target| is_clear_of(&request.cluster, target, |id| touched.binary_search(&id).is_ok()));
+    let clear: BTreeSet<BrokerId> = clear.map(|target| target.broker).collect();
+    Builds {
+        new: builds
+            .new
+            .iter()
+            .filter(|(id, _)| !is_unprobed(observed, **id))
+            .map(|(id, at)| (*id, *at))
+            .collect(),
+        old: Some(if clear.is_empty() { old().map(|target| target.broker).collect() } else { clear }),
+        calm_millis: builds.calm_millis,
+    }
+}
+
+/// Returns the recent samples that describe one of the two builds.
+fn counted(request: &DeployRequest, builds: &Builds, work: &ProbeWork) -> Vec<ProbeSample> {
+    let oldest = request.now.saturating_sub(work.history_seconds.into()).saturating_mul(1000);
+    let counts = |it: &&ProbeSample| {
+        it.at_millis >= oldest && (builds.is_old(it.broker) || builds.is_new(it.broker, it.at_millis))
+    };
+    // A restart delays the writes of its peers, moves its load to them, and moves coordinators.
+    let calmed = |sample: &ProbeSample| match sample.outcome {
+        _ if sample.at_millis >= builds.calm_millis => Some(sample.clone()),
+        ProbeOutcome::Ok => Some(ProbeSample { latency_millis: None, ..sample.clone() }),
+        ProbeOutcome::Timeout => None,
+        ProbeOutcome::Error if sample.feature.is_some() => None,
+        _ => Some(sample.clone()),
+    };
+    request.samples.iter().filter(counts).filter_map(calmed).collect()
 }
 
 /// Returns a broker whose samples do not yet allow the next restart.
 ///
 /// Latency is awaited in the canary pod only. After that, a restart does not wait for a warm-up.
 pub(super) fn missing_evidence<'t>(turn: &Turn<'t, '_>) -> Option<&'t ProbedBroker> {
-    let is_serving = |reason| matches!(reason, ProbeReason::WarmingUp | ProbeReason::NoBaseline);
     let is_enough = |it: &ProbedBroker| {
-        it.status == ProbeStatus::Good || turn.deployment.promoted && is_serving(it.reason)
+        it.status == ProbeStatus::Good || turn.deployment.promoted && it.reason.is_serving()
     };
     turn.evidence?.brokers.iter().find(|broker| !is_enough(broker))
 }
 
-/// Before the first restart, explains which broker the probe does not work on. That would be blamed on the build.
+/// Before the first restart, explains what is not yet known about the old build.
 pub(super) fn missing_baseline(turn: &Turn<'_, '_>) -> Option<String> {
-    if turn.probing.is_none() || turn.deployment.brokers.iter().any(|member| member.touched) {
+    if turn.deployment.is_begun() {
         return None;
     }
+    let is_measuring = is_watching(turn.request, turn.deployment) && turn.deployment.traffic.is_none();
+    failing_probe(turn).or_else(|| is_measuring.then(|| "measuring the applications' traffic".into()))
+}
+
+/// Explains which broker the probe does not work on. That would be blamed on the build.
+fn failing_probe(turn: &Turn<'_, '_>) -> Option<String> {
+    turn.probing?;
     let expected = |id| turn.observed.is_live(id) && !is_unprobed(turn.observed, id);
     let ids: Vec<BrokerId> = turn.deployment.ids(|member| member.is_pending() && expected(member.id));
     let latest = |id: BrokerId| {
-        turn.request.samples.iter().filter(|sample| sample.broker == id).max_by_key(|sample| sample.at_millis)
+        turn.request
+            .samples
+            .iter()
+            .filter(|it| it.broker == id && it.feature.is_none())
+            .max_by_key(|sample| sample.at_millis)
     };
     ids.into_iter().find_map(|id| match latest(id) {
         None => Some("starting the probe".into()),
@@ -111,4 +208,29 @@ pub(super) fn missing_baseline(turn: &Turn<'_, '_>) -> Option<String> {
             Some(format!("the probe fails on broker {id} before any restart{detail}"))
         }
     })
+}
+
+/// Warns if the canary pod cannot test the new build as a coordinator.
+pub(super) fn coordinators_outside(work: &ProbeWork, canaries: &[BrokerId]) -> Option<Finding> {
+    let kinds = match lacks_coordinators(&work.features, canaries) {
+        [true, true] => "group or transaction",
+        [true, false] => "group",
+        [false, true] => "transaction",
+        [false, false] => return None,
+    };
+    let message = format!(
+        "the canary pod has no {kinds} coordinator, so that code first runs on a stable broker; the deployment waits \
+         there until the probe has tested it"
+    );
+    (!canaries.is_empty())
+        .then(|| Finding::new(FindingCode::CoordinatorsOutsidePod, Severity::Warning, message))
+}
+
+/// After the canary pod, returns the first of these brokers that would be a kind of coordinator that has not been tested.
+/// It restarts alone.
+pub(super) fn untested_coordinator(turn: &Turn<'_, '_>, ids: &[BrokerId]) -> Option<BrokerId> {
+    let features = &turn.probing.filter(|_| turn.deployment.promoted)?.features;
+    let untested = lacks_coordinators(features, &turn.deployment.ids(Member::has_new_build));
+    let mut targets = features.iter().filter(|target| ids.contains(&target.broker));
+    Some(targets.find(|it| it.coordinates().into_iter().zip(untested).any(|(is, lacks)| is && lacks))?.broker)
 }

@@ -3,7 +3,7 @@
 use alloc::{format, vec::Vec};
 
 use super::{
-    evidence::missing_baseline,
+    evidence::{missing_baseline, untested_coordinator},
     journal::{Deployment, Member, MemberState, Stage},
     result::DeployStep,
     signs::{choose_witnesses, doubt, doubt_about_replicas, order, record_epochs},
@@ -55,7 +55,8 @@ impl Turn<'_, '_> {
             return Ok(self.wait(&doubt));
         }
         if let Some(reason) = missing_baseline(self) {
-            return Ok(wait(&reason, self.elapsed(), self.probe_deadline()));
+            let measuring = if request.watches_traffic { request.thresholds.baseline_seconds } else { 0 };
+            return Ok(wait(&reason, self.elapsed(), self.probe_deadline() + u64::from(measuring)));
         }
         let wave = self.deployment.ids(|member| member.is_pending() && member.pod == next.pod);
         let pod_of = |id| self.deployment.brokers.iter().find(|member| member.id == id)?.pod.clone();
@@ -67,7 +68,8 @@ impl Turn<'_, '_> {
             |ids: &[BrokerId]| ids.iter().copied().filter(|id| wave.contains(id)).collect::<Vec<_>>();
         if let Some(ids) = rollout.steps.iter().map(|step| in_wave(&step.brokers)).find(|ids| !ids.is_empty())
         {
-            return Ok(self.start(&ids));
+            let alone = untested_coordinator(self, &ids).map(|id| [id].into());
+            return Ok(self.start(&alone.unwrap_or(ids)));
         }
         let blocking =
             rollout.findings.iter().find(|finding| finding.brokers.iter().any(|id| wave.contains(id)));

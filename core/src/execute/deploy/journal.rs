@@ -6,15 +6,19 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     cluster::BrokerId,
-    execute::{ActionKind, ClusterAction, ProbeVerdict, journal::journal, observed::Baseline},
+    execute::{
+        ActionKind, ClusterAction, ProbeVerdict, journal::journal, observed::Baseline,
+        probe::traffic::baseline::Measured,
+    },
 };
 
-/// The format version. Version 1 lacks the fields that have a default, and the stages `verify` and `settle`.
-pub(super) const VERSION: u32 = 2;
+/// The format version. Version 1 lacks the fields that have a default, and the stages `verify` and `settle`. Version 2
+/// lacks `traffic`, here and in the evidence.
+pub(super) const VERSION: u32 = 3;
 
 journal! {
     /// The state of a run of [`deploy_step`](crate::api::deploy_step), including the brokers that have the new build.
-    DeployJournal(Deployment), "podstripeDeploy", "deploy"
+    DeployJournal(pub(super) Deployment), "podstripeDeploy", "deploy", "journal"
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -54,6 +58,9 @@ pub(super) struct Deployment {
     /// The probe's verdict when the deployment ended or failed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) evidence: Option<ProbeVerdict>,
+    /// The applications' traffic before the first restart, which a later driver could not measure again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) traffic: Option<Measured>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -125,13 +132,17 @@ pub(super) enum MemberState {
 impl Deployment {
     /// Converts a journal of any version to the current one.
     pub(super) fn upgraded(mut self) -> Self {
-        if self.podstripe_deploy < VERSION {
-            self.podstripe_deploy = VERSION;
+        if self.podstripe_deploy < 2 {
             for member in &mut self.brokers {
                 member.confirmed = member.has_new_build();
             }
         }
-        self
+        Self { podstripe_deploy: VERSION, ..self }
+    }
+
+    /// Returns whether a broker may have the new build.
+    pub(super) fn is_begun(&self) -> bool {
+        self.brokers.iter().any(|member| member.touched)
     }
 
     /// Returns whether brokers are being restarted, or have not got their partitions back yet.

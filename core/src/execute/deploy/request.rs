@@ -5,7 +5,7 @@ use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use super::journal::DeployJournal;
 use crate::{
     cluster::BrokerId,
-    execute::{ProbeSample, ProbeThresholds},
+    execute::{OffsetReading, ProbeMemory, ProbeSample, ProbeThresholds},
     planning::ruled_cluster::RuledCluster,
     state::Snapshot,
 };
@@ -79,6 +79,14 @@ pub struct DeployRequest {
     pub leader_epochs: BTreeMap<String, Vec<i32>>,
     /// Whether to go on although the cluster's published rule is unknown, or differs from `rules`.
     pub ignore_cluster_rule: bool,
+    /// The memory of the previous step. Without it, the verdict describes only the recent samples.
+    pub memory: Option<ProbeMemory>,
+    /// Whether the driver tests the features in each step's `probing`.
+    pub tests_features: bool,
+    /// Whether the driver reads the offsets in each step's `watching`. The first restart then waits for a baseline.
+    pub watches_traffic: bool,
+    /// The readings since the previous step.
+    pub offsets: Vec<OffsetReading>,
 }
 
 impl DeployRequest {
@@ -118,6 +126,10 @@ impl DeployRequest {
             unreachable: Vec::new(),
             leader_epochs: BTreeMap::new(),
             ignore_cluster_rule: false,
+            memory: None,
+            tests_features: false,
+            watches_traffic: false,
+            offsets: Vec::new(),
         }
     }
 

@@ -7,7 +7,7 @@ use super::journal::DeployJournal;
 use crate::{
     analysis::{Counts, Finding, RolloutStep, Verdict},
     cluster::BrokerId,
-    execute::{ClusterAction, ProbeVerdict, ProbeWork, StepStatus},
+    execute::{ClusterAction, ProbeMemory, ProbeVerdict, ProbeWork, StepStatus, TrafficWork},
 };
 
 /// The next step of a deployment.
@@ -53,6 +53,12 @@ pub struct DeployStep {
     /// Whether the deployment is being undone. An undo does not wait for the lease.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub is_undoing: bool,
+    /// The offsets that the driver must read, or `None` if it should read none.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub watching: Option<TrafficWork>,
+    /// What to pass to the next step, or `None` if the last one still holds.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub memory: Option<ProbeMemory>,
 }
 
 impl DeployStep {

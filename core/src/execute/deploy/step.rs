@@ -5,7 +5,7 @@ use alloc::{format, string::String, vec::Vec};
 use super::{
     begin::{begin, digest},
     blind::{undo_blindly, unreadable, unreliable},
-    evidence::{assess, probing},
+    evidence::{assess, probing, watching},
     journal::{DeployJournal, Deployment, Member, MemberState, Stage, Undoing},
     request::DeployRequest,
     result::DeployStep,
@@ -15,7 +15,10 @@ use super::{
 use crate::{
     analysis::{Finding, FindingCode, Severity},
     error::{Error, count_of, named},
-    execute::{ProbeStatus, ProbeVerdict, ProbeWork, StepStatus, observed::Observed},
+    execute::{
+        ProbeMemory, ProbeStatus, ProbeVerdict, ProbeWork, StepStatus, observed::Observed,
+        probe::memory::Memory,
+    },
     state::{ids_where, missing},
 };
 
@@ -114,16 +117,17 @@ fn run(
 ) -> Result<DeployStep, Error> {
     let now = request.now;
     let probing = view.ok().and_then(|observed| probing(request, observed, deployment));
+    let mut memory = Memory::resume(request.memory.as_ref().filter(|_| !request.first));
     // Each pass finishes a broker, promotes, or fails at most twice, so the loop ends.
     while !deployment.has_ended() {
         let evidence =
-            view.ok().zip(probing.as_ref()).and_then(|(it, work)| assess(request, it, deployment, work));
+            view.ok().and_then(|it| assess(request, it, deployment, probing.as_ref(), &mut memory));
         let outcome = match view {
             Ok(observed) => stage(request, observed, deployment, probing.as_ref(), evidence.as_ref())?,
             Err(why) if deployment.undoing.is_some() => undo_blindly(deployment, request, why),
             // Until the promotion, an undo restarts only canary brokers, which needs no view of the cluster.
             Err(why)
-                if request.has_undo && !request.first && !deployment.promoted && is_begun(deployment) =>
+                if request.has_undo && !request.first && !deployment.promoted && deployment.is_begun() =>
             {
                 Outcome::Fail(why.clone())
             }
@@ -134,7 +138,12 @@ fn run(
             deployment.evidence.clone_from(&evidence);
         }
         match (outcome, deployment.undoing.clone()) {
-            (Outcome::Report(step), _) => return Ok(DeployStep { probing, evidence, ..step }),
+            (Outcome::Report(step), _) => {
+                let watching =
+                    view.ok().and_then(|observed| watching(request, observed, deployment, &mut memory));
+                let memory = (probing.is_some() || watching.is_some()).then_some(ProbeMemory(memory));
+                return Ok(DeployStep { probing, evidence, watching, memory, ..step });
+            }
             (Outcome::Enter(stage), _) => deployment.enter(stage, now),
             (Outcome::Fail(failure), None) if request.has_undo => {
                 let message = format!("{failure}; undoing the deployment");
@@ -163,10 +172,6 @@ fn run(
         }
         _ => DeployStep::new(StepStatus::Cancelled, "the deployment was undone"),
     })
-}
-
-fn is_begun(deployment: &Deployment) -> bool {
-    deployment.brokers.iter().any(|member| member.touched)
 }
 
 /// Runs the current stage, unless the probe or a silent broker has failed the build.
@@ -231,6 +236,9 @@ fn undo(deployment: &mut Deployment, why: Undoing, now: u64) {
 /// Prepares a stored deployment for a new driver, which trusts no evidence that an earlier one collected.
 fn resume(deployment: &mut Deployment, request: &DeployRequest, observed: Option<&Observed<'_>>) {
     (deployment.soaked, deployment.blind_since) = (false, None);
+    if !deployment.is_begun() {
+        deployment.traffic = None;
+    }
     for member in &mut deployment.brokers {
         (member.serving_since, member.silent_since) = (None, None);
     }

@@ -59,6 +59,12 @@ pub(super) fn windows(
     windows
 }
 
+/// Returns the lowest latency that is slow compared with the old build's. `factor` multiplies `slowdown_millis`.
+pub(super) fn slow_limit(stable: u32, factor: u64, limits: &ProbeThresholds) -> u64 {
+    let relative = u64::from(stable) * u64::from(limits.slowdown_percent) / 100;
+    u64::from(stable) + relative.max(u64::from(limits.slowdown_millis) * factor).max(1)
+}
+
 impl Window {
     pub(super) const fn has_baseline(&self) -> bool {
         self.stable.len() >= MIN_WINDOW_SAMPLES
@@ -69,10 +75,7 @@ impl Window {
         if !self.has_baseline() {
             return None;
         }
-        let limit = |stable: u32, factor: u64| {
-            let relative = u64::from(stable) * u64::from(limits.slowdown_percent) / 100;
-            u64::from(stable) + relative.max(u64::from(limits.slowdown_millis) * factor).max(1)
-        };
+        let limit = |stable, factor| slow_limit(stable, factor, limits);
         let (own, stable) = (percentile(&self.own, 50)?, percentile(&self.stable, 50)?);
         if u64::from(own) >= limit(stable, 1) && ranks_higher(&self.own, &self.stable) {
             return Some(format!("a median latency of {own} ms, compared with {stable} ms"));

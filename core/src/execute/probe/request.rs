@@ -1,7 +1,9 @@
-//! The input of a verdict: samples and thresholds.
+//! The input of a verdict: samples, offsets and thresholds.
 
 use alloc::{string::String, vec::Vec};
+use serde::{Deserialize, Serialize};
 
+use super::traffic::reading::OffsetReading;
 use crate::cluster::BrokerId;
 
 /// The result of writing one record to a broker and reading it back.
@@ -18,6 +20,46 @@ pub enum ProbeOutcome {
     Lost,
     /// The record that came back differs from the one that was written.
     Altered,
+    /// The driver cannot test this feature, for the reason in the detail.
+    Skipped,
+}
+
+/// What applications use beyond a plain record.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub enum ProbeFeature {
+    /// A batch compressed with gzip.
+    Gzip,
+    /// A batch compressed with Snappy.
+    Snappy,
+    /// A batch compressed with LZ4.
+    Lz4,
+    /// A batch compressed with Zstandard.
+    Zstd,
+    /// A record near the size limit.
+    LargeRecord,
+    /// A transaction that is read with `read_committed`.
+    Transaction,
+    /// A consumer group that joins and commits.
+    Group,
+}
+
+impl ProbeFeature {
+    pub(super) const ALL: [Self; 7] =
+        [Self::Gzip, Self::Snappy, Self::Lz4, Self::Zstd, Self::LargeRecord, Self::Transaction, Self::Group];
+
+    pub(super) const fn name(self) -> &'static str {
+        match self {
+            Self::Gzip => "gzip",
+            Self::Snappy => "snappy",
+            Self::Lz4 => "lz4",
+            Self::Zstd => "zstd",
+            Self::LargeRecord => "a large record",
+            Self::Transaction => "a transaction",
+            Self::Group => "a consumer group",
+        }
+    }
 }
 
 /// One attempt to write a record to a broker and read it back.
@@ -34,13 +76,15 @@ pub struct ProbeSample {
     pub latency_millis: Option<u32>,
     /// What went wrong, in a few words.
     pub detail: Option<String>,
+    /// The feature that it tests, or `None` for a plain record. Only plain records count for latency.
+    pub feature: Option<ProbeFeature>,
 }
 
 impl ProbeSample {
-    /// Creates a sample without a detail.
+    /// Creates a sample of a plain record, without a detail.
     #[must_use]
     pub const fn new(broker: BrokerId, at_millis: u64, outcome: ProbeOutcome, latency_millis: u32) -> Self {
-        Self { broker, at_millis, outcome, latency_millis: Some(latency_millis), detail: None }
+        Self { broker, at_millis, outcome, latency_millis: Some(latency_millis), detail: None, feature: None }
     }
 
     pub(super) fn is_error(&self) -> bool {
@@ -79,6 +123,8 @@ pub struct ProbeThresholds {
     pub slowdown_millis: u32,
     /// The median latency above which no broker passes, even if all are that slow. Defaults to 1,000.
     pub max_latency_millis: u32,
+    /// How long the applications' traffic is measured before the first restart. Defaults to 30.
+    pub baseline_seconds: u32,
 }
 
 impl Default for ProbeThresholds {
@@ -93,11 +139,17 @@ impl Default for ProbeThresholds {
             slowdown_percent: 100,
             slowdown_millis: 20,
             max_latency_millis: 1_000,
+            baseline_seconds: 30,
         }
     }
 }
 
 impl ProbeThresholds {
+    /// Returns how long a broker must be slow to be bad.
+    pub(super) fn lasting_millis(&self) -> u64 {
+        u64::from(self.window_seconds.saturating_mul(self.slow_windows)) * 1000
+    }
+
     /// Returns the period that a step judges: two minutes, or more if the thresholds need it.
     pub(in crate::execute) fn history_seconds(&self) -> u32 {
         let windows = self.window_seconds.saturating_mul(self.slow_windows.saturating_add(2));
@@ -118,16 +170,28 @@ pub struct ProbeVerdictRequest {
     /// The brokers with the old build. Defaults to all others that have samples. If the list is empty, each canary is
     /// compared with the other canaries.
     pub stable: Option<Vec<BrokerId>>,
-    /// The current time, against which samples are stale. Defaults to the time of the latest sample.
+    /// The current time, against which samples are stale. Defaults to the time of the latest sample or reading.
     pub now_millis: Option<u64>,
     /// The limits.
     pub thresholds: ProbeThresholds,
+    /// The readings of the applications' offsets, from before the rollout on, in any order.
+    pub offsets: Vec<OffsetReading>,
+    /// When the canaries got the new build. Earlier readings are the baseline, and earlier samples are ignored.
+    pub deployed_millis: Option<u64>,
 }
 
 impl ProbeVerdictRequest {
     /// Creates a request with the default thresholds.
     #[must_use]
     pub fn new(samples: Vec<ProbeSample>, canaries: Vec<BrokerId>) -> Self {
-        Self { samples, canaries, stable: None, now_millis: None, thresholds: ProbeThresholds::default() }
+        Self {
+            samples,
+            canaries,
+            stable: None,
+            now_millis: None,
+            thresholds: ProbeThresholds::default(),
+            offsets: Vec::new(),
+            deployed_millis: None,
+        }
     }
 }

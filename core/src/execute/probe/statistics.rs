@@ -8,6 +8,11 @@ pub(super) struct Rate {
 }
 
 impl Rate {
+    /// Returns the same events in half of the trials.
+    pub(super) fn doubled(self) -> Self {
+        Self { events: self.events.min(self.trials / 2), trials: self.trials / 2 }
+    }
+
     /// Returns whether this rate is at least `factor` times the other.
     pub(super) fn is_multiple_of(self, factor: u32, other: Self) -> bool {
         u128::from(self.events) * u128::from(other.trials)

@@ -1,17 +1,25 @@
 //! The probe as a gate on its own, for brokers that something else has restarted.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{
+    format,
+    string::{String, ToString as _},
+    vec::Vec,
+};
 use serde::Serialize;
 
 use super::{
-    judge::probe_verdict,
-    request::{ProbeSample, ProbeThresholds, ProbeVerdictRequest},
+    builds::Builds,
+    coordinators::feature_targets,
+    judge::Trial,
+    memory::{Memory, ProbeMemory},
+    request::{ProbeSample, ProbeThresholds},
     topic::ProbeWork,
+    traffic::{baseline::TrafficBaseline, plan::TrafficWork, reading::OffsetReading},
     verdict::{ProbeStatus, ProbeVerdict},
 };
 use crate::{
     cluster::{Broker, BrokerId},
-    error::{Error, ErrorCode, are, named},
+    error::{Error, ErrorCode, are, count_of, named},
     execute::{StepStatus, observed::Observed},
     planning::ruled_cluster::RuledCluster,
     state::{Snapshot, missing},
@@ -21,7 +29,8 @@ use crate::{
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct ProbeRequest {
-    /// The cluster as it is now. It needs the brokers, and the probe's topic if that exists.
+    /// The cluster as it is now. It needs the brokers, the probe's topic if that exists, and the topics of
+    /// coordinators. To watch the traffic it needs all topics, until a step's `watching` is no survey, and then those.
     pub cluster: Snapshot,
     /// The current time in seconds.
     pub now: u64,
@@ -37,6 +46,18 @@ pub struct ProbeRequest {
     pub duration_seconds: Option<u32>,
     /// The limits of the verdict.
     pub thresholds: ProbeThresholds,
+    /// The memory of the previous step. Without it, the verdict describes only the recent samples.
+    pub memory: Option<ProbeMemory>,
+    /// Whether the driver tests the features in each step's `probing`.
+    pub tests_features: bool,
+    /// Whether the driver reads the offsets in each step's `watching`.
+    pub watches_traffic: bool,
+    /// The readings since the previous step.
+    pub offsets: Vec<OffsetReading>,
+    /// The traffic before the rollout. It is needed in the first step only.
+    pub baseline: Option<TrafficBaseline>,
+    /// Whether the run only measures that baseline. The driver then ignores `probing`.
+    pub measures_baseline: bool,
 }
 
 impl ProbeRequest {
@@ -52,6 +73,12 @@ impl ProbeRequest {
             canaries: None,
             duration_seconds: None,
             thresholds: ProbeThresholds::default(),
+            memory: None,
+            tests_features: false,
+            watches_traffic: false,
+            offsets: Vec::new(),
+            baseline: None,
+            measures_baseline: false,
         }
     }
 }
@@ -72,6 +99,15 @@ pub struct ProbeStep {
     pub probing: ProbeWork,
     /// The verdict on the samples so far.
     pub evidence: ProbeVerdict,
+    /// The offsets that the driver must read, or `None` if the traffic is not watched.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub watching: Option<TrafficWork>,
+    /// What to pass to the next step.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub memory: Option<ProbeMemory>,
+    /// In the last step of a run that measures the baseline, the text to store.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub baseline: Option<TrafficBaseline>,
 }
 
 /// Returns the next step of comparing the canary brokers with the others.
@@ -79,7 +115,8 @@ pub struct ProbeStep {
 /// A bad verdict ends the run at once. An inconclusive one extends it by at most `probing.history_seconds`.
 ///
 /// # Errors
-/// Returns `INVALID_REQUEST` if the snapshot has no brokers, or unless some brokers are canaries and some are not.
+/// Returns `INVALID_REQUEST` if the snapshot has no brokers, unless some brokers are canaries and some are not, or if
+/// the baseline belongs to another cluster.
 pub fn probe_step(request: &ProbeRequest) -> Result<ProbeStep, Error> {
     let observed = Observed::new(&request.cluster)?;
     // Before Kafka 4.0, a snapshot omits a stopped broker, which only the labels then show.
@@ -87,15 +124,40 @@ pub fn probe_step(request: &ProbeRequest) -> Result<ProbeStep, Error> {
     let brokers: Vec<&Broker> = labels.chain(observed.brokers).collect();
     let canaries = canaries(request, &brokers.iter().map(|broker| broker.id).collect::<Vec<_>>())?;
     let pod_of = |id| brokers.iter().find(|broker| broker.id == id)?.pod.as_deref();
-    let probing = ProbeWork::new(&request.cluster, &observed, &request.thresholds, pod_of, |_| true);
+    let is_old = |id| canaries.binary_search(&id).is_err();
+    let group_of = |id| (pod_of(id), is_old(id));
+    let mut probing = ProbeWork::new(&request.cluster, &observed, &request.thresholds, group_of, |_| true);
+    if request.tests_features {
+        let ids = probing.targets.iter().map(|target| target.broker);
+        probing.features =
+            feature_targets(&observed, ids, is_old, |id| !is_old(id), &request.started.to_string());
+    }
+    let mut memory = Memory::resume(request.memory.as_ref());
+    let new = if request.measures_baseline { &[] } else { canaries.as_slice() };
+    let builds = Builds::since(request.started.saturating_mul(1000), new, None);
+    let trial = Trial { builds: &builds, now: request.now.saturating_mul(1000), limits: &request.thresholds };
     let history = u64::from(probing.history_seconds);
     let oldest = request.now.saturating_sub(history).saturating_mul(1000);
-    let samples = request.samples.iter().filter(|sample| sample.at_millis >= oldest).cloned().collect();
-    let evidence = probe_verdict(&ProbeVerdictRequest {
-        now_millis: Some(request.now.saturating_mul(1000)),
-        thresholds: request.thresholds,
-        ..ProbeVerdictRequest::new(samples, canaries.clone())
-    });
+    let samples = request.samples.iter().filter(|sample| sample.at_millis >= oldest).collect();
+    let mut evidence = trial.probe(Some(samples), &probing.features, &mut memory);
+    let watching = watch(request, &observed, trial, &canaries, &mut memory)?;
+    if request.measures_baseline {
+        let (status, message, baseline) = measured(request, &mut memory);
+        let memory = Some(ProbeMemory(memory));
+        return Ok(ProbeStep {
+            status,
+            message,
+            seconds_left: None,
+            probing,
+            evidence,
+            watching,
+            memory,
+            baseline,
+        });
+    }
+    if watching.is_some() {
+        evidence.add_traffic(trial.traffic(&memory, memory.baseline.as_ref()));
+    }
     let end = request.started.saturating_add(request.duration_seconds.unwrap_or(60).into());
     let down: Vec<BrokerId> = canaries.iter().copied().filter(|id| !observed.is_live(*id)).collect();
     let obstacle = if down.is_empty() {
@@ -111,7 +173,51 @@ pub fn probe_step(request: &ProbeRequest) -> Result<ProbeStep, Error> {
         Some(_) => (StepStatus::Running, "waiting for a conclusive verdict".into()),
     };
     let seconds_left = end.checked_sub(request.now).and_then(|left| left.try_into().ok());
-    Ok(ProbeStep { status, message, seconds_left, probing, evidence })
+    let memory = Some(ProbeMemory(memory));
+    Ok(ProbeStep { status, message, seconds_left, probing, evidence, watching, memory, baseline: None })
+}
+
+/// Takes the new readings, and returns the next ones to make.
+fn watch(
+    request: &ProbeRequest,
+    observed: &Observed<'_>,
+    trial: Trial<'_>,
+    canaries: &[BrokerId],
+    memory: &mut Memory,
+) -> Result<Option<TrafficWork>, Error> {
+    if let Some(TrafficBaseline(given)) = request.baseline.as_ref().filter(|_| memory.baseline.is_none()) {
+        if let Some(finding) = observed.other_cluster("baseline", given.cluster_id.as_deref()) {
+            let message = format_args!("baseline: {}", finding.message);
+            return Err(Error::new(ErrorCode::InvalidRequest, message).with_field("baseline"));
+        }
+        memory.baseline = Some(given.clone());
+    }
+    Ok((request.watches_traffic || request.measures_baseline || memory.baseline.is_some()).then(|| {
+        memory.traffic.take(&request.offsets, &mut memory.baseline, trial, !request.measures_baseline);
+        memory.traffic.plan(observed, memory.baseline.as_ref(), canaries)
+    }))
+}
+
+/// Returns the status, the message and the result of a run that measures the baseline.
+fn measured(request: &ProbeRequest, memory: &mut Memory) -> (StepStatus, String, Option<TrafficBaseline>) {
+    let limits = &request.thresholds;
+    let limit = u64::from(limits.baseline_seconds) + u64::from(limits.history_seconds());
+    match memory.baseline.take() {
+        Some(mut baseline) => {
+            baseline.cluster_id.clone_from(&request.cluster.cluster_id);
+            let ((topics, busy), seconds) =
+                (baseline.count_topics(), baseline.millis.saturating_add(500) / 1000);
+            let message = format!(
+                "measured {} for {seconds} s, {busy} busy enough to be judged",
+                count_of("topic", topics)
+            );
+            (StepStatus::Done, message, Some(TrafficBaseline(baseline)))
+        }
+        None if request.now.saturating_sub(request.started) < limit => {
+            (StepStatus::Running, "measuring the applications' traffic".into(), None)
+        }
+        None => (StepStatus::Stopped, format!("the offsets could not be read within {limit} s"), None),
+    }
 }
 
 fn canaries(request: &ProbeRequest, known: &[BrokerId]) -> Result<Vec<BrokerId>, Error> {

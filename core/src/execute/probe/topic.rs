@@ -1,9 +1,12 @@
-//! The probe's topic: one partition led by each broker, and replicated within that broker's pod.
+//! The probe's topic: one partition led by each broker, and replicated within that broker's group.
+//!
+//! A group is a pod, or the part of a pod that has one build. With `acks=all`, a replica outside it would pass a slow
+//! build's latency to the other side.
 
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use serde::Serialize;
 
-use super::request::ProbeThresholds;
+use super::{coordinators::FeatureTarget, request::ProbeThresholds};
 use crate::{
     analysis::is_electable,
     cluster::{Broker, BrokerId},
@@ -46,47 +49,60 @@ pub struct ProbeWork {
     pub topic: &'static str,
     /// The configs to create it with.
     pub configs: BTreeMap<String, String>,
-    /// The actions that give each broker a partition to lead.
+    /// The actions that give each broker a partition to lead. A reassignment only adds replicas, and may be left out.
     pub actions: Vec<ClusterAction>,
     /// The brokers to probe, sorted by id.
     pub targets: Vec<ProbeTarget>,
     /// How long samples are needed.
     pub history_seconds: u32,
+    /// The features to test on each broker, if the driver tests any.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub features: Vec<FeatureTarget>,
 }
 
 impl ProbeWork {
-    /// Plans the topic. `full` is the snapshot that includes it, `pod_of` returns the pod of a broker, and
+    /// Plans the topic. `full` is the snapshot that includes it, `group_of` returns the group of a broker, and
     /// `is_wanted` selects the brokers.
     pub(in crate::execute) fn new<'p>(
         full: &Snapshot,
         observed: &Observed<'_>,
         thresholds: &ProbeThresholds,
-        pod_of: impl Fn(BrokerId) -> Option<&'p str>,
+        group_of: impl Fn(BrokerId) -> (Option<&'p str>, bool),
         is_wanted: impl Fn(BrokerId) -> bool,
     ) -> Self {
         let existing = partitions_of(full);
         let mut own: BTreeMap<BrokerId, &PartitionState> = BTreeMap::new();
         for now in existing {
-            // An earlier run with other pods may have left partitions that span pods.
+            // An earlier run with other groups may have left partitions that span them.
             if let Some(leader) = now.replicas.first()
-                && now.replicas.iter().all(|id| pod_of(*id) == pod_of(*leader))
+                && now.replicas.iter().all(|id| group_of(*id) == group_of(*leader))
             {
                 own.entry(*leader).or_insert(now);
             }
         }
-        let mut pods: BTreeMap<Option<&str>, Vec<BrokerId>> = BTreeMap::new();
+        let mut groups: BTreeMap<_, Vec<&Broker>> = BTreeMap::new();
         for broker in observed.brokers.iter().filter(|broker| takes_replicas(broker) && is_wanted(broker.id))
         {
-            pods.entry(pod_of(broker.id)).or_default().push(broker.id);
+            groups.entry(group_of(broker.id)).or_default().push(broker);
         }
-        // Kafka requires the same number of replicas in every partition of a manual assignment.
-        let smallest = pods.values().map(Vec::len).fold(MAX_REPLICAS, usize::min);
+        // Kafka requires as many replicas in each new partition as the first has. So the smallest group comes first, and
+        // the partitions of the others are grown afterwards.
+        let mut groups: Vec<Vec<&Broker>> = groups.into_values().collect();
+        groups.sort_by_key(|group| group.len().min(MAX_REPLICAS));
+        let smallest = groups.iter().map(Vec::len).fold(MAX_REPLICAS, usize::min);
         let factor = existing.first().map_or(smallest, |now| now.replicas.len());
-        let mut assignment = Vec::new();
-        for ids in pods.values().filter(|ids| ids.len() >= factor) {
-            let missing = ids.iter().enumerate().filter(|(_, id)| !own.contains_key(id));
-            assignment
-                .extend(missing.map(|(at, _)| ids.iter().cycle().skip(at).take(factor).copied().collect()));
+        let (mut assignment, mut growth) = (Vec::new(), Vec::new());
+        for group in &groups {
+            for (at, broker) in group.iter().enumerate() {
+                match own.get(&broker.id) {
+                    None if group.len() >= factor => assignment.push(replicas(group, at, factor)),
+                    Some(now) if now.replicas.len() < group.len().min(MAX_REPLICAS) => {
+                        let grown = replicas(group, at, MAX_REPLICAS);
+                        growth.push(ClusterAction::reassign(PROBE_TOPIC, now.partition, &grown));
+                    }
+                    _ => {}
+                }
+            }
         }
         let mut actions = Vec::new();
         if !assignment.is_empty() {
@@ -94,6 +110,7 @@ impl ProbeWork {
             let first = existing.len().try_into().unwrap_or(i32::MAX);
             actions.push(ClusterAction { assignment, ..ClusterAction::on(kind, PROBE_TOPIC, first) });
         }
+        actions.extend(growth);
         let due = own.values().filter(|now| is_electable(now, &now.replicas, |id| observed.is_live(id)));
         actions.extend(due.map(|now| ClusterAction::on(ActionKind::Elect, PROBE_TOPIC, now.partition)));
         let target = |(broker, now): (&BrokerId, &&PartitionState)| ProbeTarget {
@@ -107,12 +124,34 @@ impl ProbeWork {
             actions,
             targets: own.iter().map(target).collect(),
             history_seconds: thresholds.history_seconds(),
+            features: Vec::new(),
         }
     }
 
     pub(in crate::execute) fn target(&self, broker: BrokerId) -> Option<&ProbeTarget> {
         self.targets.iter().find(|target| target.broker == broker)
     }
+}
+
+/// Returns `size` replicas from a group, led by the broker at `first`, in as many racks as possible.
+fn replicas(group: &[&Broker], first: usize, size: usize) -> Vec<BrokerId> {
+    let mut left: Vec<&Broker> = group.iter().copied().cycle().skip(first).take(group.len()).collect();
+    let mut chosen: Vec<&Broker> = Vec::new();
+    while chosen.len() < size && !left.is_empty() {
+        let is_elsewhere = |broker: &&Broker| chosen.iter().all(|other| other.rack != broker.rack);
+        chosen.push(left.remove(left.iter().position(is_elsewhere).unwrap_or(0)));
+    }
+    chosen.iter().map(|broker| broker.id).collect()
+}
+
+/// Returns whether a broker's partition has no replica on other brokers that match.
+pub(in crate::execute) fn is_clear_of(
+    full: &Snapshot,
+    target: &ProbeTarget,
+    matches: impl Fn(BrokerId) -> bool,
+) -> bool {
+    let own = partitions_of(full).iter().filter(|now| now.partition == target.partition);
+    !own.flat_map(|now| &now.replicas).any(|id| matches(*id))
 }
 
 fn partitions_of(snapshot: &Snapshot) -> &[PartitionState] {

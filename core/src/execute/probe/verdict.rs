@@ -1,8 +1,9 @@
 //! The result of comparing samples. A deployment's journal stores it, so a change here changes that format.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 use serde::{Deserialize, Serialize};
 
+use super::traffic::verdict::TrafficVerdict;
 use crate::cluster::BrokerId;
 
 /// Whether the samples show that a build serves clients.
@@ -39,7 +40,27 @@ pub enum ProbeReason {
     WarmingUp,
     /// The broker serves requests, but the other brokers have too few samples for a comparison.
     NoBaseline,
+    /// The broker freezes for too much of the time.
+    Stalls,
+    /// A codec, a large record, a transaction or a group fails.
+    Feature,
+    /// The applications' writes have stopped or fallen.
+    Writes,
+    /// An application's group has stopped advancing while records wait.
+    Reads,
+    /// An application's transaction stays open.
+    Transactions,
 }
+
+impl ProbeReason {
+    /// Returns whether nothing speaks against the broker, although it may not have passed yet.
+    pub(in crate::execute) const fn is_serving(self) -> bool {
+        matches!(self, Self::Healthy | Self::WarmingUp | Self::NoBaseline)
+    }
+}
+
+/// A status, its reason, and a description that follows the broker's name.
+pub(super) type Judgment = (ProbeStatus, ProbeReason, String);
 
 /// A summary of samples.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -79,6 +100,12 @@ pub struct ProbedBroker {
     pub figures: ProbeFigures,
 }
 
+impl ProbedBroker {
+    pub(super) fn new(broker: BrokerId, (status, reason, what): Judgment, figures: ProbeFigures) -> Self {
+        Self { broker, status, reason, message: format!("broker {broker} {what}"), figures }
+    }
+}
+
 /// The verdict on a build.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -93,4 +120,10 @@ pub struct ProbeVerdict {
     pub brokers: Vec<ProbedBroker>,
     /// The figures of all brokers with the old build, from the first sample of the new one.
     pub stable: ProbeFigures,
+    /// The verdict on the applications' traffic, or `None` if it is not watched. `brokers` includes its result.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub traffic: Option<TrafficVerdict>,
+    /// What the verdict does not cover, such as features that were not tested.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<String>,
 }

@@ -1,10 +1,13 @@
 //! Drives `deploy_step` on a simulated cluster.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use podstripe::{
     api::{DeployRequest, deploy_step},
-    execute::{ActionKind, CommandState, DeployJournal, DeployStep, ProbeOutcome, ProbeSample, StepStatus},
+    execute::{
+        ActionKind, CommandState, DeployJournal, DeployStep, OffsetReading, PartitionOffsets, ProbeFeature,
+        ProbeOutcome, ProbeSample, StepStatus, TopicOffsets,
+    },
 };
 
 use super::simulator::Kafka;
@@ -27,6 +30,13 @@ pub(super) struct Deployer {
     pub(super) upgraded: BTreeSet<i32>,
     /// Returns a sample's outcome and latency, from the broker, whether it has the new build, and the time.
     pub(super) serves: fn(i32, bool, u64) -> (ProbeOutcome, u32),
+    /// Returns whether a feature works, from whether the broker has the new build.
+    pub(super) supports: fn(ProbeFeature, bool) -> bool,
+    /// Returns the records a second of a partition of `t`, from its leader and whether that has the new build.
+    pub(super) writes: fn(i32, bool) -> u64,
+    pub(super) ends: BTreeMap<i32, u64>,
+    /// The in-sync replicas that no restart may go below.
+    pub(super) min_isr: usize,
     /// Changes what the driver sees of the cluster.
     pub(super) distort: fn(&mut Self),
     /// When each restart and check command started.
@@ -57,6 +67,10 @@ impl Deployer {
             verify_code: 0,
             upgraded: BTreeSet::new(),
             serves: |_, _, _| (ProbeOutcome::Ok, 5),
+            supports: |_, _| true,
+            writes: |_, _| 5,
+            ends: BTreeMap::new(),
+            min_isr: 2,
             distort: |_| {},
             times: Vec::new(),
         }
@@ -75,7 +89,8 @@ impl Deployer {
         request.journal = self.journal.as_deref().map(|text| DeployJournal::from_text(text).unwrap());
         let step = deploy_step(request).unwrap();
         self.journal = step.journal.as_ref().map(DeployJournal::to_text).or(self.journal.take());
-        request.first = false;
+        (request.first, request.offsets) = (false, Vec::new());
+        request.memory = step.memory.clone().or(request.memory.take());
         if step.status.is_final() {
             self.crash();
         }
@@ -103,6 +118,8 @@ impl Deployer {
                 self.request.samples.push(ProbeSample::new(id, at, outcome, latency));
             }
         }
+        self.test_features(step);
+        self.read_offsets(step);
         for action in &step.actions {
             self.times.push((action.kind, self.kafka.now));
             match (action.kind, action.broker) {
@@ -122,6 +139,39 @@ impl Deployer {
         }
     }
 
+    fn test_features(&mut self, step: &DeployStep) {
+        use ProbeFeature::{Group, Gzip, LargeRecord, Lz4, Snappy, Transaction, Zstd};
+        for target in step.probing.iter().flat_map(|work| &work.features) {
+            let coordinated =
+                [target.group.as_ref().map(|_| Group), target.transaction.as_ref().map(|_| Transaction)];
+            for feature in
+                [Gzip, Snappy, Lz4, Zstd, LargeRecord].into_iter().chain(coordinated.into_iter().flatten())
+            {
+                let works = (self.supports)(feature, self.upgraded.contains(&target.broker));
+                let outcome = if works { ProbeOutcome::Ok } else { ProbeOutcome::Error };
+                let mut sample = ProbeSample::new(target.broker, self.kafka.now * 1000, outcome, 5);
+                sample.feature = Some(feature);
+                self.request.samples.push(sample);
+            }
+        }
+    }
+
+    fn read_offsets(&mut self, step: &DeployStep) {
+        let Some(work) = &step.watching else { return };
+        let mut topics = Vec::new();
+        for topic in &work.topics {
+            let rows = topic.partitions.iter().zip(&topic.leaders).map(|(id, leader)| {
+                let end = self.ends.entry(*id).or_default();
+                *end += (self.writes)(*leader, self.upgraded.contains(leader));
+                PartitionOffsets::new(*id, *leader, Some(*end), None)
+            });
+            topics.push(TopicOffsets::new(&topic.topic, rows.collect(), Vec::new()));
+        }
+        if self.kafka.now.is_multiple_of(3) {
+            self.request.offsets.push(OffsetReading::new(self.kafka.now * 1000, topics));
+        }
+    }
+
     pub(super) fn tick(&mut self) {
         self.kafka.tick();
         let now = self.kafka.now;
@@ -136,7 +186,10 @@ impl Deployer {
                 let before = counts(&self.kafka);
                 self.kafka.stop(id);
                 assert!(
-                    counts(&self.kafka).iter().zip(before).all(|(now, before)| *now >= before.min(2)),
+                    counts(&self.kafka)
+                        .iter()
+                        .zip(before)
+                        .all(|(now, before)| *now >= before.min(self.min_isr)),
                     "{id}"
                 );
             }

@@ -1,5 +1,6 @@
 //! `apply_step`, `deploy_step` and the probe, driven against a simulated cluster.
 
+mod applications;
 mod apply;
 mod blocked_writes;
 mod deploy;
@@ -17,4 +18,6 @@ mod simulator;
 mod soaks;
 mod stalls;
 mod stored;
+mod traffic;
 mod undo;
+mod watched_deploy;

@@ -2,8 +2,9 @@
 
 use podstripe::{
     api::{ProbeRequest, ProbeVerdictRequest, call, probe_step, probe_verdict},
+    cluster::Rack,
     execute::{
-        ActionKind,
+        ActionKind, ProbeMemory,
         ProbeOutcome::{self, Altered, Error, Lost, Ok as Fine, Timeout},
         ProbeReason, ProbeSample,
         ProbeStatus::{self, Bad, Good, Inconclusive},
@@ -157,11 +158,68 @@ fn each_broker_leads_a_partition_that_stays_in_its_pod() {
 }
 
 #[test]
-fn the_smallest_pod_sets_the_replication_factor() {
+fn a_small_pod_does_not_lower_the_replication_factor_of_the_others() {
     let mut kafka = Deployer::new().kafka;
     kafka.stop(1);
     let create = step(&kafka, 0, Vec::new()).probing.actions.remove(0);
-    assert_eq!(create.assignment, [[4, 5], [5, 6], [6, 4], [2, 3], [3, 2]]);
+    assert_eq!(create.assignment, [[2, 3], [3, 2], [4, 5], [5, 6], [6, 4]]);
+    kafka.perform(&create).unwrap();
+    let actions = step(&kafka, 0, Vec::new()).probing.actions;
+    assert!(actions.iter().all(|action| action.kind == ActionKind::Reassign));
+    assert_eq!(
+        actions.into_iter().map(|it| it.replicas).collect::<Vec<_>>(),
+        [[4, 5, 6], [5, 6, 4], [6, 4, 5]]
+    );
+}
+
+#[test]
+fn without_pods_the_replicas_keep_to_one_build_and_span_racks() {
+    let mut snapshot = Kafka::new(9).with("t", &[&[1]], 1).snapshot();
+    for (broker, rack) in snapshot.brokers.iter_mut().flatten().zip("aabbccabc".chars()) {
+        broker.rack = Rack::Named(rack.into());
+    }
+    let mut request = ProbeRequest::new(snapshot, 0);
+    request.canaries = Some(vec![7, 8, 9]);
+    let assignment = probe_step(&request).unwrap().probing.actions.remove(0).assignment;
+    let expected =
+        [[7, 8, 9], [8, 9, 7], [9, 7, 8], [1, 3, 5], [2, 3, 5], [3, 5, 1], [4, 5, 1], [5, 1, 3], [6, 1, 3]];
+    assert_eq!(assignment, expected);
+}
+
+/// Returns the statuses of a run whose driver passes the memory on, from its first minute to its tenth.
+fn statuses(serves: Serves) -> Vec<(ProbeStatus, ProbeReason)> {
+    let (all, mut statuses) = (samples(600, serves), Vec::new());
+    let mut request = ProbeRequest::new(with_probe_topic().snapshot(), 0);
+    request.canaries = Some(vec![5]);
+    for now in (0..=600).step_by(5) {
+        request.now = now;
+        request.samples = all.iter().filter(|sample| sample.at_millis < now * 1000).cloned().collect();
+        let step = probe_step(&request).unwrap();
+        statuses.extend((now >= 60).then_some((step.evidence.status, step.evidence.brokers[0].reason)));
+        request.memory = step.memory.map(|memory| ProbeMemory::from_text(&memory.to_text()).unwrap());
+    }
+    statuses
+}
+
+#[test]
+fn waiting_never_turns_recurring_trouble_into_a_good_verdict() {
+    let cases: [(&str, Serves, ProbeReason); 5] = [
+        ("frozen for 2 s in 6", |id, at| if_canary(id, at % 17 == 0, (Fine, 2000)), ProbeReason::Stalls),
+        ("frozen for 400 ms in 4 s", |id, at| if_canary(id, at % 15 == 0, (Fine, 400)), ProbeReason::Stalls),
+        ("frozen for 4 s in 40", |id, at| if_canary(id, at % 145 == 0, (Fine, 4000)), ProbeReason::Stalls),
+        ("slow for 15 s in 30", |id, at| if_canary(id, at % 120 < 60, (Fine, 130)), ProbeReason::Slow),
+        ("down for 3 s in 150", |id, at| if_canary(id, at % 600 < 12, (Error, 1)), ProbeReason::Errors),
+    ];
+    for (name, serves, reason) in cases {
+        let statuses = statuses(serves);
+        assert!(statuses.iter().all(|(status, _)| *status != Good), "{name}: {statuses:?}");
+        assert_eq!(statuses.last(), Some(&(Bad, reason)), "{name}");
+    }
+    let once: Serves = |id, at| if_canary(id, at == 150, (Fine, 4000));
+    let everywhere: Serves = |_, at| if at % 20 == 0 { (Fine, 2000) } else { FINE };
+    for statuses in [once, everywhere].map(statuses) {
+        assert!(statuses.iter().all(|(status, _)| *status != Bad) && statuses.last().unwrap().0 == Good);
+    }
 }
 
 #[test]

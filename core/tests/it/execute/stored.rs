@@ -89,6 +89,7 @@ fn resuming(folder: &str, name: &str) -> Deployer {
     let text = stored(folder, name);
     assert_eq!(DeployJournal::from_text(&text).unwrap().to_text(), text);
     let mut deployer = Deployer::probing(|_, _, _| (ProbeOutcome::Ok, 5));
+    (deployer.request.tests_features, deployer.request.watches_traffic) = (true, true);
     // A journal has only a digest of its command, so it gets that of the deployer's.
     let digest = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap()["build"].to_string();
     let own = digest(&deployer.decide().journal.unwrap().to_text());
@@ -140,9 +141,11 @@ fn the_journals_of_deploy_are_undone() {
 }
 
 #[test]
-fn a_journal_of_version_2_opens_whole() {
-    let text = files::read("tests/compat/deploy-journal-2.json");
-    assert_eq!(DeployJournal::from_text(&text).unwrap().to_text(), text.trim_end());
-    let error = DeployJournal::from_text(&text.replace("Deploy\":2", "Deploy\":3")).unwrap_err();
-    assert_eq!(error.message(), "journal: expected version 2 or older, got 3");
+fn journals_of_versions_2_and_3_open_whole() {
+    let texts = [2, 3].map(|version| files::read(&format!("tests/compat/deploy-journal-{version}.json")));
+    for text in &texts {
+        assert_eq!(DeployJournal::from_text(text).unwrap().to_text(), text.trim_end());
+    }
+    let error = DeployJournal::from_text(&texts[1].replace("Deploy\":3", "Deploy\":4")).unwrap_err();
+    assert_eq!(error.message(), "journal: expected version 3 or older, got 4");
 }

@@ -59,7 +59,27 @@ pub(super) fn add(calls: &mut Calls) {
         "maxExposurePercent": 100, "allowUncontained": true, "hosts": [{"broker": 3, "host": "k3"}],
     });
     calls.add("a deployment with a probe is checked", "deployStep", request);
+    add_traffic(calls, &cluster);
     add_rule_topic(calls, &brokers, &canary);
+}
+
+fn add_traffic(calls: &mut Calls, cluster: &str) {
+    // Partition 1 gets no records after second 30, and one of its offsets is unknown.
+    let reading = |second: i64| {
+        let ends = [5 * second, if second == 45 { -1 } else { 5 * second.min(30) }];
+        let rows = json!([{"partition": 0, "leader": 0, "end": ends[0]}, {"partition": 1, "leader": 3, "end": ends[1]}]);
+        let groups = json!([{"group": "billing", "offsets": ends}]);
+        json!({"atMillis": second * 1000, "topics": [{"topic": "orders", "partitions": rows, "groups": groups}]})
+    };
+    let readings = |count| -> Value { (0..count).map(|at| reading(at * 5)).collect() };
+    let request = json!({"samples": [], "canaries": [3], "offsets": readings(21), "deployedMillis": 30_000});
+    calls.add("writes stop", "probeVerdict", request);
+    let mut request = json!({"cluster": cluster, "now": 30, "canaries": [3], "offsets": readings(7), "measuresBaseline": true});
+    calls.add("a baseline is measured", "probeStep", request.clone());
+    let test = json!({"broker": 3, "atMillis": 30_000, "outcome": "skipped", "feature": "zstd", "detail": "no library"});
+    (request["baseline"], request["samples"]) = (last(calls)["baseline"].clone(), json!([test]));
+    (request["measuresBaseline"], request["testsFeatures"]) = (json!(false), json!(true));
+    calls.add("a baseline is used", "probeStep", request);
 }
 
 fn add_rule_topic(calls: &mut Calls, brokers: &Value, canary: &Value) {

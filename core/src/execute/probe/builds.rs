@@ -1,0 +1,35 @@
+//! Which broker runs which build.
+
+use alloc::collections::{BTreeMap, BTreeSet};
+
+use crate::cluster::BrokerId;
+
+/// The two sides of a comparison.
+pub(in crate::execute) struct Builds {
+    /// The brokers with the new build, and from when each serves clients with it, in milliseconds.
+    pub(in crate::execute) new: BTreeMap<BrokerId, u64>,
+    /// The brokers with the old build, or `None` for all others.
+    pub(in crate::execute) old: Option<BTreeSet<BrokerId>>,
+    /// From when no broker is restarting, in milliseconds.
+    pub(in crate::execute) calm_millis: u64,
+}
+
+impl Builds {
+    /// Creates the sides of a rollout that ended at one time.
+    pub(super) fn since(millis: u64, new: &[BrokerId], old: Option<&[BrokerId]>) -> Self {
+        Self {
+            new: new.iter().map(|id| (*id, millis)).collect(),
+            old: old.map(|ids| ids.iter().copied().collect()),
+            calm_millis: 0,
+        }
+    }
+
+    pub(in crate::execute) fn is_old(&self, broker: BrokerId) -> bool {
+        !self.new.contains_key(&broker) && self.old.as_ref().is_none_or(|ids| ids.contains(&broker))
+    }
+
+    /// Returns whether a broker served clients with the new build at this time.
+    pub(in crate::execute) fn is_new(&self, broker: BrokerId, millis: u64) -> bool {
+        self.new.get(&broker).is_some_and(|since| millis >= *since)
+    }
+}
