@@ -5,7 +5,7 @@ from __future__ import annotations
 import signal
 import sys
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
@@ -123,15 +123,23 @@ def message_of(error: Exception) -> str:
 
 
 class Interrupted(Exception):
-    """Ctrl-C or SIGTERM, with what the user needs to know."""
+    """Ctrl-C, SIGTERM or SIGHUP, with what the user needs to know."""
+
+
+def _hang_up(number: int, _: object) -> None:
+    # Both the shell and the terminal send the signal, and the second must not interrupt the cleanup.
+    signal.signal(number, signal.SIG_IGN)
+    raise KeyboardInterrupt
 
 
 @contextmanager
 def interruptible(advice: Callable[[], str]) -> Iterator[None]:
-    """Lets a driver clean up after Ctrl-C or SIGTERM, and adds advice to the message."""
+    """Lets a driver clean up after Ctrl-C, SIGTERM or SIGHUP, and adds advice to the message."""
     for number in (signal.SIGINT, signal.SIGTERM):
         if signal.getsignal(number) is not signal.SIG_IGN:
             signal.signal(number, signal.default_int_handler)
+    if hasattr(signal, "SIGHUP") and signal.getsignal(signal.SIGHUP) is not signal.SIG_IGN:
+        signal.signal(signal.SIGHUP, _hang_up)
     try:
         yield
     except KeyboardInterrupt:
@@ -167,7 +175,9 @@ def changing(function: Callable[..., int]) -> Callable[..., int]:
         try:
             return call(function, values)
         except Interrupted as interrupted:
-            say(str(interrupted))
+            # After a hangup, the terminal is gone.
+            with suppress(OSError):
+                say(str(interrupted))
             return INTERRUPTED
 
     return typer_command(function, options_of(function), invoke)

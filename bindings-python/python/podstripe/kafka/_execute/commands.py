@@ -25,14 +25,24 @@ Command = str | Sequence[str]
 
 SHELL_OPERATORS = {"&&", "||", "|", ";", "&", ">", ">>", "<", "2>&1"}
 PLACEHOLDER = re.compile(r"\{(broker|pod|host)\}")
+BATCH_SYNTAX = re.compile(r'["%&<>^|!()\r\n]')
 STANDARD_ERROR = 2
 GRACE_SECONDS = 10
+
+
+def _split(command: str) -> list[str]:
+    words = shlex.shlex(command, posix=True)
+    words.whitespace_split, words.commenters = True, ""
+    if sys.platform == "win32":
+        # There, a backslash separates folders.
+        words.escape = ""
+    return list(words)
 
 
 def arguments_of(what: str, command: Command, *, per_broker: bool) -> list[str]:
     """Splits a command as a POSIX shell would, and rejects one that cannot work."""
     try:
-        words = shlex.split(command) if isinstance(command, str) else list(command)
+        words = _split(command) if isinstance(command, str) else list(command)
     except ValueError as error:
         raise ExecutionError(f"the {what} command cannot be split into arguments: {str(error).lower()}") from error
     problem = None
@@ -70,6 +80,13 @@ class Commands:
             return 126
         values = {"broker": str(action.broker), "pod": action.pod or "", "host": action.host or ""}
         words = [PLACEHOLDER.sub(lambda name: values[name[1]], word) for word in self._templates[action.kind]]
+        if sys.platform == "win32":
+            # Windows itself finds only .exe files, and passes the arguments of a batch file through cmd.exe.
+            words[0] = shutil.which(words[0]) or words[0]
+            used = [values[name] for word in self._templates[action.kind] for name in PLACEHOLDER.findall(word)]
+            if words[0].lower().endswith((".bat", ".cmd")) and any(map(BATCH_SYNTAX.search, used)):
+                warn(f"the pod or host of broker {action.broker} is not safe to pass to a batch file", stacklevel=2)
+                return 126
         try:
             # In a session of its own, so that everything that it starts can be stopped with it.
             return subprocess.Popen(

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import errno
 import hashlib
 import os
 import secrets
@@ -99,8 +100,13 @@ def opened(path: Path, *, read_only: bool, tolerate: Callable[[str], None] | Non
         try:
             _acquire(lock)
         except OSError as error:
-            raise ExecutionError(f"{path} is in use by another process; wait for it, or stop it first") from error
-        yield Journal(path, tolerate, lock)
+            if error.errno in (errno.EAGAIN, errno.EACCES, errno.EDEADLK):
+                raise ExecutionError(f"{path} is in use by another process; wait for it, or stop it first") from error
+            journal = Journal(path, tolerate)
+            journal.detach(f"cannot lock {path}: {error.strerror}; keep it on a file system that supports locks")
+        else:
+            journal = Journal(path, tolerate, lock)
+        yield journal
 
 
 def _acquire(file: BinaryIO) -> None:
