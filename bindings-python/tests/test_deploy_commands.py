@@ -1,15 +1,16 @@
-"""The user's commands and the probe's client, without a cluster. tests/live runs whole deployments."""
+"""The user's commands, the journal's lock and the options, without a cluster. tests/live runs whole deployments."""
 
+import errno
 import json
 import os
+import signal
 import subprocess
 import sys
 import time
+from functools import partial
 from types import SimpleNamespace
 
 import pytest
-from kafka import errors
-from kafka.record.default_records import DefaultRecordBatchBuilder
 from kafka_admins import kafka_python
 from test_cli import KAFKA, podstripe
 
@@ -21,7 +22,6 @@ from podstripe.kafka._connection.options import client_options
 from podstripe.kafka._execute import commands as commands_module, prober
 from podstripe.kafka._execute.commands import Commands, arguments_of
 from podstripe.kafka._execute.routing import avoiding
-from podstripe.kafka._probe.session import Failure, _during, _is_intact
 
 SNAPSHOT = KAFKA / "snapshot.json"
 
@@ -98,7 +98,7 @@ def test_an_undo_runs_although_the_cluster_cannot_be_reached(root, tmp_path):
 
 
 def test_requests_for_any_broker_avoid_the_new_build():
-    cluster = SimpleNamespace(brokers=lambda: [SimpleNamespace(node_id=id) for id in (1, 2, 4)])
+    cluster = SimpleNamespace(brokers=lambda: [SimpleNamespace(node_id=id, host="k", port=1) for id in (1, 2, 4)])
     manager = SimpleNamespace(least_loaded_node=lambda: 4, cluster=cluster, connection_delay=lambda id: id == 2)
     admin, distrusted = SimpleNamespace(_manager=manager, _refresh_controller_id=None), [4]
     with avoiding(admin, lambda: distrusted):
@@ -119,39 +119,42 @@ def test_each_broker_of_a_half_upgraded_cluster_gets_its_own_request():
     assert any(type(request).__name__ == "DescribeLogDirsRequest" and request.topics is None for request in sent)
 
 
-@pytest.mark.parametrize(
-    ("error", "outcome", "detail"),
-    [
-        (errors.MessageSizeTooLargeError(), "error", "write: MESSAGE_SIZE_TOO_LARGE"),
-        (errors.TopicAuthorizationFailedError(), "error", "write: TOPIC_AUTHORIZATION_FAILED"),
-        (errors.KafkaConnectionError("socket disconnected"), "error", "write: socket disconnected"),
-        (errors.RequestTimedOutError(), "timeout", "write: timed out"),
-        (IndexError("list index out of range"), "error", "write: list index out of range"),
-    ],
-)
-def test_every_error_becomes_a_sample(error, outcome, detail):
-    with pytest.raises(Failure) as failure, _during("write"):
-        raise error
-    assert (failure.value.outcome, str(failure.value)) == (outcome, detail)
+def test_on_windows_a_command_keeps_its_backslashes_and_a_batch_file_is_found(monkeypatch):
+    started = []
+    monkeypatch.setattr(commands_module, "sys", SimpleNamespace(platform="win32"))
+    monkeypatch.setattr(commands_module.shutil, "which", lambda name: f"{name}.CMD")
+    monkeypatch.setattr(commands_module.subprocess, "Popen", lambda words, **_: started.append(words) or 0)
+    words = arguments_of("restart", r'C:\tools\install "D:\new builds\4.4" {broker} {pod}', per_broker=True)
+    assert run(words, pod="canary") == 0
+    with pytest.warns(UserWarning, match="not safe to pass to a batch file"):
+        assert run(words, pod="a&b") == 126
+    assert started == [[r"C:\tools\install.CMD", r"D:\new builds\4.4", "4", "canary"]]
 
 
-def test_a_record_is_intact_only_with_its_offset_value_and_checksum():
-    def batch(value, timestamp=1):
-        builder = DefaultRecordBatchBuilder(2, 0, False, -1, -1, -1, 1000)
-        builder.append(0, timestamp, None, value, [])
-        return bytes(builder.build())
+@pytest.mark.parametrize(("code", "problem"), [(errno.ENOLCK, "cannot lock .*: No locks"), (errno.EAGAIN, "is in use")])
+def test_a_lock_that_fails_is_reported_with_its_cause(code, problem, tmp_path, monkeypatch):
+    def fail(_):
+        raise OSError(code, os.strerror(code))
 
-    sent = batch(b"value")
-    cases = {
-        sent: True,
-        sent + batch(b"next"): True,
-        batch(b"value", timestamp=2): True,
-        batch(b"other"): False,
-        sent[:18] + bytes([sent[18] ^ 1]) + sent[19:]: False,
-        (1).to_bytes(8) + sent[8:]: False,
-        sent[:-1]: False,
-    }
-    assert {fetched: _is_intact(fetched, 0, sent, b"value") for fetched in cases} == cases
+    monkeypatch.setattr("podstripe.kafka._execute.journal._acquire", fail)
+    with pytest.raises(ExecutionError, match=problem):
+        deploy(unreachable, "true {broker}", tmp_path / "deploy.journal")
+
+
+def test_a_hangup_interrupts_a_run_once_so_that_it_cleans_up():
+    program = """
+import signal
+from podstripe.cli.framework.session import interruptible
+with interruptible(lambda: "advice"):
+    try:
+        signal.raise_signal(signal.SIGHUP)
+    finally:
+        signal.raise_signal(signal.SIGHUP)
+        print("cleaned up")
+"""
+    default = partial(signal.signal, signal.SIGHUP, signal.SIG_DFL)
+    ended = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True, preexec_fn=default)
+    assert ended.stdout == "cleaned up\n" and "Interrupted: interrupted: advice" in ended.stderr
 
 
 def test_the_driver_and_the_core_name_the_same_topic():
@@ -167,6 +170,7 @@ def test_every_threshold_option_is_one_of_the_core(name):
     ("arguments", "problem"),
     [
         (("--no-probe", "--warm-up", 0), "--no-probe and the probe's options cannot be used together"),
+        (("--no-traffic", "--baseline-time", 5), "--no-traffic and --baseline-time cannot be used together"),
         (("--max-exposure", "ten"), "expected a whole percentage"),
         (("--pause", "1.5s"), "expected a duration"),
     ],

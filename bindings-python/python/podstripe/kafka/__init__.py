@@ -20,10 +20,12 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Collection
 from importlib import import_module
+from importlib.util import find_spec
 from typing import TYPE_CHECKING, Any, Literal
 
 from .. import _native
 from ._execute.error import ExecutionError, LeaseError
+from ._internals import require
 from ._reader import Reader
 
 if TYPE_CHECKING:
@@ -76,6 +78,8 @@ _NEED_KAFKA_PYTHON = {
 def __getattr__(name: str) -> Any:
     """Imports on first use, because a cluster can be read without kafka-python."""
     if name in _NEED_KAFKA_PYTHON:
+        if not name.startswith("Canary") and find_spec("kafka") is not None:
+            require()
         return getattr(import_module(_NEED_KAFKA_PYTHON[name], __name__), name)
     raise AttributeError(f"module {__name__!r} has no attribute {name!r}")
 
@@ -151,6 +155,7 @@ def load(
 def _reader_of(admin: Any, consumer: Any = None) -> Reader:
     """The reader for an admin client."""
     if hasattr(admin, "list_partition_reassignments") and hasattr(admin, "describe_topic_partitions"):
+        require()
         from ._kafka_python import KafkaPython
 
         return KafkaPython(admin)

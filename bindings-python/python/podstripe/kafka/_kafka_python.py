@@ -20,14 +20,14 @@ from kafka.errors import (
 )
 from kafka.protocol.admin import DescribeConfigsRequest, DescribeLogDirsRequest
 
-from ._reader import CONFIGS, PROBES, RESTRICTED, Reader
+from ._internals import address_of, forget_controller, prepare, refresh_brokers, release_of
+from ._reader import CONFIGS, PROBE_TOPIC, PROBES, RESTRICTED, Reader
 from ._requests import (
     ConsumerGroupDescribeRequest,
     ask_brokers,
     describe_cluster,
     describe_quorum,
     metadata_brokers,
-    refresh_brokers,
     words_of,
 )
 from ._rule_log import DENIED, TOPIC as RULE_TOPIC, problem
@@ -54,6 +54,7 @@ class KafkaPython(Reader):
 
     def __init__(self, admin: Any) -> None:
         super().__init__()
+        prepare(admin)
         self.admin = admin
         self._topics_on_disk: set[str] | None = None
         self._silent: dict[int, Exception] = {}
@@ -76,8 +77,7 @@ class KafkaPython(Reader):
 
     def _has_address(self, broker: dict[str, Any]) -> bool:
         """Returns whether the client knows where a broker listens now."""
-        known = self.admin._manager.cluster.broker_metadata(broker["broker_id"])
-        return known is not None and (known.host, known.port) == (broker["host"], broker["port"])
+        return address_of(self.admin, broker["broker_id"]) == (broker["broker_id"], broker["host"], broker["port"])
 
     def _describe_cluster(self) -> dict[str, Any]:
         # DescribeCluster shows no more than Metadata before 4.0.
@@ -90,7 +90,7 @@ class KafkaPython(Reader):
     @property
     def _version(self) -> tuple[int, ...]:
         """The release, as the client infers it from the supported API versions."""
-        return tuple(self.admin._manager.broker_version)
+        return release_of(self.admin)
 
     def brokers(self) -> dict[str, Any]:
         if any("is_fenced" not in broker for broker in self._cluster["brokers"]):
@@ -192,8 +192,7 @@ class KafkaPython(Reader):
         return list(self.admin.describe_topics())
 
     def _reassignments(self) -> Any:
-        # The client would keep asking a controller that has stopped.
-        self.admin._controller_id = None
+        forget_controller(self.admin)
         try:
             return self.admin.list_partition_reassignments()
         except RuntimeError as error:
@@ -298,7 +297,8 @@ class KafkaPython(Reader):
                 if group["protocol_type"] != "consumer" or group.get("group_state") in ("Empty", "Dead"):
                     # A group of Kafka Connect, say, or one without members.
                     continue
-                by_type[group.get("group_type", "classic").lower()].append(group["group_id"])
+                if not group["group_id"].startswith(PROBE_TOPIC):
+                    by_type[group.get("group_type", "classic").lower()].append(group["group_id"])
             groups += self._classic(broker, by_type["classic"])
             groups += self._consumer(broker, by_type["consumer"])
         return {"groups": groups}

@@ -20,6 +20,9 @@ PROBES = ["0-podstripe-permission-check", "Z-podstripe-permission-check"]
 """Topics that do not exist. Kafka reports them as unknown only to a user who may describe any name. They are never
 created, and no prefix ACL covers both."""
 
+PROBE_TOPIC = "__podstripe_probe"
+"""The core's name for the probe's topic, which is needed before the first step. The probe's groups start with it."""
+
 RESTRICTED = "not authorized to describe all topics"
 
 

@@ -20,6 +20,8 @@ from kafka.protocol.admin import (
 from kafka.protocol.api_message import ApiMessage
 from kafka.protocol.metadata import MetadataRequest
 
+from ._internals import send, send_to_each
+
 
 class ConsumerGroupDescribeRequest(ApiMessage, load_json=f"{__package__}.schemas"):  # type: ignore[misc, call-arg]
     """Asks for groups of the consumer protocol."""
@@ -72,11 +74,6 @@ def _pod_tag(broker: Any) -> list[int] | None:
     return None if data is None else list(data)
 
 
-def refresh_brokers(admin: Any) -> None:
-    """Updates the client's addresses. It forgets a broker that has stopped, and would not find it again for minutes."""
-    admin._manager.run(admin._manager.cluster.refresh_metadata)
-
-
 def replicas_on(admin: Any, broker: int, topics: Iterable[str]) -> dict[tuple[str, int], list[int]]:
     """Returns the replicas of each partition of these topics, as one broker knows them."""
     wanted = [MetadataRequest.MetadataRequestTopic(name=name) for name in topics]
@@ -103,15 +100,6 @@ def describe_quorum(admin: Any) -> dict[str, Any]:
     return {"leaderId": partition.leader_id, "currentVoters": voters}
 
 
-def send(admin: Any, request: Any, broker: int | None = None) -> Any:
-    """Sends a request to one broker, or to any."""
-
-    async def ask() -> Any:
-        return await admin._manager.send(request, node_id=broker)
-
-    return admin._manager.run(ask)
-
-
 def ask_brokers(admin: Any, requests: Mapping[int, Any]) -> dict[int, Any]:
     """The answer of each broker to its request, or the error that there is instead.
 
@@ -120,21 +108,4 @@ def ask_brokers(admin: Any, requests: Mapping[int, Any]) -> dict[int, Any]:
     for request in requests.values():
         if not isinstance(request, READ_ONLY):
             raise TypeError(f"{type(request).__name__} may change the cluster")
-    manager = admin._manager
-
-    async def ask() -> dict[int, Any]:
-        pending, answers = {}, {}
-        for broker, request in requests.items():
-            try:
-                pending[broker] = manager.send(request, node_id=broker)
-            except KafkaError as error:
-                answers[broker] = error
-        for broker, answer in pending.items():
-            try:
-                answers[broker] = await answer
-            except (KafkaError, OSError) as error:
-                answers[broker] = error
-        return answers
-
-    answers: dict[int, Any] = manager.run(ask)
-    return answers
+    return send_to_each(admin, requests, (KafkaError, OSError))

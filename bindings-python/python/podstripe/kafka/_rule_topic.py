@@ -13,8 +13,9 @@ from kafka.protocol.producer import ProduceRequest
 from kafka.record.default_records import DefaultRecordBatchBuilder
 from kafka.record.memory_records import MemoryRecords
 
+from ._internals import refresh_brokers, send
 from ._reader import within
-from ._requests import ask_brokers, refresh_brokers, send, words_of
+from ._requests import ask_brokers, words_of
 from ._rule_log import DENIED, HIDDEN, TOPIC, RuleLog, Unreadable
 
 if TYPE_CHECKING:

@@ -80,9 +80,9 @@ def deploy(
     """Deploy a build, canary pod first.
 
     Runs your command for each broker in the order of rollout, when a restart keeps min ISR and the quorum. Waits until
-    the broker has restarted and is back in sync, and probes all brokers as a client. After the canary pod, watches the
-    cluster and asks before it goes on. Run the same command again to resume. Commands are not run by a shell; {broker},
-    {host} and {pod} are replaced in them.
+    the broker has restarted and is back in sync. Probes all brokers as a client, and compares the applications' traffic
+    on both builds. After the canary pod, watches the cluster and asks before it goes on. Run the same command again to
+    resume. Commands are not run by a shell; {broker}, {host} and {pod} are replaced in them.
 
     \b
     Examples:
@@ -96,8 +96,9 @@ def deploy(
     from ..reports.execution import DeployLog
 
     only_one_of({"--retry": retry, "--cancel": cancel})
-    has_probe_options = probing.has_connection or bool(probing.thresholds)
+    has_probe_options = probing.has_connection or bool(probing.thresholds and not probing.traffic)
     only_one_of({"--no-probe": probe is False, "the probe's options": has_probe_options})
+    only_one_of({"--no-traffic": probing.traffic is False, "--baseline-time": "baseline_seconds" in probing.thresholds})
     if restart is None and not cancel:
         raise CommandError("Missing option '--exec'; see podstripe deploy --help")
     log = DeployLog(session.as_json)
@@ -117,6 +118,7 @@ def deploy(
         if not cancel:
             client = probing.client(shared["admin"], session.server, session.command_config, session.timeout)
             shared |= {"probe": "auto" if probe is None else probe, "probe_client": stack.enter_context(client)}
+            shared |= {"traffic": probing.traffic}
         from ...kafka import deploy as run
 
         step = run(

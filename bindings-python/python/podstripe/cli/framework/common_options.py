@@ -34,7 +34,7 @@ COMMON_OPTIONS: dict[str, tuple[str, ...]] = {
     "apply": ("--bootstrap-server", "--throttle", "--dry-run", "--yes", "--cancel"),
     "enforce": ("--bootstrap-server", "--yes", "--throttle", "--max-bytes", "--once"),
     "deploy": ("--bootstrap-server", "--exec", "--undo", "--soak", "--canary-only", "--dry-run", "--yes", "--cancel"),
-    "probe": ("--bootstrap-server", "--duration", "--broker-list"),
+    "probe": ("--bootstrap-server", "--duration", "--broker-list", "--save-baseline", "--baseline"),
     "batches": (*_SOURCE, "--max-moves-per-broker", "--max-bytes", "--output-dir"),
     "rollback": (*_SOURCE, "--current", "--output"),
     "elect": (*_SOURCE, "--plan", "--output"),

@@ -1,4 +1,4 @@
-"""The options that `deploy` and `probe` share: the probe's connection and its thresholds."""
+"""The options that `deploy` and `probe` share: the probe's connection, the traffic and the thresholds."""
 
 from __future__ import annotations
 
@@ -46,6 +46,9 @@ class Thresholds:
     max_latency_millis: Annotated[
         int | None, number("--max-latency-ms", "Median latency above which no broker passes. [default: 1000]", PROBE)
     ] = None
+    baseline_seconds: Annotated[
+        int | None, seconds("--baseline-time", "Time to measure the traffic on the old build. [default: 30s]", PROBE)
+    ] = None
 
 
 @dataclass(frozen=True)
@@ -64,6 +67,15 @@ class ProbeOptions:
     config: Annotated[
         Path | None,
         file("--probe-command-config", "The applications' client properties. [default: --command-config]", PROBE),
+    ] = None
+    traffic: Annotated[
+        bool | None,
+        option(
+            "--traffic/--no-traffic",
+            "Judge the applications' writes, reads and transactions by their offsets. [default: with the probe]",
+            PROBE,
+            show_default=False,
+        ),
     ] = None
     limits: Thresholds = field(default_factory=Thresholds)
 

@@ -12,10 +12,12 @@ from pathlib import Path
 from typing import Any
 
 from ...kafka import read
+from ...kafka._internals import TESTED, prepare, require
 from ...kafka._reader import within
 from ..errors import CommandError, Unreachable
 from ..layout.progress import working
 
+REST_OF_EXTRA = "cryptography javaproperties lz4 python-snappy zstandard"
 DEFAULT_SECONDS, CLOSE_SECONDS = 30, 2
 CONNECT_SECONDS, RECONNECT_SECONDS = 15, 1
 """Without --timeout, a wrong address fails early: how long to wait for it, and how long to retry it."""
@@ -88,6 +90,8 @@ def connected(
                 admin = connect(server, options, *limits)
         except ConnectError as error:
             raise Unreachable(f"{server_flag} {server}: {error}") from None
+        with _supported():
+            prepare(admin)
         opened = ExitStack()
         yield Live(server, opened.enter_context(admin), seconds, deadline)
         with suppress(TimeoutError):
@@ -107,9 +111,20 @@ def _ignoring_sigpipe() -> Iterator[None]:
         signal.signal(signal.SIGPIPE, previous)
 
 
+@contextmanager
+def _supported() -> Iterator[None]:
+    """Reports a release of kafka-python that lacks an interface."""
+    try:
+        yield
+    except ImportError as error:
+        raise CommandError(str(error)) from error
+
+
 def _options(config: Path | None, flag: str) -> dict[str, Any]:
     if find_spec("kafka") is None:
-        raise CommandError("--bootstrap-server needs the package kafka-python: pip install 'kafka-python>=3.0.12,<4'")
+        raise CommandError(f"--bootstrap-server needs the package kafka-python: pip install '{TESTED}' {REST_OF_EXTRA}")
+    with _supported():
+        require()
     if config is None:
         return {}
     if missing := [name for name in ("cryptography", "javaproperties") if find_spec(name) is None]:

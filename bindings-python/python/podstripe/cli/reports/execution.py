@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import sys
 import time
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from pathlib import Path
 from typing import Generic, TypeVar
 
@@ -17,7 +17,7 @@ from ..layout.summary import Fact, write_summary
 from .impact import cost_facts, timed
 from .rollout import write_restart_steps
 from .sections.disks import write_disks
-from .sections.evidence import TONES as VERDICT_TONES, write_evidence
+from .sections.evidence import TONES as VERDICT_TONES, write_evidence, write_warnings
 from .sections.findings import verdict_line, write_findings, write_not_checked
 
 Step = TypeVar("Step", ApplyStep, DeployStep, ProbeStep)
@@ -75,6 +75,7 @@ class _Log(Generic[Step]):
         if self._as_json:
             fields = json.loads(step.to_json())
             fields |= {"journal": None} if "journal" in fields else {}
+            fields = {name: value for name, value in fields.items() if name not in ("memory", "watching", "baseline")}
             write_bytes(json.dumps(fields, ensure_ascii=False, separators=(",", ":")))
         return self._as_json
 
@@ -147,17 +148,24 @@ class _ProbedLog(_Log[ProbedStep]):
     """A log with the probe's table."""
 
     _table_at = 0.0
+    _warned: Collection[str] = ()
 
     def _write_details(self, step: ProbedStep) -> None:
         # The commands write to the same terminal, so the table is repeated rather than redrawn.
-        has_samples = step.evidence is not None and any(row.figures.samples for row in step.evidence.brokers)
-        if has_samples and step.probing is not None and time.monotonic() - self._table_at >= HEARTBEAT_SECONDS - 1:
+        rows = () if step.evidence is None else step.evidence.brokers
+        has_figures = any(row.figures.samples for row in rows) if step.probing else bool(rows and step.watching)
+        if has_figures and time.monotonic() - self._table_at >= HEARTBEAT_SECONDS - 1:
             self._write_table(step)
 
-    def _write_table(self, step: ProbedStep) -> None:
+    def _write_table(self, step: ProbedStep, *, is_final: bool = False) -> None:
         if step.evidence is not None and not self._as_json:
             self._table_at = time.monotonic()
             write_evidence(self._page, step.evidence)
+            # A warning is shown when it appears, and again before a decision.
+            write_warnings(
+                self._page, [it for it in step.evidence.warnings or () if is_final or it not in self._warned]
+            )
+            self._warned = step.evidence.warnings or ()
 
     def _describe(self, step: ProbedStep) -> tuple[object, str]:
         return step.message, step.message + (f", {timed(step.seconds_left)} left" if step.seconds_left else "")
@@ -166,12 +174,16 @@ class _ProbedLog(_Log[ProbedStep]):
 class ProbeLog(_ProbedLog[ProbeStep]):
     """The report of `probe`."""
 
-    def write_end(self, step: ProbeStep) -> None:
-        """Writes the figures and the verdict."""
-        if not self._wrote_json(step):
-            self._write_table(step)
-            verdict = "good" if step.status == "done" else "bad" if step.evidence.status == "bad" else "inconclusive"
-            self._page.paragraph(f"{verdict}: {step.message}", VERDICT_TONES[verdict])
+    def write_end(self, step: ProbeStep, saved: Path | None = None) -> None:
+        """Writes the figures and the verdict, or that the baseline is `saved`."""
+        if self._wrote_json(step):
+            return
+        if step.baseline is not None:
+            return self._page.paragraph(f"saved {saved}: {step.message}", Tone.GOOD)
+        if step.evidence.brokers:
+            self._write_table(step, is_final=True)
+        verdict = "good" if step.status == "done" else "bad" if step.evidence.status == "bad" else "inconclusive"
+        self._page.paragraph(f"{verdict}: {step.message}", VERDICT_TONES[verdict])
 
 
 class DeployLog(_ProbedLog[DeployStep]):
@@ -181,7 +193,7 @@ class DeployLog(_ProbedLog[DeployStep]):
         """Writes what the deployment will do next."""
         if self._wrote_json(step):
             return
-        self._write_table(step)
+        self._write_table(step, is_final=True)
         self._page.paragraph(step.message if step.awaits_promotion else f"plan: {step.message}", Tone.TITLE)
         if not step.awaits_promotion:
             write_restart_steps(self._page, step.steps)
@@ -190,7 +202,7 @@ class DeployLog(_ProbedLog[DeployStep]):
 
     def write_end(self, step: DeployStep) -> None:
         """Also writes the evidence, and lists the brokers by build unless all have the new one."""
-        self._write_table(step)
+        self._write_table(step, is_final=True)
         super().write_end(step)
         if step.deployed and step.status != "done" and not self._as_json:
             builds = {

@@ -6,15 +6,16 @@ import os
 import re
 import socket
 import time
+from functools import partial
 from queue import Empty, SimpleQueue
 from threading import Event, Lock, Thread
 from typing import Any
 
 from kafka import errors
 from kafka.admin import KafkaAdminClient
-from kafka.net.compat import KafkaNetClient
 from kafka.protocol.metadata import MetadataRequest
 
+from .._internals import connected_client
 from .._requests import words_of
 from .environment import override
 
@@ -22,6 +23,7 @@ STAGGER_SECONDS = 0.5
 """The delay before the next address is also tried, and between two attempts on one address."""
 
 NOT_A_BROKER = "it does not answer as a Kafka broker does; check the port, and security.protocol in --command-config"
+NO_TOKEN = "no token from sasl.oauthbearer.token.endpoint.url"
 MSK_HOST = re.compile(r"\.kafka(?:-serverless)?\.([a-z0-9-]+)\.amazonaws\.com")
 
 
@@ -116,9 +118,10 @@ def _open(address: tuple[str, int], options: dict[str, Any], timeout: float) -> 
         socket.create_connection(address, 0.9 * timeout).close()
     except (OSError, UnicodeError) as error:
         raise ConnectError(f"cannot connect to {server}: {getattr(error, 'strerror', None) or error}") from error
+    client = partial(connected_client, MetadataRequest(topics=[], allow_auto_topic_creation=False))
     try:
         return KafkaAdminClient(
-            bootstrap_servers=server, bootstrap_timeout_ms=timeout * 1000, kafka_client=_connected_client, **options
+            bootstrap_servers=server, bootstrap_timeout_ms=timeout * 1000, kafka_client=client, **options
         )
     except Exception as error:
         if failure := security_failure(error):
@@ -133,38 +136,3 @@ def _open(address: tuple[str, int], options: dict[str, Any], timeout: float) -> 
             raise ConnectError(failure, is_final=True) from error
         hint = "; it may also require a client certificate" if "ssl_context" in options else ""
         raise ConnectError(f"{NOT_A_BROKER}{hint} ({words_of(error)})") from error
-
-
-def _connected_client(**config: Any) -> Any:
-    """Connects once and raises the cause of a failure. The client's own bootstrap would only log it and retry."""
-    client = KafkaNetClient(**config)
-    manager = client._manager
-    build_transport = manager._build_transport
-
-    async def build_in_time(node: Any, timeout_at: float | None = None) -> Any:
-        # The client's TLS handshake has no timeout, so a frozen broker would block the whole read.
-        building = manager.call_soon(build_transport, node, timeout_at)
-        return await manager.wait_for(building, config["request_timeout_ms"])
-
-    manager._build_transport = build_in_time
-
-    async def probe() -> None:
-        node = manager.cluster.bootstrap_brokers()[0].node_id
-        connection = manager.get_connection(node, pop_on_close=False, refresh_metadata_on_err=False)
-        try:
-            await connection
-        except errors.KafkaConnectionError as error:
-            # Over TLS, the client loses the broker's error response if the connection closes right after it.
-            if connection.sasl_enabled and connection.broker_version_data is not None:
-                problem = "the broker closed the connection during login; check the credentials and sasl.mechanism"
-                raise errors.SaslAuthenticationFailedError(problem) from error
-            raise
-        # A SASL listener disconnects an unauthenticated client only at its first real request.
-        await manager.send(MetadataRequest(topics=[], allow_auto_topic_creation=False), node_id=node)
-
-    try:
-        manager.run(probe)
-    except Exception:
-        client.close()
-        raise
-    return client

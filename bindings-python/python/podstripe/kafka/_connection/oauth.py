@@ -15,6 +15,7 @@ from urllib.request import Request, url2pathname, urlopen
 from kafka.errors import SaslAuthenticationFailedError
 from kafka.net.sasl.oauth import AbstractTokenProvider
 
+from .bootstrap import NO_TOKEN
 from .jaas import JAAS
 from .properties import MAX_BYTES, Entry, Properties, read_limited
 from .tls import TLS_KEYS, tls_context
@@ -23,7 +24,6 @@ TIMEOUT_SECONDS = 10
 RETRY_SECONDS = 1
 """How long a token that is due for renewal is used after the endpoint has failed."""
 URL = "sasl.oauthbearer.token.endpoint.url"
-NO_TOKEN = f"no token from {URL}"
 URL_ENCODE = "sasl.oauthbearer.header.urlencode"
 CREDENTIALS = {
     "clientId": "sasl.oauthbearer.client.credentials.client.id",

@@ -11,8 +11,9 @@ from kafka.protocol.metadata import MetadataRequest
 
 from .._execute.cluster import Cluster
 from .._execute.error import ExecutionError
+from .._internals import send
 from .._reader import within
-from .._requests import send, words_of
+from .._requests import words_of
 from .._rule_log import TOPIC
 from .._rule_topic import FAILURES, RuleTopic
 

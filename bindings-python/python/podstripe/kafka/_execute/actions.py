@@ -10,7 +10,7 @@ from kafka.admin import AlterConfigOp, ConfigResourceType
 from kafka.errors import ElectionNotNeededError, NoReassignmentInProgressError, for_code
 from kafka.protocol.admin import AlterPartitionReassignmentsRequest, ElectionType, IncrementalAlterConfigsRequest
 
-from .._requests import send
+from .._internals import send, send_to_controller
 
 if TYPE_CHECKING:
     from ... import ClusterAction
@@ -61,7 +61,7 @@ def reassign(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:
         timeout_ms=admin.config["request_timeout_ms"],
         topics=[topic(name=name, partitions=rows) for name, rows in topics.items()],
     )
-    response = admin._manager.run(admin._send_request_to_controller, request, lambda it: [for_code(it.error_code)])
+    response = send_to_controller(admin, request, lambda it: [for_code(it.error_code)])
     for results in response.responses:
         for result in results.partitions:
             if result.error_code not in (0, NoReassignmentInProgressError.errno):

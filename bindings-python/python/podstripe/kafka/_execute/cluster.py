@@ -11,8 +11,8 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from kafka.errors import AuthorizationError, KafkaError, NotControllerError
 
-from .._connection.bootstrap import security_failure
-from .._connection.oauth import NO_TOKEN
+from .._connection.bootstrap import NO_TOKEN, security_failure
+from .._internals import forget_controller, prepare
 from .._kafka_python import is_transient
 from .._reader import within
 from .._requests import words_of
@@ -44,6 +44,7 @@ class Cluster:
     def __init__(self, admin: Any, timeout: float, topic_configs: Mapping[str, str] | None = None) -> None:
         if not hasattr(admin, "alter_partition_reassignments"):
             raise TypeError(f"expected a KafkaAdminClient of kafka-python 3, got {type(admin).__qualname__}")
+        prepare(admin)
         self.admin, self.timeout = admin, timeout
         self.observer: Observer | None = None
         """The observer of the latest snapshot."""
@@ -167,8 +168,7 @@ class Cluster:
         return list(self._senders[kind](self.admin, same))
 
     def _call(self, job: Callable[[], Result], permission: str = DESCRIBE) -> Result:
-        # The client would keep using a controller that has stopped.
-        self.admin._controller_id = None
+        forget_controller(self.admin)
         try:
             return within(self.timeout, job)
         except TimeoutError as error:

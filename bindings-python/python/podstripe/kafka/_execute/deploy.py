@@ -7,20 +7,22 @@ import time
 import warnings
 from collections.abc import Callable
 from contextlib import ExitStack, suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
 
 from ..._calls import deploy_step
+from .._reader import PROBE_TOPIC
 from .apply import ACTIVE
 from .commands import Command, Commands, arguments_of
 from .error import ExecutionError
 from .journal import Journal, opened
 from .lease import Lease, is_overruled
-from .prober import TOPIC, Prober, delete_topic
+from .prober import Prober, delete_topic
 from .view import View, unreadable
+from .watch import Watch
 
 if TYPE_CHECKING:
     from ... import DeployStep
@@ -42,6 +44,7 @@ def deploy(
     probe_client: Any = None,
     take_over: bool = False,
     warn: Callable[[str], None] = warnings.warn,
+    traffic: bool | None = None,
     **options: Any,
 ) -> DeployStep:
     """Runs a restart command for each broker, canary pod first, and watches through a `KafkaAdminClient`.
@@ -56,6 +59,9 @@ def deploy(
     With `probe=True`, every broker is tested as a client throughout, and a bad verdict fails the deployment. With
     `"auto"`, a missing permission is only a warning. The probe uses the listener and credentials of `probe_client`,
     another `KafkaAdminClient`, or else those of `admin`. Giving that client implies `probe=True`.
+
+    With `traffic`, the applications' offsets are compared on both builds, and a bad verdict fails the deployment. The
+    default is to do that if the probe is asked for, even if it turns out not to be permitted.
 
     The state is kept in the file `journal`, and a call with the same file resumes the deployment. `confirm` is asked
     before the first restart and after the soak. Without it, the deployment ends after the soak unless `promote=True`.
@@ -74,6 +80,8 @@ def deploy(
         raise TypeError("expected a restart command, or cancel=True")
     if probe not in (True, False, "auto"):
         raise TypeError(f'probe: expected True, False or "auto", got {probe!r}')
+    if traffic not in (True, False, None):
+        raise TypeError(f"traffic: expected True, False or None, got {traffic!r}")
     given = {"restart": restart, "undo": undo, "check": check, "verify": verify}
     templates = {
         kind: arguments_of(kind, command, per_broker=kind != "check")
@@ -82,6 +90,7 @@ def deploy(
     }
     options |= {f"has_{kind}": kind in templates for kind in ("check", "undo", "verify")}
     options |= {"build": shlex.join(templates.get("restart", ())), "has_probe": bool(probe) or probe_client is not None}
+    options |= {"tests_features": True, "watches_traffic": options["has_probe"] if traffic is None else traffic}
     with opened(Path(journal), read_only=dry_run) as stored, ExitStack() as stack:
         is_optional = bool(options.get("ignore_cluster_rule"))
         lease = Lease("deploy", stored.identify, warn, take_over=take_over, is_optional=is_optional)
@@ -104,6 +113,7 @@ class _Driver:
     options: dict[str, Any]
     lease: Lease
     prober: Prober | None = None
+    watch: Watch = field(default_factory=Watch)
 
     def begin(self, probe_client: Any, *, may_skip_probe: bool) -> DeployStep:
         """Returns the first step, once it is known whether the probe can run."""
@@ -123,7 +133,8 @@ class _Driver:
         self.options |= {"has_probe": False, "probe_problem": problem}
         step = self.decide(first=True)
         if not step.findings:
-            warnings.warn(f"only replication is watched: {problem}", stacklevel=3)
+            apart = "apart from the applications' offsets, " if self.options["watches_traffic"] else ""
+            warnings.warn(f"{apart}only replication is watched: {problem}", stacklevel=3)
         return step
 
     def decide(self, *, first: bool = False) -> DeployStep:
@@ -133,7 +144,8 @@ class _Driver:
             raise self.view.error
         samples = None if self.prober is None else self.prober.samples()
         known: dict[str, Any] = {"journal": self.journal.text, "first": first, "commands": states, "samples": samples}
-        step = deploy_step(now=int(time.time()), **cluster, **known, **self.options)
+        step = deploy_step(now=int(time.time()), **cluster, **known, **self.watch.arguments(), **self.options)
+        self.watch.remember(step)
         if self.view.error is not None and step.status == "stopped":
             self.journal.store(step.journal)
             raise ExecutionError(step.message) from self.view.error
@@ -207,6 +219,7 @@ class _Driver:
             return time.sleep(1)
         if self.prober is not None and step.probing is None:
             self.prober.stop()
+        self.watch.follow(step, cluster.admin)
         # The build may be the cause of an error, so it must not keep the undo from running.
         with suppress(*[ExecutionError] if self.options["has_undo"] and step.deployed else []):
             cluster.perform([action for action in step.actions if action.kind == "elect"])
@@ -216,12 +229,13 @@ class _Driver:
 
     def clean_up(self, dry_run: bool) -> None:
         """Deletes the probe's topic and releases the lease. Cancelling also deletes a topic that was left over."""
+        self.watch.stop()
         if self.prober is not None:
             self.prober.stop()
         cluster = self.view.cluster
         # After a takeover, the other run may be using the topic.
         if cluster is not None and cluster.observer is not None and not dry_run and not self.lease.is_lost:
-            is_left_over = self.options.get("cancel") and cluster.observer.has_topic(TOPIC)
+            is_left_over = self.options.get("cancel") and cluster.observer.has_topic(PROBE_TOPIC)
             if is_left_over or (self.prober is not None and self.prober.has_started):
                 delete_topic(cluster)
         self.lease.close()

@@ -11,28 +11,32 @@ from kafka.admin import ConfigSourceType
 from kafka.protocol.admin import DescribeLogDirsRequest
 
 from ... import _native
+from .._internals import addresses_of, forget_failed_logins, refresh_brokers
 from .._kafka_python import KafkaPython
-from .._requests import refresh_brokers, replicas_on
+from .._reader import PROBE_TOPIC
+from .._requests import replicas_on
 from .._rule_log import TOPIC as RULE_TOPIC
 
 _Visibility = tuple[set[str], set[str], list[dict[str, str]]]
 """The visible topics, the hidden ones, and the notes that there may be others."""
+
+COORDINATOR_TOPICS = ("__consumer_offsets", "__transaction_state")
 
 WITNESSES = 3
 """The number of brokers whose metadata is compared with a snapshot."""
 
 
 def _refresh(admin: Any) -> None:
-    # The client would repeat a broker's rejected login forever, without connecting again.
-    admin._manager._auth_failures.clear()
+    forget_failed_logins(admin)
     refresh_brokers(admin)
 
 
 class ProbeObserver:
-    """Reads only the brokers and one topic, so that a step costs the same on any cluster."""
+    """Reads only the brokers and the topics that the probe uses, so that a step costs the same on any cluster."""
 
-    def __init__(self, topic: str) -> None:
-        self._topic = topic
+    def __init__(self) -> None:
+        self.watched: Collection[str] | None = ()
+        """The applications' topics to read, or `None` for all."""
         self._constant: dict[str, Any] | None = None
 
     def snapshot(self, admin: Any) -> str:
@@ -40,10 +44,10 @@ class ProbeObserver:
         _refresh(admin)
         reader = KafkaPython(admin)
         self._constant = self._constant or reader.empty_log_dirs() | reader.rule({})
-        topics = [topic for topic in admin.describe_topics([self._topic]) if topic["partitions"]]
-        text: str = _native.call(
-            "snapshot", {"brokers": reader._cluster["brokers"], "topics": topics, **self._constant}
-        )
+        names = None if self.watched is None else [PROBE_TOPIC, *COORDINATOR_TOPICS, *self.watched]
+        topics = [topic for topic in admin.describe_topics(names) if topic["partitions"]]
+        cluster = {"clusterId": reader._cluster["cluster_id"], "brokers": reader._cluster["brokers"]}
+        text: str = _native.call("snapshot", {**cluster, "topics": topics, **self._constant})
         return text
 
 
@@ -113,7 +117,7 @@ class Observer(KafkaPython):
             for topic in self._topics
         }
         return {
-            "hosts": [{"broker": it.node_id, "host": it.host} for it in self.admin._manager.cluster.brokers()],
+            "hosts": [{"broker": it.node_id, "host": it.host} for it in addresses_of(self.admin).values()],
             "unreachable": sorted(self.unreachable),
             "leader_epochs": {name: each for name, each in epochs.items() if min(each, default=-1) >= 0},
         }

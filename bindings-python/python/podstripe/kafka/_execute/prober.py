@@ -2,26 +2,34 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Collection
+from contextlib import suppress
 from functools import partial
 from typing import TYPE_CHECKING, Any
 from warnings import warn
 
+from kafka.admin import ConfigResource
 from kafka.errors import AuthorizationError, TopicAlreadyExistsError, UnknownTopicOrPartitionError
 from kafka.protocol.metadata import MetadataRequest
 
+from .._internals import send
+from .._kafka_python import is_transient
+from .._probe.connection import Failure
 from .._probe.sampler import Sampler
 from .._probe.session import addresses_in
-from .._requests import send, words_of
+from .._probe.tester import Tester
+from .._reader import PROBE_TOPIC as TOPIC
+from .._requests import words_of
 from . import actions
-from .cluster import Cluster
+from .cluster import PAUSE_SECONDS, Cluster
 from .error import ExecutionError
 
 if TYPE_CHECKING:
     from ... import ProbeWork
 
-TOPIC = "__podstripe_probe"
-"""The core's name for the topic, which is needed before the first step."""
+SIZE_LIMIT = "max.message.bytes"
+DEFAULT_SIZE_LIMIT = 1_048_588
 
 
 class Prober:
@@ -31,39 +39,65 @@ class Prober:
         self._cluster = cluster
         self._client = cluster if client is None else Cluster(client, cluster.timeout)
         self._sampler: Sampler | None = None
+        self._tester: Tester | None = None
+        self._may_reassign = True
         self.has_started = False
 
     def obstacle(self, work: ProbeWork, distrusted: Collection[int] = ()) -> str | None:
-        """Returns why the probe cannot run, if it cannot. Changes nothing, and asks the `distrusted` brokers last."""
+        """Returns why the probe is not allowed, if it is not. Changes nothing, and asks the `distrusted` brokers last.
+
+        Raises `ExecutionError` if that stays unknown, so that a passing fault never turns the probe off.
+        """
+        request = partial(MetadataRequest, topics=[], allow_auto_topic_creation=False)
         try:
-            request = partial(MetadataRequest, topics=[], allow_auto_topic_creation=False)
             metadata = self._client.ask(lambda admin: send(admin, request()))
             if metadata.cluster_id != self._cluster.ask(lambda admin: send(admin, request())).cluster_id:
                 return "the probe's listener belongs to another cluster"
             addresses = addresses_in(metadata)
             self._sampler = Sampler(self._client.admin.config, addresses, work.topic)
+            self._tester = Tester(self._client.admin.config, addresses, self._sampler.record)
             brokers = sorted(addresses, key=lambda id: (id in distrusted, id))
-            return self._sampler.obstacle(brokers) or self._cannot_create(work)
-        except ExecutionError as error:
-            return str(error)
+            if permission := self._missing_permission(self._sampler, brokers):
+                return f"the probe's user needs {permission}"
+            return self._cluster.ask(partial(_cannot_create, work))
+        except (ExecutionError, Failure) as error:
+            raise ExecutionError(f"cannot probe: {error}") from error
 
-    def _cannot_create(self, work: ProbeWork) -> str | None:
-        wanted = [action for action in work.actions if action.kind == "createTopic"]
-        validate = partial(actions.create_topics, actions=wanted, configs=work.configs, validate_only=True)
-        for _, error in self._cluster.ask(lambda admin: list(validate(admin))) if wanted else ():
-            if isinstance(error, AuthorizationError):
-                return f"this user needs Create on topic {work.topic}"
-            if not isinstance(error, TopicAlreadyExistsError):
-                return f"Kafka rejects topic {work.topic}: {words_of(error)}"
-        return None
+    def _missing_permission(self, sampler: Sampler, brokers: list[int]) -> str | None:
+        deadline = time.monotonic() + self._cluster.timeout
+        while True:
+            try:
+                return sampler.missing_permission(brokers)
+            except Failure:
+                if time.monotonic() >= deadline:
+                    raise
+            time.sleep(PAUSE_SECONDS)
 
     def follow(self, work: ProbeWork) -> None:
         """Does the work of a step. The core repeats an action that has no effect."""
-        if self._sampler is not None:
-            self.has_started = True
-            self._sampler.follow(work)
-            self._cluster.topic_configs = work.configs
-            self._cluster.perform(work.actions)
+        if self._sampler is None or self._tester is None:
+            return
+        self.has_started = True
+        self._sampler.follow(work)
+        if self._tester.max_record_bytes is None and work.features and work.targets:
+            self._tester.max_record_bytes = self._size_limit()
+        self._tester.follow(work)
+        self._cluster.topic_configs = work.configs
+        self._cluster.perform([action for action in work.actions if action.kind != "reassign"])
+        if self._may_reassign:
+            try:
+                self._cluster.perform([action for action in work.actions if action.kind == "reassign"])
+            except ExecutionError as error:
+                self._may_reassign = False
+                warn(f"some partitions of {TOPIC} keep fewer replicas: {error}", stacklevel=2)
+
+    def _size_limit(self) -> int:
+        """Returns the largest batch that the topic takes, or Kafka's default if the config cannot be read."""
+        wanted = [ConfigResource("TOPIC", TOPIC, {SIZE_LIMIT: None})]
+        with suppress(ExecutionError, KeyError, TypeError, ValueError):
+            configs = self._cluster.ask(lambda admin: admin.describe_configs(wanted, config_filter="all"))
+            return int(configs["topic"][TOPIC][SIZE_LIMIT]["value"])
+        return DEFAULT_SIZE_LIMIT
 
     def samples(self) -> list[dict[str, Any]]:
         """Returns the recent samples."""
@@ -71,9 +105,22 @@ class Prober:
 
     def stop(self) -> None:
         """Stops sampling."""
-        if self._sampler is not None:
+        if self._tester is not None and self._sampler is not None:
+            self._tester.close()
             self._sampler.close()
-            self._sampler = None
+        self._sampler = self._tester = None
+
+
+def _cannot_create(work: ProbeWork, admin: Any) -> str | None:
+    wanted = [action for action in work.actions if action.kind == "createTopic"]
+    for _, error in actions.create_topics(admin, wanted, work.configs, validate_only=True) if wanted else ():
+        if isinstance(error, AuthorizationError):
+            return f"this user needs Create on topic {work.topic}"
+        if is_transient(error):
+            raise error
+        if not isinstance(error, TopicAlreadyExistsError):
+            return f"Kafka rejects topic {work.topic}: {words_of(error)}"
+    return None
 
 
 def delete_topic(cluster: Cluster) -> None:

@@ -7,6 +7,8 @@ from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 from typing import Any
 
+from .._internals import addresses_of, is_backing_off, routed
+
 
 @contextmanager
 def avoiding(
@@ -17,22 +19,12 @@ def avoiding(
     `forwards` returns whether every broker takes requests for the controller, as in KRaft. There, the client would
     otherwise send them to a random broker.
     """
-    manager = admin._manager
-    any_broker, find_controller = manager.least_loaded_node, admin._refresh_controller_id
 
-    def trusted_broker() -> Any:
-        avoided, chosen = distrusted(), any_broker()
-        if chosen not in avoided:
+    def trusted_broker(chosen: Any) -> Any:
+        if chosen not in (avoided := distrusted()):
             return chosen
-        ids = (broker.node_id for broker in manager.cluster.brokers())
-        trusted = [id for id in ids if id not in avoided and not manager.connection_delay(id)]
+        trusted = [id for id in addresses_of(admin) if id not in avoided and not is_backing_off(admin, id)]
         return random.choice(trusted) if trusted else chosen
 
-    async def controller(*arguments: Any) -> Any:
-        return trusted_broker() if forwards() else await find_controller(*arguments)
-
-    manager.least_loaded_node, admin._refresh_controller_id = trusted_broker, controller
-    try:
+    with routed(admin, trusted_broker, forwards):
         yield
-    finally:
-        manager.least_loaded_node, admin._refresh_controller_id = any_broker, find_controller

@@ -1,5 +1,13 @@
-"""The probe's client: writes a record to each broker and reads it back. The core judges the samples.
+"""The probe's clients, which collect the evidence that the core judges.
 
-It sends the requests itself, because kafka-python's producer and consumer retry and hide which broker failed. `session`
-is one connection to one broker, and `sampler` runs a session per broker in a background thread.
+They send the requests themselves, because kafka-python's producer and consumer retry and hide which broker failed.
+
+| Module | Job |
+|---|---|
+| `connection` | One connection to one broker, with deadlines and quotas |
+| `session` | Writes a record and reads it back |
+| `coordinated` | The same in a transaction, and a consumer group that joins and commits |
+| `sampler` | Samples each broker several times a second |
+| `tester` | Tests each broker with each feature |
+| `offsets`, `commits` | Read the offsets of the applications' topics and groups |
 """

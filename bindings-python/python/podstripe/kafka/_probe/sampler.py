@@ -6,13 +6,13 @@ import random
 import time
 from collections import deque
 from collections.abc import Iterable
-from contextlib import suppress
+from contextlib import closing, suppress
 from threading import Lock
 from typing import TYPE_CHECKING, Any
 
-from kafka.net.compat import KafkaNetClient
-
-from .session import Address, Failure, Outcome, Session
+from .._internals import Address, Loop
+from .connection import Failure, Outcome
+from .session import Session
 
 if TYPE_CHECKING:
     from ... import ProbeWork
@@ -31,38 +31,35 @@ class Sampler:
     """Probes brokers with the settings of a kafka-python client, starting from these addresses."""
 
     def __init__(self, config: dict[str, Any], addresses: dict[int, Address], topic: str) -> None:
-        self._client = KafkaNetClient(**config | {"metrics": None})
-        self._manager, self._net = self._client._manager, self._client._net
+        self._loop = Loop(config)
         self._addresses, self._topic = addresses, topic
         self._partitions: dict[int, int] = {}
         self._running: set[int] = set()
         self._sessions: dict[int, tuple[Session, float]] = {}
         self._samples: deque[dict[str, Any]] = deque()
         self._lock = Lock()
-        self._crashes: list[Exception] = []
         self._history_seconds = 0
         self._wants_addresses, self._looked_up = False, 0.0
-        self._net.start()
 
-    def obstacle(self, brokers: Iterable[int]) -> str | None:
-        """Returns why this client cannot probe, according to the first of these brokers that answers."""
+    def missing_permission(self, brokers: Iterable[int]) -> str | None:
+        """Returns the permission that the probe lacks, according to the first of these brokers that answers.
+
+        Raises a `Failure` if none does.
+        """
 
         async def ask(address: Address) -> str | None:
-            session = Session(self._manager, address, self._topic)
-            try:
+            with closing(Session(self._loop, address, self._topic)) as session:
                 await session.connect()
                 return await session.missing_permission()
-            finally:
-                session.close()
 
-        problem = "no broker is advertised on the probe's listener"
+        problem = Failure("error", "no broker is advertised on the probe's listener")
         for broker in brokers:
             try:
-                permission = self._manager.run(ask, self._addresses[broker])
-                return permission and f"the probe's user needs {permission} on topic {self._topic}"
+                permission: str | None = self._loop.run(ask, self._addresses[broker])
+                return permission
             except Failure as failure:
-                problem = f"the probe cannot use broker {broker} ({failure})"
-        return problem
+                problem = Failure("error", f"the probe cannot use broker {broker} ({failure})")
+        raise problem
 
     def follow(self, work: ProbeWork) -> None:
         """Starts sampling the brokers that lead their partition, and stops for those that have none."""
@@ -73,12 +70,11 @@ class Sampler:
             new = self._partitions.keys() - self._running
             self._running |= new
         for broker in new:
-            self._manager.call_soon(self._sample_forever, broker).add_errback(self._crashes.append)
+            self._loop.start(self._sample_forever, broker)
 
     def samples(self) -> list[dict[str, Any]]:
         """Returns the recent samples. Raises the error of a crashed sampler, which would otherwise go silent."""
-        if self._crashes:
-            raise self._crashes[0]
+        self._loop.check()
         with self._lock:
             return list(self._samples)
 
@@ -90,9 +86,8 @@ class Sampler:
             for broker in list(self._sessions):
                 self._drop(broker)
 
-        self._manager.run(disconnect)
-        self._net.stop()
-        self._client.close()
+        self._loop.run(disconnect)
+        self._loop.close()
 
     def _partition_of(self, broker: int) -> int | None:
         with self._lock:
@@ -104,31 +99,31 @@ class Sampler:
         return min(max(len(self._partitions) / SAMPLES_PER_SECOND, 0.25), 1)
 
     async def _sample_forever(self, broker: int) -> None:
-        await self._net.sleep(random.random() * self._interval())
+        await self._loop.sleep(random.random() * self._interval())
         counts_from = time.monotonic() + GRACE_SECONDS
         while (partition := self._partition_of(broker)) is not None:
             started = time.monotonic()
             sample = await self._sample(broker, partition)
             if sample["outcome"] not in ("error", "timeout") or time.monotonic() >= counts_from:
                 counts_from = 0
-                self._record(sample)
-            await self._net.sleep(max(0, started + self._interval() - time.monotonic()))
+                self.record(sample)
+            await self._loop.sleep(started + self._interval() - time.monotonic())
         self._drop(broker)
 
     async def _sample(self, broker: int, partition: int) -> dict[str, Any]:
         at, started = time.time(), time.monotonic()
         outcome: Outcome = "ok"
-        detail = None
+        detail, session = None, None
         try:
             session = await self._session(broker)
-            at, started = time.time(), time.monotonic()
+            at, started, session.throttled_seconds = time.time(), time.monotonic(), 0
             await session.round_trip(partition)
         except Failure as failure:
             outcome, detail = failure.outcome, str(failure)
             self._drop(broker)
             self._wants_addresses = True
-        latency = round((time.monotonic() - started) * 1000)
-        if outcome == "ok" and self._wants_addresses and time.monotonic() >= self._looked_up + 1:
+        latency = round((time.monotonic() - started - (session.throttled_seconds if session else 0)) * 1000)
+        if session and outcome == "ok" and self._wants_addresses and time.monotonic() >= self._looked_up + 1:
             # A restarted broker may come back at another address.
             self._wants_addresses, self._looked_up = False, time.monotonic()
             with suppress(Failure):
@@ -145,7 +140,7 @@ class Sampler:
             self._drop(broker)
         if broker not in self._addresses:
             raise Failure("error", "the broker is not advertised on the probe's listener")
-        session = Session(self._manager, self._addresses[broker], self._topic)
+        session = Session(self._loop, self._addresses[broker], self._topic)
         self._sessions[broker] = session, time.monotonic() + SESSION_SECONDS * random.uniform(0.8, 1.2)
         await session.connect()
         # Only its own address is taken, so that a bad broker cannot make the others look bad too.
@@ -162,7 +157,8 @@ class Sampler:
         if broker in self._sessions:
             self._sessions.pop(broker)[0].close()
 
-    def _record(self, sample: dict[str, Any]) -> None:
+    def record(self, sample: dict[str, Any]) -> None:
+        """Adds a sample, and forgets the old ones."""
         with self._lock:
             self._samples.append(sample)
             while self._samples[0]["at_millis"] < sample["at_millis"] - self._history_seconds * 1000:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from .... import ProbedBroker, ProbeVerdict
 from ...layout.grid import Column, write_table
 from ...layout.listing import numbers
@@ -14,11 +16,15 @@ REASONS = {
     "tooFewSamples": "too few samples",
     "warmingUp": "warming up",
     "noBaseline": "no baseline",
+    "feature": "a feature fails",
+    "writes": "writes fell",
+    "reads": "a group stopped",
+    "transactions": "open transaction",
 }
 
 
 def write_evidence(page: Page, verdict: ProbeVerdict) -> None:
-    """Writes the table."""
+    """Writes the table, and how much of the traffic was judged."""
     old = [verdict.stable] if verdict.stable.samples else []
     rows = [*(row.figures for row in verdict.brokers), *old]
     columns = [
@@ -32,7 +38,15 @@ def write_evidence(page: Page, verdict: ProbeVerdict) -> None:
         Column("p90 ms", [_millis(row.p90_millis) for row in rows], right=True, optional=True),
         Column("verdict", [*map(_verdict, verdict.brokers), *(Span("baseline", Tone.QUIET) for _ in old)]),
     ]
-    write_table(page, columns)
+    write_table(page, columns if any(row.samples for row in rows) else [columns[0], columns[-1]])
+    if verdict.traffic is not None:
+        page.paragraph(f"traffic: {verdict.traffic.message}", Tone.QUIET)
+
+
+def write_warnings(page: Page, warnings: Iterable[str]) -> None:
+    """Writes what the verdict does not cover."""
+    for warning in warnings:
+        page.paragraph(f"warning: {warning}", Tone.WARNING)
 
 
 def _millis(latency: int | None) -> Span:

@@ -1,0 +1,40 @@
+"""A driver's watch on the applications' traffic, and the memory that it carries from one step to the next."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
+from .._internals import addresses_of
+from .._probe.offsets import Watcher
+
+if TYPE_CHECKING:
+    from ... import DeployStep, ProbeStep
+
+
+class Watch:
+    """Reads the offsets that the steps ask for."""
+
+    def __init__(self) -> None:
+        self._watcher: Watcher | None = None
+        self._memory: str | None = None
+
+    def arguments(self) -> dict[str, Any]:
+        """Returns the arguments of the next step."""
+        return {"memory": self._memory, "offsets": None if self._watcher is None else self._watcher.readings()}
+
+    def remember(self, step: DeployStep | ProbeStep) -> None:
+        """Keeps the memory of a step."""
+        self._memory = step.memory or self._memory
+
+    def follow(self, step: DeployStep | ProbeStep, admin: Any) -> None:
+        """Starts, changes or stops reading, with the settings of an admin client."""
+        if step.watching is None:
+            return self.stop()
+        self._watcher = self._watcher or Watcher(admin.config)
+        return self._watcher.follow(step.watching, addresses_of(admin))
+
+    def stop(self) -> None:
+        """Stops reading."""
+        if self._watcher is not None:
+            self._watcher.close()
+            self._watcher = None

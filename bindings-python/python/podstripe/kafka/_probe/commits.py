@@ -1,0 +1,119 @@
+"""Finds the groups that read the watched topics, and reads their committed offsets."""
+
+from __future__ import annotations
+
+import math
+import time
+from collections import deque
+from collections.abc import Awaitable, Callable, Collection
+from typing import Any
+
+from kafka.errors import GroupAuthorizationFailedError
+from kafka.protocol.admin import ListGroupsRequest
+from kafka.protocol.consumer import OffsetFetchRequest
+
+from .._reader import PROBE_TOPIC
+
+Watched = dict[str, list[int]]
+"""The partition ids of each topic."""
+
+MAX_GROUPS, MAX_OFFSETS = 100, 4_000
+"""The most groups that are followed, and the most offsets of all those."""
+SEARCHED_GROUPS, SEARCHED_OFFSETS = 50, 1_000
+"""In each round, the search for more groups ends at the first of these limits."""
+LIST_SECONDS = 15
+
+
+class Commits:
+    """`ask` returns a broker's response to a request, or `None`."""
+
+    def __init__(self, ask: Callable[[int, Any], Awaitable[Any]]) -> None:
+        self._ask = ask
+        self._followed: dict[str, tuple[int, dict[str, int]]] = {}
+        """Each group's coordinator, and the number of watched partitions in each topic that it reads."""
+        self._unsearched: dict[int, deque[str]] = {}
+        self._listed_at: dict[int, float] = {}
+        self._denied: set[str] = set()
+        self._is_full = False
+        self._groups_left, self._offsets_left = 0, 0
+
+    @property
+    def problem(self) -> str | None:
+        """Describes the groups that cannot be watched."""
+        if self._denied:
+            count = "1 group is" if len(self._denied) == 1 else f"{len(self._denied)} groups are"
+            return f"{count} not watched: this user needs Describe on groups"
+        return f"only {len(self._followed)} groups are watched, which is the limit" if self._is_full else None
+
+    def plan(self, brokers: Collection[int]) -> list[int]:
+        """Begins a round, and returns the brokers to call `read` for."""
+        self._groups_left, self._offsets_left = SEARCHED_GROUPS, SEARCHED_OFFSETS
+        if any(coordinator not in brokers for coordinator, _ in self._followed.values()):
+            self._listed_at.clear()
+        # The brokers with the most groups left get their turn in the search first.
+        return sorted(brokers, key=lambda broker: -len(self._unsearched.get(broker, ())))
+
+    async def read(self, broker: int, watched: Watched, found: dict[str, list[dict[str, Any]]]) -> None:
+        """Adds the offsets of the groups that a broker coordinates to `found`, by topic."""
+        is_due = time.monotonic() >= self._listed_at.get(broker, -math.inf) + LIST_SECONDS
+        if (
+            is_due
+            and (broker not in self._listed_at or not self._unsearched.get(broker))
+            and not await self._list(broker)
+        ):
+            return
+        for group, (coordinator, topics) in list(self._followed.items()):
+            wanted = {topic: watched[topic] for topic in topics if watched.get(topic)}
+            if coordinator == broker and wanted and not await self._fetch(broker, group, wanted, watched, found):
+                return
+        queue = self._unsearched.get(broker)
+        while queue and self._groups_left > 0 and self._offsets_left > 0:
+            self._groups_left -= 1
+            if not await self._fetch(broker, queue.popleft(), None, watched, found):
+                return
+
+    async def _list(self, broker: int) -> bool:
+        """Queues a broker's groups for the search, those with members first. Returns whether it answered."""
+        response = await self._ask(broker, ListGroupsRequest(max_version=4))
+        if response is None or response.error_code:
+            return response is not None
+        groups = [it for it in response.groups if not it.group_id.startswith(PROBE_TOPIC)]
+        groups.sort(key=lambda group: group.group_state == "Empty")
+        for id in self._followed.keys() & {group.group_id for group in groups}:
+            self._followed[id] = broker, self._followed[id][1]
+        self._unsearched[broker] = deque(it.group_id for it in groups if it.protocol_type in ("consumer", ""))
+        self._listed_at[broker] = time.monotonic()
+        return True
+
+    async def _fetch(
+        self, broker: int, group: str, wanted: Watched | None, watched: Watched, found: dict[str, list[dict[str, Any]]]
+    ) -> bool:
+        """Reads some offsets of a group, or in a search all of them. Returns whether the broker answered."""
+        topic = OffsetFetchRequest.OffsetFetchRequestTopic
+        topics = None if wanted is None else [topic(name=name, partition_indexes=ids) for name, ids in wanted.items()]
+        # Later versions ask for several groups at once, which older brokers cannot answer.
+        response = await self._ask(broker, OffsetFetchRequest(group_id=group, topics=topics, max_version=7))
+        if response is None:
+            return False
+        if response.error_code == GroupAuthorizationFailedError.errno:
+            self._denied.add(group)
+        elif response.error_code and wanted is not None:
+            # Another broker may coordinate it by now.
+            self._listed_at.clear()
+        answers = [answer for answer in response.topics if watched.get(answer.name)]
+        if wanted is None:
+            self._offsets_left -= sum(len(answer.partitions) for answer in response.topics)
+            self._follow(broker, group, {answer.name: len(watched[answer.name]) for answer in answers})
+            return True
+        for answer in answers:
+            committed = {it.partition_index: it.committed_offset for it in answer.partitions if not it.error_code}
+            offsets = [committed.get(id, -1) for id in watched[answer.name]]
+            found.setdefault(answer.name, []).append({"group": group, "offsets": offsets})
+        return True
+
+    def _follow(self, broker: int, group: str, topics: dict[str, int]) -> None:
+        others = [sum(each.values()) for id, (_, each) in self._followed.items() if id != group] if topics else []
+        if len(others) >= MAX_GROUPS or sum(others) + sum(topics.values()) > MAX_OFFSETS:
+            self._is_full = True
+        elif topics:
+            self._followed[group] = broker, topics
