@@ -242,7 +242,7 @@ kafka-enforce:
 	$(LONG_RUN) -rP tests/live/long/test_enforce_faults.py
 
 kafka-soaks:
-	$(LONG_RUN) tests/live/long/test_good_builds.py
+	$(LONG_RUN) -rP tests/live/long/test_good_builds.py
 
 kafka-containment:
 	$(LONG_RUN) -rP tests/live/long/test_containment.py

@@ -6,14 +6,16 @@ import signal
 import time
 from contextlib import ExitStack, closing
 from dataclasses import dataclass, field
+from threading import Thread
 from typing import Any
 
-from cluster import free_port
-from proxy import FETCH, PRODUCE, Proxy, closing_on, delaying, flipping_a_bit
+from application import CLIENT_ID, reader, running, steady_writer, use_transactions
+from cluster import WITHOUT_JAR, free_port
+from proxy import FETCH, PRODUCE, Proxy, closing_on, delaying, flipping_a_bit, of_client
 from records import count, write
 
 RULE = "--pods pods.json --canary-name canary --canary-interval 10 --exempt-internal-topics"
-QUICK = "--warm-up 0 --latency-window 2 --min-samples 5 --slowdown-ms 500"
+QUICK = "--warm-up 0 --latency-window 2 --min-samples 5 --slowdown-ms 500 --baseline-time 3"
 """Thresholds for tests whose subject is not latency. A JVM without a warm-up is slower."""
 INIT_PRODUCER_ID = 22
 
@@ -30,8 +32,14 @@ class Build:
     """Sent to the brokers once the soak begins."""
     brokers: tuple = (4, 5, 6)
     connection: str = "--bootstrap-server $KAFKA"
+    rejects: Any = None
+    """Selects the requests that never reach the broker."""
+    freezes: tuple = ()
+    """For how many seconds the broker is frozen, and then runs."""
+    has_application: bool = False
 
 
+BUSY = {"has_application": True}
 BUILDS = {
     "rejects-writes": Build(
         "rejects produce requests", r"broker 4 failed .*write: MESSAGE_SIZE_TOO_LARGE", {"message.max.bytes": "100"}
@@ -60,7 +68,9 @@ BUILDS = {
     ),
     "one-in-five": Build("one produce request in five fails", "broker 4 failed", fault=closing_on(PRODUCE, 0.2)),
     "slow-tail": Build(
-        "one request in five takes 500 ms longer", r"broker \d has a (90th|median)", fault=delaying(0.5, 0.2)
+        "one request in five takes 500 ms longer",
+        r"broker \d (has a 90th|has a median|stalled)",
+        fault=delaying(0.5, 0.2),
     ),
     "corrupts": Build("flips a bit in fetched records", "broker 4 altered", fault=flipping_a_bit),
     "no-producer-ids": Build(
@@ -68,6 +78,37 @@ BUILDS = {
     ),
     "hangs": Build("one broker hangs during the soak", "the soak failed: broker", signal=signal.SIGSTOP, brokers=(5,)),
     "dies": Build("the whole pod dies during the soak", "the soak failed: broker", signal=signal.SIGKILL),
+    "no-zstd": Build("lacks the zstd library", "broker 4 failed .* with zstd", {WITHOUT_JAR: "zstd-jni"}, **BUSY),
+    "small-records": Build(
+        "rejects records over 4 KB", "broker 4 failed .* with a large record", {"message.max.bytes": "4096"}, **BUSY
+    ),
+    "one-client-writes": Build(
+        "fails the writes of one client",
+        r"broker \d got 0 records for orders-\d+ in",
+        rejects=of_client(CLIENT_ID, PRODUCE),
+        **BUSY,
+    ),
+    "one-client-reads": Build(
+        "fails the reads of one client",
+        r"broker \d has had no progress of group billing on orders-",
+        rejects=of_client(CLIENT_ID, FETCH),
+        **BUSY,
+    ),
+    "freezes": Build("freezes for 2 s in every 3 s", r"broker 4 (stalled|has a)", freezes=(2, 1), **BUSY),
+    "stutters": Build("freezes for 1 s in every 10 s", r"broker 4 stalled", freezes=(1, 9), **BUSY),
+    "no-members": Build(
+        "its group coordinator rejects every member",
+        r"broker \d failed .* with a consumer group \(join: INVALID_SESSION_TIMEOUT",
+        {"group.min.session.timeout.ms": "1000000"},
+        brokers=(1, 2, 3, 4, 5, 6),
+        **BUSY,
+    ),
+    "no-transactions": Build(
+        "its transaction coordinator rejects every producer",
+        r"broker \d failed .* with a transaction \(begin: INVALID_TRANSACTION_TIMEOUT",
+        {"transaction.max.timeout.ms": "1"},
+        **BUSY,
+    ),
 }
 
 
@@ -75,11 +116,19 @@ def settings_of(build, cluster, broker, proxies):
     """Returns what a build changes in a broker's configuration."""
     if broker not in build.brokers:
         return {}
-    if build.fault is not None:
-        port = proxies.enter_context(closing(Proxy(cluster.ports[broker], build.fault))).port
+    if build.fault or build.rejects:
+        port = proxies.enter_context(closing(Proxy(cluster.ports[broker], build.fault, build.rejects))).port
     else:
         port = free_port() if build.has_closed_port else cluster.ports[broker]
     return build.settings | {"advertised.listeners": cluster.listeners(broker, port)}
+
+
+def freeze_repeatedly(process, frozen, awake):
+    while process.poll() is None:
+        time.sleep(awake)
+        process.send_signal(signal.SIGSTOP)
+        time.sleep(frozen)
+        process.send_signal(signal.SIGCONT)
 
 
 def steps_in(file):
@@ -95,7 +144,10 @@ def deploy(shell, build, options="", status=1):
     stamp = "while read -r step; do printf '%s %s\\n' $EPOCHREALTIME \"$step\"; done"
 
     def serve():
-        restarted.extend(shell.serve_restarts(lambda broker: settings_of(build, cluster, broker, proxies)))
+        for broker in shell.serve_restarts(lambda broker: settings_of(build, cluster, broker, proxies)):
+            restarted.append(broker)
+            if build.freezes and cluster.builds[broker]:
+                Thread(target=freeze_repeatedly, args=(cluster.processes[broker], *build.freezes), daemon=True).start()
         is_soaking = any(step["message"] == "watching the canary pod" for step in steps_in(log))
         if build.signal and is_soaking and not signalled:
             signalled.append(time.time())
@@ -107,16 +159,22 @@ def deploy(shell, build, options="", status=1):
     return steps_in(log), restarted, signalled
 
 
-def is_stopped_and_undone(shell, build, options=""):
+def is_stopped_and_undone(shell, build, options="", stable_brokers=0):
     """Asserts that, and returns the failure and the seconds from when the broker led again, or was signalled."""
     shell.create_isolated("orders")
-    steps, restarted, signalled = deploy(shell, build, options)
+    bootstrap = shell.cluster.bootstrap
+    if "transaction.max.timeout.ms" in build.settings:
+        use_transactions(bootstrap)
+    jobs = [steady_writer(bootstrap, "orders"), reader(bootstrap, "billing", "orders")] if build.has_application else []
+    with running(*jobs):
+        steps, restarted, signalled = deploy(shell, build, options)
     last = steps[-1]
     assert re.search(build.failure, last["message"]), last
     assert last["message"].endswith("; the deployment was undone"), last
-    assert (last["deployed"], set(restarted) - {4, 5, 6}) == ([], set())
-    write(shell.cluster.bootstrap, "orders", 20, 1)
-    assert sum(count(shell.cluster.bootstrap, "orders", 20).values()) == 20
+    assert (last["deployed"], len(set(restarted) - {4, 5, 6})) == ([], stable_brokers)
+    before = sum(count(bootstrap, "orders", 20).values()) if jobs else 0
+    write(bootstrap, "orders", 20, 1)
+    assert sum(count(bootstrap, "orders", 20).values()) == before + 20
     failed = next(at for at, step in enumerate(steps) if step["message"].endswith("undoing the deployment"))
     # A broker that never answers is never elected.
     (since, *_) = signalled or [

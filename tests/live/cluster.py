@@ -11,6 +11,7 @@ import tempfile
 import time
 from collections.abc import Callable, Iterable
 from contextlib import suppress
+from glob import glob
 from pathlib import Path
 from types import TracebackType
 from typing import Any
@@ -21,6 +22,8 @@ ROOT = Path(__file__).parents[2]
 CONTROLLER = 1000
 RACKS = {1: "a", 2: "b", 3: "c", 4: "a", 5: "b", 6: "c"}
 JAVA = ("java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData")
+WITHOUT_JAR = "without.jar"
+"""Not Kafka's setting: a part of the name of a jar that a build lacks."""
 SETTINGS = {
     "controller.listener.names": "CONTROLLER",
     "listener.security.protocol.map": "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,INTERNAL:PLAINTEXT",
@@ -28,6 +31,7 @@ SETTINGS = {
     "auto.leader.rebalance.enable": "false",
     "min.insync.replicas": "2",
     "offsets.topic.num.partitions": "6",
+    "transaction.state.log.num.partitions": "6",
     # Small and quick: little data, and nobody waits for a member or for deleted files.
     # A follower asks for a tenth of the usual at a time, so that a throttle holds up little data already.
     "replica.fetch.max.bytes": "100000",
@@ -163,9 +167,14 @@ class Cluster:
         return self.settings(node)
 
     def launch(self, name: int | str, *arguments: str) -> None:
+        jars = self.classpath.split(os.pathsep)
+        if missing := self.builds.get(name, {}).get(WITHOUT_JAR):
+            present = [jar for entry in jars for jar in glob(entry)]
+            jars = [jar for jar in present if missing not in Path(jar).name]
+            assert jars != present
         with open(self.home / f"{name}.log", "ab") as log:
             self.processes[name] = subprocess.Popen(
-                [*JAVA, "-cp", self.classpath, "podstripe.live.Live", *arguments],
+                [*JAVA, "-cp", os.pathsep.join(jars), "podstripe.live.Live", *arguments],
                 # The process ends when this pipe closes.
                 stdin=subprocess.PIPE,
                 stdout=log,

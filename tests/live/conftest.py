@@ -5,11 +5,13 @@ Each begins with all brokers up, no throttle, no topic but Kafka's own, and thos
 
 from __future__ import annotations
 
+import fcntl
 import os
 import signal
 import subprocess
 import tempfile
 from collections.abc import Iterator
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
@@ -18,10 +20,14 @@ from shell import Shell
 
 
 @pytest.fixture(scope="session")
-def cluster() -> Iterator[Cluster]:
+def cluster(tmp_path_factory) -> Iterator[Cluster]:
     # As for Ctrl-C: what is below ends the cluster then too.
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    with Cluster() as cluster:
+    with ExitStack() as stack:
+        # Clusters that start together on a small machine miss their deadlines.
+        with open(tmp_path_factory.getbasetemp().parent / "cluster.lock", "w") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            cluster = stack.enter_context(Cluster())
         yield cluster
 
 

@@ -22,10 +22,14 @@ def read_frame(stream):
 
 
 class Proxy:
-    """Passes each response through `fault(api_key, frame)`, which returns a frame, or `None` to disconnect."""
+    """Passes each response through `fault(api_key, frame)`, which returns a frame, or `None` to disconnect.
 
-    def __init__(self, broker_port, fault):
-        self.broker_port, self.fault = broker_port, fault
+    A request for which `rejects(request)` holds never reaches the broker.
+    """
+
+    def __init__(self, broker_port, fault=None, rejects=None):
+        self.broker_port, self.fault = broker_port, fault or (lambda _, frame: frame)
+        self.rejects = rejects or (lambda _: False)
         self.listener = socket.create_server(("127.0.0.1", 0))
         self.port = self.listener.getsockname()[1]
         Thread(target=self.accept, daemon=True).start()
@@ -41,7 +45,8 @@ class Proxy:
                 each.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
             with client.makefile("rb") as requests, broker.makefile("rb") as responses:
                 while True:
-                    request = read_frame(requests)
+                    if self.rejects(request := read_frame(requests)):
+                        return
                     broker.sendall(request)
                     if (response := self.fault(int.from_bytes(request[4:6]), read_frame(responses))) is None:
                         return
@@ -56,6 +61,12 @@ class Proxy:
 def closing_on(api_key, share=1):
     dice = random.Random(1095)
     return lambda key, frame: None if key == api_key and dice.random() < share else frame
+
+
+def of_client(client_id, api_key):
+    """Matches one kind of request from one client."""
+    header = len(client_id).to_bytes(2) + client_id.encode()
+    return lambda request: int.from_bytes(request[4:6]) == api_key and request[12:].startswith(header)
 
 
 def delaying(seconds, share=1):

@@ -5,8 +5,10 @@ import signal
 from contextlib import closing
 
 import pytest
+from application import reader, running, steady_writer
 from builds import BUILDS, QUICK, RULE, is_stopped_and_undone
 from confluent_kafka import Consumer, TopicPartition
+from kafka import __version__ as kafka_python_version
 from records import Writer, client, count
 
 DEPLOY = (
@@ -62,7 +64,7 @@ def test_a_bad_build_stays_in_the_canary_pod_and_is_undone(shell):
     shell("podstripe apply plan.rollback.json --bootstrap-server $KAFKA --yes --max-disk-percent 100")
 
 
-@pytest.mark.parametrize("name", ["denies-clients", "closed-port", "one-in-five"])
+@pytest.mark.parametrize("name", ["denies-clients", "closed-port", "one-in-five", "one-client-writes"])
 def test_a_build_that_fails_clients_is_stopped_and_undone(shell, name):
     """`make kafka-builds` tries all the others."""
     is_stopped_and_undone(shell, BUILDS[name])
@@ -99,3 +101,24 @@ def test_the_probe_is_a_gate_on_its_own_and_its_topic_is_no_violation(shell):
     assert [row["broker"] for row in verdict["brokers"] if row["status"] == "bad"] == [5]
     cluster.stop(5)
     assert shell(probe, status=3).endswith("inconclusive: broker 5 is down\n")
+
+
+def test_the_probe_judges_the_traffic_against_a_saved_baseline_and_waits_for_quotas(shell):
+    shell.create_isolated("orders")
+    bootstrap, probe = shell.cluster.bootstrap, f"podstripe probe --bootstrap-server $KAFKA {RULE} {QUICK}"
+    quota = "kafka-configs.sh --bootstrap-server $KAFKA --alter --entity-type clients"
+    quota += f" --entity-name kafka-python-{kafka_python_version}"
+    with running(steady_writer(bootstrap, "orders"), reader(bootstrap, "billing", "orders", commit_seconds=1)):
+        saved = shell(f"{probe.replace('-time 3', '-time 9')} --save-baseline before.json")
+        assert saved.endswith("1 busy enough to be judged\n")
+        try:
+            shell(f"{quota} --add-config producer_byte_rate=50000,consumer_byte_rate=50000")
+            evidence = last(shell(f"{probe} --baseline before.json --duration 12 --json"))["evidence"]
+            shell(f"{quota} --add-config request_percentage=0.01")
+            assert shell.json(f"podstripe audit --bootstrap-server $KAFKA {RULE} --fail-on never")["notChecked"] == []
+        finally:
+            shell(f"{quota} --delete-config producer_byte_rate,consumer_byte_rate")
+            shell(f"{quota} --delete-config request_percentage || true")
+    assert (evidence["traffic"]["judgedPercent"], evidence["traffic"]["groups"]) == (100, 1)
+    assert "not tested with a large record: a quota throttles the probe" in evidence["warnings"]
+    assert "podstripe" not in shell("kafka-consumer-groups.sh --list --bootstrap-server $KAFKA")

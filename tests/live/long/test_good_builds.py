@@ -1,13 +1,14 @@
-"""A good build passes while another process keeps every core busy part of the time."""
+"""A good build passes beside erratic applications, while other processes keep every core busy part of the time."""
 
 import os
 import subprocess
 import sys
 
 import pytest
+from application import bursty_writer, reader, running, use_transactions
 from builds import Build, deploy
 
-# Busy for 15 s of every 40 s. The clock keeps the processes of parallel tests in step.
+# Busy for 15 s of every 40 s.
 HOG = """
 import os, time
 parent = os.getppid()
@@ -18,8 +19,10 @@ while os.getppid() == parent:
 
 
 @pytest.fixture
-def busy_cores():
-    hogs = [subprocess.Popen([sys.executable, "-c", HOG]) for _ in range(os.cpu_count())]
+def busy_cores(worker_id):
+    """With several clusters at once, the first keeps the cores busy for all."""
+    count = os.cpu_count() if worker_id in ("master", "gw0") else 0
+    hogs = [subprocess.Popen([sys.executable, "-c", HOG]) for _ in range(count)]
     yield
     for hog in hogs:
         hog.kill()
@@ -28,6 +31,19 @@ def busy_cores():
 
 @pytest.mark.parametrize("run", range(20))
 def test_a_good_build_passes_its_soak(shell, busy_cores, run):
-    shell.create_isolated("orders")
-    steps, restarted, _ = deploy(shell, Build("good", ""), "--canary-only --soak 1m", status=0)
-    assert (steps[-1]["awaitsPromotion"], steps[-1]["evidence"]["status"], restarted) == (True, "good", [4, 5, 6])
+    bootstrap = shell.cluster.bootstrap
+    for topic in ("orders", "fading"):
+        shell.create_isolated(topic)
+    use_transactions(bootstrap)
+    with running(
+        bursty_writer(bootstrap, "orders", run),
+        bursty_writer(bootstrap, "fading", 100 + run, seconds=60 + 5 * run),
+        reader(bootstrap, "restarting", "orders", lifetime=40 + run, downtime=10),
+        reader(bootstrap, "slow", "orders", commit_seconds=60),
+        reader(bootstrap, "idle", "fading"),
+    ):
+        steps, restarted, _ = deploy(shell, Build("good", "", brokers=()), "--canary-only --soak 1m", status=0)
+    evidence = steps[-1]["evidence"]
+    assert (steps[-1]["awaitsPromotion"], evidence["status"], restarted) == (True, "good", [4, 5, 6])
+    assert evidence["traffic"]["status"] == "good", evidence
+    print(f"{steps[-1]['at'] - steps[0]['at']:.0f} s: {evidence['traffic']['message']}")
