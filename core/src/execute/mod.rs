@@ -39,15 +39,16 @@ pub use probe::{
     judge::probe_verdict,
     memory::ProbeMemory,
     request::{ProbeFeature, ProbeOutcome, ProbeSample, ProbeThresholds, ProbeVerdictRequest},
+    status::{ProbeReason, ProbeStatus},
     step::{ProbeRequest, ProbeStep, probe_step},
     topic::{ProbeTarget, ProbeWork},
     traffic::{
         baseline::TrafficBaseline,
         plan::{TrafficWork, WatchedTopic},
         reading::{GroupOffsets, OffsetReading, PartitionOffsets, TopicOffsets},
-        verdict::{TrafficProblem, TrafficVerdict},
+        result::{TrafficProblem, TrafficVerdict},
     },
-    verdict::{ProbeFigures, ProbeReason, ProbeStatus, ProbeVerdict, ProbedBroker},
+    verdict::{ProbeFigures, ProbeVerdict, ProbedBroker},
 };
 pub(crate) use rule_topic::publication::{adopt_published, drained_record, rule_record, unfit_topic};
 pub use rule_topic::{

@@ -19,11 +19,10 @@ use crate::{
         ProbeOutcome, ProbeSample, ProbeStatus, ProbeVerdict, ProbeWork, ProbedBroker, TrafficWork,
         observed::Observed,
         probe::{
-            builds::Builds,
             coordinators::{feature_targets, lacks_coordinators},
-            judge::Trial,
             memory::Memory,
             topic::is_clear_of,
+            trial::{Builds, Trial},
         },
     },
 };

@@ -9,10 +9,10 @@ use alloc::{
 
 use super::{
     coordinators::FeatureTarget,
-    judge::Trial,
     request::{ProbeFeature, ProbeOutcome, ProbeSample},
     samples::{Failures, MIN_ERRORS, blamed, is_worse},
-    verdict::{Judgment, ProbeReason, ProbeStatus},
+    status::{Judgment, ProbeReason, ProbeStatus},
+    trial::Trial,
 };
 use crate::{cluster::BrokerId, error::listed};
 

@@ -9,15 +9,16 @@
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
-    builds::Builds,
     coordinators::FeatureTarget,
     features::Features,
     latency::since,
     memory::Memory,
-    request::{ProbeOutcome, ProbeSample, ProbeThresholds, ProbeVerdictRequest},
+    request::{ProbeOutcome, ProbeSample, ProbeVerdictRequest},
     samples::{Comparison, figures},
-    traffic::{baseline::Measured, verdict::Judged, watch::replay},
-    verdict::{Judgment, ProbeFigures, ProbeReason, ProbeStatus, ProbeVerdict, ProbedBroker},
+    status::{Judgment, ProbeReason, ProbeStatus},
+    traffic::{baseline::Measured, result::Judged, verdict::replay},
+    trial::{Builds, Trial},
+    verdict::{ProbeFigures, ProbeVerdict, ProbedBroker},
 };
 use crate::{cluster::BrokerId, error::named};
 
@@ -54,14 +55,6 @@ pub fn probe_verdict(request: &ProbeVerdictRequest) -> ProbeVerdict {
         verdict.add_traffic(traffic);
     }
     verdict
-}
-
-/// The brokers, time and limits of one verdict.
-#[derive(Clone, Copy)]
-pub(in crate::execute) struct Trial<'a> {
-    pub(in crate::execute) builds: &'a Builds,
-    pub(in crate::execute) now: u64,
-    pub(in crate::execute) limits: &'a ProbeThresholds,
 }
 
 impl Trial<'_> {

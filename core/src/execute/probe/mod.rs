@@ -11,7 +11,6 @@
 //! `step` runs all of it as a gate on its own. A deployment uses the same parts. What must outlast the recent samples is
 //! in `memory`.
 
-pub(super) mod builds;
 pub(super) mod coordinators;
 mod features;
 pub(super) mod judge;
@@ -20,8 +19,10 @@ pub(super) mod memory;
 pub(super) mod request;
 mod samples;
 mod statistics;
+pub(super) mod status;
 pub(super) mod step;
 pub(super) mod topic;
 mod totals;
 pub(super) mod traffic;
+pub(super) mod trial;
 pub(super) mod verdict;

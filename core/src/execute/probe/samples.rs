@@ -7,7 +7,8 @@ use super::{
     latency::{count, latencies, since, windows},
     request::{ProbeOutcome, ProbeSample, ProbeThresholds},
     statistics::{Rate, percentile},
-    verdict::{Judgment, ProbeFigures, ProbeReason, ProbeStatus, ProbedBroker},
+    status::{Judgment, ProbeReason, ProbeStatus},
+    verdict::{ProbeFigures, ProbedBroker},
 };
 use crate::cluster::BrokerId;
 

@@ -8,14 +8,14 @@ use alloc::{
 use serde::Serialize;
 
 use super::{
-    builds::Builds,
     coordinators::feature_targets,
-    judge::Trial,
     memory::{Memory, ProbeMemory},
     request::{ProbeSample, ProbeThresholds},
+    status::ProbeStatus,
     topic::ProbeWork,
     traffic::{baseline::TrafficBaseline, plan::TrafficWork, reading::OffsetReading},
-    verdict::{ProbeStatus, ProbeVerdict},
+    trial::{Builds, Trial},
+    verdict::ProbeVerdict,
 };
 use crate::{
     cluster::{Broker, BrokerId},

@@ -14,7 +14,7 @@ use super::{
     request::{ProbeOutcome, ProbeSample},
     samples::{Comparison, ERROR_ODDS, Failures, blamed},
     statistics::{Rate, percentile},
-    verdict::{Judgment, ProbeReason},
+    status::{Judgment, ProbeReason},
 };
 
 /// A sample that started this long ago has arrived, even if it timed out.

@@ -3,64 +3,11 @@
 use alloc::{format, string::String, vec::Vec};
 use serde::{Deserialize, Serialize};
 
-use super::traffic::verdict::TrafficVerdict;
+use super::{
+    status::{Judgment, ProbeReason, ProbeStatus},
+    traffic::result::TrafficVerdict,
+};
 use crate::cluster::BrokerId;
-
-/// Whether the samples show that a build serves clients.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub enum ProbeStatus {
-    /// There are enough samples, and they are within the thresholds.
-    Good,
-    /// There are too few samples, or there is trouble that cannot be blamed on the build.
-    Inconclusive,
-    /// The new build is worse than the old one.
-    Bad,
-}
-
-/// Why a broker has its status.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub enum ProbeReason {
-    /// Nothing is wrong.
-    Healthy,
-    /// Records were lost or altered.
-    Corruption,
-    /// Too many requests failed.
-    Errors,
-    /// Latency is too high.
-    Slow,
-    /// The broker has too few recent samples.
-    TooFewSamples,
-    /// The broker serves requests, but its latency has not been compared yet.
-    WarmingUp,
-    /// The broker serves requests, but the other brokers have too few samples for a comparison.
-    NoBaseline,
-    /// The broker freezes for too much of the time.
-    Stalls,
-    /// A codec, a large record, a transaction or a group fails.
-    Feature,
-    /// The applications' writes have stopped or fallen.
-    Writes,
-    /// An application's group has stopped advancing while records wait.
-    Reads,
-    /// An application's transaction stays open.
-    Transactions,
-}
-
-impl ProbeReason {
-    /// Returns whether nothing speaks against the broker, although it may not have passed yet.
-    pub(in crate::execute) const fn is_serving(self) -> bool {
-        matches!(self, Self::Healthy | Self::WarmingUp | Self::NoBaseline)
-    }
-}
-
-/// A status, its reason, and a description that follows the broker's name.
-pub(super) type Judgment = (ProbeStatus, ProbeReason, String);
 
 /// A summary of samples.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -131,12 +131,12 @@ impl Probe {
 fn soak(seed: u32, build: Build) -> ProbeVerdict {
     let mut probe = Probe::new(seed, build);
     let from = DEPLOYED + u64::from(between(&mut probe.dice, 0, 60));
-    let stop = match build {
+    let fault = match build {
         Build::StopsWrites => Stop::Writes(from),
         Build::StopsReads => Stop::Reads(from),
         _ => Stop::Nothing,
     };
-    let mut applications = Applications::new(seed, stop);
+    let mut applications = Applications::new(seed, fault);
     let mut probed = ProbeRequest::new(Deployer::new().kafka.snapshot(), DEPLOYED);
     probed.canaries = Some(vec![4, 5, 6]);
     let mut watched = probed.clone();

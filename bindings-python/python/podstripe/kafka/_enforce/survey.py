@@ -9,7 +9,7 @@ from typing import Any
 
 from ... import Cluster, Finding, Published, Reassigned, load, parse
 from .._execute.error import ExecutionError, LeaseError
-from .._execute.prober import TOPIC as PROBE_TOPIC
+from .._reader import PROBE_TOPIC
 
 VOID_RULE = ("RULE_IGNORED", "VACUOUS_ISOLATION")
 UNHEALTHY = ("OFFLINE_BROKER", "UNKNOWN_BROKER", "OFFLINE_PARTITION", "UNDER_MIN_ISR", "UNDER_REPLICATED")

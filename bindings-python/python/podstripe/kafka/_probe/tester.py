@@ -134,7 +134,7 @@ class Tester:
         return False
 
     def _address(self, broker: int | None) -> Address:
-        if broker not in self._addresses:
+        if broker is None or broker not in self._addresses:
             raise Failure("error", f"broker {broker} is not advertised on the probe's listener")
         return self._addresses[broker]
 

@@ -7,7 +7,10 @@
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use serde::{Deserialize, Serialize};
 
-use super::{median, reading::OffsetReading, scaled};
+use super::{
+    arithmetic::{median, scaled},
+    reading::OffsetReading,
+};
 use crate::{cluster::BrokerId, execute::journal::journal};
 
 const VERSION: u32 = 1;

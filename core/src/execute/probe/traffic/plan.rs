@@ -7,7 +7,7 @@ use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use core::cmp::Reverse;
 use serde::{Deserialize, Serialize};
 
-use super::{baseline::Measured, reading::OffsetReading, scaled};
+use super::{arithmetic::scaled, baseline::Measured, reading::OffsetReading};
 use crate::{
     cluster::BrokerId,
     execute::observed::{Observed, partition},

@@ -7,10 +7,13 @@
 use alloc::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
-use super::{median, reading::PartitionOffsets, scaled};
+use super::{
+    arithmetic::{median, scaled},
+    reading::PartitionOffsets,
+};
 use crate::{
     cluster::BrokerId,
-    execute::{ProbeStatus, probe::judge::Trial},
+    execute::{ProbeStatus, probe::trial::Trial},
 };
 
 /// The shortest wait that delays a verdict.

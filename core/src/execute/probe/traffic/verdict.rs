@@ -1,148 +1,33 @@
-//! The verdict on the traffic. A deployment's journal stores it, so a change to the public types changes that format.
+//! Sums up what the readings have shown, and how much of the traffic that covers.
 
 use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 use core::cmp::Reverse;
-use serde::{Deserialize, Serialize};
 
 use super::{
+    arithmetic::scaled,
     baseline::Measured,
-    readers::{GROUP, Patience, Reader, TRANSACTION},
-    scaled,
-    watch::Watch,
+    reading::OffsetReading,
+    result::{Judged, MAX_PROBLEMS, TrafficProblem, TrafficVerdict},
+    watch::{Watch, in_order},
 };
 use crate::{
     cluster::BrokerId,
     error::{count_of, listed},
     execute::{
-        ProbeReason, ProbeStatus,
-        probe::{judge::Trial, latency::count, verdict::Judgment},
+        ProbeReason, ProbeStatus, ProbeThresholds,
+        probe::{
+            latency::count,
+            status::Judgment,
+            trial::{Builds, Trial},
+        },
     },
     value::brief,
 };
 
-pub(super) const MAX_PROBLEMS: usize = 50;
 /// Offsets that are older than this are no longer being read.
 const STALE_MILLIS: u64 = 45_000;
 
-/// A partition on a broker with the new build whose traffic is worse than that of the topic's other partitions.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub struct TrafficProblem {
-    /// The partition's leader.
-    pub broker: BrokerId,
-    /// `bad`, or `inconclusive` while it has not lasted long enough.
-    pub status: ProbeStatus,
-    /// `writes`, `reads` or `transactions`.
-    pub reason: ProbeReason,
-    /// The topic.
-    pub topic: String,
-    /// The partition id.
-    pub partition: i32,
-    /// The group that has stopped, or `None` for writes and transactions.
-    pub group: Option<String>,
-    /// For how long.
-    pub seconds: u32,
-    /// The records that were written in that time, or else the records that wait.
-    pub records: u32,
-    /// For writes, the fewest records that were expected. Otherwise `None`.
-    pub expected: Option<u32>,
-    /// A description with these figures, which follows the broker's name.
-    pub message: String,
-}
-
-/// The verdict on the applications' traffic.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub struct TrafficVerdict {
-    /// The worst status of any broker. It is `inconclusive` if nothing was judged, which alone fails no broker.
-    pub status: ProbeStatus,
-    /// How much of the traffic was judged.
-    pub message: String,
-    /// The share of the baseline's writes to the brokers with the new build that was judged, or `None` if there were none.
-    pub judged_percent: Option<u32>,
-    /// The number of topics whose writes were judged.
-    pub topics: u32,
-    /// The number of groups that were judged.
-    pub groups: u32,
-    /// At most 50 problems, the bad ones first.
-    pub problems: Vec<TrafficProblem>,
-}
-
-/// The verdict, and what it adds to the probe's.
-pub(in crate::execute) struct Judged {
-    pub(in crate::execute::probe) verdict: TrafficVerdict,
-    /// Each broker with the new build, and what keeps it from passing.
-    pub(in crate::execute::probe) brokers: Vec<(BrokerId, Option<Judgment>)>,
-    pub(in crate::execute::probe) warnings: Vec<String>,
-}
-
-fn narrow(number: u64) -> u32 {
-    number.try_into().unwrap_or(u32::MAX)
-}
-
-impl TrafficProblem {
-    pub(super) fn is_same(&self, other: &Self) -> bool {
-        (&self.topic, self.partition, self.reason, &self.group)
-            == (&other.topic, other.partition, other.reason, &other.group)
-    }
-}
-
-/// Returns the stuck partitions of a group, or of the last stable offset.
-fn stuck(topic: &str, group: Option<&String>, reader: &Reader, trial: Trial<'_>) -> Vec<TrafficProblem> {
-    let (patience, reason): (Patience, _) =
-        if group.is_some() { (GROUP, ProbeReason::Reads) } else { (TRANSACTION, ProbeReason::Transactions) };
-    let problems = reader.suspects(patience, trial).map(|(partition, track, status)| {
-        let (seconds, usual) = (narrow(track.waited / 1000), reader.usual_millis(trial).unwrap_or(0).div_ceil(1000));
-        let what = group.map_or("an open transaction".into(), |group| format!("no progress of group {}", brief(group)));
-        let message = format!(
-            "has had {what} on {}-{partition} for {seconds} s with {} waiting, compared with at most {usual} s on \
-             the old build",
-            brief(topic),
-            count_of("record", track.lag),
-        );
-        let (broker, records, topic, group) = (track.leader, narrow(track.lag), topic.into(), group.cloned());
-        TrafficProblem { broker, status, reason, topic, partition, group, seconds, records, expected: None, message }
-    });
-    problems.collect()
-}
-
 impl Watch {
-    /// Returns what is wrong now.
-    pub(super) fn suspects(&self, trial: Trial<'_>) -> Vec<TrafficProblem> {
-        let mut found = Vec::new();
-        for (topic, track) in &self.topics {
-            for (partition, short, status) in track.writes.suspects(trial) {
-                let (records, expected, seconds) = (short.records, short.expected / 100, short.millis / 1000);
-                found.push(TrafficProblem {
-                    broker: short.leader,
-                    status,
-                    reason: ProbeReason::Writes,
-                    topic: topic.clone(),
-                    partition,
-                    group: None,
-                    seconds: narrow(seconds),
-                    records: narrow(records),
-                    expected: Some(narrow(expected)),
-                    message: format!(
-                        "got {} for {}-{partition} in {seconds} s, where the topic's partitions on the old build \
-                         predict at least {expected}",
-                        count_of("record", records),
-                        brief(topic)
-                    ),
-                });
-            }
-            found.extend(stuck(topic, None, &track.stable, trial));
-            found.extend(
-                track.groups.iter().flat_map(|(group, reader)| stuck(topic, Some(group), reader, trial)),
-            );
-        }
-        found
-    }
-
     pub(in crate::execute::probe) fn judge(&self, baseline: Option<&Measured>, trial: Trial<'_>) -> Judged {
         let mut problems = self.suspects(trial);
         problems.retain(|problem| !self.failed.iter().any(|known| known.is_same(problem)));
@@ -234,4 +119,26 @@ fn worst(broker: BrokerId, problems: &[TrafficProblem]) -> Option<Judgment> {
     let more =
         if others.is_empty() { String::new() } else { format!(" (also affected: {})", listed(&others)) };
     Some((first.status, first.reason, format!("{}{more}", first.message)))
+}
+
+/// Judges a whole run. The readings up to `deployed` are its baseline. With fewer than four, its first seconds are.
+pub(in crate::execute::probe) fn replay(
+    readings: &[OffsetReading],
+    deployed: u64,
+    builds: &Builds,
+    now: u64,
+    limits: &ProbeThresholds,
+) -> Judged {
+    let (mut watch, mut baseline, readings) = (Watch::default(), None, in_order(readings));
+    let before = readings.split_at(readings.partition_point(|reading| reading.at_millis <= deployed)).0;
+    let period = match before {
+        [first, _, _, .., last] => (last.at_millis - first.at_millis, false),
+        _ => (u64::from(limits.baseline_seconds) * 1000, true),
+    };
+    let old = Builds::since(0, &[], None);
+    for reading in readings {
+        let builds = if reading.at_millis <= deployed { &old } else { builds };
+        watch.take_one(reading, &mut baseline, Trial { builds, now, limits }, period);
+    }
+    watch.judge(baseline.as_ref(), Trial { builds, now, limits })
 }

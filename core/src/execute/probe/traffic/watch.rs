@@ -8,20 +8,15 @@ use alloc::{
 use serde::{Deserialize, Serialize};
 
 use super::{
-    baseline::{Measured, TopicBaseline},
+    baseline::Measured,
     plan::{Choice, TrafficWork},
-    readers::{GROUP, Reader, TRANSACTION},
-    reading::{OffsetReading, TopicOffsets},
-    verdict::{Judged, MAX_PROBLEMS, TrafficProblem},
-    writes::Writes,
+    reading::OffsetReading,
+    result::{MAX_PROBLEMS, TrafficProblem},
+    track::{Track, entry},
 };
 use crate::{
     cluster::BrokerId,
-    execute::{
-        ProbeStatus, ProbeThresholds,
-        observed::Observed,
-        probe::{builds::Builds, judge::Trial},
-    },
+    execute::{ProbeStatus, observed::Observed, probe::trial::Trial},
 };
 
 /// Readings are never exactly on time.
@@ -44,42 +39,6 @@ pub(in crate::execute) struct Watch {
     pub(super) failed: Vec<TrafficProblem>,
 }
 
-/// One topic.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct Track {
-    pub(super) writes: Writes,
-    pub(super) stable: Reader,
-    pub(super) groups: BTreeMap<String, Reader>,
-}
-
-/// Returns an entry of a map, and allocates its key only if it is new.
-fn entry<'m, T: Default>(map: &'m mut BTreeMap<String, T>, key: &str) -> Option<&'m mut T> {
-    if !map.contains_key(key) {
-        map.insert(key.into(), T::default());
-    }
-    map.get_mut(key)
-}
-
-impl Track {
-    fn take(&mut self, offsets: &TopicOffsets, base: Option<&TopicBaseline>, period: u64, trial: Trial<'_>) {
-        if let Some(base) = base {
-            self.writes.take(offsets, base, period, trial);
-        }
-        for row in &offsets.partitions {
-            let first = base.and_then(|base| base.partitions.get(&row.partition)?.stable);
-            self.stable.take(row, [row.stable, row.end, first], TRANSACTION, trial);
-        }
-        for group in &offsets.groups {
-            let Some(reader) = entry(&mut self.groups, &group.group) else { continue };
-            let firsts = base.and_then(|base| base.groups.get(&group.group));
-            for (row, offset) in offsets.partitions.iter().zip(&group.offsets) {
-                let first = firsts.and_then(|firsts| firsts.get(&row.partition)).copied();
-                reader.take(row, [*offset, row.stable.or(row.end), first], GROUP, trial);
-            }
-        }
-    }
-}
-
 impl Watch {
     /// Takes the readings that are newer than the last one. The first of them complete the baseline, if there is none.
     pub(in crate::execute) fn take(
@@ -95,7 +54,7 @@ impl Watch {
         }
     }
 
-    fn take_one(
+    pub(super) fn take_one(
         &mut self,
         reading: &OffsetReading,
         baseline: &mut Option<Measured>,
@@ -131,6 +90,11 @@ impl Watch {
                 self.failed.push(problem);
             }
         }
+    }
+
+    /// Returns what is wrong now.
+    pub(super) fn suspects(&self, trial: Trial<'_>) -> Vec<TrafficProblem> {
+        self.topics.iter().flat_map(|(topic, track)| track.suspects(topic, trial)).collect()
     }
 
     /// Returns the baseline once its period is over, or after a first third without any record.
@@ -170,30 +134,8 @@ fn ends(reading: &OffsetReading) -> impl Iterator<Item = Option<u64>> {
     reading.topics.iter().flat_map(|topic| &topic.partitions).map(|row| row.end)
 }
 
-fn in_order(readings: &[OffsetReading]) -> Vec<&OffsetReading> {
+pub(super) fn in_order(readings: &[OffsetReading]) -> Vec<&OffsetReading> {
     let mut readings: Vec<&OffsetReading> = readings.iter().collect();
     readings.sort_by_key(|reading| reading.at_millis);
     readings
-}
-
-/// Judges a whole run. The readings up to `deployed` are its baseline. With fewer than four, its first seconds are.
-pub(in crate::execute::probe) fn replay(
-    readings: &[OffsetReading],
-    deployed: u64,
-    builds: &Builds,
-    now: u64,
-    limits: &ProbeThresholds,
-) -> Judged {
-    let (mut watch, mut baseline, readings) = (Watch::default(), None, in_order(readings));
-    let before = readings.split_at(readings.partition_point(|reading| reading.at_millis <= deployed)).0;
-    let period = match before {
-        [first, _, _, .., last] => (last.at_millis - first.at_millis, false),
-        _ => (u64::from(limits.baseline_seconds) * 1000, true),
-    };
-    let old = Builds::since(0, &[], None);
-    for reading in readings {
-        let builds = if reading.at_millis <= deployed { &old } else { builds };
-        watch.take_one(reading, &mut baseline, Trial { builds, now, limits }, period);
-    }
-    watch.judge(baseline.as_ref(), Trial { builds, now, limits })
 }

@@ -10,10 +10,14 @@
 use alloc::{collections::BTreeMap, vec::Vec};
 use serde::{Deserialize, Serialize};
 
-use super::{baseline::TopicBaseline, median, reading::TopicOffsets, scaled};
+use super::{
+    arithmetic::{median, scaled},
+    baseline::TopicBaseline,
+    reading::TopicOffsets,
+};
 use crate::{
     cluster::BrokerId,
-    execute::{ProbeStatus, probe::judge::Trial},
+    execute::{ProbeStatus, probe::trial::Trial},
 };
 
 const MIN_SLICE_MILLIS: u64 = 2_500;

@@ -1,8 +1,17 @@
-//! Which broker runs which build.
+//! The setting of a verdict: which broker runs which build, the time and the limits.
 
 use alloc::collections::{BTreeMap, BTreeSet};
 
+use super::request::ProbeThresholds;
 use crate::cluster::BrokerId;
+
+/// The brokers, time and limits of one verdict.
+#[derive(Clone, Copy)]
+pub(in crate::execute) struct Trial<'a> {
+    pub(in crate::execute) builds: &'a Builds,
+    pub(in crate::execute) now: u64,
+    pub(in crate::execute) limits: &'a ProbeThresholds,
+}
 
 /// The two sides of a comparison.
 pub(in crate::execute) struct Builds {
