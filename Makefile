@@ -279,7 +279,7 @@ test-wheels: wheels
 	$(BIN)/pytest -q tests/packaging/test_wheels.py
 
 # Benchmarks, on release builds, and other tools.
-.PHONY: moves bench bench-placement bench-cli bench-fleet bench-calculator wasm-size lighthouse calculator-pictures fuzz
+.PHONY: moves bench bench-placement bench-cli bench-traffic bench-fleet bench-calculator wasm-size lighthouse calculator-pictures fuzz
 
 bench: bench-placement
 	cargo bench -p podstripe
@@ -301,6 +301,9 @@ bench-cli: python python-release js-release
 	$(WITH_RELEASE) $(BIN)/python tests/bench/large.py target/large
 	$(WITH_RELEASE) PATH="$(CURDIR)/$(BIN):$$PATH" $(BIN)/python tests/bench/cli.py target/large
 	$(WITH_RELEASE) PATH="$(CURDIR)/$(BIN):$$PATH" $(BIN)/python tests/bench/snapshots.py target/large $(PARTITIONS)
+
+bench-traffic: $(VENV)/test.group python-release
+	$(WITH_RELEASE) $(BIN)/python tests/bench/traffic.py $(PARTITIONS)
 
 CLUSTERS ?= 500
 bench-fleet: $(VENV)/integration.group python python-release
