@@ -57,15 +57,15 @@ def bursty_writer(bootstrap, topic, seed, seconds=float("inf")):
 
     def write(ended):
         dice, end = random.Random(seed), time.monotonic() + seconds
-        with producing(bootstrap) as producer:
+        with producing(bootstrap, **{"linger.ms": 100}) as producer:
             while not ended.is_set() and time.monotonic() < end:
-                rate, hot = dice.choice((0, 4, 20, 20, 60)), dice.randrange(300)
-                for _ in range(dice.randint(10, 60)):
+                rate, hot = dice.choice((0, 20, 100, 100, 300)), dice.randrange(300)
+                for _ in range(dice.randint(2, 12)):
                     for _ in range(rate):
                         key = hot if dice.random() < 0.3 else dice.randrange(300)
                         producer.produce(topic, b"record", str(key).encode())
                     producer.poll(0)
-                    if ended.wait(0.2):
+                    if ended.wait(1):
                         break
 
     return write
@@ -76,6 +76,7 @@ def reader(bootstrap, group, topic, commit_seconds=5, lifetime=float("inf"), dow
 
     def read(ended):
         options = settings(bootstrap) | {"group.id": group, "auto.commit.interval.ms": commit_seconds * 1000}
+        options |= {"fetch.min.bytes": 1_000_000}
         while not ended.is_set():
             end = time.monotonic() + lifetime
             with closing(Consumer(options)) as consumer:
