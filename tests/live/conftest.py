@@ -7,9 +7,11 @@ from __future__ import annotations
 
 import fcntl
 import os
+import random
 import signal
 import subprocess
 import tempfile
+import time
 from collections.abc import Iterator
 from contextlib import ExitStack
 from pathlib import Path
@@ -28,6 +30,11 @@ def cluster(tmp_path_factory) -> Iterator[Cluster]:
         with open(tmp_path_factory.getbasetemp().parent / "cluster.lock", "w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
             cluster = stack.enter_context(Cluster())
+            # The tests begin once the clusters that wait for the lock have started too.
+            for _ in range(int(os.environ.get("PYTEST_XDIST_WORKER_COUNT", 1)) - 1):
+                fcntl.flock(lock, fcntl.LOCK_UN)
+                time.sleep(random.random())
+                fcntl.flock(lock, fcntl.LOCK_EX)
         yield cluster
 
 

@@ -91,6 +91,12 @@ fn traffic_that_is_worse_on_the_new_build_fails_in_time() {
         ("writes fall to a fifth", writing(|id, at| if is_hit(id, at) { 1 } else { 5 }), 60, Writes),
         ("writes fall by half", writing(|id, at| if is_hit(id, at) { 5 } else { 10 }), 150, Writes),
         ("few writes stop", writing(|id, at| (!is_hit(id, at)).into()), 120, Writes),
+        (
+            "only the canary partition is busy",
+            writing(|id, at| if id == 9 { 2 * u64::from(at <= DEPLOYED) } else { (at % 3 == 0).into() }),
+            150,
+            Writes,
+        ),
         ("writes come back", writing(|id, at| if is_hit(id, at) && at < 90 { 0 } else { 5 }), 600, Writes),
         ("reads stop", reading(|id, at| !is_hit(id, at), 5), 42, Reads),
         ("reads stop, with rare commits", reading(|id, at| !is_hit(id, at), 60), 180, Reads),

@@ -137,6 +137,9 @@ impl TopicBaseline {
             if known().count() >= 2 {
                 let shares = known().map(|(own, median)| scaled(typical, own.saturating_sub(LUCK), median));
                 partition.floor = shares.fold(most, u64::min);
+            } else if thirds.iter().all(|own| own.is_some_and(|own| own >= 3 * MIN_RECORDS)) {
+                // A busy partition of a sparse topic is expected to get at least what the others get.
+                partition.floor = most;
             }
             unsteady += usize::from(known().any(|(own, median)| {
                 let usual = scaled(median, most, typical);

@@ -109,8 +109,11 @@ impl Writes {
             let records = row.end.zip(track.mark).and_then(|(end, mark)| end.checked_sub(mark));
             grown.push((row, base, records, builds.is_old(row.leader)));
         }
+        let is_sparse = !grown.iter().any(|(_, base, _, is_old)| *is_old && base.floor > 0);
         let controls = || {
-            let old = grown.iter().filter(|(_, base, _, is_old)| *is_old && base.floor > 0);
+            let old = grown.iter().filter(|(_, base, _, is_old)| {
+                *is_old && if is_sparse { base.records } else { base.floor } > 0
+            });
             old.filter_map(|(_, base, records, _)| Some((base.records, (*records)?)))
         };
         let millis = now.saturating_sub(self.since);
