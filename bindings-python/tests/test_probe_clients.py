@@ -20,7 +20,7 @@ import podstripe
 from podstripe.kafka import ExecutionError, _internals
 from podstripe.kafka._execute import prober
 from podstripe.kafka._execute.cluster import Cluster
-from podstripe.kafka._probe import commits, connection
+from podstripe.kafka._probe import commits, connection, coordinated
 from podstripe.kafka._probe.connection import Failure, during
 from podstripe.kafka._probe.session import Batch, Session, is_intact
 
@@ -148,6 +148,21 @@ def test_only_a_definite_answer_turns_the_probe_off(codes, result, monkeypatch):
     else:
         assert probe.obstacle(work) == result
     probe.stop()
+
+
+def test_a_group_whose_test_was_interrupted_is_deleted_at_the_end(monkeypatch):
+    async def disconnect(*_):
+        raise errors.KafkaConnectionError("restarting")
+
+    deleted, probe = [], Data(close=lambda: None, undeleted_groups=set())
+    session = session_with(Data(is_throttled=False, send=disconnect), monkeypatch)
+    with pytest.raises(Failure, match="join: restarting"):
+        asyncio.run(coordinated.group(session, "own", 0, probe.undeleted_groups))
+    admin = kafka_python(delete_groups=lambda ids: deleted.extend(ids), alter_partition_reassignments={})
+    driver = prober.Prober(Cluster(admin, 30))
+    driver._tester = driver._sampler = probe
+    driver.stop()
+    assert deleted == ["own"]
 
 
 def rounds_of(groups, count):

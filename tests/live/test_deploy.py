@@ -1,6 +1,7 @@
 """Deployments that go wrong. test_walk.py has the one that succeeds."""
 
 import json
+import re
 import signal
 from contextlib import closing
 
@@ -121,4 +122,5 @@ def test_the_probe_judges_the_traffic_against_a_saved_baseline_and_waits_for_quo
             shell(f"{quota} --delete-config request_percentage || true")
     assert (evidence["traffic"]["judgedPercent"], evidence["traffic"]["groups"]) == (100, 1)
     assert "not tested with a large record: a quota throttles the probe" in evidence["warnings"]
-    assert "podstripe" not in shell("kafka-consumer-groups.sh --list --bootstrap-server $KAFKA")
+    # The groups of earlier tests remain if their coordinators were killed.
+    assert not re.search(r"__podstripe_probe-\d", shell("kafka-consumer-groups.sh --list --bootstrap-server $KAFKA"))

@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Any
 from warnings import warn
 
 from kafka.admin import ConfigResource
-from kafka.errors import AuthorizationError, TopicAlreadyExistsError, UnknownTopicOrPartitionError
+from kafka.errors import AuthorizationError, KafkaError, TopicAlreadyExistsError, UnknownTopicOrPartitionError
 from kafka.protocol.metadata import MetadataRequest
 
 from .._internals import send
@@ -19,7 +19,7 @@ from .._probe.connection import Failure
 from .._probe.sampler import Sampler
 from .._probe.session import addresses_in
 from .._probe.tester import Tester
-from .._reader import PROBE_TOPIC as TOPIC
+from .._reader import PROBE_TOPIC as TOPIC, within
 from .._requests import words_of
 from . import actions
 from .cluster import PAUSE_SECONDS, Cluster
@@ -30,6 +30,7 @@ if TYPE_CHECKING:
 
 SIZE_LIMIT = "max.message.bytes"
 DEFAULT_SIZE_LIMIT = 1_048_588
+CLEANUP_SECONDS = 3
 
 
 class Prober:
@@ -104,10 +105,14 @@ class Prober:
         return [] if self._sampler is None else self._sampler.samples()
 
     def stop(self) -> None:
-        """Stops sampling."""
+        """Stops sampling, and deletes the groups that interrupted tests have left."""
         if self._tester is not None and self._sampler is not None:
             self._tester.close()
             self._sampler.close()
+            if groups := sorted(self._tester.undeleted_groups):
+                # This must not delay an undo. Once the topic is deleted, Kafka expires the groups anyway.
+                with suppress(KafkaError, OSError):
+                    within(CLEANUP_SECONDS, lambda: self._client.admin.delete_groups(groups))
         self._sampler = self._tester = None
 
 

@@ -30,6 +30,7 @@ SESSION_MILLIS = 45_000
 """The default of Kafka's consumer."""
 LOADING = errors.CoordinatorLoadInProgressError.errno
 BUSY = (LOADING, errors.ConcurrentTransactionsError.errno)
+GONE_OR_DENIED = (0, errors.GroupIdNotFoundError.errno, errors.GroupAuthorizationFailedError.errno)
 
 
 class Loading(Failure):
@@ -85,9 +86,13 @@ async def transaction(session: Session, coordinator: Connection, id: str, partit
     verify(result.records, offset, batch)
 
 
-async def group(session: Session, id: str, partition: int) -> None:
-    """Joins a group, commits an offset and reads it back. Then it leaves the group, and deletes it if it may."""
+async def group(session: Session, id: str, partition: int, undeleted: set[str]) -> None:
+    """Joins a group, commits an offset and reads it back. Then it leaves the group and deletes it.
+
+    The id stays in `undeleted` if that fails, as when the coordinator restarts.
+    """
     session.allow(SECONDS)
+    undeleted.add(id)
     member = ""
     try:
         with during("join"):
@@ -99,12 +104,13 @@ async def group(session: Session, id: str, partition: int) -> None:
         with during("commit"):
             await _commit(session, id, joined, partition)
     finally:
-        # Deleting the probe's topic removes the offset too, and Kafka then expires the group.
         with suppress(Failure), during("leave"):
             session.allow()
             members = [LeaveGroupRequest.MemberIdentity(member_id=member, group_instance_id=None)]
             await session.ask(LeaveGroupRequest(group_id=id, member_id=member, members=members))
-            await session.ask(DeleteGroupsRequest(groups_names=[id]))
+            (result,) = (await session.ask(DeleteGroupsRequest(groups_names=[id]))).results
+            if result.error_code in GONE_OR_DENIED:
+                undeleted.discard(id)
 
 
 async def _join(session: Session, id: str, member: str) -> Any:

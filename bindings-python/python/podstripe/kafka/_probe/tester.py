@@ -40,6 +40,7 @@ class Tester:
     ) -> None:
         self.max_record_bytes: int | None = None
         """The old build's limit for a batch, once it is known."""
+        self.undeleted_groups: set[str] = set()
         self._loop, self._addresses, self._record = Loop(config), addresses, record
         self._topic = ""
         self._targets: dict[int, tuple[FeatureTarget, int]] = {}
@@ -155,7 +156,7 @@ class Tester:
         elif feature == "largeRecord":
             await self._large_record(session, partition)
         elif feature == "group":
-            await coordinated.group(session, target.group or "", partition)
+            await coordinated.group(session, target.group or "", partition, self.undeleted_groups)
         elif target.transaction_coordinator == target.broker:
             await coordinated.transaction(session, session, target.transaction or "", partition)
         else:
