@@ -11,7 +11,7 @@ use super::{
     coordinators::FeatureTarget,
     request::{ProbeFeature, ProbeOutcome, ProbeSample},
     samples::{Failures, MIN_ERRORS, blamed, is_worse},
-    status::{Judgment, ProbeReason, ProbeStatus},
+    status::{Judgment, ProbeReason, ProbeStatus, worst},
     trial::Trial,
 };
 use crate::{cluster::BrokerId, error::listed};
@@ -56,7 +56,7 @@ impl<'a> Features<'a> {
     /// Returns the worst finding on a broker with the new build.
     pub(super) fn judge(&mut self, broker: BrokerId) -> Option<Judgment> {
         let found = ProbeFeature::ALL.map(|feature| self.judge_feature(broker, feature));
-        found.into_iter().flatten().rev().max_by_key(|(status, ..)| *status)
+        worst(found.into_iter().flatten())
     }
 
     fn of(&self, feature: ProbeFeature, matches: impl Fn(BrokerId) -> bool) -> Vec<&'a ProbeSample> {

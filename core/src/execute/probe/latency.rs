@@ -91,6 +91,6 @@ impl Window {
     }
 }
 
-pub(super) fn count(items: usize) -> u32 {
+pub(super) fn count(items: impl TryInto<u32>) -> u32 {
     items.try_into().unwrap_or(u32::MAX)
 }

@@ -7,7 +7,7 @@ use super::{
     latency::{count, latencies, since, windows},
     request::{ProbeOutcome, ProbeSample, ProbeThresholds},
     statistics::{Rate, percentile},
-    status::{Judgment, ProbeReason, ProbeStatus},
+    status::{Judgment, ProbeReason, ProbeStatus, worst},
     verdict::{ProbeFigures, ProbedBroker},
 };
 use crate::cluster::BrokerId;
@@ -85,9 +85,7 @@ impl Comparison<'_> {
         let errors = self.errors(Failures::of(self.own), Failures::of(self.others));
         let (slow, latest) = self.latency();
         let found = [self.corruption(&own, &others), errors, slow, self.shortage(&own), features, whole];
-        // The first of the worst judgments wins.
-        let worst = found.into_iter().flatten().rev().max_by_key(|(status, ..)| *status);
-        ProbedBroker::new(broker, worst.unwrap_or(latest), own)
+        ProbedBroker::new(broker, worst(found.into_iter().flatten()).unwrap_or(latest), own)
     }
 
     /// One damaged record is enough, unless the old build damages records too.

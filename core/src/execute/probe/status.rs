@@ -1,6 +1,7 @@
 //! The status of a broker and its reason. A deployment's journal stores them, so a change here changes that format.
 
 use alloc::string::String;
+use core::cmp::Reverse;
 use serde::{Deserialize, Serialize};
 
 /// Whether the samples show that a build serves clients.
@@ -58,3 +59,8 @@ impl ProbeReason {
 
 /// A status, its reason, and a description that follows the broker's name.
 pub(super) type Judgment = (ProbeStatus, ProbeReason, String);
+
+/// Returns the first judgment with the worst status.
+pub(super) fn worst(judgments: impl IntoIterator<Item = Judgment>) -> Option<Judgment> {
+    judgments.into_iter().min_by_key(|(status, ..)| Reverse(*status))
+}

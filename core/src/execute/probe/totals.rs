@@ -14,7 +14,7 @@ use super::{
     request::{ProbeOutcome, ProbeSample},
     samples::{Comparison, ERROR_ODDS, Failures, blamed},
     statistics::{Rate, percentile},
-    status::{Judgment, ProbeReason},
+    status::{Judgment, ProbeReason, worst},
 };
 
 /// A sample that started this long ago has arrived, even if it timed out.
@@ -122,7 +122,7 @@ impl Totals {
         let (own, others) = (self.own.failures, self.others.failures);
         let errors = recent.errors(own, others).filter(|_| own.rate().is_multiple_of(2, others.rate()));
         let found = [errors, self.slow_periods(recent), self.stalls(recent)];
-        found.into_iter().flatten().rev().max_by_key(|(status, ..)| *status)
+        worst(found.into_iter().flatten())
     }
 
     /// Finds a broker that is slow for a third of the run, although never for long enough at a time.
@@ -165,6 +165,6 @@ impl Totals {
             );
             Some((blamed(is_bad), ProbeReason::Stalls, what))
         });
-        found.rev().max_by_key(|(status, ..)| *status)
+        worst(found)
     }
 }

@@ -132,6 +132,11 @@ fn ordinary_trouble_is_not_blamed_on_the_build() {
             "a crashed producer",
             Orders { ends_transaction: |id, at| id != 9 || !(50..120).contains(&at), ..STEADY },
         ),
+        (
+            "one producer sends in batches",
+            writing(|id, at| if is_hit(id, at) { 120 * u64::from(at % 24 == 20) } else { 5 }),
+        ),
+        ("a member misses one rare commit", reading(|id, at| id != 9 || !(122..235).contains(&at), 60)),
         ("offsets are missing", Orders { is_known: |id, at| !is_hit(id, at) || at > 200, ..STEADY }),
     ];
     for (name, orders) in cases {
@@ -184,6 +189,14 @@ fn doubt_delays_the_verdict_and_a_lack_of_traffic_is_a_warning() {
         quiet.warnings,
         ["no application's traffic was judged: no topic is busy enough on both builds"]
     );
+}
+
+#[test]
+fn a_topic_that_can_no_longer_be_judged_does_not_count_as_covered() {
+    // Only three control partitions get records, and one of them loses its keys.
+    let orders = writing(|id, at| if (3..9).contains(&id) || id == 0 && at > 100 { 0 } else { 5 });
+    let covered = |seconds| orders.after(seconds).traffic.unwrap().judged_percent;
+    assert_eq!((covered(60), covered(200)), (Some(100), Some(0)));
 }
 
 /// Answers a step's work. Topic `t{n}` gets `n` records a second in each partition.

@@ -123,7 +123,8 @@ impl Reader {
             move |(id, track)| {
                 let (usual, silence) = (self.usual_millis(trial)?, trial.now.saturating_sub(self.alive));
                 let waited = track.waited.min(trial.now.saturating_sub(self.resumed));
-                let is_stuck = waited >= patience.millis.max(scaled(usual, 7, 4)) && silence <= waited / 2;
+                let is_stuck =
+                    waited >= patience.millis.max(usual.saturating_mul(2)) && silence <= waited / 2;
                 let is_overdue =
                     track.waited >= scaled(usual, 5, 4) && silence <= usual.saturating_add(DOUBT_MILLIS);
                 (is_stuck || is_overdue).then_some((

@@ -12,7 +12,10 @@ use super::{
 };
 use crate::{
     error::count_of,
-    execute::{ProbeReason, probe::trial::Trial},
+    execute::{
+        ProbeReason,
+        probe::{latency::count, trial::Trial},
+    },
     value::brief,
 };
 
@@ -69,9 +72,9 @@ impl Track {
                 topic: topic.into(),
                 partition,
                 group: None,
-                seconds: narrow(seconds),
-                records: narrow(records),
-                expected: Some(narrow(expected)),
+                seconds: count(seconds),
+                records: count(records),
+                expected: Some(count(expected)),
                 message: format!(
                     "got {} for {}-{partition} in {seconds} s, where the topic's partitions on the old build \
                          predict at least {expected}",
@@ -86,16 +89,12 @@ impl Track {
     }
 }
 
-fn narrow(number: u64) -> u32 {
-    number.try_into().unwrap_or(u32::MAX)
-}
-
 /// Returns the stuck partitions of a group, or of the last stable offset.
 fn stuck(topic: &str, group: Option<&String>, reader: &Reader, trial: Trial<'_>) -> Vec<TrafficProblem> {
     let (patience, reason): (Patience, _) =
         if group.is_some() { (GROUP, ProbeReason::Reads) } else { (TRANSACTION, ProbeReason::Transactions) };
     let problems = reader.suspects(patience, trial).map(|(partition, track, status)| {
-        let (seconds, usual) = (narrow(track.waited / 1000), reader.usual_millis(trial).unwrap_or(0).div_ceil(1000));
+        let (seconds, usual) = (count(track.waited / 1000), reader.usual_millis(trial).unwrap_or(0).div_ceil(1000));
         let what = group.map_or("an open transaction".into(), |group| format!("no progress of group {}", brief(group)));
         let message = format!(
             "has had {what} on {}-{partition} for {seconds} s with {} waiting, compared with at most {usual} s on \
@@ -103,7 +102,7 @@ fn stuck(topic: &str, group: Option<&String>, reader: &Reader, trial: Trial<'_>)
             brief(topic),
             count_of("record", track.lag),
         );
-        let (broker, records, topic, group) = (track.leader, narrow(track.lag), topic.into(), group.cloned());
+        let (broker, records, topic, group) = (track.leader, count(track.lag), topic.into(), group.cloned());
         TrafficProblem { broker, status, reason, topic, partition, group, seconds, records, expected: None, message }
     });
     problems.collect()

@@ -64,7 +64,7 @@ pub(super) struct Shortfall {
     /// In hundredths of a record.
     pub(super) expected: u64,
     pub(super) millis: u64,
-    /// Whether it has been compared while a broker with the new build led it.
+    /// Whether it has been compared while a broker with the new build led it, since its topic became erratic.
     pub(super) judged: bool,
 }
 
@@ -82,9 +82,17 @@ impl Shortfall {
         let percent = scaled(records, 100 * 100 * TOLERATED / tolerated, expected).min(3 * TOLERATED);
         let weighted = |points| scaled(points, expected.min(SLICE_RECORDS * 100), SLICE_RECORDS * 100);
         self.score = self.score.saturating_add(weighted(TOLERATED)).saturating_sub(weighted(percent));
-        let sum = |total: u64, more| if self.score == 0 { 0 } else { total.saturating_add(more) };
-        (self.records, self.expected, self.millis) =
-            (sum(self.records, records), sum(self.expected, expected), sum(self.millis, millis));
+        self.records = self.records.saturating_add(records);
+        self.expected = self.expected.saturating_add(expected);
+        self.millis = self.millis.saturating_add(millis);
+        // One slice lowers the score only so far, but a burst can make up for a whole gap.
+        if self.score == 0 || self.records.saturating_mul(100) >= self.expected {
+            self.clear();
+        }
+    }
+
+    const fn clear(&mut self) {
+        (self.score, self.records, self.expected, self.millis) = (0, 0, 0, 0);
     }
 }
 
@@ -155,7 +163,8 @@ impl Writes {
         if !self.erratic && (has_shifted || self.noise >= SHIFT_SCORE) {
             (self.erratic, self.noise) = (true, 0);
             for track in self.partitions.values_mut() {
-                (track.score, track.records, track.expected, track.millis) = (0, 0, 0, 0);
+                track.clear();
+                track.judged = false;
             }
         }
     }
