@@ -165,14 +165,14 @@ def test_a_group_whose_test_was_interrupted_is_deleted_at_the_end(monkeypatch):
     assert deleted == ["own"]
 
 
-def rounds_of(groups, count):
+def rounds_of(groups, count, after_round=lambda: None):
     """Returns what each round finds, and the last problem. `groups` has each group's topic, or an error code."""
 
     async def ask(_, request):
         if isinstance(request, ListGroupsRequest):
             rows = [Data(group_id=id, group_state="Stable", protocol_type="consumer") for id in groups]
             return Data(error_code=0, groups=rows)
-        if isinstance(topic := groups[request.group_id], int):
+        if isinstance(topic := groups.get(request.group_id, 69), int):
             return Data(error_code=topic, topics=[])
         rows = [Data(partition_index=9, committed_offset=7, error_code=0)]
         return Data(error_code=0, topics=[Data(name=topic, partitions=rows)])
@@ -181,6 +181,7 @@ def rounds_of(groups, count):
     for found in rounds:
         for broker in reader.plan([1]):
             asyncio.run(reader.read(broker, {"orders": [9, 0]}, found))
+        after_round()
     return rounds, reader.problem
 
 
@@ -195,6 +196,21 @@ def test_the_requests_for_groups_are_bounded():
     rounds, problem = rounds_of({f"group-{number}": "orders" for number in range(1000)}, 5)
     assert [len(found.get("orders", ())) for found in rounds] == [0, 50, 100, 100, 100]
     assert problem == "only 100 groups are watched, which is the limit"
+
+
+def test_deleted_groups_and_granted_permissions_are_forgotten(monkeypatch):
+    monkeypatch.setattr(commits, "LIST_SECONDS", 0)
+    groups = {"secret": 30, "gone": 30} | {f"short-lived-{number}": "orders" for number in range(110)}
+    changes = iter([None] * 3 + [{"secret": "orders", "billing": "orders"}] + [None] * 3)
+
+    def change():
+        if now := next(changes):
+            groups.clear()
+            groups.update(now)
+
+    rounds, problem = rounds_of(groups, 7, change)
+    assert len(rounds[3]["orders"]) == 100
+    assert ([it["group"] for it in rounds[-1]["orders"]], problem) == (["secret", "billing"], None)
 
 
 def test_one_module_uses_the_private_interfaces_of_kafka_python():

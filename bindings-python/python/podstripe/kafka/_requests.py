@@ -36,6 +36,17 @@ READ_ONLY = (ConsumerGroupDescribeRequest, DescribeConfigsRequest, DescribeLogDi
 CLASSES = re.compile(r"(\[Error \d+\] )?(\w+Error(: |$))*")
 """What the client puts before the words of an error."""
 
+LAST_VERSION_BY_NAME = 12
+"""Later versions of Produce and Fetch identify a topic by its id."""
+NO_PARTITION = 2**31 - 1
+"""A partition that does not exist. A request for it tests a permission, and changes nothing."""
+
+
+def check(code: int) -> None:
+    """Raises the error that a broker's error code stands for."""
+    if code:
+        raise for_code(code)()
+
 
 def words_of(error: Exception) -> str:
     """An error of the client in a few words. Those of authorization repeat the whole request."""

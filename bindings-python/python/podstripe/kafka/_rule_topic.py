@@ -15,7 +15,7 @@ from kafka.record.memory_records import MemoryRecords
 
 from ._internals import refresh_brokers, send
 from ._reader import within
-from ._requests import ask_brokers, words_of
+from ._requests import LAST_VERSION_BY_NAME, NO_PARTITION, ask_brokers, check, words_of
 from ._rule_log import DENIED, HIDDEN, TOPIC, RuleLog, Unreadable
 
 if TYPE_CHECKING:
@@ -28,9 +28,7 @@ REQUEST_SECONDS = 5
 STALE_SECONDS = 60
 """After this time without a read, the topic is read from its start, because compaction may have removed tombstones."""
 FETCH_BYTES = 1 << 20
-LAST_VERSION_BY_NAME = 12
 EARLIEST = -2
-NO_PARTITION = 2**31 - 1
 
 
 class RuleTopic:
@@ -91,7 +89,7 @@ class RuleTopic:
         described: Mapping[str, Any] | None = next((topic for topic in topics if topic["name"] == TOPIC), None)
         if described is None:
             raise errors.UnknownTopicOrPartitionError(TOPIC)
-        _check(described["error_code"])
+        check(described["error_code"])
         return described
 
     def _locate(self, described: Mapping[str, Any]) -> None:
@@ -138,18 +136,18 @@ class RuleTopic:
             max_version=LAST_VERSION_BY_NAME,
         )
         response = self._send(request, broker)
-        _check(response.error_code)
+        check(response.error_code)
         if not response.responses:
             raise errors.RequestTimedOutError("throttled by a quota")
         (result,) = response.responses[0].partitions
-        _check(result.error_code)
+        check(result.error_code)
         return result
 
     def _first_offset(self) -> int:
         topic = ListOffsetsRequest.ListOffsetsTopic
         wanted = topic(name=TOPIC, partitions=[topic.ListOffsetsPartition(partition_index=0, timestamp=EARLIEST)])
         (result,) = self._send(ListOffsetsRequest(replica_id=-1, topics=[wanted]), self._leader).topics[0].partitions
-        _check(result.error_code)
+        check(result.error_code)
         return int(result.offset)
 
     def _produce(self, pairs: list[tuple[bytes, bytes | None]], partition: int, broker: int | None) -> int:
@@ -166,16 +164,11 @@ class RuleTopic:
             max_version=LAST_VERSION_BY_NAME,
         )
         (result,) = self._send(request, broker).responses[0].partition_responses
-        _check(result.error_code)
+        check(result.error_code)
         return int(result.base_offset)
 
     def _send(self, request: Any, broker: int | None) -> Any:
         return within(REQUEST_SECONDS, lambda: send(self._admin, request, broker))
-
-
-def _check(code: int) -> None:
-    if code:
-        raise errors.for_code(code)()
 
 
 def cause_of(error: Exception) -> str:

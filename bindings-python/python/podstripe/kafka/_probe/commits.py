@@ -33,7 +33,8 @@ class Commits:
         """Each group's coordinator, and the number of watched partitions in each topic that it reads."""
         self._unsearched: dict[int, deque[str]] = {}
         self._listed_at: dict[int, float] = {}
-        self._denied: set[str] = set()
+        self._denied: dict[str, int] = {}
+        """The coordinator of each group that this user may not describe."""
         self._is_full = False
         self._groups_left, self._offsets_left = 0, 0
 
@@ -79,11 +80,21 @@ class Commits:
             return response is not None
         groups = [it for it in response.groups if not it.group_id.startswith(PROBE_TOPIC)]
         groups.sort(key=lambda group: group.group_state == "Empty")
-        for id in self._followed.keys() & {group.group_id for group in groups}:
-            self._followed[id] = broker, self._followed[id][1]
+        self._relocate(broker, {group.group_id for group in groups})
         self._unsearched[broker] = deque(it.group_id for it in groups if it.protocol_type in ("consumer", ""))
         self._listed_at[broker] = time.monotonic()
         return True
+
+    def _relocate(self, broker: int, listed: set[str]) -> None:
+        """Records which groups a broker coordinates, and forgets those that it no longer lists."""
+        self._denied = {id: at for id, at in self._denied.items() if at != broker or id in listed}
+        for id, (coordinator, topics) in list(self._followed.items()):
+            if id in listed:
+                self._followed[id] = broker, topics
+            elif coordinator == broker:
+                # If it has only moved, the search finds it again.
+                del self._followed[id]
+                self._is_full = False
 
     async def _fetch(
         self, broker: int, group: str, wanted: Watched | None, watched: Watched, found: dict[str, list[dict[str, Any]]]
@@ -96,8 +107,10 @@ class Commits:
         if response is None:
             return False
         if response.error_code == GroupAuthorizationFailedError.errno:
-            self._denied.add(group)
-        elif response.error_code and wanted is not None:
+            self._denied[group] = broker
+        elif not response.error_code:
+            self._denied.pop(group, None)
+        elif wanted is not None:
             # Another broker may coordinate it by now.
             self._listed_at.clear()
         answers = [answer for answer in response.topics if watched.get(answer.name)]

@@ -49,12 +49,6 @@ def during(activity: str) -> Iterator[None]:
         raise Failure("error", f"{activity}: {cause}") from error
 
 
-def check(code: int) -> None:
-    """Raises the error that a broker's error code stands for."""
-    if code:
-        raise errors.for_code(code)()
-
-
 class Connection:
     """A connection that its owner closes after the first failure. Its coroutines run on `loop`."""
 

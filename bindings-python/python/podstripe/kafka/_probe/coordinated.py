@@ -21,7 +21,8 @@ from kafka.protocol.consumer import (
 from kafka.protocol.consumer.metadata import ConsumerProtocolAssignment, ConsumerProtocolSubscription
 from kafka.protocol.producer import AddPartitionsToTxnRequest, EndTxnRequest, InitProducerIdRequest
 
-from .connection import Connection, Failure, check, during
+from .._requests import check
+from .connection import Connection, Failure, during
 from .session import RECORD_BYTES, Session, batch_of, verify
 
 SECONDS = 15

@@ -13,7 +13,8 @@ from kafka.record.default_records import DefaultRecordBatchBuilder
 from kafka.record.memory_records import MemoryRecords
 
 from .._internals import Address, Loop
-from .connection import TIMEOUT_SECONDS, Connection, Failure, check, during
+from .._requests import LAST_VERSION_BY_NAME, NO_PARTITION, check
+from .connection import TIMEOUT_SECONDS, Connection, Failure, during
 
 RECORD_BYTES = 1024
 CRC_OFFSET = 17
@@ -21,10 +22,7 @@ CRC_OFFSET = 17
 CHECKSUM_BYTES = 16 * RECORD_BYTES
 """The largest record whose checksum is computed again. That takes kafka-python about 0.2 s per megabyte."""
 
-NO_PARTITION = 2**31 - 1
 NO_PRODUCER = (-1, -1)
-LAST_VERSION_BY_NAME = 12
-"""Later versions of Produce and Fetch identify a topic by its id."""
 LAST_FETCH_FROM_LEADER = 10
 """A broker may answer a later version of Fetch by naming another replica to read from."""
 LAST_PRODUCE_OF_OLD_TRANSACTIONS = 11
