@@ -18,6 +18,7 @@ use alloc::{
 
 use super::{
     change::{Change, RackCounts, Slot},
+    leaders::count_range,
     pools::Pools,
 };
 use crate::{analysis::Judge, cluster::BrokerId};
@@ -86,20 +87,24 @@ impl Leveller<'_, '_, '_> {
             self.pools.groups()
         };
         for group in groups {
+            let mut tolerated = (0, 0);
             if self.share == Share::Leaders {
-                self.hand_over(&group);
+                let total = group.iter().map(|broker| i128::from(self.amount(*broker))).sum();
+                let (fewest, most) = count_range(total, group.len() as i128);
+                tolerated = (fewest.try_into().unwrap_or(0), most.try_into().unwrap_or(0));
+                self.hand_over(&group, tolerated.1);
             }
-            self.run_group(group.iter().map(|broker| (self.amount(*broker), *broker)).collect());
+            self.run_group(group.iter().map(|broker| (self.amount(*broker), *broker)).collect(), tolerated);
         }
     }
 
-    /// Brokers that lead more than an even share leave those partitions to followers that lead less: most need no chain.
-    fn hand_over(&mut self, group: &[BrokerId]) {
+    /// Brokers that lead more than `most` leave those partitions to followers that lead less: most need no chain.
+    fn hand_over(&mut self, group: &[BrokerId], most: u32) {
         let total: usize = group.iter().map(|broker| self.amount(*broker) as usize).sum();
         let even = total.div_ceil(group.len().max(1));
         for from in group {
             for at in self.held.get(from).cloned().unwrap_or_default() {
-                if self.amount(*from) as usize <= even {
+                if self.amount(*from) <= most {
                     break;
                 }
                 let Some(change) = self.changes.get(at).filter(|change| change.place(*from) == Some(0))
@@ -116,9 +121,11 @@ impl Leveller<'_, '_, '_> {
         }
     }
 
-    /// Levels brokers that have nothing to do with others.
-    fn run_group(&mut self, mut brokers: BTreeSet<(u32, BrokerId)>) {
+    /// Levels brokers that have nothing to do with others, until they have from `fewest` to `most`.
+    fn run_group(&mut self, mut brokers: BTreeSet<(u32, BrokerId)>, (fewest, most): (u32, u32)) {
         while let Some((amount, broker)) = brokers.pop_last() {
+            // A broker within the range gives only to one below it.
+            let amount = if amount > most { amount } else { amount.min(fewest + 1) };
             if brokers.first().is_none_or(|(least, _)| least + 2 > amount) {
                 return;
             }

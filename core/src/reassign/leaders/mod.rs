@@ -1,22 +1,12 @@
 //! Chooses preferred leaders by the bytes and the number of partitions that each broker leads.
 //!
-//! # Goals
-//! 1. Every broker leads within 2% of its pod's mean bytes. Size stands in for traffic, which is not known.
-//! 2. Brokers lead equally many partitions.
-//! 3. The leaders of each topic are spread out.
-//!
-//! The first two form one cost, in which bytes weigh far more. Small partitions can therefore even out the counts even
-//! if the bytes cannot be even. The third goal only decides between steps that leave the cost equal.
-//!
-//! # Algorithm
-//! ```text
-//! repeat until a pass changes nothing:
-//!     for each partition, largest first:
-//!         give it to the replica that lowers the cost most,
-//!         or else exchange it for a partition of similar size on the same two brokers
-//! ```
-//!
-//! The steps that are tried depend on neither the order of replicas nor earlier steps, so a second run finds none.
+//! Size stands in for traffic, which is not known. This file serves the plans that replace replicas: each partition,
+//! largest first, goes to the replica that lowers the cost most, until a pass changes nothing. The cost is the squared
+//! deviation from the mean of the pod, in which bytes within 2% are free and otherwise weigh far more than counts.
+
+mod even;
+
+pub(super) use even::count_range;
 
 use alloc::{vec, vec::Vec};
 use core::cmp::Reverse;
@@ -31,16 +21,10 @@ use crate::{analysis::Sizes, cluster::BrokerId};
 /// The mean load of a pod, as a fixed-point number.
 const MEAN: i128 = 1 << 24;
 const TOLERANCE: i128 = MEAN / 50;
-/// The load above which `Givers::Overloaded` applies.
-const OVERLOAD: i128 = MEAN + MEAN / 20;
 /// The cost of a deviation in bytes, relative to the same deviation in counts.
 const BYTES_WEIGHT: i128 = 32;
 /// The weight of an empty partition, so that a few kilobytes in an idle cluster decide nothing.
 const BASE_BYTES: u64 = 1 << 20;
-/// The partitions on either side in size that are tried for an exchange.
-const PARTNERS: usize = 16;
-/// The replicas per partition that take part in exchanges, whose pairs are indexed.
-const PAIRED_REPLICAS: usize = 5;
 const MAX_PASSES: usize = 100;
 
 /// The brokers that may give up leaders.
@@ -99,8 +83,6 @@ struct Leaders {
     /// Sorted by descending size.
     partitions: Vec<Partition>,
     candidates: Vec<Index>,
-    /// Each pair of candidates with its partition, sorted.
-    pairs: Vec<(Index, Index, Index)>,
     by_topic: Tally,
     givers: Givers,
 }
@@ -109,9 +91,10 @@ impl Planner<'_> {
     /// Reorders the replicas of the changes. Without sizes, only counts and topics are balanced.
     pub(super) fn weigh_leaders(&mut self, sizes: &Sizes, givers: Givers) {
         let mut leaders = self.leaders(sizes, givers);
-        for _ in 0..MAX_PASSES {
-            if !leaders.pass() {
-                break;
+        match givers {
+            Givers::All | Givers::Overloaded => even::balance(&mut leaders),
+            Givers::Replaced | Givers::Filled => {
+                (0..MAX_PASSES).take_while(|_| leaders.pass()).for_each(drop)
             }
         }
         for partition in &leaders.partitions {
@@ -191,12 +174,7 @@ impl Planner<'_> {
             }
         }
         partitions.sort_by_key(|partition| Reverse(partition.size));
-        let mut leaders =
-            Leaders { brokers, pods, partitions, candidates, pairs: Vec::new(), by_topic, givers };
-        if givers == Givers::All {
-            leaders.pairs = leaders.pairs();
-        }
-        leaders
+        Leaders { brokers, pods, partitions, candidates, by_topic, givers }
     }
 }
 
@@ -205,18 +183,6 @@ impl Leaders {
         self.candidates
             .get(partition.candidates.0 as usize..partition.candidates.1 as usize)
             .unwrap_or_default()
-    }
-
-    fn pairs(&self) -> Vec<(Index, Index, Index)> {
-        let mut pairs = Vec::new();
-        for (partition, at) in self.partitions.iter().zip(0..) {
-            let candidates = self.candidates_of(*partition).iter().take(PAIRED_REPLICAS);
-            for (position, low) in candidates.clone().enumerate() {
-                pairs.extend(candidates.clone().skip(position + 1).map(|high| (*low, *high, at)));
-            }
-        }
-        pairs.sort_unstable();
-        pairs
     }
 
     /// Returns the bytes that a broker would lead after a change, relative to `MEAN`.
@@ -232,22 +198,13 @@ impl Leaders {
         deviation(from, -bytes) + deviation(to, bytes) - deviation(from, 0) - deviation(to, 0)
     }
 
-    /// Returns the change in cost if bytes and leaders pass between two brokers of a pod.
-    fn cost(&self, from: Index, to: Index, bytes: i128, count: i128) -> i128 {
+    /// Returns the change in cost if a partition passes between two brokers of a pod.
+    fn cost(&self, from: Index, to: Index, bytes: i128) -> i128 {
         let by_bytes = self.byte_cost(from, to, bytes);
         let (from, to) = (self.brokers.at(from), self.brokers.at(to));
         let pod = self.pods.at(from.pod.unwrap_or(NONE));
         let per_leader = (MEAN * pod.brokers / pod.count.max(1)).max(1);
-        BYTES_WEIGHT * by_bytes + 2 * count * (to.count - from.count + count) * per_leader.pow(2)
-    }
-
-    /// Returns how many more leaders of a partition's topic its leader has than another broker.
-    fn topic_gap(&self, partition: Partition, to: Index) -> i32 {
-        self.by_topic.get(partition.topic, partition.leader) - self.by_topic.get(partition.topic, to)
-    }
-
-    fn is_topic_crowded(&self, partition: Partition, to: Index) -> bool {
-        self.topic_gap(partition, to) >= 2 + self.by_topic.get(partition.topic, partition.leader) / 10
+        BYTES_WEIGHT * by_bytes + 2 * (to.count - from.count + 1) * per_leader.pow(2)
     }
 
     /// Tries to improve each partition. Returns whether any changed.
@@ -256,57 +213,17 @@ impl Leaders {
         for at in 0..index(self.partitions.len()) {
             let partition = self.partitions.at(at);
             let from = partition.leader;
-            if self.givers == Givers::Overloaded && self.load(from, 0) <= OVERLOAD {
-                continue;
-            }
             // The search that placed the replicas has balanced topics and counts, so only bytes justify a change.
-            let needs_bytes = matches!(self.givers, Givers::Replaced | Givers::Filled);
-            let is_useful = |to: Index| !needs_bytes || self.byte_cost(from, to, partition.size.into()) < 0;
+            let is_useful = |to: Index| self.byte_cost(from, to, partition.size.into()) < 0;
             let others =
                 self.candidates_of(partition).iter().copied().filter(|to| *to != from && is_useful(*to));
-            let steps = others.clone().map(|to| (self.cost(from, to, partition.size.into(), 1), to));
-            let spreads_topic = |to| self.givers == Givers::All && self.is_topic_crowded(partition, to);
-            if let Some((_, to)) =
-                steps.filter(|(cost, to)| *cost < 0 || (*cost == 0 && spreads_topic(*to))).min()
-            {
+            let steps = others.map(|to| (self.cost(from, to, partition.size.into()), to));
+            if let Some((_, to)) = steps.filter(|(cost, _)| *cost < 0).min() {
                 self.transfer(at, to);
-            } else if let Some((partner, to)) =
-                others.clone().find_map(|to| Some((self.partner(at, to)?, to)))
-            {
-                self.transfer(at, to);
-                self.transfer(partner, from);
-            } else {
-                continue;
+                has_changed = true;
             }
-            has_changed = true;
         }
         has_changed
-    }
-
-    /// Returns a partition that `to` leads and that is worth exchanging for this one.
-    fn partner(&self, at: Index, to: Index) -> Option<Index> {
-        let partition = Some(self.partitions.at(at)).filter(|_| !self.pairs.is_empty())?;
-        let (from, is_crowded) = (partition.leader, self.is_topic_crowded(partition, to));
-        if !is_crowded && self.load(from, 0) <= self.load(to, 0).max(MEAN) + TOLERANCE {
-            return None;
-        }
-        let key = (from.min(to), from.max(to), at);
-        let (larger, smaller) = self.pairs.split_at_checked(self.pairs.binary_search(&key).ok()?)?;
-        let nearest = smaller.iter().skip(1).take(PARTNERS).chain(larger.iter().rev().take(PARTNERS));
-        nearest.filter(|pair| (pair.0, pair.1) == (key.0, key.1)).map(|pair| pair.2).find(|other| {
-            let other = self.partitions.at(*other);
-            other.leader == to && {
-                let cost = self.cost(from, to, i128::from(partition.size) - i128::from(other.size), 0);
-                let spreads_topics = is_crowded
-                    && other.topic != partition.topic
-                    && self.topic_gap(partition, to) + self.topic_gap(other, from) > 2;
-                // Two leader changes must shift more than a trifle.
-                let is_worthwhile = self.load(from, 0)
-                    - self.load(from, i128::from(other.size) - i128::from(partition.size))
-                    > TOLERANCE / 4;
-                (cost < 0 && is_worthwhile) || (cost <= 0 && spreads_topics)
-            }
-        })
     }
 
     fn transfer(&mut self, at: Index, to: Index) {

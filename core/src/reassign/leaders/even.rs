@@ -1,0 +1,313 @@
+//! Balances all preferred leaders with few changes, for `balance-leaders`.
+//!
+//! # Goals
+//! 1. Every broker leads within 5% of its pod's mean bytes.
+//! 2. Every broker leads within 5% of its pod's mean count, or the mean rounded up or down.
+//! 3. No broker leads over three times its share of a topic, or over three quarters of it.
+//!
+//! The first two form one cost, which is zero within the tolerance. The third only takes steps that do not raise it.
+//!
+//! # Algorithm
+//! ```text
+//! repeat until nothing changes:
+//!     move single leaders, those with the largest gain first
+//!     exchange partitions of similar size, and spread crowded topics
+//!     undo the changes that are no longer needed
+//! ```
+//!
+//! Which steps count as an improvement depends on neither the order of replicas nor earlier steps, so a second run
+//! finds none. `rebalance` takes only the single moves from brokers that lead too many bytes. It uses the same cost, so
+//! the two planners do not undo each other's changes.
+
+use alloc::{collections::BTreeSet, vec, vec::Vec};
+
+use super::{BASE_BYTES, BYTES_WEIGHT, Givers, Leaders, MAX_PASSES, MEAN, Partition};
+use crate::reassign::dense::{Index, NONE, Table as _, Tally, index};
+
+const TOLERANCE_PERCENT: i128 = 5;
+const TOLERANCE: i128 = MEAN * TOLERANCE_PERCENT / 100;
+/// A change for the sake of bytes must shift this much, or half of a mean partition if that is less.
+const SMALLEST_SHIFT: i128 = MEAN / 200;
+/// The partitions on either side in size that are tried for an exchange.
+const PARTNERS: usize = 16;
+/// The replicas per partition that take part in exchanges, whose pairs are indexed.
+const PAIRED_REPLICAS: usize = 5;
+
+/// Returns the fewest and the most leaders per broker that are within the tolerance.
+pub(in crate::reassign) fn count_range(total: i128, brokers: i128) -> (i128, i128) {
+    let (brokers, up) = (brokers.max(1), |sum: i128, by: i128| (sum + by - 1) / by);
+    let fewest = up(total * (100 - TOLERANCE_PERCENT), brokers * 100).min(total / brokers);
+    (fewest, (total * (100 + TOLERANCE_PERCENT) / (brokers * 100)).max(up(total, brokers)))
+}
+
+/// What a broker leads, and the limits of its pod.
+#[derive(Clone, Copy, Debug, Default)]
+struct Load {
+    /// Relative to `MEAN`.
+    bytes: i128,
+    count: i128,
+    count_range: (i128, i128),
+    /// The weight of one leader, relative to `MEAN`.
+    per_leader: i128,
+}
+
+impl Load {
+    /// Returns the costs of the bytes and of the count after a change.
+    fn costs(&self, bytes: i128, count: i128) -> (i128, i128) {
+        let excess = ((self.bytes + bytes - MEAN).abs() - TOLERANCE).max(0);
+        let (count, (fewest, most)) = (self.count + count, self.count_range);
+        let surplus = (count - most).max(fewest - count).max(0) * self.per_leader;
+        (BYTES_WEIGHT * excess * excess, surplus * surplus)
+    }
+
+    const fn is_high(&self) -> bool {
+        self.bytes > MEAN + TOLERANCE || self.count > self.count_range.1
+    }
+
+    const fn is_low(&self) -> bool {
+        self.bytes < MEAN - TOLERANCE || self.count < self.count_range.0
+    }
+}
+
+struct Balancer<'a> {
+    leaders: &'a mut Leaders,
+    loads: Vec<Load>,
+    /// The bytes of each partition, relative to `MEAN`.
+    shares: Vec<i128>,
+    /// The partitions of each topic in each pod.
+    topic_sizes: Tally,
+    /// The topics that were crowded at some point. They are spread as evenly as possible.
+    crowded: BTreeSet<Index>,
+    /// Each pair of candidates with its partition, sorted. Empty until an exchange is tried.
+    pairs: Vec<(Index, Index, Index)>,
+}
+
+pub(super) fn balance(leaders: &mut Leaders) {
+    let original: Vec<Index> = leaders.partitions.iter().map(|partition| partition.leader).collect();
+    cap_sizes(leaders);
+    let mut balancer = Balancer::new(leaders);
+    for _ in 0..MAX_PASSES {
+        let mut threshold = balancer.shift(i128::MAX);
+        while threshold > 0 {
+            threshold = balancer.shift(threshold - threshold / 3);
+        }
+        if balancer.leaders.givers == Givers::Overloaded || !(balancer.exchange() || balancer.undo(&original))
+        {
+            break;
+        }
+    }
+}
+
+/// Counts a partition that exceeds the mean of its pod as a little less than that mean.
+///
+/// No order evens it out, so it must not raise what all other brokers are expected to lead. Its leader may keep other
+/// partitions that add up to the tolerance of its real size.
+fn cap_sizes(leaders: &mut Leaders) {
+    let Leaders { brokers, pods, partitions, .. } = leaders;
+    let (mut rest, mut oversized) = (pods.clone(), Vec::new());
+    for (partition, at) in partitions.iter().zip(0..) {
+        let size = i128::from(partition.size);
+        rest.update(brokers.at(partition.leader).pod.unwrap_or(NONE), |pod| {
+            if size * pod.brokers > pod.bytes {
+                (pod.bytes, pod.brokers) = (pod.bytes - size, pod.brokers - 1);
+                oversized.push(at);
+            }
+        });
+    }
+    for at in oversized {
+        let Partition { size, leader, .. } = partitions.at(at);
+        let pod = brokers.at(leader).pod.unwrap_or(NONE);
+        let mean = u64::try_from(rest.at(pod).bytes / rest.at(pod).brokers.max(1)).unwrap_or(u64::MAX);
+        let room = i128::from(size.saturating_sub(mean)) * TOLERANCE_PERCENT / 100;
+        let room = u64::try_from(room).unwrap_or(u64::MAX);
+        let cut = size.saturating_sub(mean.saturating_sub(room).max(BASE_BYTES));
+        partitions.update(at, |partition| partition.size -= cut);
+        brokers.update(leader, |broker| broker.bytes -= i128::from(cut));
+        pods.update(pod, |pod| pod.bytes -= i128::from(cut));
+    }
+}
+
+impl<'a> Balancer<'a> {
+    fn new(leaders: &'a mut Leaders) -> Self {
+        let pod_of = |broker: Index| leaders.brokers.at(broker).pod.unwrap_or(NONE);
+        let share = |broker, bytes: i128| {
+            let pod = leaders.pods.at(pod_of(broker));
+            (bytes * MEAN).saturating_mul(pod.brokers).checked_div(pod.bytes)
+        };
+        let mut fixed: Vec<i128> = leaders.brokers.iter().map(|broker| broker.bytes).collect();
+        let mut movable = vec![0; fixed.len()];
+        let topics = leaders.partitions.iter().map(|partition| partition.topic as usize + 1).max();
+        let mut topic_sizes = Tally::new(topics.unwrap_or(0));
+        let mut shares = Vec::with_capacity(leaders.partitions.len());
+        for Partition { topic, size, leader, .. } in &leaders.partitions {
+            let share = share(*leader, i128::from(*size)).unwrap_or(0);
+            fixed.update(*leader, |bytes| *bytes -= i128::from(*size));
+            movable.update(*leader, |sum| *sum += share);
+            topic_sizes.add(*topic, pod_of(*leader), 1);
+            shares.push(share);
+        }
+        // A load is a sum of rounded shares, so that it is the same when a second run computes it.
+        let load = |at: Index| {
+            let pod = leaders.pods.at(pod_of(at));
+            Load {
+                bytes: share(at, fixed.at(at)).map_or(MEAN, |fixed| fixed + movable.at(at)),
+                count: leaders.brokers.at(at).count,
+                count_range: count_range(pod.count, pod.brokers),
+                per_leader: (MEAN * pod.brokers / pod.count.max(1)).max(1),
+            }
+        };
+        let loads = (0..index(fixed.len())).map(load).collect();
+        Self { leaders, loads, shares, topic_sizes, crowded: BTreeSet::new(), pairs: Vec::new() }
+    }
+
+    /// Returns by how much the cost falls if bytes and leaders pass between two brokers. A trifling gain counts as none.
+    fn gain(&self, from: Index, to: Index, bytes: i128, count: i128) -> i128 {
+        let (Some(from), Some(to)) = (self.loads.get(from as usize), self.loads.get(to as usize)) else {
+            return -1;
+        };
+        let both = |bytes: i128, count: i128| {
+            let (from, to) = (from.costs(-bytes, -count), to.costs(bytes, count));
+            (from.0 + to.0, from.1 + to.1)
+        };
+        let (before, after) = (both(0, 0), both(bytes, count));
+        let gain = before.0 + before.1 - after.0 - after.1;
+        let is_worthwhile = after.1 < before.1 || bytes >= SMALLEST_SHIFT.min(from.per_leader / 2);
+        if is_worthwhile { gain } else { gain.min(0) }
+    }
+
+    fn is_uneven(&self, from: Index, to: Index) -> bool {
+        let (from, to) = (self.loads.get(from as usize), self.loads.get(to as usize));
+        if self.leaders.givers == Givers::Overloaded {
+            return from.is_some_and(|load| load.bytes > MEAN + TOLERANCE);
+        }
+        from.is_some_and(Load::is_high) || to.is_some_and(Load::is_low)
+    }
+
+    /// Moves each leader whose best move gains at least `threshold`. Returns the largest gain that may be left.
+    fn shift(&mut self, threshold: i128) -> i128 {
+        let mut left = 0;
+        for at in 0..index(self.shares.len()) {
+            let partition = self.leaders.partitions.at(at);
+            let from = partition.leader;
+            let others = self.leaders.candidates_of(partition).iter().copied();
+            let best = (others.filter(|to| *to != from && self.is_uneven(from, *to)))
+                .map(|to| (self.gain(from, to, self.shares.at(at), 1), -self.loads.at(to).bytes, to))
+                .max();
+            match best {
+                Some((gain, _, to)) if gain >= threshold => {
+                    self.transfer(at, to);
+                    left = threshold;
+                }
+                _ => left = left.max(best.map_or(0, |(gain, ..)| gain)),
+            }
+        }
+        left
+    }
+
+    /// Returns whether a broker would lead far more than its share of a topic, with `added` more leaders.
+    fn is_crowded(&self, topic: Index, broker: Index, added: i32) -> bool {
+        let pod = self.leaders.brokers.at(broker).pod.unwrap_or(NONE);
+        let brokers = self.leaders.pods.at(pod).brokers.max(1);
+        let size = i128::from(self.topic_sizes.get(topic, pod));
+        let (even, led) =
+            ((size + brokers - 1) / brokers, i128::from(self.leaders.by_topic.get(topic, broker) + added));
+        led > 3 * even || (led > even + 1 && 4 * led > 3 * size)
+    }
+
+    /// Returns how many more leaders of a partition's topic its leader has than another broker.
+    fn topic_gap(&self, partition: Partition, to: Index) -> i32 {
+        let led = |broker| self.leaders.by_topic.get(partition.topic, broker);
+        led(partition.leader) - led(to)
+    }
+
+    /// Spreads crowded topics, and exchanges partitions where no single move helps. Returns whether anything changed.
+    fn exchange(&mut self) -> bool {
+        let crowded = self.leaders.partitions.iter().filter(|it| self.is_crowded(it.topic, it.leader, 0));
+        let crowded: Vec<Index> = crowded.map(|partition| partition.topic).collect();
+        self.crowded.extend(crowded);
+        let (mut has_changed, mut others) = (false, Vec::new());
+        for at in 0..index(self.shares.len()) {
+            let partition = self.leaders.partitions.at(at);
+            let (from, is_crowded) = (partition.leader, self.crowded.contains(&partition.topic));
+            others.clear();
+            others.extend(self.leaders.candidates_of(partition).iter().copied().filter(|to| *to != from));
+            for to in others.iter().copied() {
+                let spreads = is_crowded
+                    && self.topic_gap(partition, to)
+                        >= 2 + self.leaders.by_topic.get(partition.topic, from) / 10;
+                if spreads && self.gain(from, to, self.shares.at(at), 1) >= 0 {
+                    self.transfer(at, to);
+                } else if let Some(partner) = self.partner(at, to, spreads) {
+                    self.transfer(at, to);
+                    self.transfer(partner, from);
+                } else {
+                    continue;
+                }
+                has_changed = true;
+                break;
+            }
+        }
+        has_changed
+    }
+
+    /// Returns the partition that `to` leads and that is most worth exchanging for this one.
+    fn partner(&mut self, at: Index, to: Index, spreads: bool) -> Option<Index> {
+        let partition = self.leaders.partitions.at(at);
+        let from = partition.leader;
+        if !spreads && !self.is_uneven(from, to) {
+            return None;
+        }
+        if self.pairs.is_empty() {
+            self.index_pairs();
+        }
+        let key = (from.min(to), from.max(to), at);
+        let (larger, smaller) = self.pairs.split_at_checked(self.pairs.binary_search(&key).ok()?)?;
+        let nearest = smaller.iter().skip(1).take(PARTNERS).chain(larger.iter().rev().take(PARTNERS));
+        let useful = nearest.filter(|pair| (pair.0, pair.1) == (key.0, key.1)).filter_map(|(.., partner)| {
+            let other = Some(self.leaders.partitions.at(*partner)).filter(|other| other.leader == to)?;
+            let gain = self.gain(from, to, self.shares.at(at) - self.shares.at(*partner), 0);
+            let spreads = spreads
+                && other.topic != partition.topic
+                && self.topic_gap(partition, to) + self.topic_gap(other, from) > 2;
+            (gain > 0 || (gain == 0 && spreads)).then_some((gain, *partner))
+        });
+        useful.max().map(|(_, partner)| partner)
+    }
+
+    fn index_pairs(&mut self) {
+        for (partition, at) in self.leaders.partitions.iter().zip(0..) {
+            let candidates = self.leaders.candidates_of(*partition).iter().take(PAIRED_REPLICAS);
+            for (position, low) in candidates.clone().enumerate() {
+                self.pairs.extend(candidates.clone().skip(position + 1).map(|high| (*low, *high, at)));
+            }
+        }
+        self.pairs.sort_unstable();
+    }
+
+    /// Restores the original leaders where that costs nothing. Returns whether it restored any.
+    fn undo(&mut self, original: &[Index]) -> bool {
+        let mut has_changed = false;
+        for (to, at) in original.iter().copied().zip(0..) {
+            let partition = self.leaders.partitions.at(at);
+            if partition.leader != to
+                && self.gain(partition.leader, to, self.shares.at(at), 1) >= 0
+                && !self.crowded.contains(&partition.topic)
+                && !self.is_crowded(partition.topic, to, 1)
+            {
+                self.transfer(at, to);
+                has_changed = true;
+            }
+        }
+        has_changed
+    }
+
+    fn transfer(&mut self, at: Index, to: Index) {
+        let share = self.shares.at(at);
+        for (broker, sign) in [(self.leaders.partitions.at(at).leader, -1), (to, 1)] {
+            self.loads.update(broker, |load| {
+                (load.bytes, load.count) = (load.bytes + sign * share, load.count + sign);
+            });
+        }
+        self.leaders.transfer(at, to);
+    }
+}
