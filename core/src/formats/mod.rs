@@ -9,6 +9,7 @@
 //! | `server_properties` | brokers, pods and the canary rule in `server.properties` | yes | |
 //! | `kcat`, `kcat_text` | `kcat -L -J`; the text of `kcat -L` | yes | |
 //! | `describe` | the listing of `kafka-topics --describe` | yes | yes |
+//! | `configs`, `metadata_quorum` | the output of `kafka-configs` and of `kafka-metadata-quorum` | yes | |
 //! | `zookeeper` | `ZooKeeper`'s nodes of brokers and topics | yes | |
 //! | `cruise_control` | Cruise Control's state of all partitions | yes | |
 //! | `in_flight` | the output of `kafka-reassign-partitions --list` | yes | |
@@ -43,6 +44,7 @@ mod any;
 mod api_versions;
 mod broker_list;
 mod client_calls;
+mod configs;
 mod cruise_control;
 mod describe;
 mod group_members;
@@ -51,6 +53,7 @@ mod inventory;
 mod kcat;
 mod list_endpoints;
 mod log_dirs;
+mod metadata_quorum;
 mod move_commands;
 mod msk;
 mod node_pools;
@@ -70,10 +73,14 @@ pub use crate::value::{Note, NoteCode};
 #[cfg(feature = "schema")]
 pub(crate) use any::SnapshotData;
 pub use any::{BrokersText, Content, Document, parse_brokers, parse_name_map, read_document, snapshot_json};
-pub(crate) use any::{facts_json, is_snapshot, missing_part, read_snapshot, snapshot_settings, unknown_from};
+pub(crate) use any::{
+    Supplement, add_configs, facts_json, is_snapshot, missing_part, quorum_in, read_snapshot,
+    snapshot_settings, unknown_from,
+};
 pub use api_versions::parse_api_versions;
 pub use broker_list::{broker_list_text, parse_broker_list};
 pub use client_calls::client_call;
+pub(crate) use configs::TopicConfigs;
 pub use cruise_control::broker_sets::{BrokerSetEntry, broker_sets_json, parse_broker_sets};
 pub use cruise_control::proposals::{Proposal, parse_proposals, proposals_json, proposals_plan};
 pub use cruise_control::state::parse_cruise_control_state;

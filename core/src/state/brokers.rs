@@ -12,10 +12,15 @@ pub(crate) fn add_stopped_brokers(brokers: &mut Vec<Broker>, state: &ClusterStat
     let partitions = state.topics.iter().flat_map(|topic| &topic.partitions);
     for id in partitions.flat_map(|partition| &partition.replicas) {
         if known.insert(*id) {
-            brokers.push(Broker { fenced: true, rack: Rack::Unknown, ..Broker::new(*id) });
+            brokers.push(Broker { fenced: true, ..unknown_broker(*id) });
         }
     }
     brokers.sort_by_key(|broker| broker.id);
+}
+
+/// Returns a broker of which only the id is known.
+pub(crate) fn unknown_broker(id: BrokerId) -> Broker {
+    Broker { rack: Rack::Unknown, ..Broker::new(id) }
 }
 
 /// Returns whether a broker is down and its rack is unknown. It must not count as one more rack.

@@ -54,7 +54,9 @@ mod topic;
 mod topic_filter;
 mod topic_id;
 
-pub(crate) use brokers::{BrokerList, add_stopped_brokers, as_brokers, is_stopped_in_unknown_rack};
+pub(crate) use brokers::{
+    BrokerList, add_stopped_brokers, as_brokers, is_stopped_in_unknown_rack, unknown_broker,
+};
 pub(crate) use disk_log::SharedName;
 pub use disk_log::{DiskLog, Disks, IdOnDisk, MovedState, UnscannedDir};
 pub(crate) use facts::{ClusterFacts, Origin, PartNotes, Source};

@@ -19,6 +19,14 @@ pub struct Quorum {
 }
 
 impl Quorum {
+    /// How long a voter may be behind. This is Kafka's default `controller.quorum.fetch.timeout.ms`.
+    pub(crate) const MAX_LAG_MILLIS: i64 = 2_000;
+
+    /// Returns whether a voter is behind, given when it and the most recent voter last caught up.
+    pub(crate) const fn is_behind(caught_up: i64, newest: i64) -> bool {
+        caught_up < newest.saturating_sub(Self::MAX_LAG_MILLIS)
+    }
+
     /// Creates a quorum of voters whose state is unknown.
     #[must_use]
     pub fn new(mut voters: Vec<BrokerId>) -> Self {

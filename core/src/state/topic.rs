@@ -234,6 +234,17 @@ pub(crate) const THROTTLED_REPLICAS: [&str; 2] =
     ["leader.replication.throttled.replicas", "follower.replication.throttled.replicas"];
 
 impl TopicState {
+    /// Returns whether the configs show that the topic uses tiered storage.
+    pub(crate) fn is_tiered(&self) -> bool {
+        self.config("remote.storage.enable").is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
+    }
+
+    /// Returns whether the configs show that the topic is compacted.
+    pub(crate) fn is_compacted(&self) -> bool {
+        self.config("cleanup.policy")
+            .is_some_and(|value| value.split(',').any(|policy| policy.trim() == "compact"))
+    }
+
     /// Returns the value of a config, if it is known to be set.
     pub(crate) fn config(&self, name: &str) -> Option<&str> {
         self.configs.iter().flatten().find(|(key, _)| key == name).map(|(_, value)| value.as_str())

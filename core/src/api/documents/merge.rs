@@ -10,14 +10,14 @@ use serde::Serialize;
 use crate::{
     analysis::known_min_isr,
     api::{
-        model::merger::{MAX_INPUTS, MergedInput, Merger, UNNAMED, unknown_broker},
+        model::merger::{MAX_INPUTS, MergedInput, Merger, UNNAMED},
         request::declared::{Declared, Signature, fields},
     },
     cluster::{Broker, BrokerId},
     error::Error,
     formats::facts_json,
     limits::MAX_TEXT_BYTES,
-    state::Plan,
+    state::{Plan, unknown_broker},
     value::{Note, Value},
 };
 
@@ -77,7 +77,7 @@ pub fn merge(request: &Value) -> Result<Merged, Error> {
 }
 
 fn finish(mut merger: Merger, inputs: Vec<MergedInput>) -> Merged {
-    merger.add_generated_from();
+    merger.finish();
     let Merger { mut facts, pods, plan, conflicts: notes, .. } = merger;
     facts.sort_sizes();
     let cluster = &mut facts.snapshot;

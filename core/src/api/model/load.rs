@@ -21,7 +21,7 @@ use crate::{
     },
     cluster::{Broker, BrokerId},
     error::{Error, ErrorCode, named},
-    formats::{parse_name_map, refused, server_properties},
+    formats::{Supplement, parse_name_map, refused, server_properties},
     limits::MAX_NAME_BYTES,
     placement::CanarySpec,
     planning::place::checks::checked_rules,
@@ -120,7 +120,7 @@ impl ClusterModel<'static> {
             }
             merger.plan = None;
         }
-        merger.add_generated_from();
+        merger.finish();
         let origin = if merger.has_snapshot { Origin::Snapshot } else { Origin::Text };
         let mut model = Self::from_facts(merger.facts, origin)?;
         model.other_notes.append(&mut merger.conflicts);
@@ -194,7 +194,8 @@ impl ClusterModel<'static> {
 
 /// Returns whether the last input shows topics as they are, and not only their names or a plan for them.
 fn is_state(input: &MergedInput, merger: &Merger) -> bool {
-    merger.has_snapshot && input.topics.is_none() && input.partitions.is_none()
+    input.what == Some(Supplement::WHAT)
+        || merger.has_snapshot && input.topics.is_none() && input.partitions.is_none()
         || input.partitions.is_some() && (input.topics.is_some() || merger.has_generated())
 }
 

@@ -4,12 +4,13 @@ use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 use serde::Serialize;
 
 use crate::{
-    cluster::{Broker, BrokerId, Rack},
+    cluster::BrokerId,
     error::{Error, ErrorCode, listed},
     formats::{
-        Content, Document, Format, GenerateOutput, is_snapshot, read_document, read_snapshot, refused,
+        Content, Document, Format, GenerateOutput, Supplement, TopicConfigs, add_configs, is_snapshot,
+        read_document, read_snapshot, refused,
     },
-    state::{ClusterFacts, ClusterState, Part, Plan, Sizes, Snapshot},
+    state::{ClusterFacts, ClusterState, Part, Plan, Sizes, Snapshot, unknown_broker},
     value::{Note, NoteCode},
 };
 
@@ -54,6 +55,8 @@ pub(crate) struct Merger {
     pub(crate) pods: BTreeMap<BrokerId, String>,
     /// The current assignments that `--generate` printed. They only fill gaps, because they show nothing but replicas.
     generated_from: Vec<Plan>,
+    /// The topic configs that `kafka-configs` printed. The topics may come in a later input.
+    configs: TopicConfigs,
 }
 
 impl Merger {
@@ -89,6 +92,10 @@ impl Merger {
         let (format, what, mut facts) = if is_snapshot(text) {
             self.has_snapshot = true;
             (Format::Snapshot, Format::Snapshot.what(), read_snapshot(source, text)?)
+        } else if let Some(Supplement { snapshot, mut configs, rest: None }) = Supplement::take(source, text)?
+        {
+            self.configs.append(&mut configs);
+            (Format::Snapshot, Supplement::WHAT, snapshot.into())
         } else {
             let document = read_document(source, text, None, None)?;
             let what = document.what();
@@ -158,15 +165,12 @@ impl Merger {
         !self.generated_from.is_empty()
     }
 
-    /// Adds the partitions that only the output of `--generate` shows. Call it after the last input.
-    pub(crate) fn add_generated_from(&mut self) {
+    /// Adds the partitions that only the output of `--generate` shows, and topic configs. Call it after the last input.
+    pub(crate) fn finish(&mut self) {
         for current in self.generated_from.drain(..).rev() {
             self.facts.snapshot.topics.get_or_insert_default().add_missing(ClusterState::from_plan(&current));
         }
+        let configs = core::mem::take(&mut self.configs);
+        self.conflicts.extend(add_configs(self.facts.snapshot.topics.as_mut(), configs));
     }
-}
-
-/// Returns a broker of which only the id is known.
-pub(crate) fn unknown_broker(id: BrokerId) -> Broker {
-    Broker { rack: Rack::Unknown, ..Broker::new(id) }
 }

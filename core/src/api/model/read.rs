@@ -27,7 +27,7 @@ use crate::{
     },
     cluster::{Broker, Cluster},
     error::{Error, ErrorCode},
-    formats::missing_part,
+    formats::{missing_part, quorum_in},
     placement::IsolationRules,
     planning::place::checks::checked_rules,
     state::{ClusterFacts, ClusterState, NO_SIZES, Origin, Part, Quorum, Settings},
@@ -70,7 +70,8 @@ impl ClusterModel<'_> {
             self.read_sizes_from(&field, &mut snapshots)?;
         }
         self.read_details(object, &mut snapshots)?;
-        if let Some(facts) = concatenated {
+        if let Some(mut facts) = concatenated {
+            self.min_isr = facts.snapshot.settings.min_insync_replicas.take().or(self.min_isr);
             self.supply(facts, false)?;
         }
         let mut carried = Vec::new();
@@ -253,7 +254,13 @@ impl ClusterModel<'_> {
         if let Some(field) = object.get("voters")? {
             let quorum = match snapshots.get(&field)? {
                 Some(facts) => facts.snapshot.quorum.clone(),
-                None => Some(Quorum::new(ids_from_input(&field)?)),
+                None => Some(
+                    match field.value() {
+                        Value::Text(text) => quorum_in(&field.path(), text)?,
+                        _ => None,
+                    }
+                    .map_or_else(|| ids_from_input(&field).map(Quorum::new), Ok)?,
+                ),
             };
             if quorum.is_some() {
                 self.details.to_mut().quorum = quorum;

@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 use serde::Serialize;
 
-use super::snapshot::snapshot_brokers;
+use super::{snapshot::snapshot_brokers, supplement::Supplement};
 use crate::{
     cluster::{Broker, Cluster},
     error::{Error, ErrorCode},
@@ -11,7 +11,8 @@ use crate::{
         inventory::parse_inventory,
         kcat,
         msk::msk_brokers_from,
-        parse_api_versions, parse_kcat_text, parse_list_endpoints, parse_rpk_cluster_info, parse_zookeeper,
+        parse_api_versions, parse_broker_list, parse_kcat_text, parse_list_endpoints, parse_rpk_cluster_info,
+        parse_zookeeper,
         records::brokers_from,
         server_properties,
         text::{
@@ -21,8 +22,8 @@ use crate::{
         tool_brokers::tool_brokers_from,
     },
     limits::MAX_TEXT_BYTES,
-    state::{Settings, as_brokers},
-    value::{Field, Note, Top, Value, checked_text, opens_json},
+    state::{Settings, as_brokers, unknown_broker},
+    value::{Field, Note, NoteCode, Top, Value, checked_text, opens_json},
 };
 
 /// The brokers parsed from an input.
@@ -60,7 +61,7 @@ const KNOWN: [&str; 11] = [
     "endpointType",
 ];
 
-/// Reads brokers as JSON (a list, or an object with `brokers`), CSV or TSV, `server.properties` files, the table that
+/// Reads brokers as JSON (a list, or an object with `brokers`), a list of ids, CSV or TSV, `server.properties` files, the table that
 /// `kafka-cluster list-endpoints` prints, or the output of `kcat -L`. `source` names the input in errors.
 ///
 /// # Errors
@@ -76,6 +77,9 @@ pub fn parse_brokers(source: &str, text: &str) -> Result<BrokersText, Error> {
         let settings = read.settings.if_any().cloned();
         return Ok(BrokersText { brokers: read.brokers, notes: read.notes, settings });
     }
+    if let Some(Supplement { rest: Some(rest), .. }) = Supplement::take(source, text)? {
+        return brokers_alone(source, &rest);
+    }
     let outputs = outputs(text);
     // Where several tools have printed, kcat says least of brokers.
     if let Some(output) = outputs
@@ -83,7 +87,7 @@ pub fn parse_brokers(source: &str, text: &str) -> Result<BrokersText, Error> {
         .filter(|output| lists_brokers(output.format))
         .min_by_key(|output| output.format == Format::Kcat)
     {
-        return parse_brokers(source, &output.text_in(text));
+        return brokers_alone(source, &output.text_in(text));
     }
     let mut read = BrokersText::default();
     let notes = &mut read.notes;
@@ -96,6 +100,15 @@ pub fn parse_brokers(source: &str, text: &str) -> Result<BrokersText, Error> {
         Some(Format::RpkClusterInfo) => parse_rpk_cluster_info(source, text, notes)?,
         Some(Format::Kcat) => parse_kcat_text(source, text, notes)?.0,
         Some(Format::ZooKeeper) => parse_zookeeper(source, text, notes)?.0,
+        Some(Format::BrokerList) => {
+            notes.push(Note::new(
+                NoteCode::RacksUnknown,
+                "a list of ids shows no racks, so racks are unknown",
+            ));
+            let ids: Vec<&str> =
+                text.split([',', ' ', '\t', '\r', '\n']).filter(|id| !id.is_empty()).collect();
+            parse_broker_list(source, &ids.join(","))?.into_iter().map(unknown_broker).collect()
+        }
         _ => match Table::find(text) {
             Some(table) => parse_inventory(source, table, notes)?,
             None if opens_json(text) => parse_json(source, text, notes)?,
@@ -107,6 +120,16 @@ pub fn parse_brokers(source: &str, text: &str) -> Result<BrokersText, Error> {
     }
     // Duplicate ids are found here, not only when something is placed.
     Cluster::new(read.brokers.clone())?;
+    Ok(read)
+}
+
+/// Reads the part of a text that lists brokers, and notes that there are other parts.
+fn brokers_alone(source: &str, part: &str) -> Result<BrokersText, Error> {
+    let mut read = parse_brokers(source, part)?;
+    let message = "the input for brokers has the output of other tools too, which is read only where it is given for topics";
+    if read.notes.iter().all(|note| note.code != NoteCode::SeveralOutputs) {
+        read.notes.push(Note::new(NoteCode::SeveralOutputs, message));
+    }
     Ok(read)
 }
 

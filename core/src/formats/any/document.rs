@@ -8,7 +8,7 @@ use alloc::{vec, vec::Vec};
 
 use super::{
     brokers::brokers_beside_topics, content::Content, parse_brokers, several::read_several,
-    snapshot::read_snapshot,
+    snapshot::read_snapshot, supplement::Supplement,
 };
 use crate::{
     cluster::Broker,
@@ -88,6 +88,9 @@ pub fn read_document(
         return Ok(Document::of_properties(read));
     }
     if format.is_none() {
+        if let Some(supplement) = Supplement::take(source, text)? {
+            return with_supplement(source, supplement, half);
+        }
         let outputs = outputs(text);
         if !outputs.is_empty() {
             let mut notes = Vec::new();
@@ -169,6 +172,31 @@ pub fn read_document(
         }
     };
     Ok(Document { format, content, notes })
+}
+
+/// Reads the rest of a text that shows the quorum or configs, and joins both in a snapshot.
+fn with_supplement(source: &str, mut supplement: Supplement, half: Option<Half>) -> Result<Document, Error> {
+    let rest = supplement.rest.take().map(|rest| read_document(source, &rest, None, half)).transpose()?;
+    let (mut snapshot, mut notes) = (Snapshot::default(), Vec::new());
+    if let Some(mut rest) = rest {
+        match rest.content {
+            Content::Snapshot(whole) => snapshot = *whole,
+            Content::Brokers(brokers) => snapshot.brokers = Some(brokers),
+            Content::State(state) => snapshot.topics = Some(state),
+            Content::Cluster(brokers, state) => {
+                (snapshot.brokers, snapshot.topics) = (Some(brokers), Some(state));
+            }
+            Content::LogDirs(log_dirs) => snapshot.log_dirs = Some(log_dirs),
+            _ => {
+                rest.notes
+                    .push(Note::new(NoteCode::LinesSkipped, format_args!("skipped {}", Supplement::WHAT)));
+                return Ok(rest);
+            }
+        }
+        notes = rest.notes;
+    }
+    supplement.add_to(&mut snapshot, &mut notes);
+    Ok(Document { format: Format::Snapshot, content: Content::Snapshot(snapshot.into()), notes })
 }
 
 /// Returns the error for a text of no known format.

@@ -10,6 +10,7 @@ mod snapshot;
 mod snapshot_parts;
 mod snapshot_source;
 mod snapshot_writer;
+mod supplement;
 
 pub use brokers::{BrokersText, parse_brokers};
 pub use content::Content;
@@ -20,3 +21,4 @@ pub(crate) use snapshot::{is_snapshot, missing_part, read_snapshot, snapshot_set
 pub(crate) use snapshot_writer::SnapshotData;
 pub(crate) use snapshot_writer::facts_json;
 pub use snapshot_writer::snapshot_json;
+pub(crate) use supplement::{Supplement, add_configs, quorum_in};

@@ -10,10 +10,11 @@ use crate::{
     cluster::{Broker, BrokerId, Rack},
     error::{Error, ErrorCode},
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
+    state::unknown_broker,
     value::{Field, Value},
 };
 
-/// Reads brokers: a list of records, a map from id to record, or a client's description of a cluster that has either.
+/// Reads brokers: a list of records or ids, a map from id to record, or a client's description of a cluster that has either.
 ///
 /// ```json
 /// [{"id": 1, "rack": "a", "pod": "canary", "fenced": false, "inControlledShutdown": false, "cordoned": false}]
@@ -54,6 +55,12 @@ pub(crate) fn name_from(field: &Field<'_>, what: &str) -> Result<Option<String>,
 }
 
 fn broker_from(field: &Field<'_>, key: Option<BrokerId>) -> Result<Broker, Error> {
+    if key.is_none()
+        && !matches!(field.value(), Value::Map(_))
+        && let Ok(id) = field.id()
+    {
+        return Ok(unknown_broker(id));
+    }
     let object = field.object("a broker", BROKER)?;
     let given = object.first_of(BROKER_ID)?;
     let id = match (key, given) {

@@ -9,9 +9,6 @@ use crate::{
     value::{Decimal, Field, Value},
 };
 
-/// How far a voter may be behind the leader: Kafka's default `controller.quorum.fetch.timeout.ms`.
-const MAX_LAG_MS: i64 = 2_000;
-
 /// Reads `{voters, leader, lagging}`.
 pub(crate) fn quorum_from(field: &Field<'_>) -> Result<Quorum, Error> {
     let object = field.object("a quorum", &["voters", "leader", "lagging"])?;
@@ -35,7 +32,7 @@ pub(crate) fn described_quorum_from(field: &Field<'_>) -> Result<Quorum, Error> 
     voters.sort_unstable();
     let newest = voters.iter().map(|(_, time)| *time).max().filter(|time| *time >= 0);
     let behind = |newest: i64| {
-        voters.iter().filter(|(_, time)| *time < newest - MAX_LAG_MS).map(|(id, _)| *id).collect()
+        voters.iter().filter(|(_, time)| Quorum::is_behind(*time, newest)).map(|(id, _)| *id).collect()
     };
     Ok(Quorum {
         leader: object.optional_id("leaderId")?,

@@ -3,7 +3,7 @@
 //! A text of lines is known by a line that only its tool prints. JSON is known by the keys at its top, which are looked
 //! for without building anything: a file may be large, and is read once, by the reader of its kind.
 
-use alloc::vec::Vec;
+use alloc::{format, string::String, vec::Vec};
 
 use super::{
     format::Format,
@@ -222,6 +222,12 @@ pub(super) fn unread_value(value: &Value) -> Option<&'static str> {
     unread(&Keys::of_value(value))
 }
 
+/// Returns the key in [`OBJECTS`] that a key with JSON escapes spells, if any.
+fn unescaped_mark(key: &str) -> Option<&'static str> {
+    let key: String = serde_json::from_str(&format!("\"{key}\"")).ok()?;
+    OBJECTS.iter().flat_map(|(marks, _)| marks.split(['|', ' ', '.'])).find(|mark| *mark == key)
+}
+
 const MOST: usize = 64;
 
 /// The keys of a piece of JSON, each once: of its own objects, and of those one level down.
@@ -285,6 +291,9 @@ impl<'t> Keys<'t> {
                         2 => &mut keys.second,
                         _ => continue,
                     };
+                    if last.contains('\\') && level.len() < MOST {
+                        last = unescaped_mark(last).unwrap_or_default();
+                    }
                     if level.len() < MOST && !level.contains(&last) {
                         level.push(last);
                     }

@@ -24,6 +24,7 @@ mod joined;
 mod json_file;
 mod json_pieces;
 mod line;
+mod log_prefix;
 mod other_kind;
 mod other_tools;
 mod outputs;
@@ -50,7 +51,7 @@ pub(super) use other_kind::{
     SERVER_PROPERTIES, is_file_name, kind_of_json, kind_of_text, no_such_line, unexpected,
 };
 pub(super) use other_tools::{is_node_pool_heading, is_yaml};
-pub(super) use outputs::{Output, outputs};
+pub(super) use outputs::{Output, is_prompt, outputs};
 pub(super) use pasted::as_printed;
 pub(super) use state_notes::{kcat_notes, live_brokers_note, state_notes};
 pub(super) use topic_lines::Topics;

@@ -36,7 +36,8 @@ pub(crate) fn kind_of_text(text: &str) -> &'static str {
     if is_server_properties(text) {
         return SERVER_PROPERTIES;
     }
-    let known = Format::of(text).map(Format::what);
+    let known =
+        Format::of(text).filter(|format| *format != Format::Topicctl || opens_json(text)).map(Format::what);
     let known = known.or_else(|| unread_json(text)).or_else(|| output_of(text));
     known.unwrap_or(if is_file_name(text) {
         "probably a file name instead of the file's contents"

@@ -52,6 +52,7 @@ pub(crate) fn outputs(text: &str) -> Vec<Output> {
     let mut found: Vec<Output> = Vec::new();
     // Whether the JSON of the last heading is still to come.
     let mut announces_json = false;
+    let mut stray = None;
     for (Piece { line: first, text }, is_json) in pieces {
         let last = first + i64::try_from(text.lines().count()).unwrap_or(1) - 1;
         let format = match is_json {
@@ -74,15 +75,16 @@ pub(crate) fn outputs(text: &str) -> Vec<Output> {
                     output.last = last;
                 }
             }
-            (_, Some(format)) => found.push(Output { format, first, last }),
-            (_, None) => {}
+            // The reader of the first output notes the lines before it as skipped.
+            (_, Some(format)) => found.push(Output { format, first: stray.take().unwrap_or(first), last }),
+            (_, None) => stray = stray.or((!is_prompt(text)).then_some(first)),
         }
     }
     if found.len() > 1 { found } else { Vec::new() }
 }
 
 /// Whether a line is a command that was typed, or the heading of a section that `rpk cluster info` prints.
-fn is_prompt(line: &str) -> bool {
+pub(crate) fn is_prompt(line: &str) -> bool {
     let line = line.trim();
     let is_command = |rest: &str| {
         let rest = rest.trim_start();

@@ -2,6 +2,8 @@
 
 use alloc::{borrow::Cow, string::String};
 
+use super::log_prefix::without_prefix;
+
 /// How often a mail may have been answered.
 const MOST_LEVELS: usize = 9;
 
@@ -15,11 +17,11 @@ pub(crate) fn as_printed(text: &str) -> Cow<'_, str> {
     text
 }
 
-/// The text without the marks of quotation, if each of its lines has one.
+/// Returns the text without the quotation marks of a mail and the prefixes of a log.
 fn unquoted(text: &str) -> Cow<'_, str> {
     let mut text = Cow::Borrowed(text);
     for _ in 0..MOST_LEVELS {
-        let Some(once_less) = without_marks(&text) else { break };
+        let Some(once_less) = without_marks(&text).or_else(|| without_prefix(&text)) else { break };
         text = Cow::Owned(once_less);
     }
     text

@@ -24,6 +24,7 @@ mod server_properties;
 mod snapshot;
 mod state_json;
 mod state_records;
+mod supplements;
 mod tool_texts;
 mod topicctl;
 mod topics_to_move;

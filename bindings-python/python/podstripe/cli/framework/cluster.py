@@ -39,7 +39,8 @@ CurrentFile = Annotated[
     Path | None,
     file(
         "--current",
-        "Current assignment: the output of kafka-topics --describe or kcat -L, a plan, or any input that lists topics.",
+        "Current assignment: the output of kafka-topics --describe or kcat -L, a plan, or any input that lists topics. "
+        "The output of kafka-configs and kafka-metadata-quorum may follow.",
         INPUTS,
     ),
 ]
@@ -62,9 +63,7 @@ GroupsFile = Annotated[
     Path | None,
     file("--groups", 'Consumer groups and their topics, as JSON: [{"id": "billing", "topics": ["orders"]}].', INPUTS),
 ]
-MinIsr = Annotated[
-    int | None, number("--min-insync-replicas", "min.insync.replicas for topics that do not set it. [default: 1]")
-]
+MinIsr = Annotated[int | None, number("--min-insync-replicas", "min.insync.replicas for topics that do not show it.")]
 KafkaVersion = Annotated[
     str | None,
     option(

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ..errors import CommandError, naming
-from ..io.files import STANDARD_INPUT, name_of, read_text
+from ..io.files import STANDARD_INPUT, name_of, read_document, read_text
 
 if TYPE_CHECKING:
     from ... import Note
@@ -63,7 +63,7 @@ class Run:
                 read_text(flag, path)
             raise
 
-    def read_argument(self, field: str, path: Path | None, reader: Callable[[str, Path], Any] = read_text) -> Any:
+    def read_argument(self, field: str, path: Path | None, reader: Callable[[str, Path], Any] = read_document) -> Any:
         """Reads the file of a required positional argument."""
         if path is None:
             raise self.missing(f"argument '{field.upper()}'")

@@ -28,6 +28,11 @@ LARGE_BYTES = 1 << 20
 SNAPSHOT = re.compile(r'"podstripeSnapshot"\s*:')
 """The key that only a snapshot has, wherever a tool like jq has put it."""
 
+ESCAPED_LETTER = re.compile(r"\\u00([4-7][0-9a-fA-F])")
+
+TOPICCTL_YAML = re.compile(r"(?:(?:#.*|---)?\r?\n){0,100}(?:meta|spec):\s")
+"""The start of a topicctl config, which has no file extension if it is piped."""
+
 
 def check_standard_input(*paths: Path | None) -> None:
     """Refuse to read standard input twice."""
@@ -73,7 +78,8 @@ def read_text(option: str, path: Path, limit: int = MAX_TEXT_BYTES) -> str:
 def read_document(option: str, path: Path) -> str:
     """Like `read_text`, but returns a YAML file as JSON."""
     text = read_text(option, path)
-    return yaml_as_json(text, name_of(path)) if path.suffix.lower() in YAML_SUFFIXES else text
+    is_yaml = path.suffix.lower() in YAML_SUFFIXES or TOPICCTL_YAML.match(text)
+    return yaml_as_json(text, name_of(path)) if is_yaml else text
 
 
 def read_input(option: str, path: Path) -> str | Path:
@@ -88,7 +94,7 @@ def read_input(option: str, path: Path) -> str | Path:
 def is_snapshot(option: str, text: str | Path) -> bool:
     """Returns whether a result of `read_input` is a snapshot."""
     if isinstance(text, str):
-        return SNAPSHOT.search(text) is not None
+        return bool(SNAPSHOT.search(text) or SNAPSHOT.search(ESCAPED_LETTER.sub(lambda it: chr(int(it[1], 16)), text)))
     # Only JSON can have the key further on, and the output of most tools starts with a word.
     head = _head(text).decode("latin-1")
     return is_snapshot(option, head) or (head[0] not in ascii_letters and is_snapshot(option, read_text(option, text)))
@@ -102,7 +108,7 @@ def _head(path: Path) -> bytes:
 def read_json(option: str, path: Path) -> Any:
     """Reads JSON or YAML as data for the core to check. A snapshot stays text, and duplicate keys are rejected."""
     text, name = read_document(option, path), name_of(path)
-    if SNAPSHOT.search(text):
+    if is_snapshot(option, text):
         return text
     if len(text) > MAX_JSON_BYTES:
         raise too_large(name, MAX_JSON_BYTES, "bytes")
