@@ -23,6 +23,7 @@ mod share;
 mod special_topics;
 mod storage;
 mod strays;
+pub(crate) mod unknowns;
 mod what_if;
 
 pub use crate::deprecated::analysis::*;
@@ -32,8 +33,10 @@ pub(crate) use crate::state::Sizes;
 pub use crate::state::{DiskLog, Disks, IdOnDisk, MovedState, UnscannedDir};
 pub use crate::state::{Group, GroupType};
 pub use audit::health::Health;
+pub(crate) use audit::report::audit_with;
 pub use audit::report::{Audit, AuditOptions, Isolation, RackSpread, audit};
 pub(crate) use audit::throttles::{idle_entries, idle_rates, leftover_rates};
+pub(crate) use audit::weak_spots::IDLE_PERCENT;
 pub use balance::{Extent, SetBalance};
 pub(crate) use balance::{set_words, times};
 pub use blast_radius::counts::{Radius, SetRadius, TouchedTopic};
@@ -72,6 +75,7 @@ pub use partitions::feasibility::{Block, BlockKind, BrokerStatus, Feasibility};
 pub use partitions::judge::Judge;
 pub(crate) use partitions::min_isr::known_min_isr;
 pub use partitions::min_isr::min_isr;
+pub(crate) use partitions::outage::Outage;
 pub use partitions::reassignment::{Completed, Reassignment};
 pub(crate) use partitions::unhealthy::listed_conditions;
 pub use partitions::unhealthy::{PartitionCondition, Trouble};
@@ -98,7 +102,7 @@ pub use share::Share;
 pub(crate) use special_topics::is_shared;
 pub use storage::{capacity::DiskLimits, ledger::BrokerDisk, pods::PodDisk};
 pub(crate) use storage::{
-    current_use::CurrentUse,
+    current_use::{CurrentUse, failed_directories},
     ledger::{Ledger, Transfer},
     pods::PodDisks,
     projection::sizes_after,

@@ -10,7 +10,7 @@ use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
 
 use crate::{
     analysis::{
-        Condition, Finding, FindingCode, Judge, PartitionHealth, Severity, Topics, located, min_isr,
+        Condition, Finding, FindingCode, Judge, Outage, Severity, Topics, located, min_isr,
         partitions::condition::in_sync,
     },
     cluster::BrokerId,
@@ -21,20 +21,6 @@ use crate::{
 
 /// The number of pods that a message describes.
 const MAX_DESCRIBED: usize = 4;
-
-/// The number of partitions that the failure of a pod affects.
-#[derive(Clone, Copy, Debug, Default)]
-struct Outage {
-    offline: i64,
-    under_min_isr: i64,
-}
-
-impl Outage {
-    const fn is_worse_than(self, before: Self) -> bool {
-        self.offline > before.offline
-            || self.offline + self.under_min_isr > before.offline + before.under_min_isr
-    }
-}
 
 /// The pods of a cluster, numbered in the order of their names. A broker without a pod fails with none.
 struct Pods<'a> {
@@ -65,31 +51,21 @@ impl<'a> Pods<'a> {
         pods.chunk_by(usize::eq).filter_map(|same| Some((*same.first()?, same.len()))).collect()
     }
 
-    /// Adds a partition to the outage of each pod whose failure would worsen its condition, or with a `sign` of -1 removes
-    /// it. Returns its worst state.
-    fn count(
-        &self,
-        outages: &mut [Outage],
-        in_sync: &[BrokerId],
-        condition: Condition,
-        sign: i64,
-    ) -> PartitionHealth {
-        let mut worst = PartitionHealth::UnderReplicated;
-        for (pod, lost) in self.shares(in_sync) {
-            let health = condition.without(lost).health();
-            if let Some(outage) = outages.get_mut(pod).filter(|_| health > condition.health()) {
-                outage.offline += sign * i64::from(health == PartitionHealth::Offline);
-                outage.under_min_isr += sign * i64::from(health == PartitionHealth::UnderMinIsr);
+    /// Adds a partition to the outage of each pod, and returns the worst that one pod can do to it.
+    fn count(&self, outages: &mut [Outage], in_sync: &[BrokerId], condition: &Condition) -> Outage {
+        let shares = self.shares(in_sync);
+        for (pod, lost) in &shares {
+            if let Some(outage) = outages.get_mut(*pod) {
+                *outage += Outage::of(condition, *lost);
             }
-            worst = worst.max(health);
         }
-        worst
+        Outage::of(condition, shares.iter().map(|(_, lost)| *lost).max().unwrap_or(0))
     }
 
     /// Counts a partition with its current ISR.
-    fn count_current(&self, outages: &mut [Outage], now: &PartitionState, min_isr: u32, sign: i64) {
+    fn count_current(&self, outages: &mut [Outage], now: &PartitionState, min_isr: u32) {
         let condition = Condition::of(now, min_isr, |id| self.judge.is_up(id));
-        self.count(outages, &self.live(&in_sync(now)), condition, sign);
+        self.count(outages, &self.live(&in_sync(now)), &condition);
     }
 
     fn live(&self, brokers: &[BrokerId]) -> Vec<BrokerId> {
@@ -112,7 +88,7 @@ pub(super) fn pod_dependency(
     default_min_isr: Option<u32>,
 ) -> Result<Option<Finding>, Error> {
     let pods = Pods::new(judge);
-    let mut changes = vec![Outage::default(); pods.names.len()];
+    let [mut removed, mut added] = [(); 2].map(|()| vec![Outage::default(); pods.names.len()]);
     let (mut avoidable, mut losses) = (Vec::new(), BTreeMap::new());
     for row in plan.iter().filter(|_| !pods.names.is_empty()) {
         let Some((topic, now)) = located(topics, row) else { continue };
@@ -122,12 +98,12 @@ pub(super) fn pod_dependency(
         }
         let min_isr = min_isr(topic, default_min_isr);
         let healthy = |replicas| Condition::of_replicas(replicas, min_isr, |_| true);
-        let before = pods.count(&mut changes, &current, healthy(&current), -1);
-        let after = pods.count(&mut changes, row.replicas, healthy(row.replicas), 1);
-        if after > before {
+        let before = pods.count(&mut removed, &current, &healthy(&current));
+        let after = pods.count(&mut added, row.replicas, &healthy(row.replicas));
+        if after.exceeds(before) {
             let (set, factor) = (judge.set_for(row.topic, row.partition)?, row.replicas.len());
             let lost = *losses.entry((set, factor)).or_insert_with(|| pods.unavoidable_loss(set, factor));
-            if after > healthy(row.replicas).without(lost).health() {
+            if after.exceeds(Outage::of(&healthy(row.replicas), lost)) {
                 avoidable.push(format!("{}-{}", brief(row.topic), row.partition));
             }
         }
@@ -140,7 +116,8 @@ pub(super) fn pod_dependency(
             listed(&avoidable)
         ));
     }
-    sentences.extend(worse_outages(&pods, &changes, plan, topics, default_min_isr));
+    let grows: Vec<bool> = added.into_iter().zip(removed).map(|(new, old)| new.exceeds(old)).collect();
+    sentences.extend(worse_outages(&pods, &grows, plan, topics, default_min_isr));
     let severity = if avoidable.is_empty() { Severity::Info } else { Severity::Warning };
     Ok((!sentences.is_empty())
         .then(|| Finding::new(FindingCode::PodDependency, severity, sentences.join("; "))))
@@ -149,40 +126,42 @@ pub(super) fn pod_dependency(
 /// Describes the pods whose failure would affect more partitions, with the counts of the whole cluster.
 fn worse_outages(
     pods: &Pods<'_>,
-    changes: &[Outage],
+    grows: &[bool],
     plan: &[Row<'_>],
     topics: &Topics<'_>,
     default_min_isr: Option<u32>,
 ) -> Vec<String> {
-    let adds_dependency = |change: &Outage| change.is_worse_than(Outage::default());
-    if !changes.iter().any(adds_dependency) {
+    if !grows.contains(&true) {
         return Vec::new();
     }
-    let mut before = vec![Outage::default(); changes.len()];
+    let [mut before, mut removed] = [(); 2].map(|()| vec![Outage::default(); grows.len()]);
     for topic in topics.values() {
         let min_isr = min_isr(topic, default_min_isr);
         for now in &topic.partitions {
-            pods.count_current(&mut before, now, min_isr, 1);
+            pods.count_current(&mut before, now, min_isr);
         }
     }
-    let mut after = before.clone();
+    let mut total = before.clone();
     for row in plan {
         let Some((topic, now)) = located(topics, row) else { continue };
         let min_isr = min_isr(topic, default_min_isr);
-        pods.count_current(&mut after, now, min_isr, -1);
+        pods.count_current(&mut removed, now, min_isr);
         let condition = Condition::of_replicas(row.replicas, min_isr, |id| pods.judge.is_up(id));
-        pods.count(&mut after, &pods.live(row.replicas), condition, 1);
+        pods.count(&mut total, &pods.live(row.replicas), &condition);
     }
-    let mut worse = (pods.names.iter().zip(changes).zip(before.into_iter().zip(after)))
-        .filter(|((_, change), (before, after))| adds_dependency(change) && after.is_worse_than(*before));
-    let describe = |((name, _), (before, after)): ((&&str, &Outage), (Outage, Outage))| {
-        let offline = count_of("partition", after.offline.unsigned_abs());
-        let offline =
-            format!("if pod {} fails, {offline} would be offline ({} now)", brief(name), before.offline);
-        match (before.under_min_isr, after.under_min_isr) {
-            (0, 0) => offline,
-            (now, after) => format!("{offline} and {after} below min.insync.replicas ({now} now)"),
-        }
+    let after = total.into_iter().zip(removed).map(|(total, removed)| total.beyond(removed));
+    let mut worse = (pods.names.iter().zip(grows).zip(before.into_iter().zip(after)))
+        .filter(|((_, grows), (before, after))| **grows && after.exceeds(*before));
+    let describe = |((name, _), (before, after)): ((&&str, &bool), (Outage, Outage))| {
+        format!(
+            "if pod {} fails, {} would be offline ({} now) and {} below min.insync.replicas, offline ones included \
+             ({} now)",
+            brief(name),
+            count_of("partition", after.offline),
+            before.offline,
+            after.below_min_isr,
+            before.below_min_isr
+        )
     };
     let mut sentences: Vec<_> = worse.by_ref().take(MAX_DESCRIBED).map(describe).collect();
     if let rest @ 1.. = worse.count() {

@@ -6,7 +6,7 @@
 use alloc::{format, string::String, vec::Vec};
 
 use crate::{
-    analysis::{Condition, Finding, FindingCode, Judge, PartitionHealth, Severity, Topics, located, min_isr},
+    analysis::{Condition, Finding, FindingCode, Judge, Outage, Severity, Topics, located, min_isr},
     cluster::BrokerId,
     error::{Error, count_of, listed},
     state::Row,
@@ -16,16 +16,16 @@ use crate::{
 /// How well a replica list survives the failure of one rack.
 struct Redundancy {
     racks: usize,
-    /// The state after the rack with the most replicas has failed. Under-replication is expected, and so counts as best.
-    after_failure: PartitionHealth,
+    /// The effect of losing the rack with the most replicas.
+    outage: Outage,
 }
 
 impl Redundancy {
     fn of(judge: &Judge<'_>, replicas: &[BrokerId], min_isr: u32) -> Self {
         let per_rack = judge.per_rack(&judge.located(replicas));
         let lost = per_rack.last().copied().unwrap_or(0);
-        let health = Condition::of_replicas(replicas, min_isr, |_| true).without(lost).health();
-        Self { racks: per_rack.len(), after_failure: health.max(PartitionHealth::UnderReplicated) }
+        let outage = Outage::of(&Condition::of_replicas(replicas, min_isr, |_| true), lost);
+        Self { racks: per_rack.len(), outage }
     }
 }
 
@@ -38,7 +38,7 @@ pub(super) fn reduced_redundancy(
     topics: &Topics<'_>,
     default_min_isr: Option<u32>,
 ) -> Result<Option<Finding>, Error> {
-    let (mut names, mut narrower, mut offline, mut under_min_isr) = (Vec::new(), 0, 0, 0);
+    let (mut names, mut narrower, mut added) = (Vec::new(), 0, Outage::default());
     for row in plan.iter().filter(|_| judge.knows_racks()) {
         let Some((topic, now)) = located(topics, row) else { continue };
         let current = now.target();
@@ -52,19 +52,20 @@ pub(super) fn reduced_redundancy(
         let min_isr = min_isr(topic, default_min_isr);
         let [before, after] = [&*current, row.replicas].map(|ids| Redundancy::of(judge, ids, min_isr));
         let is_narrower = after.racks < before.racks.min(row.replicas.len());
-        let is_weaker = after.after_failure > before.after_failure
-            && (is_narrower || row.replicas.len() >= current.len());
+        let is_weaker =
+            after.outage.exceeds(before.outage) && (is_narrower || row.replicas.len() >= current.len());
         if is_narrower || is_weaker {
             names.push(format!("{}-{}", brief(row.topic), row.partition));
         }
         narrower += u64::from(is_narrower);
-        offline += u64::from(is_weaker && after.after_failure == PartitionHealth::Offline);
-        under_min_isr += u64::from(is_weaker && after.after_failure == PartitionHealth::UnderMinIsr);
+        if is_weaker {
+            added += after.outage.beyond(before.outage);
+        }
     }
     let effects = [
         (narrower, "would span fewer racks"),
-        (offline, "could now go offline if one rack fails"),
-        (under_min_isr, "could now fall below min.insync.replicas if one rack fails"),
+        (added.offline, "could now go offline if one rack fails"),
+        (added.below_min_isr, "could now fall below min.insync.replicas if one rack fails"),
     ];
     let effects: Vec<String> = (effects.iter().filter(|(count, _)| *count > 0))
         .map(|(count, effect)| format!("{} {effect}", count_of("partition", *count)))

@@ -149,7 +149,7 @@ impl Change<'_> {
 
     /// Returns whether the topic uses tiered storage.
     pub(super) fn is_tiered(&self) -> bool {
-        self.topic.config("remote.storage.enable").is_some_and(|value| value.eq_ignore_ascii_case("true"))
+        self.topic.is_tiered()
     }
 
     /// A new replica of a tiered topic may start with only part of the log, so it is not the preferred leader if a

@@ -41,6 +41,8 @@ pub struct Limits {
     pub partial: bool,
     /// Whether `rebalance` also copies partitions above the median size to spread their topics.
     pub spread_topics: bool,
+    /// With [`Goal::Drain`], the only brokers that may receive replicas. `None` means all that are live.
+    pub to: Option<Vec<BrokerId>>,
 }
 
 /// Whether a plan may change a topic.

@@ -7,7 +7,7 @@ use super::{answer::Unreachable, change::Change, pools::Pools};
 use crate::{
     analysis::{Feasibility, Finding, FindingCode, Judge, KafkaVersion, Severity, VACUOUS},
     cluster::BrokerId,
-    error::count_of,
+    error::{count_of, named},
     state::{PartitionState, TopicState},
     value::brief,
 };
@@ -136,13 +136,19 @@ impl Obstacles {
     }
 
     /// All of it in sentences, and which rules do not count.
-    pub(super) fn findings(&self, judge: &Judge<'_>, unreachable: &[Unreachable]) -> Vec<Finding> {
+    pub(super) fn findings(
+        &self,
+        judge: &Judge<'_>,
+        unreachable: &[Unreachable],
+        to: Option<&[BrokerId]>,
+    ) -> Vec<Finding> {
         let mut findings = Vec::new();
         if judge.eligibility().is_vacuous() {
             findings.push(Finding::new(FindingCode::VacuousIsolation, Severity::Warning, VACUOUS));
         }
         let has_rules = !judge.eligibility().active_rules().is_empty();
-        let lacks = |row| Finding::new(FindingCode::TooFewBrokers, Severity::Error, too_few(row, has_rules));
+        let lacks =
+            |row| Finding::new(FindingCode::TooFewBrokers, Severity::Error, too_few(row, has_rules, to));
         findings.extend(unreachable.iter().map(lacks));
         for ((set, factor), partitions) in &self.outgrown {
             let message = format!(
@@ -190,14 +196,22 @@ fn whose(pod: Option<&str>, has_rules: bool) -> String {
 }
 
 /// What is missing, and what would do.
-fn too_few(row: &Unreachable, has_rules: bool) -> String {
+fn too_few(row: &Unreachable, has_rules: bool, to: Option<&[BrokerId]>) -> String {
     let Unreachable { pod, replication_factor, brokers, partitions } = row;
     let whose = whose(pod.as_deref(), has_rules);
+    if let Some(to) = to {
+        let why = if *brokers == 0 {
+            format!("they must stay in {whose}")
+        } else {
+            "a broker holds only one replica of each".into()
+        };
+        return format!("{} cannot move to {}, because {why}", count_of("partition", *partitions), named(to));
+    }
     let missing = replication_factor.saturating_sub(*brokers).max(1);
     format!(
-        "{} cannot reach the goal: {whose} has {} that can take replicas, RF {replication_factor}; add {missing} or \
-         lower the replication factor",
+        "{} cannot reach the goal: {whose} has {} that can take replicas, RF {replication_factor}; add {}",
         count_of("partition", *partitions),
-        count_of("broker", *brokers)
+        count_of("broker", *brokers),
+        count_of("broker", missing)
     )
 }

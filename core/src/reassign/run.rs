@@ -77,9 +77,11 @@ pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigne
     let mut internal = current.topics.iter().filter(|topic| is_internal(&topic.name));
     let moves_internal =
         *goal == Goal::Isolate && internal.all(|topic| judge.eligibility().exempts(&topic.name));
-    let limits = &Limits { internal_topics: limits.internal_topics || moves_internal, ..limits.clone() };
+    let to = limits.to.clone().filter(|_| matches!(goal, Goal::Drain(_)));
+    let others = to.as_ref().map(|to| missing(judge.index().ids(), to));
+    let limits = &Limits { internal_topics: limits.internal_topics || moves_internal, to, ..limits.clone() };
     let (excluded, sizes, positions) = match goal {
-        Goal::Drain(brokers) => (brokers.as_slice(), sizes, usize::MAX),
+        Goal::Drain(brokers) => (others.as_deref().unwrap_or(brokers), sizes, usize::MAX),
         Goal::BalanceLeaders => (input.demote, &NO_SIZES, 1),
         _ => (&[][..], sizes, usize::MAX),
     };
@@ -153,7 +155,7 @@ pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigne
 fn unchecked(planner: Planner<'_>) -> Reassigned {
     let Planner { judge, limits, pools, mut changes, obstacles, .. } = planner;
     let (unreachable, remaining) = (obstacles.unreachable(judge, &pools), obstacles.remaining);
-    let mut findings = obstacles.findings(judge, &unreachable);
+    let mut findings = obstacles.findings(judge, &unreachable, limits.to.as_deref());
     let left = count_of("partition", remaining);
     if !unreachable.is_empty() && !limits.partial && !changes.is_empty() {
         let message = format!(

@@ -4,3 +4,4 @@ pub(super) mod broker_tally;
 pub(super) mod health;
 pub(super) mod report;
 pub(super) mod throttles;
+pub(super) mod weak_spots;

@@ -18,6 +18,7 @@ use super::{
     broker_tally::{Host, Hosts},
     health::HealthCount,
     throttles::leftover_throttle,
+    weak_spots::{idle_pods, single_replica},
 };
 use crate::{
     analysis::{
@@ -134,7 +135,17 @@ pub struct Audit {
 /// # Errors
 /// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
 pub fn audit(state: &ClusterState, judge: &Judge<'_>, options: AuditOptions) -> Result<Audit, Error> {
-    let mut audit = Audit::default();
+    audit_with(state, judge, options, None)
+}
+
+/// Like [`audit`], with the finding about failed log directories, which may be the cause of others.
+pub(crate) fn audit_with(
+    state: &ClusterState,
+    judge: &Judge<'_>,
+    options: AuditOptions,
+    failed: Option<Finding>,
+) -> Result<Audit, Error> {
+    let mut audit = Audit { findings: failed.into_iter().collect(), ..Audit::default() };
     let mut walk = Walk::new(judge, &mut audit);
     for topic in by_name(&state.topics) {
         walk.topic(topic, options)?;
@@ -152,6 +163,8 @@ struct Walk<'a> {
     sets: Vec<SetCount<'a>>,
     /// The most replicas that a partition of each set has.
     most_replicas: Vec<usize>,
+    /// The replicas in each set, of the topics that are not exempt.
+    ruled_replicas: Vec<u64>,
     health: HealthCount,
     /// Whether a topic's minimum in sync is not known.
     lacks_min_isr: bool,
@@ -192,6 +205,7 @@ impl<'a> Walk<'a> {
             judge,
             hosts: Hosts::new(judge),
             most_replicas: vec![0; sets.len()],
+            ruled_replicas: vec![0; sets.len()],
             sets,
             health: HealthCount::default(),
             lacks_min_isr: false,
@@ -205,7 +219,7 @@ impl<'a> Walk<'a> {
         let known = known_min_isr(topic, options.min_isr);
         self.lacks_min_isr |= known.is_none() && !topic.partitions.is_empty();
         let min_isr = known.unwrap_or(1);
-        let mut fewest = usize::MAX;
+        let (mut fewest, is_exempt) = (usize::MAX, self.judge.eligibility().exempts(&topic.name));
         let mut factors = Factors::default();
         for now in &topic.partitions {
             let target = now.target();
@@ -217,7 +231,7 @@ impl<'a> Walk<'a> {
                 log_dirs: None,
                 removing: 0,
             };
-            self.placement(&row)?;
+            self.placement(&row, is_exempt)?;
             let condition = self.health(&row, now, min_isr, options.kafka_version);
             fewest = fewest.min(condition.assigned);
             self.hosts.add((&topic.name, now.partition), &target, now.leader);
@@ -226,6 +240,7 @@ impl<'a> Walk<'a> {
             self.aims.highest_min_isr = self.aims.highest_min_isr.max(min_isr.into());
             self.out.findings.push(needs_all_replicas(&topic.name, min_isr, fewest));
         }
+        self.out.findings.extend(single_replica(topic, self.judge));
         self.out.findings.extend(leftover_throttle(topic));
         let is_wanted = options.replication_factor.is_none_or(|wanted| factors == Factors::all(wanted));
         if factors.mixed || !is_wanted && !topic.partitions.is_empty() {
@@ -238,12 +253,15 @@ impl<'a> Walk<'a> {
         Ok(())
     }
 
-    fn placement(&mut self, row: &Row<'_>) -> Result<(), Error> {
+    fn placement(&mut self, row: &Row<'_>, is_exempt: bool) -> Result<(), Error> {
         let (judge, out) = (self.judge, &mut *self.out);
         let set = judge.set_for(row.topic, row.partition)?;
         let inside = self.sets.get_mut(set).is_some_and(|set| set.add(row.replicas));
         if let Some(most) = self.most_replicas.get_mut(set) {
             *most = row.replicas.len().max(*most);
+        }
+        if let Some(replicas) = self.ruled_replicas.get_mut(set).filter(|_| !is_exempt) {
+            *replicas += row.replicas.len() as u64;
         }
         let mut about = About { row, findings: &mut out.findings };
         about.duplicates();
@@ -310,6 +328,9 @@ impl<'a> Walk<'a> {
     /// What there is to say of brokers and sets, when all partitions are counted.
     fn end(mut self, options: AuditOptions) -> Aims {
         self.not_checked();
+        if self.out.isolation.violations == 0 {
+            self.out.findings.extend(idle_pods(self.judge, &self.ruled_replicas));
+        }
         let Audit { findings, load, balance, health, .. } = &mut *self.out;
         *health = self.health.health();
         let has_rules = !self.judge.eligibility().active_rules().is_empty();
@@ -341,6 +362,7 @@ impl<'a> Walk<'a> {
             );
             findings.push(Finding::new(FindingCode::LeadersNotPreferred, Severity::Info, message));
         }
+        self.aims.brokers = self.judge.index().ids().len() as u64;
         self.aims.replication_factor = options.replication_factor.map(|factor| factor as u64);
         self.aims
     }

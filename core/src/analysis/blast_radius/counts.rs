@@ -4,7 +4,7 @@ use alloc::{string::String, sync::Arc, vec::Vec};
 use serde::Serialize;
 
 use crate::{
-    analysis::{Bytes, Condition, Coordinates, Share},
+    analysis::{Bytes, Condition, Coordinates, Outage, Share},
     cluster::BrokerId,
 };
 
@@ -115,9 +115,8 @@ pub(crate) struct Tally {
     pub(crate) led: u64,
     preferred: u64,
     inside: u64,
-    below_min_isr: u64,
+    outage: Outage,
     pub(crate) at_min_isr: u64,
-    offline: u64,
     already_below_min_isr: u64,
     pub(crate) topics: u64,
     pub(crate) coordinators: Coordinators,
@@ -147,8 +146,7 @@ impl Tally {
         self.led += u64::from(held.leader);
         self.preferred += u64::from(held.preferred);
         self.inside += u64::from(held.all);
-        self.offline += u64::from(then.offline() && !now.offline());
-        self.below_min_isr += u64::from(then.under_min_isr() && !now.under_min_isr());
+        self.outage += Outage::of(now, held.in_sync);
         self.at_min_isr += u64::from(loses && then.at_min_isr());
         self.already_below_min_isr += u64::from(now.under_min_isr());
     }
@@ -200,9 +198,9 @@ impl Radius {
             led: of_partitions(tally.led),
             preferred: of_partitions(tally.preferred),
             inside: of_partitions(tally.inside),
-            below_min_isr: of_partitions(tally.below_min_isr),
+            below_min_isr: of_partitions(tally.outage.below_min_isr),
             at_min_isr: of_partitions(tally.at_min_isr),
-            offline: of_partitions(tally.offline),
+            offline: of_partitions(tally.outage.offline),
             already_below_min_isr: of_partitions(tally.already_below_min_isr),
             topics: Share { part: tally.topics, whole: totals.topics },
             group_coordinators: coordinators(|of| of.groups),

@@ -8,7 +8,10 @@ use serde::Serialize;
 
 use super::group_coordinators::partition_of;
 use crate::{
-    analysis::{Condition, Coordinates, Judge, Share, check_whole, leader_of, min_isr, place_of},
+    analysis::{
+        Condition, Coordinates, Judge, Outage, Share, check_whole, leader_of, min_isr,
+        partitions::condition::in_sync, place_of,
+    },
     cluster::BrokerId,
     state::{ClusterState, PartitionState, Quorum, TopicState},
 };
@@ -94,9 +97,11 @@ impl IndirectReach {
         let fails = |id| failing.binary_search(&id).is_ok();
         let effect = |topic: &TopicState, partition: &PartitionState| {
             let min_isr = min_isr(topic, given_min_isr);
-            if Condition::of(partition, min_isr, is_live).under_min_isr() {
+            let now = Condition::of(partition, min_isr, is_live);
+            let lost = in_sync(partition).iter().filter(|id| is_live(**id) && fails(**id)).count();
+            if now.under_min_isr() {
                 Some(Effect::AlreadyUnavailable)
-            } else if Condition::of(partition, min_isr, |id| is_live(id) && !fails(id)).under_min_isr() {
+            } else if Outage::of(&now, lost).below_min_isr > 0 {
                 Some(Effect::Unavailable)
             } else {
                 leader_of(partition, &partition.replicas).is_some_and(fails).then_some(Effect::Failover)

@@ -13,6 +13,7 @@
 //! | `BROKER_FENCED` | fenced |
 //! | `BROKER_SHUTTING_DOWN` | shutting down |
 //! | `BROKER_CORDONED` | to get or keep replicas, with all their log directories cordoned |
+//! | `LOG_DIRECTORY_FAILED` | live, with a failed log directory |
 //! | `REPLICAS_LAGGING` | live, and their replicas are not in sync |
 //!
 //! | code | its findings |
@@ -44,10 +45,10 @@ use crate::{
 /// A common cause of findings.
 ///
 /// ```json
-/// {"code": "BROKER_FENCED", "severity": "error",
-///  "message": "broker 3 is fenced: 12 partitions are offline and 17 under-replicated",
-///  "brokers": [3], "topics": 4, "partitions": 29,
-///  "findings": {"OFFLINE_BROKER": 1, "OFFLINE_PARTITION": 12, "UNDER_REPLICATED": 17},
+/// {"code": "BROKER_FENCED", "severity": "warning",
+///  "message": "broker 3 is fenced: 17 partitions are under-replicated",
+///  "brokers": [3], "topics": 4, "partitions": 17,
+///  "findings": {"OFFLINE_BROKER": 1, "UNDER_REPLICATED": 17},
 ///  "advice": "start the broker, or move its replicas to other brokers",
 ///  "remedy": {"call": "drain", "brokerIds": [3]}}
 /// ```
@@ -71,10 +72,18 @@ pub struct Cause {
     /// Number of findings by code.
     #[cfg_attr(feature = "schema", schemars(extend("propertyNames" = {"$ref": "#/$defs/FindingCode"})))]
     pub findings: BTreeMap<FindingCode, u64>,
-    /// The recommended action, or `None` if there is none.
+    /// The recommended action, or `None` if none is known to work.
     pub advice: Option<&'static str>,
-    /// The call that plans the fix, or `None` if no plan helps.
+    /// The call that plans the fix, or `None` if no plan clears the findings now without adding a worse one.
     pub remedy: Option<Remedy>,
+}
+
+impl Cause {
+    /// Removes the remedy, and the advice that describes it.
+    pub(crate) fn withdraw_remedy(&mut self) {
+        let is_down = matches!(self.code, FindingCode::BrokerFenced | FindingCode::BrokerNotRegistered);
+        (self.remedy, self.advice) = (None, is_down.then_some("start the broker"));
+    }
 }
 
 /// What can be the matter with a broker, the worst first.
@@ -107,8 +116,17 @@ impl State {
 /// with `aims` are there remedies.
 pub(crate) fn causes(findings: &mut [Finding], judge: Option<&Judge<'_>>, aims: Option<&Aims>) -> Vec<Cause> {
     let mut groups: Vec<Group<'_>> = Vec::new();
+    let failed = findings.iter().find(|finding| finding.code == FindingCode::LogDirectoryFailed);
+    let failed = failed.map(|finding| finding.brokers.clone()).unwrap_or_default();
     for finding in &mut *findings {
-        finding.cause = Some(cause_of(finding, judge));
+        finding.cause = Some(match cause_of(finding, judge) {
+            FindingCode::ReplicasLagging | FindingCode::OfflinePartition
+                if finding.brokers.iter().any(|id| failed.contains(id)) =>
+            {
+                FindingCode::LogDirectoryFailed
+            }
+            cause => cause,
+        });
     }
     for finding in &*findings {
         let code = finding.cause.unwrap_or(finding.code);
@@ -221,7 +239,7 @@ impl<'f> Group<'f> {
             FindingCode::BrokerFenced => Some("fenced"),
             FindingCode::BrokerShuttingDown => Some("shutting down"),
             FindingCode::BrokerCordoned => Some("cordoned"),
-            FindingCode::ReplicasLagging => Some("not in sync"),
+            FindingCode::ReplicasLagging | FindingCode::LogDirectoryFailed => Some("not in sync"),
             _ => None,
         }
     }
@@ -240,6 +258,7 @@ impl<'f> Group<'f> {
             let at_fault = |id: &&BrokerId| {
                 let state = State::of(judge, **id).filter(|_| is_of_brokers);
                 state.is_none_or(|state| state.code() == self.code)
+                    && (self.code != FindingCode::LogDirectoryFailed || self.first.brokers.contains(id))
             };
             for id in finding.brokers.iter().filter(at_fault) {
                 *self.brokers.entry(*id).or_default() += 1;
@@ -286,6 +305,7 @@ impl<'f> Group<'f> {
         };
         let are = are(brokers.len());
         let message = match self.code {
+            FindingCode::LogDirectoryFailed => self.first.message.clone(),
             FindingCode::ReplicasLagging if brokers.is_empty() => format!("replicas are {state}"),
             FindingCode::ReplicasLagging => format!("replicas on {} are {state}", named(brokers)),
             _ => format!("{} {are} {state}", named(brokers)),

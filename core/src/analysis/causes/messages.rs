@@ -44,6 +44,8 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::MoveFailed => ("partition", "could not be changed as planned"),
         FindingCode::MoveUnsafe => ("partition", "would fall below min.insync.replicas"),
         FindingCode::ThrottleLeftBehind => ("topic", "have throttled replicas but no reassignment"),
+        FindingCode::SingleReplica => ("topic", "that many clients depend on have only one replica"),
+        FindingCode::PodIdle => ("pod", "have too few replicas to test a build"),
         FindingCode::NoOp => ("partition", "in the plan are unchanged"),
         _ => return None,
     })
@@ -89,7 +91,8 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::IsolationBroken => "move the replicas to brokers that the rules allow",
         FindingCode::RacksNarrow => "move replicas to racks that their partitions do not use yet",
         FindingCode::ReassignmentStuck => "cancel the reassignment with kafka-reassign-partitions --cancel",
-        FindingCode::MinIsrNeedsAllReplicas => "raise the replication factor, or lower min.insync.replicas",
+        FindingCode::LogDirectoryFailed => "repair or replace the disk, and then restart the broker",
+        FindingCode::MinIsrNeedsAllReplicas | FindingCode::SingleReplica => "raise the replication factor",
         FindingCode::ReplicationFactor => "use the same replication factor for all partitions",
         FindingCode::PodlessBroker => "set the pod of the broker",
         FindingCode::PodRacksNarrow => "add brokers in other racks to the pod",
@@ -99,16 +102,14 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::MoveBlocksWrites => {
             "lower min.insync.replicas to the current replication factor until the moves have finished"
         }
-        FindingCode::MoveUnsafe => "keep more replicas, or lower min.insync.replicas first",
+        FindingCode::MoveUnsafe => "keep more replicas",
         FindingCode::UnknownPartition | FindingCode::PlanStale => {
             "regenerate the plan from the current assignment"
         }
         FindingCode::LeavesPod => "specify the canary pod and interval, or other rules",
         FindingCode::TopicMarkedForDeletion | FindingCode::NoOp => "leave them out of the plan",
         FindingCode::ObserversLost => "leave partitions with observers out of the plan",
-        FindingCode::DirectoryNearlyFull => {
-            "rebalance the cluster, add disk space or brokers, or delete data"
-        }
+        FindingCode::DirectoryNearlyFull => "add disk space, or delete data",
         FindingCode::DirectorySkew => {
             "move replicas between the directories with kafka-reassign-partitions; no planner does"
         }

@@ -11,6 +11,8 @@ use crate::{analysis::FindingCode, cluster::BrokerId, state::is_internal};
 
 /// Topics that are named in a remedy. It has to fit a command line that a person reads.
 const MOST_TOPICS: usize = 20;
+/// Kafka's default replication factor for its internal topics.
+const USUAL_FACTOR: u64 = 3;
 
 /// A suggested fix: a planning call and its arguments other than the brokers, current topics and rules.
 ///
@@ -53,10 +55,30 @@ pub(crate) struct Aims {
     pub(crate) highest_min_isr: u64,
     /// The brokers with less than an even share of replicas, where one has far more.
     pub(crate) least_loaded: Vec<BrokerId>,
+    /// The number of registered brokers.
+    pub(crate) brokers: u64,
 }
 
-/// What mends a cause, of which this is known: how many findings it has of each code, the brokers at fault, and the topics
-/// that its findings name.
+impl FindingCode {
+    /// Returns the call that a [`Remedy`] for this cause names, or `None` if the cause never has one.
+    #[must_use]
+    pub const fn remedy_call(self) -> Option<&'static str> {
+        Some(match self {
+            Self::BrokerNotRegistered | Self::BrokerFenced => "drain",
+            Self::DuplicateReplica | Self::RacksNarrow => "fix",
+            Self::IsolationBroken => "isolate",
+            Self::ReplicationFactor | Self::MinIsrNeedsAllReplicas | Self::SingleReplica => {
+                "changeReplicationFactor"
+            }
+            Self::ReplicaSkew => "fill",
+            Self::LeaderSkew => "balanceLeaders",
+            Self::LeadersNotPreferred => "elect",
+            _ => return None,
+        })
+    }
+}
+
+/// Returns the candidate remedy for a cause, given its findings by code, the brokers at fault and the affected topics.
 pub(crate) fn remedy(
     cause: FindingCode,
     findings: &BTreeMap<FindingCode, u64>,
@@ -64,44 +86,32 @@ pub(crate) fn remedy(
     topics: &BTreeSet<&str>,
     aims: &Aims,
 ) -> Option<Remedy> {
-    let call = |call| Remedy { call, ..Remedy::default() };
-    let sorted = |ids: &[BrokerId]| {
-        let mut ids = ids.to_vec();
-        ids.sort_unstable();
-        ids.dedup();
-        ids
-    };
-    let mut remedy = match cause {
-        // What is offline has nothing to copy from: only the broker itself brings it back.
-        FindingCode::BrokerNotRegistered | FindingCode::BrokerFenced
-            if [FindingCode::UnderMinIsr, FindingCode::UnderReplicated]
-                .iter()
-                .any(|code| findings.contains_key(code)) =>
-        {
-            Remedy { broker_ids: sorted(brokers), ..call("drain") }
+    let call = Remedy { call: cause.remedy_call()?, ..Remedy::default() };
+    let sorted = |ids: &[BrokerId]| ids.iter().copied().collect::<BTreeSet<_>>().into_iter().collect();
+    let internal_topics = topics.iter().any(|topic| is_internal(topic)).then_some(true);
+    match cause {
+        // An offline partition has nothing to copy from, so only its broker brings it back.
+        FindingCode::BrokerNotRegistered | FindingCode::BrokerFenced => {
+            let can_copy = !findings.contains_key(&FindingCode::OfflinePartition) && !topics.is_empty();
+            can_copy.then(|| Remedy { broker_ids: sorted(brokers), internal_topics, ..call })
         }
-        FindingCode::DuplicateReplica | FindingCode::RacksNarrow => call("fix"),
-        FindingCode::IsolationBroken => call("isolate"),
         FindingCode::ReplicationFactor => {
-            Remedy { replication_factor: Some(aims.replication_factor?), ..call("changeReplicationFactor") }
+            Some(Remedy { replication_factor: Some(aims.replication_factor?), internal_topics, ..call })
         }
-        FindingCode::MinIsrNeedsAllReplicas if topics.len() <= MOST_TOPICS => {
-            return Some(Remedy {
-                replication_factor: Some(aims.highest_min_isr + 1),
+        FindingCode::MinIsrNeedsAllReplicas | FindingCode::SingleReplica => {
+            let factor = if cause == FindingCode::SingleReplica {
+                USUAL_FACTOR.min(aims.brokers)
+            } else {
+                aims.highest_min_isr + 1
+            };
+            (topics.len() <= MOST_TOPICS && factor <= aims.brokers).then(|| Remedy {
+                replication_factor: Some(factor),
                 topics: topics.iter().copied().map(Into::into).collect(),
-                ..call("changeReplicationFactor")
-            });
+                ..call
+            })
         }
-        FindingCode::ReplicaSkew => {
-            return Some(Remedy { broker_ids: sorted(&aims.least_loaded), ..call("fill") });
-        }
-        FindingCode::LeaderSkew => {
-            return Some(Remedy { internal_topics: Some(true), ..call("balanceLeaders") });
-        }
-        FindingCode::LeadersNotPreferred => return Some(call("elect")),
-        _ => return None,
-    };
-    let has_internal = topics.iter().any(|topic| is_internal(topic));
-    remedy.internal_topics = has_internal.then_some(true);
-    Some(remedy)
+        FindingCode::ReplicaSkew => Some(Remedy { broker_ids: sorted(&aims.least_loaded), ..call }),
+        FindingCode::LeaderSkew => Some(Remedy { internal_topics: Some(true), ..call }),
+        _ => Some(Remedy { internal_topics, ..call }),
+    }
 }

@@ -47,7 +47,7 @@ codes! {
         ExposureBelowIntended = "EXPOSURE_BELOW_INTENDED",
         /// The interval alone does not keep exposure within the limit, so it rises as topics are added.
         ExposureCanGrow = "EXPOSURE_CAN_GROW",
-        /// A bad build on the canary brokers could reach a larger share of partitions than the given limit.
+        /// A bad build on the canary brokers could reach a larger share of partitions or bytes than the given limit.
         ExposureTooHigh = "EXPOSURE_TOO_HIGH",
         /// A pod has enough brokers for new topics only if fenced brokers are counted.
         FencedBrokersNeeded = "FENCED_BROKERS_NEEDED",
@@ -59,6 +59,8 @@ codes! {
         InternalTopicsIsolated = "INTERNAL_TOPICS_ISOLATED",
         /// A partition has replicas outside its pod, or inside a pod that it is excluded from.
         IsolationBroken = "ISOLATION_BROKEN",
+        /// The input does not show which replicas are in sync, and the safety of the result depends on it.
+        IsrUnknown = "ISR_UNKNOWN",
         /// A reassignment cannot finish because this Kafka version waits for a retained replica that is down.
         KeptReplicaUnavailable = "KEPT_REPLICA_UNAVAILABLE",
         /// Partitions are not led by their preferred leader, although it is in sync.
@@ -71,10 +73,14 @@ codes! {
         LimitReached = "LIMIT_REACHED",
         /// A partition alone exceeds a limit, so no plan with that limit will move it.
         LimitTooLow = "LIMIT_TOO_LOW",
+        /// A broker reports a failed log directory, whose replicas are offline.
+        LogDirectoryFailed = "LOG_DIRECTORY_FAILED",
         /// Partitions are skipped because their topic is being deleted.
         MarkedForDeletion = "MARKED_FOR_DELETION",
         /// Writes with acks=all require every replica, so a single broker failure blocks them.
         MinIsrNeedsAllReplicas = "MIN_ISR_NEEDS_ALL_REPLICAS",
+        /// The input does not show min.insync.replicas, and the safety of the result depends on it.
+        MinIsrUnknown = "MIN_ISR_UNKNOWN",
         /// A broker that is missing from the input, possibly because it is down, keeps its replica.
         MissingBrokerKept = "MISSING_BROKER_KEPT",
         /// Partitions of one topic have different replication factors.
@@ -133,7 +139,7 @@ codes! {
         PodAllFenced = "POD_ALL_FENCED",
         /// After the plan, the failure of a pod affects more partitions. A warning only if no rule requires that.
         PodDependency = "POD_DEPENDENCY",
-        /// The brokers in a pod have less than half the load of other brokers.
+        /// The brokers in a pod have less than half the load of other brokers. A warning in an audit if under 5%.
         PodIdle = "POD_IDLE",
         /// The brokers in a pod have more than twice the load of other brokers.
         PodOverloaded = "POD_OVERLOADED",
@@ -149,9 +155,11 @@ codes! {
         QuorumAtRisk = "QUORUM_AT_RISK",
         /// The controller quorum has no majority without the canary pod, so a bad build there can stop the cluster.
         QuorumInPod = "QUORUM_IN_POD",
+        /// The input does not show the controller quorum, and the safety of the result depends on it.
+        QuorumUnknown = "QUORUM_UNKNOWN",
         /// A partition uses fewer racks than it could, or has more replicas in one rack than necessary.
         RacksNarrow = "RACKS_NARROW",
-        /// The input has no rack information, so rack spread is not checked.
+        /// The racks of some or all brokers are unknown, so rack spread cannot be checked.
         RacksUnknown = "RACKS_UNKNOWN",
         /// A partition is being reassigned.
         ReassignmentInFlight = "REASSIGNMENT_IN_FLIGHT",
@@ -183,6 +191,10 @@ codes! {
         SharedTopicIsolated = "SHARED_TOPIC_ISOLATED",
         /// Names of pods or racks are blank or look alike, but count as separate pods or racks.
         SimilarLabels = "SIMILAR_LABELS",
+        /// A topic that all clients or a shared service depend on has only one replica.
+        SingleReplica = "SINGLE_REPLICA",
+        /// The input has replica sizes or disk capacities for only part of the cluster.
+        SizesUnknown = "SIZES_UNKNOWN",
         /// Replication is throttled although no reassignment needs it, so replicas may catch up slowly.
         ThrottleLeftBehind = "THROTTLE_LEFT_BEHIND",
         /// New replicas of tiered topics only follow, so leaders need balancing later.
@@ -228,7 +240,6 @@ impl FindingCode {
             | Self::ConflictingPodRules
             | Self::DiskFull
             | Self::DuplicateReplica
-            | Self::ExposureTooHigh
             | Self::MoveFailed
             | Self::MoveUnsafe
             | Self::NoWorkingPod
@@ -248,6 +259,7 @@ impl FindingCode {
             // An error of what cannot be done; a plan that is made around it warns.
             Self::CancelFirst
             | Self::CanaryNotDeployed
+            | Self::ExposureTooHigh
             | Self::IsolationBroken
             | Self::KeptReplicaUnavailable
             | Self::MoveBlocksWrites
@@ -266,6 +278,8 @@ impl FindingCode {
             Self::NoIsolatedPartition => &[Error, Warning, Info],
             Self::DirectoriesUnknown
             | Self::PodDependency
+            | Self::PodIdle
+            | Self::RacksUnknown
             | Self::ReassignmentInFlight
             | Self::ThrottleLeftBehind => &[Warning, Info],
             Self::DirectoryMove => &[Error, Info],
@@ -277,8 +291,6 @@ impl FindingCode {
             | Self::NoOp
             | Self::NoSpareRack
             | Self::PlanWithheld
-            | Self::PodIdle
-            | Self::RacksUnknown
             | Self::TieredFollowers
             | Self::UnavailableBrokerKept => &[Info],
             _ => &[Warning],

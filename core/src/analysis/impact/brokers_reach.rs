@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 use serde::Serialize;
 
-use crate::{cluster::BrokerId, value::Decimal};
+use crate::{analysis::Outage, cluster::BrokerId, value::Decimal};
 
 /// The blast radius in bytes on the leaders' disks, for partitions of known size.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
@@ -63,13 +63,11 @@ pub struct ExposureChange {
 
 /// What a set of brokers is to one partition.
 #[derive(Clone, Copy, Debug, Default)]
-#[expect(clippy::struct_excessive_bools, reason = "each is counted by itself, and any of them may hold")]
 pub(super) struct Hold {
     pub(super) any_replica: bool,
     pub(super) leader: bool,
     pub(super) all_replicas: bool,
-    pub(super) below_min_isr: bool,
-    pub(super) offline: bool,
+    pub(super) outage: Outage,
 }
 
 impl BrokersReach {
@@ -79,8 +77,8 @@ impl BrokersReach {
         self.any_replica += u64::from(hold.any_replica);
         self.leader += u64::from(hold.leader);
         self.all_replicas += u64::from(hold.all_replicas);
-        self.below_min_isr += u64::from(hold.below_min_isr);
-        self.offline += u64::from(hold.offline);
+        self.below_min_isr += hold.outage.below_min_isr;
+        self.offline += hold.outage.offline;
         if let Some(bytes) = bytes {
             self.bytes.get_or_insert_default().add(hold, bytes);
         }
@@ -95,7 +93,7 @@ impl BytesReach {
             (&mut self.any_replica, hold.any_replica),
             (&mut self.leader, hold.leader),
             (&mut self.all_replicas, hold.all_replicas),
-            (&mut self.below_min_isr, hold.below_min_isr),
+            (&mut self.below_min_isr, hold.outage.below_min_isr > 0),
         ] {
             *sum += if counts { bytes } else { 0 };
         }

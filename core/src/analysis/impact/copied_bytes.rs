@@ -72,6 +72,8 @@ pub(super) struct Copies {
     known: u64,
     /// Those of which what is tiered is known too.
     wholly_known: u64,
+    /// Whether the total from the last tiered offset omits partitions that are not listed as unknown.
+    lacks_offsets: bool,
     /// The copies whose bytes are known.
     pub(super) sent: Vec<CopyMove>,
 }
@@ -131,7 +133,9 @@ impl Copies {
                 self.sent.push(CopyMove { leader, dest: *broker, bytes, write_rate: copied.write_rate });
             }
         }
-        lacks |= !transition.adds.is_empty() && (full.is_none() || tiered.is_none() && !copied.retry);
+        let lacks_offset = tiered.is_none() && !copied.retry;
+        lacks |= !transition.adds.is_empty() && (full.is_none() || last_tiered && lacks_offset);
+        self.lacks_offsets |= !transition.adds.is_empty() && !last_tiered && full.is_some() && lacks_offset;
         if lacks || !transition.removes.is_empty() && copied.local.is_none() {
             self.bytes.unknown.push(transition.name());
         }
@@ -149,7 +153,7 @@ impl Copies {
         let sum = |sum: i128, is_known: bool| is_known.then(|| Decimal::from(sum));
         CopiedBytes {
             full_local: sum(self.full_local, is_known),
-            last_tiered: sum(self.last_tiered, is_known),
+            last_tiered: sum(self.last_tiered, is_known && !self.lacks_offsets),
             saved: sum(self.full_local - self.last_tiered, is_known && is_whole),
             ..self.bytes
         }

@@ -11,7 +11,7 @@ use crate::{
     analysis::{FollowerCase, LeaderLog, follower_start},
     error::{Error, ErrorCode},
     spelling::Name,
-    state::{Sizes, TopicState},
+    state::Sizes,
 };
 
 /// What new replicas copy of the partitions whose logs are given.
@@ -65,8 +65,8 @@ impl Logs {
 
 /// What a new replica copies of a log. `shown` are the bytes that log directories show.
 fn copied_of(log: &PartitionLog, shown: Option<i64>, found: &Found<'_>) -> Result<Copied, Error> {
-    let is_tiered = log.remote.unwrap_or_else(|| is_tiered(found.topic));
-    let is_compacted = log.compact.unwrap_or_else(|| is_compacted(found.topic));
+    let is_tiered = log.remote.unwrap_or_else(|| found.topic.is_tiered());
+    let is_compacted = log.compact.unwrap_or_else(|| found.topic.is_compacted());
     let known = &log.log;
     let offsets = [known.log_start, known.local_log_start, known.highest_remote];
     let has_offsets = offsets.iter().any(Option::is_some) || known.segments.is_some();
@@ -93,20 +93,4 @@ fn copied_of(log: &PartitionLog, shown: Option<i64>, found: &Found<'_>) -> Resul
         copied.starts(&start, leader.local_log_start);
     }
     Ok(copied)
-}
-
-/// Whether the topic's configs say that it is tiered.
-pub(super) fn is_tiered(topic: &TopicState) -> bool {
-    has_word(topic, "remote.storage.enable", "true")
-}
-
-/// Whether the topic's configs say that it is compacted.
-pub(super) fn is_compacted(topic: &TopicState) -> bool {
-    has_word(topic, "cleanup.policy", "compact")
-}
-
-fn has_word(topic: &TopicState, config: &str, word: &str) -> bool {
-    let configs = topic.configs.as_deref().unwrap_or_default();
-    let value = configs.iter().find(|(name, _)| name == config).map_or("", |(_, value)| value);
-    value.split(',').any(|part| part.trim() == word)
 }

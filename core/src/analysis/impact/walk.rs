@@ -12,7 +12,7 @@ use super::{
     facts::Facts,
     group_impact::GroupImpact,
     input::Input,
-    logs::{Logs, is_compacted, is_tiered},
+    logs::Logs,
     moves::{LeaderChanges, Moves},
     partition_at::PartitionAt,
     places::{PlacedTopic, Places},
@@ -25,7 +25,7 @@ use crate::{
     analysis::with_advice,
     analysis::{
         Condition, CopyRates, Counts, DirectoryCost, DirectoryMove, DirectoryMoves, Finding, FindingCode,
-        NotChecked, Severity, TopicSizes, VACUOUS, copy_time, ignored_rules, leader_of, min_isr,
+        NotChecked, Outage, Severity, TopicSizes, VACUOUS, copy_time, ignored_rules, leader_of, min_isr,
         partitions::{
             checks::{About, marked_for_deletion},
             condition::in_sync,
@@ -128,7 +128,7 @@ impl Walk<'_> {
             number,
             name: topic.name.as_str().into(),
             min_isr: min_isr(topic, self.input.min_isr),
-            may_skip: is_tiered(topic) && !is_compacted(topic),
+            may_skip: topic.is_tiered() && !topic.is_compacted(),
         };
         let mut all = start..start + topic.partitions.len();
         if topic.marked_for_deletion && all.any(|place| self.targets.get(place).is_some()) {
@@ -251,8 +251,7 @@ impl Walk<'_> {
             any_replica: true,
             leader: leader.is_some_and(|leader| is_exposed(&leader)),
             all_replicas: exposed == replicas.len(),
-            below_min_isr: condition.without(lost).under_min_isr() && !condition.under_min_isr(),
-            offline: condition.without(lost).offline() && !condition.offline(),
+            outage: Outage::of(condition, lost),
         }
     }
 

@@ -269,7 +269,7 @@ fn lacking(
             FindingCode::PodTooSmall,
             Severity::Error,
             format!(
-                "{what} has {}{without}, RF {factors}: {fails}; add brokers or lower the RF",
+                "{what} has {}{without}, RF {factors}: {fails}; add brokers",
                 count_of("broker", brokers)
             ),
         );

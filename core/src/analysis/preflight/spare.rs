@@ -38,9 +38,8 @@ pub(super) fn add_findings(findings: &mut Vec<Finding>, capacity: &Capacity<'_>,
         add(FindingCode::FencedBrokersNeeded, Severity::Warning, message);
     }
     if spare == 0 {
-        let fewer = if factor > 1 { format!(" or RF {}", factor - 1) } else { String::new() };
         let message = format!(
-            "{what} has {has}, RF {factor}: while any one of them shuts down, {fails}; one more broker{fewer} \
+            "{what} has {has}, RF {factor}: while any one of them shuts down, {fails}; one more broker \
              would leave a spare"
         );
         add(FindingCode::NoSpareBroker, Severity::Warning, message);

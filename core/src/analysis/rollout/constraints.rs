@@ -39,6 +39,28 @@ pub struct WaitingBroker {
     pub partitions: Vec<PartitionAt>,
 }
 
+/// Returns whether a broker is live and not about to leave the ISR.
+fn stays_up(judge: &Judge<'_>, id: BrokerId) -> bool {
+    judge.is_up(id) && judge.broker(id).is_some_and(|broker| !broker.in_controlled_shutdown)
+}
+
+/// Returns the condition that a rollout assumes. An unknown min ISR is the highest that allows any restart.
+pub(super) fn cautious_condition(
+    judge: &Judge<'_>,
+    partition: &PartitionState,
+    min_isr: Option<u32>,
+) -> Condition {
+    let condition = Condition::of(partition, min_isr.unwrap_or(1), |id| stays_up(judge, id));
+    match min_isr {
+        Some(_) => condition,
+        // A partition that has lost replicas may still accept writes, so it must keep the rest.
+        None => Condition {
+            min_isr: condition.assigned.saturating_sub(1).min(condition.in_sync).max(1),
+            ..condition
+        },
+    }
+}
+
 /// What partitions ask of the order.
 pub(super) struct Constraints<'a> {
     safeguards: Safeguards<'a>,
@@ -50,6 +72,8 @@ pub(super) struct Constraints<'a> {
     pub(super) blocked: BTreeSet<BrokerId>,
     /// Brokers that must wait for other replicas to catch up.
     delayed: BTreeSet<BrokerId>,
+    /// Unregistered brokers whose replicas others wait for.
+    unregistered: BTreeSet<BrokerId>,
     /// Topics with a partition that has no spare replica even when healthy.
     fragile: BTreeSet<&'a str>,
 }
@@ -61,6 +85,7 @@ impl<'a> Constraints<'a> {
             safeguards,
             blocked: BTreeSet::new(),
             delayed: BTreeSet::new(),
+            unregistered: BTreeSet::new(),
             fragile: BTreeSet::new(),
             limits: BTreeSet::new(),
             held_back: index.ids().iter().map(waiting).collect(),
@@ -72,10 +97,10 @@ impl<'a> Constraints<'a> {
         judge: &Judge<'_>,
         topic: &'a str,
         partition: &PartitionState,
-        min_isr: u32,
+        min_isr: Option<u32>,
         options: &RolloutOptions,
     ) {
-        let condition = Condition::of(partition, min_isr, |id| judge.is_up(id));
+        let condition = cautious_condition(judge, partition, min_isr);
         let places = |ids: &[BrokerId]| -> Vec<u32> {
             let live = ids.iter().filter(|id| judge.is_up(**id));
             let mut places: Vec<u32> =
@@ -97,7 +122,9 @@ impl<'a> Constraints<'a> {
         let kept =
             if condition.under_min_isr() { 1 } else { condition.needed().max(1).saturating_add(margin) };
         let spare = condition.in_sync.saturating_sub(kept);
-        let members = places(&in_sync(partition));
+        let mut members = in_sync(partition).into_owned();
+        members.retain(|id| stays_up(judge, *id));
+        let members = places(&members);
         let is_fragile = spare == 0 && condition.in_sync >= condition.assigned;
         if is_fragile {
             self.fragile.insert(topic);
@@ -105,6 +132,7 @@ impl<'a> Constraints<'a> {
         if is_fragile && self.safeguards.allow_downtime {
             self.limits.insert((members, 1));
         } else if spare == 0 {
+            self.unregistered.extend(partition.replicas.iter().filter(|id| judge.broker(**id).is_none()));
             for place in members {
                 if let Some(waiting) = self.held_back.get_mut(place as usize) {
                     waiting.count += 1;
@@ -160,8 +188,16 @@ impl<'a> Constraints<'a> {
         let mut findings = Vec::new();
         if !self.delayed.is_empty() {
             let brokers: Vec<BrokerId> = self.delayed.iter().copied().collect();
-            let message =
+            let mut message =
                 format!("{} cannot be restarted until other replicas are back in sync", named(&brokers));
+            if !self.unregistered.is_empty() {
+                let gone: Vec<BrokerId> = self.unregistered.iter().copied().collect();
+                message = format!(
+                    "{message}. Some are on {}, which the cluster does not list. Waiting does not help if a broker was \
+                     removed: its replicas must be moved first",
+                    named(&gone)
+                );
+            }
             findings.push(
                 Finding::new(FindingCode::RestartBlocked, Severity::Warning, message).with_brokers(brokers),
             );

@@ -20,7 +20,7 @@
 //!
 //! A broker whose restart alone takes a partition below its minimum is in no group: it waits until somebody has mended what
 //! holds it back, and that is listed first. A partition that is below its minimum already keeps at least one replica in sync:
-//! it can still be read, and no step takes it offline.
+//! it can still be read, and no step takes it offline. If its minimum is unknown, it loses one replica at a time.
 
 mod constraints;
 mod containment;
@@ -32,14 +32,18 @@ use alloc::{format, string::String, vec, vec::Vec};
 use serde::Serialize;
 
 pub(crate) use self::options::Safeguards;
-use self::{constraints::Constraints, containment::containment, creation::Factors};
 pub use self::{
     constraints::WaitingBroker,
     creation::BlockedCreation,
     options::{GroupRule, RolloutOptions},
 };
+use self::{
+    constraints::{Constraints, cautious_condition},
+    containment::containment,
+    creation::Factors,
+};
 use super::{
-    Condition, Coordinates, Counts, Finding, FindingCode, Judge, NotChecked, Severity, Share, Verdict,
+    Coordinates, Counts, Finding, FindingCode, Judge, NotChecked, Severity, Share, Verdict,
     blast_radius::{
         counts::Tally,
         disjoint_sets::{DisjointSets, Hosting},
@@ -137,7 +141,7 @@ pub(crate) fn rollout(
         let known = known_min_isr(topic, options.min_isr);
         lacks_min_isr |= known.is_none();
         for partition in &topic.partitions {
-            found.add(judge, &topic.name, partition, known.unwrap_or(1), options);
+            found.add(judge, &topic.name, partition, known, options);
         }
     }
     let mut findings = found.findings(options.margin);
@@ -295,7 +299,7 @@ fn described(
     let (mut partitions, mut number) = (0, 0);
     for topic in &current.topics {
         number += 1;
-        let min_isr = known_min_isr(topic, given_min_isr).unwrap_or(1);
+        let known = known_min_isr(topic, given_min_isr);
         for partition in &topic.partitions {
             partitions += 1;
             let place = |id: &BrokerId| index.place(*id);
@@ -306,7 +310,7 @@ fn described(
             let now = Hosting {
                 replicas: &replicas,
                 in_sync: &live,
-                condition: &Condition::of(partition, min_isr, |id| judge.is_up(id)),
+                condition: &cautious_condition(judge, partition, known),
                 leader: leader.and_then(|id| index.place(id)),
                 topic: number,
                 coordinates: Coordinates::of(&topic.name),

@@ -20,7 +20,7 @@ pub enum GroupRule {
 /// Options for a rollout.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RolloutOptions {
-    /// The `min.insync.replicas` for topics without their own setting. `None` means 1.
+    /// The `min.insync.replicas` for topics without their own setting. With `None`, their partitions lose one replica at a time.
     pub min_isr: Option<u32>,
     /// The rule for grouping brokers into a restart step.
     pub rule: GroupRule,

@@ -1,4 +1,4 @@
-//! Reports the log directories that are nearly full now.
+//! Reports the log directories that are nearly full now, or have failed.
 
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
@@ -7,7 +7,7 @@ use crate::{
     analysis::{DiskLimits, Finding, FindingCode, Judge, NotChecked, Severity, Share},
     cluster::BrokerId,
     error::listed,
-    state::DiskCapacity,
+    state::{DiskCapacity, FailedLogDir, Sizes},
     value::brief,
 };
 
@@ -70,4 +70,25 @@ impl<'a> CurrentUse<'a> {
         let is_unknown = |id: &BrokerId| judge.is_up(*id) && !self.brokers.contains_key(id);
         judge.index().ids().iter().any(is_unknown).then_some(NotChecked::CAPACITY)
     }
+}
+
+/// Returns a finding that names the failed log directories, if there are any.
+pub(crate) fn failed_directories(sizes: Option<&Sizes>) -> Option<Finding> {
+    let mut failed: Vec<_> = sizes?.failed.iter().collect();
+    failed.sort_unstable();
+    let describe = |FailedLogDir { broker, log_dir, error }: &FailedLogDir| {
+        format!(
+            "{} of broker {broker} ({})",
+            brief(log_dir),
+            brief(error.rsplit('.').next().unwrap_or(error))
+        )
+    };
+    let message = match failed.as_slice() {
+        [] => return None,
+        [only] => format!("log directory {} has failed", describe(only)),
+        _ => format!("log directories {} have failed", listed(failed.iter().map(|dir| describe(dir)))),
+    };
+    let mut brokers: Vec<BrokerId> = failed.iter().map(|dir| dir.broker).collect();
+    brokers.dedup();
+    Some(Finding::new(FindingCode::LogDirectoryFailed, Severity::Warning, message).with_brokers(brokers))
 }

@@ -4,7 +4,8 @@ use alloc::vec::Vec;
 
 use crate::{
     analysis::{
-        self, Audit, CurrentUse, DiskLimits, Finding, InputFindings, KafkaVersion, Severity, leftover_rates,
+        self, Audit, CurrentUse, DiskLimits, Finding, InputFindings, KafkaVersion, Severity,
+        failed_directories, leftover_rates,
     },
     api::{
         model::{
@@ -16,7 +17,7 @@ use crate::{
     error::Error,
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, Part},
+    state::{ClusterState, LogDirs, Part},
     value::{Note, NoteCode, Value},
 };
 
@@ -55,6 +56,13 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
     pub fn audit(&self, options: &AuditOptions) -> Result<Audit, Error> {
+        let mut audit = self.inspect(options)?;
+        self.verify_remedies(&mut audit, options);
+        Ok(audit)
+    }
+
+    /// Like [`audit`](Self::audit), but its remedies have not been tried.
+    pub(super) fn inspect(&self, options: &AuditOptions) -> Result<Audit, Error> {
         let (current, cluster) = (self.current()?, self.ruled_brokers()?);
         let mut notes = self.notes_on(&PARTS);
         if let Err(error) = self.partitions() {
@@ -71,7 +79,7 @@ impl ClusterModel<'_> {
             kafka_version: self.kafka_version(),
         };
         let mut audit = cluster.judged(|judge| {
-            let mut audit = analysis::audit(current, judge, options)?;
+            let mut audit = analysis::audit_with(current, judge, options, failed_directories(self.sizes()))?;
             audit.not_checked.extend(disks.not_checked(judge));
             Ok(audit)
         })?;
@@ -112,6 +120,8 @@ adapter! {
             current, cluster, min_insync_replicas, kafka_version, notes(&PARTS),
             /// Without capacities, disks are not checked.
             disks(options.max_disk_percent),
+            /// Failed directories are reported.
+            log_dirs,
         }
         /// The expected replication factor of every partition. Not checked if `None`.
         pub replication_factor: Option<usize> = None => options.replication_factor.map(|factor| factor as usize),

@@ -2,3 +2,4 @@
 
 pub(super) mod current;
 pub(super) mod preflight;
+mod remedies;

@@ -3,7 +3,10 @@
 use alloc::{string::String, vec::Vec};
 
 use crate::{
-    analysis::{self, GroupRule, InputFindings, Rollout, Safeguards, brokers_by_pod, unknown_name},
+    analysis::{
+        self, GroupRule, InputFindings, Rollout, Safeguards, brokers_by_pod, canary_brokers,
+        failed_directories, unknown_name, unknowns,
+    },
     api::{
         model::{
             cluster::ClusterModel,
@@ -16,7 +19,7 @@ use crate::{
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, Part, Quorum},
+    state::{ClusterState, LogDirs, Part, Quorum},
     value::{Field, Note, NoteCode, Value, quoted},
 };
 
@@ -32,7 +35,7 @@ options! {
         at_once: Option<u32> = COUNT,
         /// The pods to deploy first, in order.
         pod_order: Option<Vec<String>> = Kind::new("names", pods_from),
-        /// The active controller's broker, which comes last.
+        /// The active controller's broker, which comes last. Defaults to the quorum's leader, unless that is a canary broker.
         controller: Option<BrokerId> = Kind::new("integer", |field, _| field.id()),
         /// Whether to schedule restarts that are unsafe even on a healthy cluster, as with a replication factor of 1.
         allow_downtime: bool = FLAG,
@@ -91,11 +94,26 @@ impl ClusterModel<'_> {
             is_partial,
             max_exposure_percent,
         };
-        let options = options.order(self.min_isr);
-        let mut order =
-            cluster.judged(|judge| analysis::rollout::rollout(current, judge, &options, safeguards))?;
-        (order.verdict, order.counts) =
-            InputFindings::take(&mut notes, &cluster.cluster).add_to(&mut order.findings);
+        let mut order = cluster.judged(|judge| {
+            let mut options = options.order(self.min_isr);
+            // A canary broker must not come last, even if it is the active controller.
+            let canaries = canary_brokers(judge, options.pods.as_deref());
+            let leader = safeguards.quorum.and_then(|quorum| quorum.leader);
+            options.controller = options.controller.or(leader.filter(|id| !canaries.contains(id)));
+            analysis::rollout::rollout(current, judge, &options, safeguards)
+        })?;
+        let one_at_a_time = "each partition loses one replica at a time, which may still block its writes";
+        (order.verdict, order.counts) = InputFindings::take(&mut notes, &cluster.cluster)
+            .with(failed_directories(self.sizes()))
+            .with(unknowns::min_isr(&current.topics, self.min_isr, one_at_a_time))
+            .with(unknowns::isr(&current.topics, "a step may stop the only replicas that are in sync"))
+            .with(
+                safeguards
+                    .quorum
+                    .is_none()
+                    .then(|| unknowns::quorum("a step may stop a majority of its voters")),
+            )
+            .add_to(&mut order.findings);
         Ok(Rollout { notes, ..order })
     }
 }
@@ -121,7 +139,11 @@ adapter! {
     /// ```
     #[derive(Clone, Debug)]
     pub struct RolloutRequest from |model, options: RolloutOptions| {
-        facts { current, cluster, notes(&PARTS), quorum }
+        facts {
+            current, cluster, notes(&PARTS), quorum,
+            /// Failed directories are reported.
+            log_dirs,
+        }
         /// Constraints on the restart order.
         pub options: analysis::RolloutOptions = analysis::RolloutOptions::default() => options.order(model.min_isr),
         /// Whether to schedule restarts that interrupt service even on a healthy cluster, as with a replication factor of 1.

@@ -119,7 +119,7 @@ impl<'a> ClusterModel<'a> {
         self
     }
 
-    /// Sets the `min.insync.replicas` of topics that do not show their own. Defaults to 1.
+    /// Sets the `min.insync.replicas` of topics that do not show their own.
     #[must_use]
     pub fn with_min_insync_replicas(self, min_insync_replicas: impl Into<Option<u32>>) -> Self {
         Self { min_isr: min_insync_replicas.into(), ..self }

@@ -15,3 +15,4 @@ mod projection;
 mod read;
 mod saved;
 mod source;
+mod unknowns;

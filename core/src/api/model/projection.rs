@@ -1,6 +1,6 @@
 //! Clusters that are derived from another.
 
-use alloc::{borrow::Cow, vec};
+use alloc::{borrow::Cow, collections::BTreeSet, vec};
 
 use super::cluster::ClusterModel;
 use crate::{
@@ -9,7 +9,7 @@ use crate::{
     formats::{check_rows, parse_name_map, rule_from},
     placement::{IsolationRule, IsolationRules},
     planning::recommend::result::RecommendedChoice,
-    state::{ClusterState, NO_SIZES, Plan},
+    state::{ClusterState, NO_SIZES, Plan, PlanEntry, TopicState},
     value::{NoteCode, Top, Value},
 };
 
@@ -26,6 +26,12 @@ impl ClusterModel<'_> {
         let (current, mut details) = (self.topics().unwrap_or(&none), self.details.clone().into_owned());
         let mut topics = current.after(plan);
         topics.add_missing(ClusterState::from_plan(plan));
+        let planned: BTreeSet<_> = plan.entries.iter().map(PlanEntry::key).collect();
+        for TopicState { name, partitions, .. } in &mut topics.topics {
+            for now in partitions.iter_mut().filter(|now| planned.contains(&(name.as_str(), now.partition))) {
+                now.isr = Some(now.replicas.clone());
+            }
+        }
         let sizes = match self.read_sizes() {
             Some(sizes) => Some(Cow::Owned(sizes_after(current, plan, sizes, &mut details.disks))),
             None => self.sizes().map(|_| Cow::Borrowed(&NO_SIZES)),

@@ -150,8 +150,10 @@ impl ClusterModel<'_> {
             self.cluster.judged(|judge| check(Some(judge)))?
         };
         let (brokers, mut notes) = (&self.cluster.cluster, self.notes_on(&PARTS));
-        let (verdict, counts) =
-            InputFindings::take(&mut notes, brokers).explained_in(&mut causes).add_to(&mut findings);
+        let (verdict, counts) = InputFindings::take(&mut notes, brokers)
+            .with(self.unknowns_of(Some(&rows)))
+            .explained_in(&mut causes)
+            .add_to(&mut findings);
         let load = BrokerLoad::of_plan(plan, brokers);
         Ok(Validation { verdict, counts, findings, causes, load, not_checked, notes, disks })
     }

@@ -4,11 +4,11 @@ use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 use core::num::NonZeroU16;
 
 use crate::{
-    analysis::InputFindings,
+    analysis::{InputFindings, Judge, failed_directories},
     api::{
         model::{
             cluster::ClusterModel,
-            options::{BYTES, COUNT, DISK_PERCENT, FACTOR, FLAG, NAMES, Options, Reading, options},
+            options::{BYTES, COUNT, DISK_PERCENT, FACTOR, FLAG, IDS, NAMES, Options, Reading, options},
         },
         request::{
             broker_set::Failing,
@@ -18,7 +18,7 @@ use crate::{
         },
     },
     cluster::BrokerId,
-    error::{Error, ErrorCode, listed},
+    error::{Error, ErrorCode, are, listed, named},
     planning::place::checks::check_racks,
     reassign::{self, Goal, Limits, PlanInput, Reassigned},
     spelling::Name,
@@ -67,6 +67,8 @@ options! {
     max_disk_percent: Option<u32> = DISK_PERCENT,
         /// Whether `rebalance` also copies partitions above the median size to spread their topics.
         spread_topics: bool = FLAG,
+        /// The only brokers to which `drain` may move replicas, such as a replacement. Defaults to all that are live.
+        to: Option<Vec<BrokerId>> = IDS,
     }
 }
 
@@ -89,13 +91,16 @@ impl Options for NewFactor {
     }
 }
 
+/// The options of every planner, and those of `drain` alone.
+const COMMON_FIELDS: (&[Declared], &[Declared]) = PlanOptions::FIELDS.split_at(PlanOptions::FIELDS.len() - 1);
+
 macro_rules! planner {
-    ($what:literal $(, $own:expr)?) => {
+    ($what:literal $(, $own:expr $(; $last:expr)?)?) => {
         Signature {
             what: $what,
             groups: &[
                 parts::BROKERS, parts::CURRENT, $($own,)? parts::KAFKA_VERSION, parts::MIN_ISR, parts::LOG_DIRS,
-                PlanOptions::FIELDS, parts::RULES, parts::RACK_AWARE,
+                COMMON_FIELDS.0, parts::RULES, parts::RACK_AWARE, $($($last,)?)?
             ],
             required: &["brokers", "current", "replicationFactor"],
         }
@@ -103,7 +108,7 @@ macro_rules! planner {
 }
 
 pub(crate) const ISOLATE: Signature = planner!("an isolate request");
-pub(crate) const DRAIN: Signature = planner!("a drain request", parts::SELECTION);
+pub(crate) const DRAIN: Signature = planner!("a drain request", parts::SELECTION; COMMON_FIELDS.1);
 pub(crate) const FILL: Signature = planner!("a fill request", parts::SELECTION);
 pub(crate) const FIX: Signature = planner!("a fix request");
 pub(crate) const CHANGE_FACTOR: Signature = planner!("a changeReplicationFactor request", NEW_FACTOR);
@@ -265,6 +270,7 @@ impl ClusterModel<'_> {
             internal_topics: options.internal_topics,
             partial: options.partial,
             spread_topics: options.spread_topics,
+            to: options.to.clone(),
         };
         self.check_byte_limit(options.max_bytes)?;
         Ok(Task {
@@ -293,25 +299,53 @@ impl ClusterModel<'_> {
             ..PlanInput::new(current, goal, limits, self.sizes().unwrap_or(&NO_SIZES), &disks)
         };
         let mut planned = cluster.judged(|judge| {
-            if let Goal::Fill(brokers) = goal {
-                let strangers = || brokers.iter().filter(|id| judge.broker(**id).is_none());
-                if let Some(id) = strangers().next() {
-                    let field = Name("brokerIds");
-                    let message = format!(
-                        "{field}: cannot fill brokers that are not registered: {}",
-                        listed(strangers())
-                    );
-                    return Err(Error::new(ErrorCode::BrokerIdNotRegistered, message)
-                        .with_field(field)
-                        .with_value(id));
-                }
-            }
+            check_receivers(judge, goal, limits)?;
             reassign::plan(judge, &input)
         })?;
         planned.notes.splice(..0, self.notes_on(&PARTS));
         (planned.verdict, planned.counts) = InputFindings::take(&mut planned.notes, &cluster.cluster)
+            .with(failed_directories(self.sizes()).filter(|_| *goal == Goal::Fix))
+            .with(self.unknowns_of(Some(&planned.plan.rows())))
             .explained_in(&mut planned.causes)
             .add_to(&mut planned.findings);
         Ok(planned)
     }
+}
+
+/// Rejects brokers that are named to receive replicas and cannot.
+fn check_receivers(judge: &Judge<'_>, goal: &Goal, limits: &Limits) -> Result<(), Error> {
+    let (field, verb, receivers) = match (goal, &limits.to) {
+        (Goal::Fill(brokers), _) => (Name("brokerIds"), "fill", brokers),
+        (Goal::Drain(_), Some(to)) => (Name("to"), "drain to", to),
+        _ => return Ok(()),
+    };
+    let reject = |code, what: String, ids: &[BrokerId]| {
+        Err(Error::new(code, format!("{field}: {what}")).with_field(field).with_value(&listed(ids)))
+    };
+    let those = |is_wrong: &dyn Fn(&BrokerId) -> bool| -> Vec<BrokerId> {
+        receivers.iter().copied().filter(is_wrong).collect()
+    };
+    if let ids @ [_, ..] = &*those(&|id| judge.broker(*id).is_none()) {
+        let what = format!("cannot {verb} brokers that are not registered: {}", listed(ids));
+        return reject(ErrorCode::BrokerIdNotRegistered, what, ids);
+    }
+    let Goal::Drain(drained) = goal else { return Ok(()) };
+    let is_down =
+        |id: &BrokerId| judge.broker(*id).is_some_and(|broker| broker.fenced || !broker.is_usable());
+    for (ids, state) in [
+        (those(&|id| drained.contains(id)), "also being drained"),
+        (those(&is_down), "down, shutting down or cordoned"),
+    ] {
+        if !ids.is_empty() {
+            return reject(
+                ErrorCode::InvalidRequest,
+                format!("{} {} {state}", named(&ids), are(ids.len())),
+                &ids,
+            );
+        }
+    }
+    if receivers.is_empty() {
+        return reject(ErrorCode::InvalidRequest, "expected at least one broker".into(), &[]);
+    }
+    Ok(())
 }

@@ -28,7 +28,8 @@ pub(crate) const GROUPS: &[Declared] = fields! {
 };
 
 pub(crate) const VOTERS: &[Declared] = fields! {
-    /// The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot.
+    /// The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum describe`.
+    /// Defaults to those of a snapshot.
     voters: "voters",
 };
 

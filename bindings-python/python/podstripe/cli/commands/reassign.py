@@ -12,6 +12,7 @@ from ..._answer import unbuilt
 from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, GroupsFile, MinIsr
 from ..framework.command import FINDINGS, AsPlan, AsRollback, Result, SaveFile, command
+from ..framework.completion import broker_ids
 from ..framework.groups import Without
 from ..framework.options import FILTERS, LIMITS, number, option
 from ..framework.run import Run
@@ -23,6 +24,7 @@ InternalTopics = Annotated[
     bool, option("--internal-topics", "Include Kafka's internal topics, such as __consumer_offsets.", FILTERS)
 ]
 Partial = Annotated[bool, option("--partial", "Skip partitions that cannot reach the goal and plan the rest.")]
+To = Annotated[list[int] | None, broker_ids("--to", "Move replicas only to these brokers, such as a replacement.")]
 
 FEW_MOVES = "The plan moves as few replicas as possible. "
 SHARED_HELP = """\
@@ -128,7 +130,9 @@ def isolate(run: Run, options: PlannerOptions, partial: Partial = False) -> Resu
 
 
 @_planner(FEW_MOVES)
-def drain(run: Run, options: PlannerOptions, selection: BrokerSelection, partial: Partial = False) -> Result:
+def drain(
+    run: Run, options: PlannerOptions, selection: BrokerSelection, partial: Partial = False, to: To = None
+) -> Result:
     """Move all replicas off the given brokers.
 
     Replicas of internal topics stay in place by default. Pass --internal-topics if you are decommissioning the brokers.
@@ -138,8 +142,10 @@ def drain(run: Run, options: PlannerOptions, selection: BrokerSelection, partial
       podstripe drain --brokers brokers.txt --current describe.txt \\
           --broker-list 3 --internal-topics
       podstripe drain ... --rack a --max-moves 100
+      podstripe drain ... --broker-list 3 --to 7 --internal-topics
     """
-    return _plan(run, options, Cluster.drain, _required(selection), ("LEADER_SKEW", "REPLICA_SKEW"), partial=partial)
+    requested = ("LEADER_SKEW", "REPLICA_SKEW")
+    return _plan(run, options, Cluster.drain, _required(selection), requested, partial=partial, to=to)
 
 
 @_planner(FEW_MOVES)

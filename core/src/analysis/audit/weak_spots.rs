@@ -1,0 +1,48 @@
+//! Findings about a cluster that is healthy now, but not ready for a restart or a deployment.
+
+use alloc::{format, vec::Vec};
+
+use crate::{
+    analysis::{Finding, FindingCode, Judge, Severity, Share, is_shared},
+    state::{TopicState, is_internal},
+    value::brief,
+};
+
+/// A pod is idle below this percentage of the replicas that another broker has.
+pub(crate) const IDLE_PERCENT: u64 = 5;
+
+/// Reports an internal or shared topic with a single replica, unless the cluster has only one broker.
+pub(super) fn single_replica(topic: &TopicState, judge: &Judge<'_>) -> Option<Finding> {
+    let name = &topic.name;
+    let is_weak = judge.index().ids().len() > 1
+        && topic.partitions.iter().any(|now| now.target_count() == 1)
+        && (is_internal(name) || is_shared(name));
+    is_weak.then(|| {
+        let message = format!(
+            "{name}: the replication factor is 1, so any restart can stop the clients that depend on it"
+        );
+        Finding::new(FindingCode::SingleReplica, Severity::Warning, message).with_topic(name)
+    })
+}
+
+/// Reports the pods with too few replicas to test a build. `replicas` has the count of each eligible set.
+pub(super) fn idle_pods(judge: &Judge<'_>, replicas: &[u64]) -> Vec<Finding> {
+    let mut sets = judge.eligibility().sets().iter().zip(replicas);
+    let Some((others, elsewhere)) = sets.next().filter(|_| !judge.eligibility().is_vacuous()) else {
+        return Vec::new();
+    };
+    let others = others.brokers.len() as u64;
+    let idle = sets.filter_map(|(set, inside)| {
+        let load = Share { part: inside * others, whole: elsewhere * set.brokers.len() as u64 };
+        // In a smaller cluster, the threshold would be less than one replica.
+        let is_large = elsewhere * IDLE_PERCENT >= others * 100;
+        let pod = set.pod.as_deref().filter(|_| is_large && load.part * 100 < load.whole * IDLE_PERCENT)?;
+        let message = format!(
+            "a broker of pod {} has {}% of the replicas that another broker has, so a build meets little traffic there",
+            brief(pod),
+            load.percent()
+        );
+        Some(Finding::new(FindingCode::PodIdle, Severity::Warning, message))
+    });
+    idle.collect()
+}

@@ -1,0 +1,156 @@
+//! Warnings about missing facts on which the safety of a result depends. Each names the input that supplies the fact.
+//!
+//! A check whose input is missing for the whole cluster, such as that of disks without any sizes, is listed as not checked.
+//! An input that covers only some brokers is a warning, because the result would look complete.
+
+use alloc::{
+    collections::BTreeSet,
+    format,
+    string::{String, ToString as _},
+    vec::Vec,
+};
+
+use crate::{
+    analysis::{
+        Finding, FindingCode, Severity, known_min_isr, largest_factor, located, topics_of, with_replicas,
+    },
+    cluster::{Broker, BrokerId, Rack},
+    error::{listed, named},
+    planning::ruled_cluster::RuledCluster,
+    state::{ClusterState, DiskCapacity, Row, Sizes, TopicState, ids_where, missing},
+    value::brief,
+};
+
+fn warning(code: FindingCode, message: String) -> Finding {
+    Finding::new(code, Severity::Warning, message)
+}
+
+/// Lists the names of topics, or returns `None` if there are none.
+fn names<'a>(topics: impl IntoIterator<Item = &'a TopicState>) -> Option<String> {
+    let names: BTreeSet<&str> = topics.into_iter().map(|topic| topic.name.as_str()).collect();
+    (!names.is_empty()).then(|| listed(names.iter().map(|name| brief(name))).to_string())
+}
+
+/// Warns about those of the topics whose min ISR is unknown.
+pub(crate) fn min_isr<'a>(
+    topics: impl IntoIterator<Item = &'a TopicState>,
+    given: Option<u32>,
+    consequence: &str,
+) -> Option<Finding> {
+    let is_unknown =
+        |topic: &&TopicState| !topic.partitions.is_empty() && known_min_isr(topic, given).is_none();
+    let message = format!(
+        "min.insync.replicas of {} is unknown, so {consequence}; give the cluster's value, a snapshot, or the output \
+         of kafka-configs --describe",
+        names(topics.into_iter().filter(is_unknown))?
+    );
+    Some(warning(FindingCode::MinIsrUnknown, message))
+}
+
+/// Warns about those of the topics whose in-sync replicas are unknown.
+pub(crate) fn isr<'a>(
+    topics: impl IntoIterator<Item = &'a TopicState>,
+    consequence: &str,
+) -> Option<Finding> {
+    let is_unknown = |topic: &&TopicState| topic.partitions.iter().any(|now| now.isr.is_none());
+    let message = format!(
+        "the in-sync replicas (ISR) of {} are unknown, so {consequence}; give a snapshot, or the output of \
+         kafka-topics --describe",
+        names(topics.into_iter().filter(is_unknown))?
+    );
+    Some(warning(FindingCode::IsrUnknown, message))
+}
+
+/// Warns that the controller quorum is unknown.
+pub(crate) fn quorum(consequence: &str) -> Finding {
+    let message = format!(
+        "the controller quorum is unknown, so {consequence}; give its voters (none if no broker is a controller), a \
+         snapshot, or the output of kafka-metadata-quorum describe"
+    );
+    warning(FindingCode::QuorumUnknown, message)
+}
+
+/// Warns if only some live brokers have a known rack.
+pub(crate) fn racks(cluster: &RuledCluster) -> Option<Finding> {
+    let brokers = cluster.cluster.brokers();
+    let ids = ids_where(brokers, |broker| !broker.fenced && broker.rack == Rack::Unknown);
+    (cluster.rack_aware && !ids.is_empty() && brokers.iter().any(|broker| broker.rack.name().is_some())).then(
+        || {
+            let message = format!(
+                "the rack of {} is unknown, so replicas may share a rack; give a rack map",
+                named(&ids)
+            );
+            warning(FindingCode::RacksUnknown, message).with_brokers(ids)
+        },
+    )
+}
+
+/// Warns if sizes or capacities are known for only part of the cluster.
+///
+/// `plan` has the replicas that move. Without it, any live broker may receive data.
+pub(crate) fn storage(
+    brokers: &[Broker],
+    current: &ClusterState,
+    sizes: &Sizes,
+    capacities: &[DiskCapacity],
+    plan: Option<&[Row<'_>]>,
+) -> Option<Finding> {
+    if sizes.brokers.is_empty() && capacities.is_empty() {
+        return None;
+    }
+    let reported: BTreeSet<BrokerId> = sizes.brokers.iter().copied().collect();
+    let silent = ids_where(brokers, |broker| !broker.fenced && !reported.contains(&broker.id));
+    let silent: Vec<BrokerId> = with_replicas(current, silent.iter()).into_iter().collect();
+    let (topics, mut receivers, mut without_size) = (topics_of(current), BTreeSet::new(), Vec::new());
+    receivers.extend(ids_where(brokers, |broker| plan.is_none() && !broker.fenced));
+    for row in plan.unwrap_or_default() {
+        let Some((topic, now)) = located(&topics, row) else { continue };
+        let added = missing(row.replicas, &now.replicas);
+        without_size.extend((!added.is_empty() && sizes.of(topic).partition(now).is_none()).then_some(topic));
+        receivers.extend(added);
+    }
+    for disk in capacities {
+        receivers.remove(&disk.broker);
+    }
+    let unlimited = ids_where(brokers, |broker| !capacities.is_empty() && receivers.contains(&broker.id));
+    let (what, input, ids) = if !silent.is_empty() {
+        (
+            format!("replica sizes on {}", named(&silent)),
+            "the output of kafka-log-dirs for all brokers",
+            silent,
+        )
+    } else if let Some(topics) = names(without_size) {
+        (format!("replica sizes of {topics}"), "the output of kafka-log-dirs for all topics", Vec::new())
+    } else if !unlimited.is_empty() {
+        (format!("disk capacities of {}", named(&unlimited)), "a snapshot that covers all brokers", unlimited)
+    } else {
+        return None;
+    };
+    let message =
+        format!("the {what} are unknown, so data may go to a disk that is already full; give {input}");
+    Some(warning(FindingCode::SizesUnknown, message).with_brokers(ids))
+}
+
+/// Warns about the moves whose safety depends on an unknown min ISR or ISR.
+///
+/// A copy blocks writes if min ISR exceeds the replication factor. Other moves keep the number of replicas, and
+/// Kafka removes an old replica only when the new one is in sync.
+pub(crate) fn of_moves(current: &ClusterState, given_min_isr: Option<u32>, plan: &[Row<'_>]) -> Vec<Finding> {
+    // A min ISR of 3 is in use only where partitions have more replicas than that, or where a topic shows it.
+    let allows_three =
+        |topic| largest_factor(topic) > 3 || known_min_isr(topic, None).is_some_and(|it| it > 2);
+    let highest = if current.topics.iter().any(allows_three) { 3 } else { 2 };
+    let (topics, mut shrinking, mut narrow) = (topics_of(current), Vec::new(), Vec::new());
+    for row in plan {
+        let Some((topic, now)) = located(&topics, row) else { continue };
+        let found: &mut Vec<&TopicState> = match now.target_count() {
+            count if row.replicas.len() < count => &mut shrinking,
+            count if count < highest && !missing(row.replicas, &now.replicas).is_empty() => &mut narrow,
+            _ => continue,
+        };
+        found.extend(found.last().is_none_or(|last| !core::ptr::eq(*last, topic)).then_some(topic));
+    }
+    let affected = shrinking.iter().chain(&narrow).copied();
+    let min_isr = min_isr(affected, given_min_isr, "the plan may block writes with acks=all");
+    min_isr.into_iter().chain(isr(shrinking, "the plan may remove the replicas that are in sync")).collect()
+}
