@@ -95,7 +95,7 @@ pub use crate::planning::place::run::{place, place_with};
 pub use crate::planning::place::topic::{TopicAnswer, TopicPlacement};
 pub use crate::planning::place::warning::{PlacementWarning, WarningCode};
 pub use crate::planning::recommend::result::{
-    ExemptTopics, FullestDisk, GridCell, Obstacle, PodExposure, PropertiesFile, Recommendation,
+    Coverage, ExemptTopics, FullestDisk, GridCell, Obstacle, PodExposure, PropertiesFile, Recommendation,
     RecommendedChoice, Tradeoff,
 };
 pub use crate::planning::ruled_cluster::RuledCluster;

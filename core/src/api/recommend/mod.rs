@@ -5,7 +5,7 @@ mod trial;
 use alloc::{format, string::String, vec::Vec};
 
 use crate::{
-    analysis::{InputFindings, NotChecked, is_shared},
+    analysis::{InputFindings, NotChecked, is_shared, unknowns},
     api::{
         model::{
             cluster::ClusterModel,
@@ -19,12 +19,13 @@ use crate::{
     limits::MAX_NAME_BYTES,
     placement::{DEFAULT_CANARY_POD, Exemptions, IsolationRule},
     planning::recommend::{
-        result::{ExemptTopics, Recommendation},
+        current,
+        result::Recommendation,
         search::recommend,
         survey::{Problem, is_healthy},
     },
     spelling::Name,
-    state::{NO_SIZES, Part},
+    state::{NO_SIZES, Part, ids_where},
 };
 
 const DEFAULT_EXPOSURE_PERCENT: u32 = 10;
@@ -66,6 +67,7 @@ pub(crate) const SIGNATURE: Signature = Signature {
         parts::RACK_AWARE,
         parts::MIN_ISR,
         parts::KAFKA_VERSION,
+        parts::RULES,
     ],
     required: &["brokers", "current"],
 };
@@ -74,8 +76,9 @@ impl ClusterModel<'_> {
     /// Recommends the brokers of the canary pod and the interval, with alternatives.
     ///
     /// Every choice has been planned with [`isolate`](Self::isolate) and checked with [`preflight`](Self::preflight), and
-    /// has the figures of [`impact`](Self::impact). Among the choices that work, it prefers room on the disks, then even
-    /// load, and then the fewest bytes copied.
+    /// has the figures of [`impact`](Self::impact). Among the choices that work, it prefers those that keep the exposure
+    /// limit for bytes too, then those without warnings, and then the most topics covered for the bytes copied. A pod and rule
+    /// that the cluster already has come first if they work.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` without brokers or partitions, for a cluster with several rules, or for a required broker
@@ -92,18 +95,8 @@ impl ClusterModel<'_> {
         let pod = options.pod.as_deref().unwrap_or(default_pod);
         let exemptions =
             options.exempt.clone().unwrap_or_else(|| self.default_exemptions(rule, &options.also_exempt));
-        let exempt = ExemptTopics {
-            topics: exemptions.topics().to_vec(),
-            prefixes: exemptions.prefixes().to_vec(),
-            internal: exemptions.has_internal(),
-        };
         let max_exposure_percent = options.max_exposure_percent.unwrap_or(DEFAULT_EXPOSURE_PERCENT);
-        let setup = trial::Setup {
-            pod,
-            exemptions: &exemptions,
-            exempt: &exempt,
-            max_disk_percent: options.max_disk_percent,
-        };
+        let setup = trial::Setup { pod, exemptions: &exemptions, max_disk_percent: options.max_disk_percent };
         let mut found = ruled.judged(|judge| {
             let problem = Problem {
                 judge,
@@ -118,7 +111,10 @@ impl ClusterModel<'_> {
                 interval: options.interval,
                 pod_size: options.pod_size,
             };
-            recommend(&problem, &|members, interval| self.trial(&setup, members, interval))
+            let mut found = recommend(&problem, &|members, interval| self.trial(&setup, members, interval))?;
+            rule.filter(|rule| rule.pod == pod)
+                .map_or(Ok(()), |rule| self.add_current(&mut found, rule, &problem, setup, options))?;
+            Ok(found)
         })?;
         let lacks = [
             (ruled.rack_aware && ruled.cluster.racks_unknown(), NotChecked::RACKS),
@@ -128,9 +124,47 @@ impl ClusterModel<'_> {
         ];
         found.not_checked = lacks.into_iter().filter(|(lacks, _)| *lacks).map(|(_, check)| check).collect();
         found.notes = self.notes_on(&[Part::Topics, Part::Brokers, Part::LogDirs]);
-        (found.verdict, found.counts) =
-            InputFindings::take(&mut found.notes, &ruled.cluster).add_to(&mut found.findings);
-        Ok(Recommendation { pod: pod.into(), max_exposure_percent, exempt, ..found })
+        (found.verdict, found.counts) = InputFindings::take(&mut found.notes, &ruled.cluster)
+            .with(self.unknowns_of(None))
+            .with(
+                self.details
+                    .quorum
+                    .is_none()
+                    .then(|| unknowns::quorum("the pod may hold a majority of its voters")),
+            )
+            .add_to(&mut found.findings);
+        Ok(Recommendation { pod: pod.into(), max_exposure_percent, exempt: (&exemptions).into(), ..found })
+    }
+
+    /// Judges the cluster's rule, if it is a canary rule whose pod has brokers.
+    fn add_current(
+        &self,
+        found: &mut Recommendation,
+        rule: &IsolationRule,
+        problem: &Problem<'_>,
+        setup: trial::Setup<'_>,
+        options: &RecommendOptions,
+    ) -> Result<(), Error> {
+        let members = ids_where(self.brokers(), |broker| broker.pod.as_ref() == Some(&rule.pod));
+        let Some(interval) = rule.matcher.every().filter(|interval| *interval > 0 && !members.is_empty())
+        else {
+            return Ok(());
+        };
+        let exempt = rule.matcher.exemptions();
+        let trial = self.trial(&trial::Setup { exemptions: exempt, ..setup }, &members, interval)?;
+        let trial = current::judge(&Problem { exempt, interval: Some(interval), ..*problem }, trial);
+        let asked = options.exempt.as_ref().unwrap_or(&options.also_exempt);
+        let is_allowed = options.interval.is_none_or(|wanted| wanted == interval)
+            && options.pod_size.is_none_or(|size| size as usize == members.len())
+            && options.include.iter().all(|id| members.contains(id))
+            && !options.exclude.iter().any(|id| members.contains(id))
+            && problem
+                .current
+                .topics
+                .iter()
+                .all(|topic| exempt.contains(&topic.name) || !asked.contains(&topic.name));
+        current::compare(found, trial, is_allowed);
+        Ok(())
     }
 
     /// Returns the rule that the recommendation replaces.

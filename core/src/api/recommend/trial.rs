@@ -24,9 +24,10 @@ use crate::{
     planning::{
         compare::run::racks_of,
         recommend::{
+            coverage::coverage,
             files::{pods_json, settings_toml},
             properties::properties_files,
-            result::{ExemptTopics, FullestDisk, Obstacle, PodExposure, RecommendedChoice, Tradeoff},
+            result::{FullestDisk, Obstacle, PodExposure, RecommendedChoice, Tradeoff},
             trial::Trial,
         },
     },
@@ -35,10 +36,10 @@ use crate::{
 };
 
 /// What all choices have in common.
+#[derive(Clone, Copy)]
 pub(super) struct Setup<'a> {
     pub(super) pod: &'a str,
     pub(super) exemptions: &'a Exemptions,
-    pub(super) exempt: &'a ExemptTopics,
     pub(super) max_disk_percent: Option<u32>,
 }
 
@@ -82,11 +83,21 @@ impl ClusterModel<'_> {
             sizes_unknown: bytes.unknown.len() as u64,
             fullest_disk: self.fullest(&planned.disks),
             pod_load_percent: String::new(),
+            coverage: coverage(
+                current.topics.iter().filter(|topic| !setup.exemptions.contains(&topic.name)),
+                &topics_without,
+            ),
+            gains: Vec::new(),
             topics_without,
             findings,
             server_properties: properties_files(model.brokers(), model.rules()),
             pods_json: pods_json(model.brokers().iter().filter_map(|it| Some((it.pod.as_deref()?, it.id)))),
-            settings_toml: settings_toml(pod, interval, setup.exempt, self.details.cluster_id.as_deref()),
+            settings_toml: settings_toml(
+                pod,
+                interval,
+                &setup.exemptions.into(),
+                self.details.cluster_id.as_deref(),
+            ),
             rule,
         };
         Ok(Trial { choice, failure })
@@ -121,7 +132,11 @@ fn summarized(findings: impl Iterator<Item = Finding>) -> Vec<Finding> {
     for finding in findings.filter(|finding| finding.severity != Severity::Info) {
         if !matches!(
             finding.code,
-            FindingCode::PartialView | FindingCode::RuleUnknown | FindingCode::SimilarLabels
+            FindingCode::PartialView
+                | FindingCode::RacksUnknown
+                | FindingCode::RuleUnknown
+                | FindingCode::SimilarLabels
+                | FindingCode::SizesUnknown
         ) {
             firsts.entry((Reverse(finding.severity), finding.code)).or_insert((finding, 0)).1 += 1;
         }

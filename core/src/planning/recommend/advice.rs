@@ -10,9 +10,9 @@ use super::{
     trial::Trials,
 };
 use crate::{
-    analysis::Share,
+    analysis::{Share, largest_factor},
     cluster::BrokerId,
-    error::{count_of, named},
+    error::{count_of, listed, named},
     value::brief,
 };
 
@@ -123,7 +123,7 @@ pub(super) fn why_none(
 /// Explains why no set of brokers can be the pod.
 fn why_no_pod(problem: &Problem<'_>, survey: &Survey, screened: &Screened) -> String {
     let closest = screened.sizes.values().flatten().max().copied().unwrap_or(Obstacle::Members);
-    let missing = missing_brokers(survey);
+    let missing = missing_brokers(survey, survey.pod_factor, survey.factor);
     let brokers = problem.judge.cluster().brokers().iter();
     let mut down: Vec<BrokerId> = brokers.filter(|it| it.fenced || !it.is_usable()).map(|it| it.id).collect();
     down.sort_unstable();
@@ -133,6 +133,9 @@ fn why_no_pod(problem: &Problem<'_>, survey: &Survey, screened: &Screened) -> St
         format!(", counting any of {} that you bring back", named(&down))
     };
     if missing.iter().any(|count| *count > 0) {
+        if let Some(reason) = wide_topics(problem, survey) {
+            return reason;
+        }
         let lacks = if survey.nodes.len() < survey.pod_factor + survey.factor {
             Obstacle::ReplicationFactor
         } else {
@@ -164,20 +167,43 @@ fn why_no_pod(problem: &Problem<'_>, survey: &Survey, screened: &Screened) -> St
     format!("{}. {remedy}", describe(survey, closest))
 }
 
+/// Names the topics with an unusually high replication factor, if the cluster would be large enough without them.
+fn wide_topics(problem: &Problem<'_>, survey: &Survey) -> Option<String> {
+    let fits =
+        |pod_factor, factor| missing_brokers(survey, pod_factor, factor).iter().all(|count| *count == 0);
+    let limit = (survey.usual_factor..survey.factor)
+        .take_while(|limit| fits(survey.pod_factor.min(*limit), *limit))
+        .last()?;
+    let wide = problem.current.topics.iter().filter(|topic| largest_factor(topic) > limit);
+    let mut names: Vec<_> =
+        wide.map(|topic| format!("{} (RF {})", brief(&topic.name), largest_factor(topic))).collect();
+    names.sort_unstable();
+    let ruled = problem.current.topics.iter().filter(|topic| !problem.exempt.contains(&topic.name));
+    let others = ruled.map(largest_factor).filter(|factor| *factor <= limit).max();
+    let helps = others.is_some_and(|pod_factor| fits(pod_factor, survey.factor));
+    let exempt = if helps { ", or if such topics are exempt" } else { "" };
+    Some(format!(
+        "the cluster has {}, but {}, because of {}. It has enough brokers if no replication factor is over {limit}{exempt}",
+        count_of("live broker", survey.nodes.len()),
+        describe(survey, Obstacle::ReplicationFactor),
+        listed(&names)
+    ))
+}
+
 /// Returns the fewest brokers to add to each rack so that both sides span the racks and hold their replication factor.
-fn missing_brokers(survey: &Survey) -> Vec<usize> {
+fn missing_brokers(survey: &Survey, pod_factor: usize, factor: usize) -> Vec<usize> {
     let live = survey.per_rack(&survey.nodes);
     let mut counts = live.clone();
-    let (inside, outside) = (survey.racks_for(survey.pod_factor), survey.racks_for(survey.factor));
+    let (inside, outside) = (survey.racks_for(pod_factor), survey.racks_for(factor));
     loop {
         // A rack serves both sides once it has two brokers.
         let lacks_racks = counts.iter().filter(|count| **count > 0).count() < outside
             || counts.iter().map(|count| *count.min(&2)).sum::<usize>() < inside + outside;
-        let lacks_brokers = counts.iter().sum::<usize>() < survey.pod_factor + survey.factor;
+        let lacks_brokers = counts.iter().sum::<usize>() < pod_factor + factor;
         match counts.iter_mut().min() {
             Some(smallest) if lacks_racks || lacks_brokers => *smallest += 1,
             Some(_) => return counts.iter().zip(live).map(|(count, live)| count - live).collect(),
-            None => return vec![survey.pod_factor + survey.factor],
+            None => return vec![pod_factor + factor],
         }
     }
 }

@@ -3,12 +3,17 @@
 use alloc::{vec, vec::Vec};
 
 use super::{
+    exposure::breach,
     result::Obstacle,
     survey::{Demand, Node, Survey},
 };
+use crate::analysis::{Extent, IDLE_PERCENT};
 
 /// Loads whose ratios differ by less than this many percentage points count as equally even.
 const EVENNESS_STEP: i128 = 10;
+
+/// If capacities are unknown, no broker should get more than this percentage of what the fullest one holds today.
+const BLIND_GROWTH_PERCENT: i128 = 150;
 
 /// A pod and interval, with estimates.
 #[derive(Clone, Debug)]
@@ -25,6 +30,18 @@ pub(super) struct Candidate {
     pub(super) tightest: Option<DiskGroup>,
     /// Whether the data exceeds the disks of the pod, of the rest, or of a rack that it cannot leave.
     pub(super) overflows: bool,
+    /// How far the exposure of the topics that are not exempt is over the limit.
+    pub(super) breach: i128,
+    /// The number of warnings that the pod's shape is expected to cause.
+    pub(super) warnings: usize,
+    /// Those of them that are about skew. The estimate is cautious, and a plan may avoid them.
+    pub(super) skew_warnings: usize,
+    /// By how many steps a broker grows more than is safe without knowing its disk.
+    strain: i128,
+    /// By how many steps the pod's busiest broker exceeds the load of another broker.
+    overload: i128,
+    /// The cost, divided by the square of the covered topics: a tenth more topics are worth a fifth more bytes.
+    price: i128,
 }
 
 /// Brokers that share data evenly: those of one side in one rack, or in all racks if the data can change racks.
@@ -58,7 +75,39 @@ impl Candidate {
                 || groups.iter().any(|it| !it.is_pod && exceeds(it.used - it.loose, it.capacity))
         });
         let tightest = sides.into_iter().flatten().max_by_key(DiskGroup::percent);
-        Self { imbalance: imbalance(survey, &pod, demand), pod, demand: at, cost, tightest, overflows }
+        let inside = survey.per_rack(survey.members(&pod));
+        let outside: Vec<usize> =
+            survey.per_rack(&survey.nodes).iter().zip(&inside).map(|(all, inside)| all - inside).collect();
+        let sides = |own: i128, all: i128| {
+            (Spread::new(survey, &inside, own), Spread::new(survey, &outside, all - own))
+        };
+        let ((own, other), counts) =
+            (sides(demand.weight, survey.weight), sides(demand.replicas, survey.replicas));
+        let fullest = survey.nodes.iter().map(|node| node.weight * SCALE).max().unwrap_or(0).max(1);
+        let growth = if tightest.is_some() { 0 } else { own.most.max(other.most) * 100 / fullest };
+        let skew_warnings = 2 * usize::from(counts.0.is_skewed() || counts.1.is_skewed());
+        let is_idle = counts.0.mean * 100 < counts.1.mean * i128::from(IDLE_PERCENT);
+        let mut candidate = Self {
+            imbalance: (own.most * 100 / other.mean).max(other.mean * 100 / own.least),
+            breach: breach(survey, demand),
+            warnings: usize::from(is_idle || counts.0.mean > 2 * counts.1.mean) + skew_warnings,
+            skew_warnings,
+            strain: (growth - BLIND_GROWTH_PERCENT + EVENNESS_STEP - 1).max(0) / EVENNESS_STEP,
+            overload: (own.most * 100 / other.mean - 101).max(0) / EVENNESS_STEP,
+            price: (cost << 32) / i128::from(demand.topics.max(1)).pow(2),
+            pod,
+            demand: at,
+            cost,
+            tightest,
+            overflows,
+        };
+        candidate.warnings += usize::from(candidate.lacks_spare(survey));
+        candidate
+    }
+
+    /// Returns whether the pod or the rest has no more brokers than its replication factor.
+    pub(super) fn lacks_spare(&self, survey: &Survey) -> bool {
+        self.pod.len() <= survey.pod_factor || survey.nodes.len() <= self.pod.len() + survey.factor
     }
 
     pub(super) fn disk_percent(&self) -> i128 {
@@ -70,8 +119,19 @@ impl Candidate {
         (self.disk_percent() - i128::from(survey.preferred_percent)).max(0)
     }
 
-    /// Returns the order of preference, best first: room on the disks, even load, the fewest bytes, the most canaries.
-    pub(super) fn rank(&self, survey: &Survey) -> (i128, i128, i128, usize) {
+    /// Returns the order of preference, best first.
+    pub(super) fn rank(&self, survey: &Survey) -> impl Ord + use<> {
+        self.rank_with(survey, self.warnings)
+    }
+
+    /// Returns the order of preference if the candidate has this many warnings.
+    pub(super) fn rank_with(&self, survey: &Survey, warnings: usize) -> impl Ord + use<> {
+        let risks = (self.breach, self.excess(survey), self.strain, warnings, self.overload);
+        (risks, self.price, self.imbalance, self.demand)
+    }
+
+    /// Returns the order in which candidates are likely to work: room on the disks, even load, and then the fewest bytes.
+    pub(super) fn safety(&self, survey: &Survey) -> (i128, i128, i128, usize) {
         (self.excess(survey), self.imbalance / EVENNESS_STEP, self.cost, self.demand)
     }
 }
@@ -98,20 +158,39 @@ pub(super) fn flaw(survey: &Survey, pod: &[usize]) -> Option<Obstacle> {
     }
 }
 
-/// Each rack holds a fixed share of a partition's replicas, so a rack with fewer members has busier ones.
-fn imbalance(survey: &Survey, pod: &[usize], demand: &Demand) -> i128 {
-    let mut counts = survey.per_rack(survey.members(pod));
-    counts.retain(|count| *count > 0);
-    let (factor, racks) = (survey.usual_factor, counts.len().max(1));
-    let per_broker = |weight: i128, brokers: usize| (weight * 1000 / brokers.max(1) as i128).max(1);
-    let in_rack = |replicas: usize, brokers: Option<&usize>| {
-        per_broker(demand.weight * replicas as i128, factor * brokers.copied().unwrap_or(1))
-    };
-    let mean = per_broker(demand.weight, pod.len());
-    let busiest = mean.max(in_rack(factor / racks, counts.iter().min()));
-    let idlest = mean.min(in_rack(factor.div_ceil(racks), counts.iter().max()));
-    let other = per_broker(survey.weight - demand.weight, survey.nodes.len() - pod.len());
-    (busiest * 100 / other).max(other * 100 / idlest)
+/// The factor by which the loads of a [`Spread`] are scaled.
+const SCALE: i128 = 1000;
+
+/// The load per broker on one side. Each rack holds a fixed share of a partition's replicas, so a rack with fewer brokers
+/// has busier ones.
+struct Spread {
+    brokers: usize,
+    least: i128,
+    mean: i128,
+    most: i128,
+}
+
+impl Spread {
+    fn new(survey: &Survey, per_rack: &[usize], load: i128) -> Self {
+        let counts = || per_rack.iter().copied().filter(|count| *count > 0);
+        let (factor, racks, brokers) = (survey.usual_factor, counts().count().max(1), counts().sum());
+        let per_broker = |load: i128, brokers: usize| (load * SCALE / brokers.max(1) as i128).max(1);
+        let in_rack = |replicas: usize, brokers: Option<usize>| {
+            per_broker(load * replicas as i128, factor * brokers.unwrap_or(1))
+        };
+        let mean = per_broker(load, brokers);
+        let most = mean.max(in_rack(factor / racks, counts().min()));
+        Self { brokers, least: mean.min(in_rack(factor.div_ceil(racks), counts().max())), mean, most }
+    }
+
+    /// Returns whether a report would call these replica counts skewed.
+    fn is_skewed(&self) -> bool {
+        let (brokers, count) =
+            (self.brokers as u64, |load: i128| u64::try_from(load / SCALE).unwrap_or(u64::MAX));
+        let total = count(self.mean) * brokers;
+        Extent { min: count(self.least), max: count(self.most), total, brokers, ..Extent::default() }
+            .is_skewed()
+    }
 }
 
 /// Returns the disk use of one side after the plan, or nothing if a capacity is unknown.

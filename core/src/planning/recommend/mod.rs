@@ -11,7 +11,10 @@
 //! the planner, never from an estimate.
 
 mod advice;
+pub(crate) mod coverage;
+pub(crate) mod current;
 mod estimate;
+mod exposure;
 pub(crate) mod files;
 mod grid;
 pub(crate) mod properties;

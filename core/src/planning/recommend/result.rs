@@ -6,7 +6,7 @@ use serde::Serialize;
 use crate::{
     analysis::{Counts, Finding, NotChecked, Share, Verdict},
     cluster::BrokerId,
-    placement::IsolationRule,
+    placement::{Exemptions, IsolationRule},
     state::as_rule,
     value::{Decimal, Note},
 };
@@ -27,7 +27,7 @@ pub struct Recommendation {
     pub pod: String,
     /// The highest acceptable share of partitions with a replica in the pod, in percent.
     pub max_exposure_percent: u32,
-    /// The topics that stay out of the pod in every choice.
+    /// The topics that stay out of the pod in every choice. The current rule keeps its own exemptions.
     pub exempt: ExemptTopics,
     /// The choices that work: the best one, and then alternatives. Empty if none works.
     pub choices: Vec<RecommendedChoice>,
@@ -39,6 +39,9 @@ pub struct Recommendation {
     pub not_checked: Vec<NotChecked>,
     /// Notes about the input.
     pub notes: Vec<Note>,
+    /// The pod and rule that the cluster has, or `None` if it has none. They are also the first choice if they work and meet
+    /// the request's constraints. Otherwise their findings say why they do not work.
+    pub current: Option<RecommendedChoice>,
 }
 
 /// The topics that a canary rule does not apply to, in the form that its `exempt` accepts.
@@ -52,6 +55,13 @@ pub struct ExemptTopics {
     pub prefixes: Vec<String>,
     /// Whether Kafka's internal topics are exempt.
     pub internal: bool,
+}
+
+impl From<&Exemptions> for ExemptTopics {
+    fn from(exemptions: &Exemptions) -> Self {
+        let (topics, prefixes) = (exemptions.topics().to_vec(), exemptions.prefixes().to_vec());
+        Self { topics, prefixes, internal: exemptions.has_internal() }
+    }
 }
 
 /// A canary pod and interval, with the outcome and cost of the plan that `isolate` makes for them.
@@ -96,6 +106,23 @@ pub struct RecommendedChoice {
     pub rule: IsolationRule,
     /// The pods and the rule as the configs of KIP-1095: one file for each broker, and one for the controllers.
     pub server_properties: Vec<PropertiesFile>,
+    /// The topics that get a canary partition.
+    pub coverage: Coverage,
+    /// What the choice does better than the current pod and rule. Its cost is the data to copy. Empty without a current pod.
+    pub gains: Vec<String>,
+}
+
+/// How much of a cluster a canary rule tests. Exempt topics are not counted.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct Coverage {
+    /// The topics with a canary partition.
+    pub topics: Share,
+    /// The kinds of topic in the cluster of which none has a canary partition, sorted: `compacted`, `tiered`,
+    /// `compression zstd` and the like, and `replication factor 2` and the like.
+    pub kinds_without: Vec<String>,
 }
 
 /// Lines to add to a `server.properties` file.
@@ -115,7 +142,7 @@ pub struct PropertiesFile {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum Tradeoff {
-    /// The brokers in the pod and outside it have the most similar load.
+    /// The best choice overall, of which even load is one criterion.
     EvenLoad,
     /// The most topics get a canary partition.
     MostTopics,
@@ -125,6 +152,8 @@ pub enum Tradeoff {
     SpareBroker,
     /// The fewest partitions are exposed.
     LowestExposure,
+    /// The cluster already has this pod and rule.
+    Current,
 }
 
 /// The partitions that a bad build in the pod can reach.

@@ -9,7 +9,7 @@ use super::{
 };
 
 /// With at most this many optional brokers, every pod is considered.
-const EXHAUSTIVE: usize = 12;
+pub(super) const EXHAUSTIVE: usize = 12;
 
 /// Disks count as equal if their space is the same in this many steps of the largest.
 const SPACE_STEPS: i128 = 64;
@@ -61,7 +61,7 @@ pub(super) fn screen(survey: &Survey, pod_size: Option<u32>) -> Screened {
                     found.push(estimate(pod));
                 }
             }
-            screened.keep_best(survey, found);
+            screened.keep_best(survey, &found);
         }
     }
     screened
@@ -76,12 +76,15 @@ impl Screened {
         flaw.is_none()
     }
 
-    /// Keeps the preferred pod, and the one with the most room in case the planner cannot fit the first.
-    fn keep_best(&mut self, survey: &Survey, found: Vec<Candidate>) {
-        let best = found.iter().min_by_key(|it| it.rank(survey)).cloned();
-        let roomiest = found.into_iter().min_by_key(|it| (it.disk_percent(), it.rank(survey)));
-        let other = roomiest.filter(|it| best.as_ref().is_some_and(|best| best.pod != it.pod));
-        self.candidates.extend(best.into_iter().chain(other));
+    /// Keeps the preferred pod, and the safest and roomiest ones in case the planner cannot fit the first.
+    fn keep_best(&mut self, survey: &Survey, found: &[Candidate]) {
+        let best = [
+            found.iter().min_by_key(|it| it.rank(survey)),
+            found.iter().min_by_key(|it| it.safety(survey)),
+            found.iter().min_by_key(|it| (it.disk_percent(), it.safety(survey))),
+        ];
+        let is_best = |it: &&Candidate| best.iter().flatten().any(|best| best.pod == it.pod);
+        self.candidates.extend(found.iter().filter(is_best).cloned());
     }
 }
 

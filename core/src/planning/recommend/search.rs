@@ -1,18 +1,18 @@
 //! Plans the most promising candidates until one works, and then looks for alternatives.
 
-use alloc::{collections::BTreeMap, format, vec::Vec};
+use alloc::{collections::BTreeMap, vec::Vec};
 
 use super::{
-    advice::{over_limit, why_none},
+    advice::why_none,
     estimate::Candidate,
     grid::grid,
     result::{Obstacle, Recommendation, RecommendedChoice, Tradeoff},
-    screen::screen,
+    screen::{EXHAUSTIVE, screen},
     survey::{Demand, Problem, Survey},
-    trial::{Planner, Trial, Trials},
+    trial::{Planner, Trial, Trials, complete},
 };
 use crate::{
-    analysis::{Finding, FindingCode, Severity, Share},
+    analysis::{Finding, FindingCode, Severity},
     cluster::BrokerId,
     error::Error,
 };
@@ -22,12 +22,26 @@ const PLANNING_BUDGET: u64 = 200_000;
 const FEWEST_ATTEMPTS: u64 = 4;
 const MOST_ATTEMPTS: u64 = 200;
 
-/// The attempts that go to avoiding a nearly full disk once a choice works, and to each alternative.
+/// The attempts that go to avoiding an unexpected warning once a choice works, and to each alternative.
 const OPTIONAL_ATTEMPTS: u64 = 3;
+
+/// The attempts that go to pods which would be better without their estimated skew.
+const SKEW_ATTEMPTS: u64 = 12;
 
 const ALTERNATIVES: [Tradeoff; 4] =
     [Tradeoff::MostTopics, Tradeoff::FewestBytes, Tradeoff::SpareBroker, Tradeoff::LowestExposure];
 const MOST_CHOICES: usize = 4;
+
+/// The warnings that depend on the choice, and that [`Candidate::warnings`] estimates.
+const AVOIDABLE: [FindingCode; 4] = [
+    FindingCode::NoSpareBroker,
+    FindingCode::PodOverloaded,
+    FindingCode::ReplicaSkew,
+    FindingCode::LeaderSkew,
+];
+
+/// How far exposure is over the limit, whether a disk is nearly full, and the number of avoidable warnings.
+type Standing = (i128, bool, usize);
 
 struct Search<'a> {
     survey: &'a Survey,
@@ -46,7 +60,17 @@ pub(crate) fn recommend(problem: &Problem<'_>, planner: Planner<'_>) -> Result<R
     let mut found = Recommendation::default();
     let attempts = (PLANNING_BUDGET / survey.partitions.max(1)).clamp(FEWEST_ATTEMPTS, MOST_ATTEMPTS);
     let viable = search.select(|it, demand| !it.overflows && !survey.is_over_limit(demand.exposure));
-    if let Some(best) = search.first_working(&viable, attempts)? {
+    let mut best = search.first_working(&viable, attempts)?;
+    if best.is_none() {
+        // The preferences must not use up the attempts that would find any choice at all.
+        let mut safest = viable.clone();
+        safest.sort_by_key(|at| search.get(*at).map(|(it, _)| it.safety(&survey)));
+        best = search.first_working(&safest, attempts)?;
+    }
+    if let Some(mut best) = best {
+        if survey.nodes.len() <= EXHAUSTIVE {
+            best = search.despite_skew(best, &viable, attempts.min(SKEW_ATTEMPTS))?;
+        }
         found.choices = search.with_alternatives(best, &viable)?;
     } else {
         let nearest = search.nearest()?;
@@ -78,35 +102,21 @@ impl Search<'_> {
             let survey = self.survey;
             let pod: Vec<BrokerId> = survey.members(&candidate.pod).map(|node| node.id).collect();
             let mut trial = (self.planner)(&pod, demand.interval)?;
-            let (inside, outside) = (pod.len() as i128, (survey.nodes.len() - pod.len()) as i128);
-            trial.choice.pod_load_percent =
-                Share::of_wide(demand.weight * outside, (survey.weight - demand.weight) * inside).percent();
-            let exposure = trial.choice.after.partitions;
-            if trial.failure.is_none() && survey.is_over_limit(exposure) {
-                trial.failure = Some((Obstacle::Exposure, over_limit(survey, exposure)));
-            }
-            if demand.interval.saturating_mul(survey.max_exposure_percent) < 100 {
-                let message = format!(
-                    "exposure is low only because many topics are short or exempt. It approaches {}% as topics of {} or \
-                     more partitions are added",
-                    Share { part: 1, whole: demand.interval.into() }.percent(),
-                    demand.interval
-                );
-                let finding = Finding::new(FindingCode::ExposureCanGrow, Severity::Info, message);
-                trial.choice.findings.extend(trial.failure.is_none().then_some(finding));
-            }
+            complete(survey, demand, pod.len(), &mut trial);
             self.trials.insert(at, trial);
         }
         self.trials.get(&at).ok_or_else(|| Error::internal("no such trial"))
     }
 
-    /// Returns the first candidate that works. One that nearly fills a disk gives way to a close follower that does not.
+    /// Returns the first candidate that works. One with more warnings than estimated gives way to a close follower that has
+    /// fewer.
     fn first_working(&mut self, order: &[usize], mut attempts: u64) -> Result<Option<usize>, Error> {
-        let (mut fallback, mut failures) = (None, BTreeMap::new());
+        let (mut best, mut failures) = (None::<(Standing, usize)>, BTreeMap::new());
         for at in order.iter().copied() {
             let Some((candidate, _)) = self.get(at).filter(|_| attempts > 0) else { break };
-            let (demand, is_roomy) = (candidate.demand, candidate.excess(self.survey) == 0);
-            if fallback.is_some() && !is_roomy {
+            let (demand, breach) = (candidate.demand, candidate.breach);
+            let estimated = (breach, candidate.excess(self.survey) > 0, candidate.warnings);
+            if best.is_some_and(|(best, _)| best <= estimated) {
                 break;
             }
             // An error such as an offline canary partition follows the interval to every pod.
@@ -116,15 +126,39 @@ impl Search<'_> {
             attempts -= 1;
             let trial = self.trial(at)?;
             match &trial.failure {
-                None if !is_nearly_full(trial) => return Ok(Some(at)),
-                None if fallback.is_none() => {
-                    (fallback, attempts) = (Some(at), attempts.min(OPTIONAL_ATTEMPTS));
+                None => {
+                    let actual = standing(breach, trial);
+                    if actual <= estimated {
+                        return Ok(Some(at));
+                    } else if best.is_none_or(|(best, _)| actual < best) {
+                        (best, attempts) = (Some((actual, at)), attempts.min(OPTIONAL_ATTEMPTS));
+                    }
                 }
                 Some((Obstacle::Plan, _)) => *failures.entry(demand).or_insert(0_u64) += 1,
-                _ => {}
+                Some(_) => {}
             }
         }
-        Ok(fallback)
+        Ok(best.map(|(_, at)| at))
+    }
+
+    /// Returns a better candidate whose estimated skew does not occur, or else `best`. On a small cluster, most pods have
+    /// one broker in some racks and two in others, which is right at the limit for skew.
+    fn despite_skew(&mut self, best: usize, viable: &[usize], attempts: u64) -> Result<usize, Error> {
+        let (survey, candidates) = (self.survey, self.candidates);
+        let Some(known) = candidates.get(best) else { return Ok(best) };
+        let limit = standing(known.breach, self.trial(best)?);
+        let hope = |it: &Candidate| it.rank_with(survey, it.warnings - it.skew_warnings);
+        let to_beat = known.rank_with(survey, limit.2.max(known.warnings - known.skew_warnings));
+        let others = viable.iter().filter_map(|at| Some((*at, candidates.get(*at)?)));
+        let mut order: Vec<_> = others.filter(|(_, it)| it.skew_warnings > 0 && hope(it) < to_beat).collect();
+        order.sort_by_cached_key(|(_, it)| hope(it));
+        for ((at, candidate), _) in order.into_iter().zip(0..attempts) {
+            let trial = self.trial(at)?;
+            if trial.failure.is_none() && standing(candidate.breach, trial) <= limit {
+                return Ok(at);
+            }
+        }
+        Ok(best)
     }
 
     /// Returns the best choice, and alternatives that are each clearly better at a trade-off than those before them.
@@ -138,6 +172,7 @@ impl Search<'_> {
             let is_alternative = |at: &usize| {
                 self.get(*at).zip(self.get(best)).is_some_and(|((new, _), (best, _))| {
                     (tradeoff == Tradeoff::SpareBroker || new.imbalance <= best.imbalance * 2)
+                        && (tradeoff == Tradeoff::MostTopics || new.breach <= best.breach)
                         && new.excess(survey) <= best.excess(survey)
                         && score(*at) < least - least.abs() / 10
                 })
@@ -170,17 +205,19 @@ impl Search<'_> {
     }
 }
 
+fn standing(breach: i128, trial: &Trial) -> Standing {
+    let count =
+        |codes: &[FindingCode]| trial.choice.findings.iter().filter(|it| codes.contains(&it.code)).count();
+    (breach, count(&[FindingCode::DiskNearlyFull]) > 0, count(&AVOIDABLE))
+}
+
 /// Returns how bad a candidate is at a trade-off.
 fn penalty(survey: &Survey, tradeoff: Tradeoff, candidate: &Candidate, demand: &Demand) -> i128 {
     match tradeoff {
-        Tradeoff::EvenLoad => candidate.imbalance,
+        Tradeoff::EvenLoad | Tradeoff::Current => candidate.imbalance,
         Tradeoff::MostTopics => -i128::from(demand.topics),
         Tradeoff::FewestBytes => candidate.cost,
-        Tradeoff::SpareBroker => (candidate.pod.len() <= survey.pod_factor).into(),
+        Tradeoff::SpareBroker => candidate.lacks_spare(survey).into(),
         Tradeoff::LowestExposure => demand.exposure.part.into(),
     }
-}
-
-fn is_nearly_full(trial: &Trial) -> bool {
-    trial.choice.findings.iter().any(|finding| finding.code == FindingCode::DiskNearlyFull)
 }

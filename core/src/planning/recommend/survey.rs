@@ -13,6 +13,7 @@ use crate::{
 const DENSE_INTERVALS: u32 = 256;
 
 /// A cluster, and the caller's constraints on its pod.
+#[derive(Clone, Copy)]
 pub(crate) struct Problem<'a> {
     pub(crate) judge: &'a Judge<'a>,
     pub(crate) current: &'a ClusterState,
@@ -60,6 +61,10 @@ pub(super) struct Demand {
     pub(super) exposure: Share,
     /// Number of topics that have one.
     pub(super) topics: u64,
+    /// The number of their replicas.
+    pub(super) replicas: i128,
+    /// The bytes in those whose size is known, counting one replica each.
+    pub(super) bytes: i128,
     /// The weight of all their replicas.
     pub(super) weight: i128,
     /// The part of it that each node holds today.
@@ -78,6 +83,11 @@ pub(super) struct Survey {
     /// The weight of all replicas.
     pub(super) weight: i128,
     pub(super) partitions: u64,
+    pub(super) replicas: i128,
+    /// The partitions of the topics that are not exempt.
+    pub(super) ruled_partitions: u64,
+    /// The known bytes in them, counting one replica each.
+    pub(super) ruled_bytes: i128,
     /// The largest replication factor of a topic that is not exempt.
     pub(super) pod_factor: usize,
     /// The largest replication factor of any topic.
@@ -106,6 +116,8 @@ impl Survey {
             interval,
             exposure: Share { part: 0, whole: partitions },
             topics: 0,
+            replicas: 0,
+            bytes: 0,
             weight: 0,
             on_node: vec![0; nodes.len()],
         };
@@ -113,11 +125,15 @@ impl Survey {
         let (mean, mut weight, mut factors) = (sizes.mean().unwrap_or(1), 0, BTreeMap::new());
         // For each partition id, the demands that it is a canary of.
         let mut matching: BTreeMap<i32, Vec<usize>> = BTreeMap::new();
+        let (mut replicas, mut ruled_partitions, mut ruled_bytes) = (0, 0, 0);
         let mut counted = vec![usize::MAX; demands.len()];
         for (number, topic) in current.topics.iter().enumerate() {
             let (sizes, is_exempt) = (sizes.of(topic), exempt.contains(&topic.name));
             for now in &topic.partitions {
-                let (size, target) = (i128::from(sizes.partition(now).unwrap_or(mean).max(1)), now.target());
+                let (known, target) = (sizes.partition(now), now.target());
+                let (size, bytes) =
+                    (i128::from(known.unwrap_or(mean).max(1)), i128::from(known.unwrap_or(0)));
+                replicas += target.len() as i128;
                 let places: Vec<usize> = target.iter().filter_map(|id| place_of(&nodes, *id)).collect();
                 weight += size * target.len() as i128;
                 *factors.entry(target.len()).or_insert(0_u64) += 1;
@@ -130,6 +146,7 @@ impl Survey {
                 if is_exempt {
                     continue;
                 }
+                (ruled_partitions, ruled_bytes) = (ruled_partitions + 1, ruled_bytes + bytes);
                 for at in
                     &*matching.entry(now.partition).or_insert_with(|| demands_of(&demands, now.partition))
                 {
@@ -137,6 +154,8 @@ impl Survey {
                         continue;
                     };
                     demand.exposure.part += 1;
+                    demand.replicas += target.len() as i128;
+                    demand.bytes += bytes;
                     demand.topics += u64::from(core::mem::replace(last_topic, number) != number);
                     demand.weight += size * target.len() as i128;
                     for place in &places {
@@ -153,6 +172,9 @@ impl Survey {
             demands,
             weight,
             partitions,
+            replicas,
+            ruled_partitions,
+            ruled_bytes,
             pod_factor: ruled().map(largest_factor).max().unwrap_or(1).max(1),
             factor: current.topics.iter().map(largest_factor).max().unwrap_or(1).max(1),
             usual_factor: factors

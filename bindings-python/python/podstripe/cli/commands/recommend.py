@@ -59,9 +59,12 @@ def recommend(
 ) -> Result:
     """Recommend the canary pod and interval.
 
-    Shows the best choice and alternatives, each with its exposure, the bytes to copy and the fullest disk. In every
-    choice, both pods span the racks and hold every replication factor, the disks fit, and the quorum keeps its majority
-    without the pod. If nothing works, it says what would help. --canary-interval limits the search to one interval.
+    Shows the best choice and alternatives, each with its exposure, coverage, bytes to copy and fullest disk. A pod and
+    rule that the cluster already has come first if they work. In every choice, both pods span the racks and hold every
+    replication factor, the disks fit, and the quorum keeps its majority without the pod.
+
+    If nothing works, it says what would help. --canary-interval limits the search to one interval.
+    The warnings of the shown choice set the exit code only if you pass --fail-on.
     Internal and shared topics are always exempt. Use - as a FILE to read standard input.
 
     \b
@@ -78,7 +81,11 @@ def recommend(
         check_outputs({"--output": run.output, "--write": PODS}, ())
         check_outputs({"--output": run.output, "--write": DEFAULT}, ())
     rules = options.rules
-    cluster = options.load(run, ("brokers", "topics"), also=("log_dirs",), rules={}, voters=voters)
+    # Either option alone only narrows the search.
+    has_rule = rules.canary_name is not None and rules.canary_interval is not None
+    cluster = options.load(
+        run, ("brokers", "topics"), also=("log_dirs",), rules=None if has_rule else {}, voters=voters
+    )
     found = cluster.recommend(
         max_exposure_percent=max_exposure_percent,
         include=include,
@@ -102,7 +109,15 @@ def recommend(
             check_outputs({"--output": run.output, "--write-properties": path}, ())
     _create(files)
     failed = bool(write or write_properties) and not found.choices
-    return Result(found, lambda page: write_recommendation(page, found, at, is_written=write), failed=failed)
+    # Many clusters have no choice without a warning, so those count only on request.
+    is_strict = is_typed("--fail-on")
+    return Result(
+        found,
+        lambda page: write_recommendation(page, found, at, is_written=write),
+        failed=failed,
+        found=is_strict and any(it.severity != "info" for shown in found.choices[at : at + 1] for it in shown.findings),
+        accepted=() if is_strict else ("QUORUM_UNKNOWN", "RACKS_UNKNOWN", "SIZES_UNKNOWN"),
+    )
 
 
 def _create(files: Mapping[Path, str]) -> None:

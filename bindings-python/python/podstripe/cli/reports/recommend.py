@@ -13,7 +13,8 @@ from ..layout.summary import Fact, write_summary, write_title
 from .sections.findings import write_finding_rows, write_not_checked
 
 TRADEOFFS = {
-    "evenLoad": "even load",
+    "current": "no change",
+    "evenLoad": "overall",
     "mostTopics": "more topics",
     "fewestBytes": "fewer bytes",
     "spareBroker": "spare broker",
@@ -29,18 +30,24 @@ def write_recommendation(page: Page, found: Recommendation, at: int, *, is_writt
         write_not_checked(page, found.not_checked)
         page.lines([BLANK])
         write_finding_rows(page, found.findings)
+        _write_current(page, found)
         return
     choice = found.choices[at]
-    page.paragraph(f"pod {found.pod}: brokers {ids(choice.pod_brokers)}, interval {choice.interval}", Tone.TITLE)
+    kept = ", as it is now" * (choice.tradeoff == "current")
+    page.paragraph(f"pod {found.pod}: {_name(choice)}{kept}", Tone.TITLE)
     page.lines([BLANK])
     write_summary(page, _facts(page, found, choice))
     write_not_checked(page, found.not_checked)
     if findings := [*found.findings, *choice.findings]:
         page.lines([BLANK])
         write_finding_rows(page, findings)
+    _write_current(page, found)
     if len(found.choices) > 1:
         write_title(page, "choices", "select one with --choice")
         write_table(page, _columns(page, found.choices))
+        if changes := [(number, it) for number, it in enumerate(found.choices, 1) if it.gains]:
+            write_title(page, "compared with the current pod")
+            write_summary(page, [Fact(f"choice {number}", _change(page, it)) for number, it in changes])
     if is_written:
         write_title(page, "wrote pods.json and podstripe.toml", "commands in this directory now use them")
         page.lines([(GAP, Span("next: podstripe isolate ... --save plan.json, and then podstripe apply plan.json"))])
@@ -49,18 +56,44 @@ def write_recommendation(page: Page, found: Recommendation, at: int, *, is_writt
         page.paragraph("pass --write to save this choice as pods.json and podstripe.toml", Tone.QUIET)
 
 
+def _name(choice: RecommendedChoice) -> str:
+    return f"brokers {ids(choice.pod_brokers)}, interval {choice.interval}"
+
+
+def _write_current(page: Page, found: Recommendation) -> None:
+    """Writes the findings of the current pod, unless it is one of the choices."""
+    if found.current is not None and all(it.tradeoff != "current" for it in found.choices):
+        write_title(page, "the current pod is not a choice", _name(found.current))
+        write_finding_rows(page, found.current.findings)
+
+
+def _copied(page: Page, choice: RecommendedChoice) -> str:
+    replicas = counted("replica", choice.replicas_moved)
+    if choice.bytes_moved is None:
+        return replicas
+    return f"{replicas}, {'at least ' * bool(choice.sizes_unknown)}{size_text(page, choice.bytes_moved)}"
+
+
+def _change(page: Page, choice: RecommendedChoice) -> str:
+    return f"{', '.join(choice.gains)}; copies {_copied(page, choice)}"
+
+
+def _coverage(choice: RecommendedChoice) -> str:
+    topics, kinds = choice.coverage.topics, choice.coverage.kinds_without
+    lacks = f"; no topic of these kinds: {', '.join(kinds)}" if kinds else ""
+    return f"{topics.part} of {counted('topic', topics.whole)} ({topics.percent}%){lacks}"
+
+
 def _facts(page: Page, found: Recommendation, choice: RecommendedChoice) -> list[Fact]:
-    copied = counted("replica", choice.replicas_moved)
-    if choice.bytes_moved is not None:
-        copied += f", {'at least ' * bool(choice.sizes_unknown)}{size_text(page, choice.bytes_moved)}"
     disk, without, exempt = choice.fullest_disk, choice.topics_without, found.exempt
     exempted = [*["internal topics"] * exempt.internal, *exempt.topics, *(f"{each}*" for each in exempt.prefixes)]
     return [
         Fact("today", _exposure(choice.before)),
         Fact("after the plan", _exposure(choice.after), Tone.GOOD),
-        Fact("to copy", copied),
+        Fact("to copy", _copied(page, choice)),
         Fact("fullest disk", f"{disk.percent}% on broker {disk.broker}" if disk else "unknown"),
         Fact("pod load", f"a pod broker holds {choice.pod_load_percent}% of what another broker does"),
+        Fact("coverage", _coverage(choice)),
         Fact("no canary", f"{counted('topic', len(without))}: {_some(without)}" if without else "none"),
         Fact("exempt", _some(exempted) or "none"),
     ]
