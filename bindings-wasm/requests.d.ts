@@ -243,7 +243,10 @@ export interface BlastRadiusRequest {
   groupIds?: readonly string[] | null;
   /** The consumer groups and their topics. Defaults to those of a snapshot. */
   groups?: readonly GroupLike[] | string | null;
-  /** The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot. */
+  /**
+   * The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum
+   * describe`. Defaults to those of a snapshot.
+   */
   voters?: readonly number[] | string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
@@ -659,7 +662,10 @@ export interface LoadOptions {
   logDirs?: LogDirsLike | null;
   /** The consumer groups and their topics. Defaults to those of a snapshot. */
   groups?: readonly GroupLike[] | string | null;
-  /** The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot. */
+  /**
+   * The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum
+   * describe`. Defaults to those of a snapshot.
+   */
   voters?: readonly number[] | string | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
@@ -977,7 +983,10 @@ export interface RecommendRequest {
   maxDiskPercent?: number | null;
   /** Topics that stay out of the pod in addition to the default ones. Ignored if `exempt` is given. */
   alsoExempt?: Exemptions | null;
-  /** The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot. */
+  /**
+   * The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum
+   * describe`. Defaults to those of a snapshot.
+   */
   voters?: readonly number[] | string | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -985,6 +994,10 @@ export interface RecommendRequest {
   minInsyncReplicas?: number | null;
   /** The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest known. */
   kafkaVersion?: string | null;
+  /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
+  canary?: Canary | null;
+  /** Further isolation rules. */
+  rules?: readonly Rule[] | null;
 }
 
 export interface RollbackRequest {
@@ -1003,7 +1016,10 @@ export interface RolloutRequest {
   current: CurrentLike;
   /** The `min.insync.replicas` of topics that do not show their own. Defaults to 1. */
   minInsyncReplicas?: number | null;
-  /** The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot. */
+  /**
+   * The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum
+   * describe`. Defaults to those of a snapshot.
+   */
   voters?: readonly number[] | string | null;
   /**
    * With "exact", the default, every partition keeps its minimum ISR. With "strict", no two brokers in a step share
@@ -1016,7 +1032,10 @@ export interface RolloutRequest {
   atOnce?: number | null;
   /** The pods to deploy first, in order. */
   podOrder?: readonly string[] | null;
-  /** The active controller's broker, which comes last. */
+  /**
+   * The active controller's broker, which comes last. Defaults to the quorum's leader, unless that is a canary
+   * broker.
+   */
   controller?: number | null;
   /** Whether to schedule restarts that are unsafe even on a healthy cluster, as with a replication factor of 1. */
   allowDowntime?: boolean | null;
@@ -1031,7 +1050,10 @@ export interface RolloutRequest {
 }
 
 export interface RolloutSafeguards {
-  /** The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot. */
+  /**
+   * The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum
+   * describe`. Defaults to those of a snapshot.
+   */
   voters?: readonly number[] | string | null;
   /** Whether to schedule restarts that are unsafe even on a healthy cluster, as with a replication factor of 1. */
   allowDowntime?: boolean | null;

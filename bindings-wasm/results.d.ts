@@ -173,14 +173,17 @@ export type FindingCode =
   | "INTERNAL_TOPICS"
   | "INTERNAL_TOPICS_ISOLATED"
   | "ISOLATION_BROKEN"
+  | "ISR_UNKNOWN"
   | "KEPT_REPLICA_UNAVAILABLE"
   | "LEADERS_NOT_PREFERRED"
   | "LEADER_SKEW"
   | "LEAVES_POD"
   | "LIMIT_REACHED"
   | "LIMIT_TOO_LOW"
+  | "LOG_DIRECTORY_FAILED"
   | "MARKED_FOR_DELETION"
   | "MIN_ISR_NEEDS_ALL_REPLICAS"
+  | "MIN_ISR_UNKNOWN"
   | "MISSING_BROKER_KEPT"
   | "MIXED_REPLICATION_FACTORS"
   | "MOVE_BLOCKS_WRITES"
@@ -218,6 +221,7 @@ export type FindingCode =
   | "PROBE_UNAVAILABLE"
   | "QUORUM_AT_RISK"
   | "QUORUM_IN_POD"
+  | "QUORUM_UNKNOWN"
   | "RACKS_NARROW"
   | "RACKS_UNKNOWN"
   | "REASSIGNMENT_IN_FLIGHT"
@@ -235,6 +239,8 @@ export type FindingCode =
   | "RUN_UNFINISHED"
   | "SHARED_TOPIC_ISOLATED"
   | "SIMILAR_LABELS"
+  | "SINGLE_REPLICA"
+  | "SIZES_UNKNOWN"
   | "THROTTLE_LEFT_BEHIND"
   | "TIERED_FOLLOWERS"
   | "TOO_FEW_BROKERS"
@@ -249,7 +255,7 @@ export type FindingCode =
   | "VACUOUS_ISOLATION"
   | "WRONG_CLUSTER";
 /** What a choice is best at. */
-export type Tradeoff = "evenLoad" | "mostTopics" | "fewestBytes" | "spareBroker" | "lowestExposure";
+export type Tradeoff = "evenLoad" | "mostTopics" | "fewestBytes" | "spareBroker" | "lowestExposure" | "current";
 /** Why a pod size and interval do not work. */
 export type Obstacle =
   "members" | "replicationFactor" | "racks" | "quorum" | "noCanary" | "exposure" | "disks" | "plan";
@@ -1007,9 +1013,9 @@ export interface Cause {
   partitions: number;
   /** Number of findings by code. */
   findings: Partial<Record<FindingCode, number>>;
-  /** The recommended action, or `null` if there is none. */
+  /** The recommended action, or `null` if none is known to work. */
   advice: string | null;
-  /** The call that plans the fix, or `null` if no plan helps. */
+  /** The call that plans the fix, or `null` if no plan clears the findings now without adding a worse one. */
   remedy: Remedy | null;
 }
 /** A suggested fix: a planning call and its arguments other than the brokers, current topics and rules. */
@@ -1593,7 +1599,7 @@ export interface Recommendation {
   pod: string;
   /** The highest acceptable share of partitions with a replica in the pod, in percent. */
   maxExposurePercent: number;
-  /** The topics that stay out of the pod in every choice. */
+  /** The topics that stay out of the pod in every choice. The current rule keeps its own exemptions. */
   exempt: ExemptTopics;
   /** The choices that work: the best one, and then alternatives. Empty if none works. */
   choices: RecommendedChoice[];
@@ -1605,6 +1611,8 @@ export interface Recommendation {
   notChecked: NotChecked[];
   /** Notes about the input. */
   notes: Note[];
+  /** The pod and rule that the cluster has, or `null` if it has none. They are also the first choice if they work and meet the request's constraints. Otherwise their findings say why they do not work. */
+  current: RecommendedChoice | null;
 }
 /** The topics that a canary rule does not apply to, in the form that its `exempt` accepts. */
 export interface ExemptTopics {
@@ -1655,6 +1663,10 @@ export interface RecommendedChoice {
   rule: IsolationRule;
   /** The pods and the rule as the configs of KIP-1095: one file for each broker, and one for the controllers. */
   serverProperties: PropertiesFile[];
+  /** The topics that get a canary partition. */
+  coverage: Coverage;
+  /** What the choice does better than the current pod and rule. Its cost is the data to copy. Empty without a current pod. */
+  gains: string[];
 }
 /** The partitions that a bad build in the pod can reach. */
 export interface PodExposure {
@@ -1686,6 +1698,13 @@ export interface PropertiesFile {
   name: string;
   /** The contents. */
   contents: string;
+}
+/** How much of a cluster a canary rule tests. Exempt topics are not counted. */
+export interface Coverage {
+  /** The topics with a canary partition. */
+  topics: Share;
+  /** The kinds of topic in the cluster of which none has a canary partition, sorted: `compacted`, `tiered`, `compression zstd` and the like, and `replication factor 2` and the like. */
+  kindsWithout: string[];
 }
 /** Whether a pod size works with an interval. */
 export interface GridCell {

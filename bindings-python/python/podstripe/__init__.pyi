@@ -241,6 +241,7 @@ from ._results.reassigned import (
     Unreachable as Unreachable,
 )
 from ._results.recommendation import (
+    Coverage as Coverage,
     ExemptTopics as ExemptTopics,
     FullestDisk as FullestDisk,
     GridCell as GridCell,

@@ -100,7 +100,8 @@ def load(
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
         groups: The consumer groups and their topics. Defaults to those of a snapshot.
-        voters: The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot.
+        voters: The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum
+            describe`. Defaults to those of a snapshot.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -375,6 +376,7 @@ def drain(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    to: IdsLike | None = None,
     **unlisted: Never,
 ) -> Reassigned:
     """Move all replicas off the brokers selected by `broker_ids`, `rack` or `pod`.
@@ -406,6 +408,7 @@ def drain(
             it.
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
+        to: The only brokers to which `drain` may move replicas, such as a replacement. Defaults to all that are live.
 
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 5)]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 3]}]}]
@@ -1032,6 +1035,8 @@ def recommend(
     rack_aware: bool | None = None,
     min_insync_replicas: int | None = None,
     kafka_version: str | None = None,
+    canary: CanaryLike | None = None,
+    rules: RulesLike | None = None,
 ) -> Recommendation:
     """Recommend the brokers of the canary pod and the interval, with alternatives.
 
@@ -1055,11 +1060,15 @@ def recommend(
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, choices stay below
             90 if they can, and never exceed 100.
         also_exempt: Topics that stay out of the pod in addition to the default ones. Ignored if `exempt` is given.
-        voters: The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot.
+        voters: The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum
+            describe`. Defaults to those of a snapshot.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
+        canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
+            it.
+        rules: Further isolation rules.
 
     >>> brokers = [{"id": id, "rack": "abc"[id % 3]} for id in range(6)]
     >>> rows = [{"partition": at, "replicas": [at % 6, (at + 1) % 6, (at + 2) % 6]} for at in range(20)]
@@ -1097,13 +1106,15 @@ def rollout(
         brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
         current: The current topics. A snapshot also supplies every other fact that the request does not give.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
-        voters: The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot.
+        voters: The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum
+            describe`. Defaults to those of a snapshot.
         rule: With "exact", the default, every partition keeps its minimum ISR. With "strict", no two brokers in a step
             share a partition.
         margin: The number of in-sync replicas to keep above the minimum.
         at_once: The maximum number of brokers that are down at once.
         pod_order: The pods to deploy first, in order.
-        controller: The active controller's broker, which comes last.
+        controller: The active controller's broker, which comes last. Defaults to the quorum's leader, unless that is a
+            canary broker.
         allow_downtime: Whether to schedule restarts that are unsafe even on a healthy cluster, as with a replication
             factor of 1.
         max_exposure_percent: The highest acceptable share of partitions with a replica in the canary pod. More is an
@@ -1158,7 +1169,8 @@ def blast_radius(
         list_partitions: Whether to list every partition's condition with and without the selected brokers.
         group_ids: Groups whose coordinators to look up. Needs `__consumer_offsets` among the topics.
         groups: The consumer groups and their topics. Defaults to those of a snapshot.
-        voters: The voters of the controller quorum, or `[]` if the cluster has none. Defaults to those of a snapshot.
+        voters: The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum
+            describe`. Defaults to those of a snapshot.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.

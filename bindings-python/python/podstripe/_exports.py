@@ -41,6 +41,7 @@ HOMES = {
     "CopiedBytes": "_results.impact",
     "CopyTime": "_results.copy_time",
     "Counts": "_types",
+    "Coverage": "_results.recommendation",
     "DeployStep": "_results.deploy_step",
     "Diff": "_results.diff",
     "DiffSummary": "_results.common",

@@ -298,6 +298,7 @@ class Methods(Loaded):
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
+        to: IdsLike | None = None,
     ) -> Reassigned:
         """Move all replicas off the brokers selected by `broker_ids`, `rack` or `pod`.
 
@@ -325,6 +326,8 @@ class Methods(Loaded):
                 of it.
             rules: Further isolation rules.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
+            to: The only brokers to which `drain` may move replicas, such as a replacement. Defaults to all that are
+                live.
         """
         result: Reassigned = call("drain", locals())
         return result
@@ -795,6 +798,8 @@ class Methods(Loaded):
         rack_aware: bool | None = None,
         min_insync_replicas: int | None = None,
         kafka_version: str | None = None,
+        canary: CanaryLike | None = None,
+        rules: RulesLike | None = None,
     ) -> Recommendation:
         """Recommend the brokers of the canary pod and the interval, with alternatives.
 
@@ -819,6 +824,9 @@ class Methods(Loaded):
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
                 latest known.
+            canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
+                of it.
+            rules: Further isolation rules.
         """
         result: Recommendation = call("recommend", locals())
         return result
@@ -850,7 +858,8 @@ class Methods(Loaded):
             margin: The number of in-sync replicas to keep above the minimum.
             at_once: The maximum number of brokers that are down at once.
             pod_order: The pods to deploy first, in order.
-            controller: The active controller's broker, which comes last.
+            controller: The active controller's broker, which comes last. Defaults to the quorum's leader, unless that
+                is a canary broker.
             allow_downtime: Whether to schedule restarts that are unsafe even on a healthy cluster, as with a
                 replication factor of 1.
             max_exposure_percent: The highest acceptable share of partitions with a replica in the canary pod. More is

@@ -230,9 +230,9 @@ class Cause:
     findings: dict[FindingCode, int]
     """Number of findings by code."""
     advice: str | None
-    """The recommended action, or `None` if there is none."""
+    """The recommended action, or `None` if none is known to work."""
     remedy: Remedy | None
-    """The call that plans the fix, or `None` if no plan helps."""
+    """The call that plans the fix, or `None` if no plan clears the findings now without adding a worse one."""
 
 
 @dataclass(frozen=True, slots=True)

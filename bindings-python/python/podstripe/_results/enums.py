@@ -175,14 +175,17 @@ FindingCode = Literal[
     "INTERNAL_TOPICS",
     "INTERNAL_TOPICS_ISOLATED",
     "ISOLATION_BROKEN",
+    "ISR_UNKNOWN",
     "KEPT_REPLICA_UNAVAILABLE",
     "LEADERS_NOT_PREFERRED",
     "LEADER_SKEW",
     "LEAVES_POD",
     "LIMIT_REACHED",
     "LIMIT_TOO_LOW",
+    "LOG_DIRECTORY_FAILED",
     "MARKED_FOR_DELETION",
     "MIN_ISR_NEEDS_ALL_REPLICAS",
+    "MIN_ISR_UNKNOWN",
     "MISSING_BROKER_KEPT",
     "MIXED_REPLICATION_FACTORS",
     "MOVE_BLOCKS_WRITES",
@@ -220,6 +223,7 @@ FindingCode = Literal[
     "PROBE_UNAVAILABLE",
     "QUORUM_AT_RISK",
     "QUORUM_IN_POD",
+    "QUORUM_UNKNOWN",
     "RACKS_NARROW",
     "RACKS_UNKNOWN",
     "REASSIGNMENT_IN_FLIGHT",
@@ -237,6 +241,8 @@ FindingCode = Literal[
     "RUN_UNFINISHED",
     "SHARED_TOPIC_ISOLATED",
     "SIMILAR_LABELS",
+    "SINGLE_REPLICA",
+    "SIZES_UNKNOWN",
     "THROTTLE_LEFT_BEHIND",
     "TIERED_FOLLOWERS",
     "TOO_FEW_BROKERS",
@@ -271,7 +277,7 @@ PodState = Literal["now", "allFenced", "allShuttingDown"]
 Outcome = Literal["confined", "fails", "spills"]
 """The outcome of placing new partitions."""
 
-Tradeoff = Literal["evenLoad", "mostTopics", "fewestBytes", "spareBroker", "lowestExposure"]
+Tradeoff = Literal["evenLoad", "mostTopics", "fewestBytes", "spareBroker", "lowestExposure", "current"]
 """What a choice is best at."""
 
 Obstacle = Literal["members", "replicationFactor", "racks", "quorum", "noCanary", "exposure", "disks", "plan"]

@@ -34,7 +34,7 @@ class Recommendation(Answer):
     max_exposure_percent: int
     """The highest acceptable share of partitions with a replica in the pod, in percent."""
     exempt: ExemptTopics
-    """The topics that stay out of the pod in every choice."""
+    """The topics that stay out of the pod in every choice. The current rule keeps its own exemptions."""
     choices: Rows[RecommendedChoice]
     """The choices that work: the best one, and then alternatives. Empty if none works."""
     nearest: RecommendedChoice | None
@@ -45,6 +45,9 @@ class Recommendation(Answer):
     """The checks that were skipped for lack of input."""
     notes: Rows[Note]
     """Notes about the input."""
+    current: RecommendedChoice | None = NOT_SET
+    """The pod and rule that the cluster has, or `None` if it has none. They are also the first choice if they work and
+    meet the request's constraints. Otherwise their findings say why they do not work."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -99,6 +102,11 @@ class RecommendedChoice:
     """The canary rule, with its pod and exemptions."""
     server_properties: Rows[PropertiesFile] = NOT_SET
     """The pods and the rule as the configs of KIP-1095: one file for each broker, and one for the controllers."""
+    coverage: Coverage = NOT_SET
+    """The topics that get a canary partition."""
+    gains: tuple[str, ...] = NOT_SET
+    """What the choice does better than the current pod and rule. Its cost is the data to copy. Empty without a current
+    pod."""
     pod_load_percent_number: float = field(default=NOT_SET, compare=False, repr=False)
     """`pod_load_percent` as a number."""
 
@@ -153,3 +161,14 @@ class PropertiesFile:
     """The file name: `broker-ID.properties` or `controllers.properties`."""
     contents: str
     """The contents."""
+
+
+@dataclass(frozen=True, slots=True)
+class Coverage:
+    """How much of a cluster a canary rule tests. Exempt topics are not counted."""
+
+    topics: Share
+    """The topics with a canary partition."""
+    kinds_without: tuple[str, ...]
+    """The kinds of topic in the cluster of which none has a canary partition, sorted: `compacted`, `tiered`,
+    `compression zstd` and the like, and `replication factor 2` and the like."""
