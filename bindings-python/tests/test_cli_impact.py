@@ -55,8 +55,9 @@ strays    none
 not checked: disk capacity (needs a snapshot or live cluster of Kafka 3.3 or later)
 
   severity  code            finding
-  . info    POD_DEPENDENCY  if pod canary fails, 2 partitions would be offline (1 now) and 3 below min.insync.replicas \
-(4 now); if pod stable fails, 2 partitions would be offline (1 now) and 3 below min.insync.replicas (4 now)
+  . info    POD_DEPENDENCY  if pod canary fails, 2 partitions would be offline (1 now) and 5 below \
+min.insync.replicas, offline ones included (5 now); if pod stable fails, 2 partitions would be offline (1 now) and 5 \
+below min.insync.replicas, offline ones included (5 now)
 
 disks and time: bytes received before any are freed, bytes freed, minimum times
   broker  pod     receives   freed   send time  receive time

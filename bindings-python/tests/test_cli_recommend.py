@@ -39,9 +39,18 @@ def test_the_written_files_make_isolate_plan_the_choice(cluster):
     assert [Path(name).read_text() for name in FILES] == [choice.pods_json, choice.settings_toml]
     plan = json.loads(podstripe("isolate", *SOURCE, "--json")[1])
     assert sum(int(move["bytes"]) for move in plan["moves"]) == choice.bytes_moved
-    # The settings neither fix the interval nor keep the same choice from being written again.
-    assert podstripe("recommend", *SOURCE, "--json")[1].strip() == cluster.recommend().to_json()
-    assert podstripe("recommend", *SOURCE, "--choice", 2, "--write")[0] == 0
+    # The saved choice is now the current pod, and can be written again.
+    again = json.loads(podstripe("recommend", *SOURCE, "--json")[1])
+    assert again["choices"][0] == again["current"] and again["current"]["podsJson"] == choice.pods_json
+    assert podstripe("recommend", *SOURCE, "--write")[0] == 0
+    assert podstripe("recommend", *SOURCE)[1].splitlines()[0].endswith(f"interval {choice.interval}, as it is now")
+
+
+def test_warnings_set_the_exit_code_only_on_request():
+    forced = ("recommend", *SOURCE, "--pod-size", 3)
+    code, out, _ = podstripe(*forced)
+    assert code == 0 and "NO_SPARE_BROKER" in out
+    assert [podstripe(*forced, "--fail-on", level)[0] for level in ("warning", "error")] == [1, 0]
 
 
 def test_the_written_properties_read_back_as_the_choice(cluster):
@@ -101,5 +110,5 @@ def test_rule_options_fix_the_name_and_interval_and_add_exemptions():
 
 def test_the_report_fits_a_terminal():
     lines = plain(on_terminal("recommend", *SOURCE)).splitlines()
-    assert lines[0].startswith("pod canary: brokers ") and any("spare broker" in line for line in lines)
+    assert lines[0].startswith("pod canary: brokers ") and any("--choice" in line for line in lines)
     assert max(map(len, lines)) <= 80

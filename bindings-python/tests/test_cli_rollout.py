@@ -28,7 +28,7 @@ def placed() -> str:
 def test_the_canary_pod_comes_first(placed: str) -> None:
     job = ("rollout", "--brokers", KIP, "--current", "-", *CANARY, "--min-insync-replicas", 2)
     ended = podstripe(*job, stdin=placed)
-    assert (ended.code, ended.err) == (0, "")
+    assert (ended.code, ended.err) == (1, "") and "ISR_UNKNOWN" in ended.out and "QUORUM_UNKNOWN" in ended.out
     steps = re.findall(r"^ +(\d+)  (canary|stable)  ([\d,]+) ", ended.out, re.M)
     assert [pod for _, pod, _ in steps] == ["canary"] * 3 + ["stable"] * 3
     assert ended.out.count("then check the new build") == 2
@@ -39,4 +39,4 @@ def test_brokers_that_must_wait_are_named_and_fail_the_command() -> None:
     ended = podstripe(*job, stdin=listing([1, 2]))
     assert ended.code == 1
     assert re.search(r"^ +1 +1  t-0$", ended.out, re.M) and re.search(r"^ +2 +1  t-0$", ended.out, re.M)
-    assert podstripe(*job, stdin=listing([1, 2, 3])).code == 0
+    assert podstripe(*job, "--voters", "none", stdin=listing([1, 2, 3])).code == 0

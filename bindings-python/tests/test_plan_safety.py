@@ -38,7 +38,7 @@ def test_a_pod_that_is_a_whole_rack_reduces_redundancy():
     planned = podstripe.isolate(cluster, current, canary=CANARY)
     assert messages(planned)["REDUNDANCY_REDUCED"] == (
         "2 partitions would span fewer racks, and 1 partition could now go offline if one rack fails, "
-        "and 1 partition could now fall below min.insync.replicas if one rack fails: t-0, t-1"
+        "and 2 partitions could now fall below min.insync.replicas if one rack fails: t-0, t-1"
     )
     assert planned.verdict == "findings"
     checked = podstripe.validate(planned.plan, brokers=cluster, current=current, canary=CANARY)
@@ -75,8 +75,9 @@ def test_a_correct_isolation_counts_the_partitions_that_fail_with_each_pod():
     planned = podstripe.isolate(brokers("abcabc", "sssccc"), current, canary=CANARY)
     assert (planned.verdict, planned.counts["info"]) == ("fine", 1)
     assert messages(planned)["POD_DEPENDENCY"] == (
-        "if pod canary fails, 1 partition would be offline (0 now) and 0 below min.insync.replicas (1 now); "
-        "if pod stable fails, 2 partitions would be offline (1 now) and 0 below min.insync.replicas (1 now)"
+        "if pod canary fails, 1 partition would be offline (0 now) and 1 below min.insync.replicas, offline ones "
+        "included (1 now); if pod stable fails, 2 partitions would be offline (1 now) and 2 below min.insync.replicas, "
+        "offline ones included (2 now)"
     )
 
 

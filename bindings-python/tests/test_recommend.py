@@ -108,18 +108,13 @@ def test_no_pod_of_the_same_size_copies_much_less(racks, seed):
     assert least <= best.bytes_moved <= least * 1.05
 
 
-def test_a_large_cluster_gets_an_evenly_loaded_pod_and_alternatives():
+def test_a_large_cluster_gets_a_pod_without_warnings_and_alternatives():
     stock = Stock(1, (20, 20, 20), topics=200)
     best, *others = load(stock.snapshot()).recommend().choices
-
-    def unevenness(size, interval):
-        weights = {key: bytes * len(replicas) for key, (replicas, bytes) in stock.rows.items()}
-        inside = sum(weight for key, weight in weights.items() if stock.is_canary(key, interval))
-        ratio = inside / size / ((sum(weights.values()) - inside) / (60 - size))
-        return max(ratio, 1 / ratio)
-
-    evenest = min(unevenness(size, interval) for size in range(3, 30, 3) for interval in range(10, 25))
-    assert best.tradeoff == "evenLoad" and unevenness(len(best.pod_brokers), best.interval) < evenest + 0.1
+    weights = {key: bytes * len(replicas) for key, (replicas, bytes) in stock.rows.items()}
+    inside, size = sum(weights[key] for key in weights if stock.is_canary(key, best.interval)), len(best.pod_brokers)
+    assert 0.5 < inside / size / ((sum(weights.values()) - inside) / (60 - size)) < 1.1
+    assert best.tradeoff == "evenLoad" and size > 3 and all(each.severity == "info" for each in best.findings)
     assert len(best.pod_brokers) % 3 == 0
     assert others and len({(each.pod_brokers, each.interval) for each in [best, *others]}) == len(others) + 1
     for each in others:

@@ -346,7 +346,9 @@ fn what_is_tiered_comes_from_the_topics_configs() {
     let answer = impact(&asked);
     assert_eq!(answer["moves"]["detail"][0]["bytesLastTiered"], Value::Null);
     assert_eq!((&answer["bytes"]["fullLocal"], &answer["bytes"]["saved"]), (&json!("10"), &Value::Null));
-    assert_eq!(answer["bytes"]["unknown"], json!([{"topic": "foo", "partition": 0}]));
+    assert_eq!((&answer["bytes"]["lastTiered"], &answer["bytes"]["unknown"]), (&Value::Null, &json!([])));
+    asked["lastTieredEnabled"] = json!(true);
+    assert_eq!(impact(&asked)["bytes"]["unknown"], json!([{"topic": "foo", "partition": 0}]));
 }
 
 #[test]

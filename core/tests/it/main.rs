@@ -2,6 +2,7 @@
 //!
 //! Run one module with `cargo test --test it audit::`.
 
+mod advice;
 mod answers;
 mod arguments;
 mod assign;

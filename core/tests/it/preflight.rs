@@ -70,7 +70,7 @@ fn c04_a_pod_smaller_than_the_replication_factor_fails_topics_with_a_canary_part
         Some((
             "error",
             "pod canary has 2 brokers, RF 3: creating a topic with at least 10 partitions fails; smaller ones \
-             work; add brokers or lower the RF"
+             work; add brokers"
         ))
     );
     assert_eq!(
@@ -336,9 +336,9 @@ fn kips_own_cluster_has_no_spare_broker_and_a_fourth_would_be_one() {
         of("NO_SPARE_BROKER"),
         [
             "the cluster outside isolated pods has 3 brokers, RF 3: while any one of them shuts down, creating \
-             any topic fails; one more broker or RF 2 would leave a spare",
+             any topic fails; one more broker would leave a spare",
             "pod canary has 3 brokers, RF 3: while any one of them shuts down, creating a topic with at least 10 \
-             partitions fails; one more broker or RF 2 would leave a spare",
+             partitions fails; one more broker would leave a spare",
         ]
     );
     // The placer agrees, for each of the six.
@@ -434,10 +434,7 @@ fn rules_that_cannot_stand_are_named() {
     let none = answer(&json!({"brokers": [], "topics": [topic("t", 1, 3)]}));
     assert_eq!(
         finding(&none, "POD_TOO_SMALL"),
-        Some((
-            "error",
-            "the cluster has 0 brokers, RF 3: creating any topic fails; add brokers or lower the RF"
-        ))
+        Some(("error", "the cluster has 0 brokers, RF 3: creating any topic fails; add brokers"))
     );
 }
 

@@ -96,8 +96,7 @@ fn what_cannot_be_reached_is_said_and_the_rest_is_given_on_request() {
     );
     assert_eq!(
         planned["findings"][0]["message"],
-        "1 partition cannot reach the goal: pod canary has 1 broker that can take replicas, RF 2; add 1 or lower the \
-         replication factor"
+        "1 partition cannot reach the goal: pod canary has 1 broker that can take replicas, RF 2; add 1 broker"
     );
     assert!(replicas(&planned).is_empty());
     request["partial"] = json!(true);

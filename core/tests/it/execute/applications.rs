@@ -17,7 +17,7 @@ use std::ops::Range;
 
 use podstripe::execute::{GroupOffsets, OffsetReading, PartitionOffsets, TopicOffsets};
 
-use super::random_runs::Dice;
+use crate::support::Dice;
 
 pub(super) const DEPLOYED: u64 = 36;
 pub(super) const INTERVAL: u64 = 3;

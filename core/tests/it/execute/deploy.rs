@@ -7,9 +7,10 @@ use podstripe::{
 
 use super::{
     deployer::Deployer,
-    random_runs::{Dice, Seed, runs},
+    random_runs::{Seed, runs},
     simulator::Partition,
 };
+use crate::support::Dice;
 
 #[test]
 fn commands_that_return_at_once_restart_one_broker_at_a_time() {

@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use podstripe::{
     execute::{ActionKind, StepStatus},
-    java::{JavaRandom, RandomBits as _},
     state::{Plan, PlanEntry},
 };
 
@@ -12,27 +11,7 @@ use super::{
     driver::{Driver, MAX_LAG, saved},
     simulator::{Kafka, Partition, Topic},
 };
-
-pub(super) struct Dice(JavaRandom);
-
-impl Dice {
-    pub(super) fn new(seed: u32) -> Self {
-        Self(JavaRandom::new(i64::from(seed).wrapping_mul(0x2545_F491_4F6C_DD1D)))
-    }
-
-    pub(super) fn below(&mut self, bound: usize) -> usize {
-        self.0.next_int(bound.try_into().unwrap()).unsigned_abs() as usize
-    }
-
-    pub(super) fn chance(&mut self, percent: usize) -> bool {
-        self.below(100) < percent
-    }
-
-    pub(super) fn brokers(&mut self, from: &[i32], count: usize) -> Vec<i32> {
-        let mut left = from.to_vec();
-        (0..count.min(from.len())).map(|_| left.swap_remove(self.below(left.len()))).collect()
-    }
-}
+use crate::support::Dice;
 
 pub(super) fn runs(default: u32) -> u32 {
     std::env::var("APPLY_RUNS").map_or(default, |runs| runs.parse().unwrap())

@@ -9,8 +9,9 @@ use podstripe::{
 use super::{
     applications::{Applications, DEPLOYED, INTERVAL, Stop},
     deployer::Deployer,
-    random_runs::{Dice, runs},
+    random_runs::runs,
 };
+use crate::support::Dice;
 
 /// What is wrong with broker 4.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -80,8 +80,10 @@ fn a_single_replica_needs_consent_but_a_lagging_one_always_waits() {
     let mut current = topics(&[&[1], &[2, 3]]);
     current[0]["partitions"][1]["isr"] = json!([2]);
     for (allow, waiting) in [(false, json!([1, 2])), (true, json!([2]))] {
-        let order =
-            call("rollout", json!({"brokers": brokers(3), "current": current, "allowDowntime": allow}));
+        let order = call(
+            "rollout",
+            json!({"brokers": brokers(3), "current": current, "voters": [], "allowDowntime": allow}),
+        );
         assert_eq!(column(&order["waiting"], "broker"), waiting);
         assert_eq!(column(&order["findings"], "code"), json!(["RESTART_BLOCKED", "RESTART_NEEDS_DOWNTIME"]));
     }
@@ -90,7 +92,7 @@ fn a_single_replica_needs_consent_but_a_lagging_one_always_waits() {
 #[test]
 fn a_filtered_listing_gives_one_broker_per_step() {
     let listing = "\tTopic: t\tPartition: 5\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2\n";
-    let order = call("rollout", json!({"brokers": brokers(3), "current": listing}));
+    let order = call("rollout", json!({"brokers": brokers(3), "current": listing, "minInsyncReplicas": 1}));
     assert_eq!(steps(&order), json!([[1], [2], [3]]));
     assert!(has_code(&order["findings"], "PARTIAL_VIEW"));
 }

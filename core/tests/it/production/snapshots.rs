@@ -15,6 +15,9 @@ fn no_report_on_a_partial_view_is_fine() {
             if ["validate", "batches", "impact"].contains(&name) {
                 request["plan"] = plan.clone();
             }
+            if name == "rollout" {
+                request["voters"] = json!([]);
+            }
             if name == "batches" {
                 request["maxPartitions"] = 1.into();
             }

@@ -1,11 +1,13 @@
 //! Helpers shared by the integration tests.
 
 pub(crate) mod calls;
+mod dice;
 pub(crate) mod files;
 pub(crate) mod isolation;
 mod report_calls;
 mod step_calls;
 
+pub(crate) use dice::Dice;
 use serde_json::Value;
 
 /// Parses a result, checks that each field `xNumber` is the number that `x` shows, and removes it.

@@ -1,0 +1,147 @@
+//! `recommend` chooses what an operator would.
+
+use serde_json::{Value, json};
+
+use super::{
+    call,
+    clusters::{Cluster, GB},
+    ids, items, warning,
+};
+use crate::support::Dice;
+
+fn recommend(cluster: &Cluster, options: &Value) -> Value {
+    call("recommend", &cluster.snapshot(), options)
+}
+
+#[test]
+fn the_limit_holds_for_bytes_or_the_choice_warns() {
+    let dice = &mut Dice::new(1);
+    let mut cluster = Cluster::new(dice, 12, 0);
+    for topic in 0..200 {
+        cluster.add(dice, &format!("tiny{topic}"), 1, 3).partitions[0].size = 1000;
+    }
+    cluster.add(dice, "medium", 6, 3);
+    cluster.add(dice, "long", 60, 3).partitions.iter_mut().for_each(|it| it.size = 100 * GB);
+    cluster.fill_disks_to(20);
+    let best = &recommend(&cluster, &json!({}))["choices"][0];
+    assert!(best["after"]["bytesPercentNumber"].as_f64().unwrap() <= 10.0, "{best}");
+    assert_eq!(warning(best, "EXPOSURE_TOO_HIGH"), None);
+    let forced = &recommend(&cluster, &json!({"interval": 4}))["choices"][0];
+    assert!(warning(forced, "EXPOSURE_TOO_HIGH").unwrap().contains("% of the bytes"));
+}
+
+#[test]
+fn exempt_topics_do_not_dilute_the_limit() {
+    let dice = &mut Dice::new(1);
+    let mut cluster = Cluster::new(dice, 12, 0);
+    cluster.add(dice, "__consumer_offsets", 200, 3);
+    cluster.add(dice, "short", 4, 3);
+    cluster.add(dice, "long", 40, 3);
+    cluster.fill_disks_to(20);
+    let best = &recommend(&cluster, &json!({}))["choices"][0];
+    assert!(best["after"]["partitions"]["part"].as_u64().unwrap() <= 4, "{best}");
+}
+
+#[test]
+fn a_spare_broker_is_preferred_unless_it_overloads_disks_of_unknown_size() {
+    let cluster = Cluster::new(&mut Dice::new(1), 12, 60);
+    let best = &recommend(&cluster, &json!({}))["choices"][0];
+    assert!(items(&best["findings"]).iter().all(|it| it["severity"] == "info"), "{}", best["findings"]);
+    let mut blind = cluster.snapshot();
+    blind["disks"] = json!([]);
+    assert_eq!(ids(&call("recommend", &blind, &json!({}))["choices"][0]["podBrokers"]).len(), 3);
+}
+
+#[test]
+fn coverage_names_the_kinds_of_topic_without_a_canary() {
+    let dice = &mut Dice::new(1);
+    let mut cluster = Cluster::new(dice, 9, 0);
+    for (name, partitions, factor) in
+        [("long", 40, 3), ("table", 3, 3), ("cold", 3, 2), ("__consumer_offsets", 3, 3)]
+    {
+        cluster.add(dice, name, partitions, factor);
+    }
+    cluster.fill_disks_to(10);
+    let mut snapshot = cluster.snapshot();
+    snapshot["topics"][0]["configs"]["compression.type"] = "lz4".into();
+    snapshot["topics"][1]["configs"]["cleanup.policy"] = "compact,delete".into();
+    snapshot["topics"][1]["configs"]["compression.type"] = "zstd".into();
+    snapshot["topics"][2]["configs"]["remote.storage.enable"] = "true".into();
+    let best = &call("recommend", &snapshot, &json!({"interval": 2, "maxExposurePercent": 60}))["choices"][0];
+    assert_eq!((&best["coverage"]["kindsWithout"], &best["sizesUnknown"]), (&json!([]), &json!(0)));
+    let coverage = &call("recommend", &snapshot, &json!({}))["choices"][0]["coverage"];
+    assert_eq!(coverage["topics"]["percent"], "33.3");
+    assert_eq!(
+        coverage["kindsWithout"],
+        json!(["compacted", "compression zstd", "replication factor 2", "tiered"])
+    );
+}
+
+#[test]
+fn the_current_pod_stays_if_it_works_and_a_change_has_a_gain() {
+    let cluster = Cluster { canaries: vec![1, 2, 3], ..Cluster::new(&mut Dice::new(1), 12, 60) };
+    let rule = json!({"canary": {"pod": "canary", "interval": 20}});
+    let isolated = cluster.after(&call("isolate", &cluster.snapshot(), &rule)["plan"]);
+    let found = recommend(&isolated, &rule);
+    let (kept, changes) = items(&found["choices"]).split_first().unwrap();
+    assert_eq!(
+        (kept, &kept["tradeoff"], &kept["replicasMoved"]),
+        (&found["current"], &json!("current"), &json!(0))
+    );
+    assert!(changes[0]["gains"].to_string().contains("avoids NO_SPARE_BROKER"), "{}", changes[0]["gains"]);
+    assert!(changes.iter().all(|it| !items(&it["gains"]).is_empty()));
+
+    for (voters, interval, code) in [(vec![], 2, "EXPOSURE_TOO_HIGH"), (vec![1, 2, 3], 20, "QUORUM_IN_POD")] {
+        let found = recommend(
+            &Cluster { voters, ..isolated.clone() },
+            &json!({"canary": {"pod": "canary", "interval": interval}}),
+        );
+        assert_eq!(found["current"]["findings"][0]["code"], code);
+        assert_eq!(found["choices"][0]["gains"][0], format!("avoids {code}"));
+    }
+}
+
+#[test]
+fn a_topic_that_rules_out_every_pod_is_named_with_a_factor_that_works() {
+    for (factor, may_exempt) in [(12, false), (7, true)] {
+        let dice = &mut Dice::new(1);
+        let base = Cluster::new(dice, 12, 40);
+        let [mut wide, mut narrow] = [base.clone(), base];
+        wide.add(dice, "everywhere", 1, factor);
+        narrow.add(dice, "everywhere", 1, 6);
+        let found = recommend(&wide, &json!({}));
+        let reason = warning(&found, "NO_WORKING_POD").unwrap();
+        assert!(
+            reason.contains(&format!("everywhere (RF {factor})")) && reason.contains("is over 6"),
+            "{reason}"
+        );
+        assert!(!items(&recommend(&narrow, &json!({}))["choices"]).is_empty());
+        let exempt = recommend(&wide, &json!({"alsoExempt": {"topics": ["everywhere"]}}));
+        assert_eq!(
+            (reason.ends_with("exempt"), !items(&exempt["choices"]).is_empty()),
+            (may_exempt, may_exempt)
+        );
+    }
+}
+
+#[test]
+fn a_pod_at_the_limit_for_skew_is_planned_before_it_is_ruled_out() {
+    for seed in 0..4 {
+        let mut cluster = Cluster::new(&mut Dice::new(seed), 9, 40);
+        cluster.fill_disks_to(10);
+        let score = |choice: &Value| {
+            let warnings = items(&choice["findings"]).iter().filter(|it| it["severity"] != "info").count();
+            let bytes = choice["bytesMovedNumber"].as_i64().unwrap();
+            [warnings.try_into().unwrap(), -choice["coverage"]["topics"]["part"].as_i64().unwrap(), bytes]
+        };
+        let best = score(&recommend(&cluster, &json!({}))["choices"][0]);
+        for interval in [10, 12] {
+            let other =
+                score(&recommend(&cluster, &json!({"podSize": 4, "interval": interval}))["choices"][0]);
+            assert!(
+                other == best || other.iter().zip(best).any(|(other, best)| *other > best),
+                "{other:?}, {best:?}"
+            );
+        }
+    }
+}

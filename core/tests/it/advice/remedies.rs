@@ -1,0 +1,165 @@
+//! Every remedy is possible now, clears its cause, and adds no finding that is worse.
+
+use std::collections::BTreeSet;
+
+use podstripe::analysis::FindingCode;
+use serde_json::{Value, json};
+
+use super::{call, clusters::Cluster, items, warning};
+use crate::support::Dice;
+
+type Fault = fn(&mut Cluster, &mut Dice, &mut Value);
+
+/// Each fault changes a cluster, or the options of its audit.
+const FAULTS: [Fault; 12] = [
+    |cluster, _, _| {
+        cluster.fenced.push(2);
+        cluster.desync(2);
+    },
+    |cluster, _, _| {
+        cluster.desync(cluster.brokers);
+        cluster.brokers -= 1;
+    },
+    |cluster, _, _| cluster.topics[0].partitions[0].replicas = vec![1, 1, 3],
+    |cluster, _, _| {
+        let partition = &mut cluster.topics[1].partitions[0];
+        (partition.replicas, partition.isr) = (vec![1, 4], vec![1, 4]);
+    },
+    |cluster, _, options| {
+        cluster.canaries = vec![1, 2, 3];
+        options["canary"] = json!({"pod": "canary", "interval": 3});
+    },
+    |_, _, options| options["replicationFactor"] = 3.into(),
+    |cluster, dice, _| cluster.add(dice, "strict", 3, 2).min_isr = 2,
+    |cluster, dice, _| cluster.add(dice, "__consumer_offsets", 6, 1).min_isr = 1 + dice.below(2),
+    |cluster, _, _| cluster.brokers *= 2,
+    |cluster, _, _| {
+        for partition in cluster.partitions_mut() {
+            partition.replicas.sort_unstable();
+            partition.isr.sort_unstable();
+        }
+    },
+    |cluster, _, _| cluster.topics[2].partitions[0].isr.reverse(),
+    |cluster, _, _| cluster.fill_disks_to(88),
+];
+
+fn severity(it: &Value) -> usize {
+    ["info", "warning", "error"].iter().position(|word| it["severity"] == *word).unwrap()
+}
+
+/// Returns the cluster after a remedy, and checks that the plan can run.
+fn follow(cluster: &Cluster, remedy: &Value, rule: &Value) -> Cluster {
+    let mut options = remedy.clone();
+    let name = options.as_object_mut().unwrap().remove("call").unwrap();
+    let name =
+        FindingCode::ALL.iter().filter_map(|code| code.remedy_call()).find(|known| name == *known).unwrap();
+    if name == "elect" {
+        let mut after = cluster.clone();
+        for partition in after.partitions_mut() {
+            partition.isr.sort_by_key(|id| *id != partition.replicas[0]);
+        }
+        return after;
+    }
+    options["canary"] = rule.clone();
+    let planned = call(name, &cluster.snapshot(), &options);
+    assert_eq!(
+        (&planned["counts"]["error"], warning(&planned, "MOVE_BLOCKS_WRITES")),
+        (&json!(0), None),
+        "{remedy}"
+    );
+    cluster.after(&planned["plan"])
+}
+
+#[test]
+fn every_remedy_works_when_it_is_followed() {
+    let (mut followed, mut withdrawn) = (BTreeSet::new(), 0);
+    for seed in 0..120 {
+        let dice = &mut Dice::new(seed);
+        let (mut cluster, mut options) =
+            (Cluster::new(dice, [6, 6, 9][seed as usize / 12 % 3], 14), json!({}));
+        let mut faults = BTreeSet::from([seed as usize % FAULTS.len()]);
+        faults.extend((0..seed / 40).map(|_| dice.below(FAULTS.len())));
+        for fault in faults {
+            FAULTS[fault](&mut cluster, dice, &mut options);
+        }
+        for partition in cluster.partitions_mut() {
+            partition.isr.retain(|id| partition.replicas.contains(id));
+        }
+        let before = call("audit", &cluster.snapshot(), &options);
+        for cause in items(&before["causes"]) {
+            let code = *FindingCode::ALL.iter().find(|code| cause["code"] == code.name()).unwrap();
+            if cause["remedy"].is_null() {
+                let is_withdrawn = code.remedy_call().is_some();
+                assert!(
+                    !is_withdrawn || cause["advice"].is_null() || cause["advice"] == "start the broker",
+                    "{cause}"
+                );
+                withdrawn += u32::from(is_withdrawn);
+                continue;
+            }
+            let after =
+                call("audit", &follow(&cluster, &cause["remedy"], &options["canary"]).snapshot(), &options);
+            let worse = |audit: &Value| {
+                items(&audit["findings"]).iter().filter(|it| severity(it) > severity(cause)).count()
+            };
+            assert!(
+                items(&after["causes"]).iter().all(|it| it["code"] != cause["code"]),
+                "seed {seed}: {cause}"
+            );
+            assert!(worse(&after) <= worse(&before), "seed {seed}: {cause} leads to {}", after["causes"]);
+            followed.insert(code);
+        }
+    }
+    let with_remedy = FindingCode::ALL.iter().copied().filter(|code| code.remedy_call().is_some());
+    assert_eq!(followed, with_remedy.collect(), "each code with a remedy needs a fault in FAULTS");
+    assert!(withdrawn > 0);
+}
+
+#[test]
+fn a_failed_log_directory_is_the_cause_of_its_lagging_replicas() {
+    let mut cluster = Cluster::new(&mut Dice::new(1), 6, 4);
+    cluster.topics[0].partitions[0].replicas = vec![1, 2, 3];
+    cluster.topics[0].partitions[0].isr = vec![1, 3];
+    let mut snapshot = cluster.snapshot();
+    let failed = json!({"logDir": "/data2", "error": "org.apache.kafka.common.errors.KafkaStorageException", "partitions": []});
+    snapshot["logDirs"]["brokers"][1]["logDirs"].as_array_mut().unwrap().push(failed);
+    let message = "log directory /data2 of broker 2 (KafkaStorageException) has failed";
+    let causes = &call("audit", &snapshot, &json!({}))["causes"];
+    assert_eq!(causes[0]["message"], format!("{message}: 1 partition is under-replicated"));
+    for name in ["fix", "rollout"] {
+        assert_eq!(warning(&call(name, &snapshot, &json!({})), "LOG_DIRECTORY_FAILED"), Some(message));
+    }
+}
+
+#[test]
+fn an_audit_warns_of_a_pod_that_tests_almost_nothing() {
+    for (partitions, is_idle) in [(100, true), (10, false)] {
+        let dice = &mut Dice::new(1);
+        let mut cluster = Cluster { canaries: vec![4, 5, 6], ..Cluster::new(dice, 6, 0) };
+        cluster.add(dice, "t", 100, 3);
+        cluster.fill_disks_to(20);
+        let rule = json!({"canary": {"pod": "canary", "interval": partitions}});
+        let isolated = cluster.after(&call("isolate", &cluster.snapshot(), &rule)["plan"]);
+        assert_eq!(warning(&call("audit", &isolated.snapshot(), &rule), "POD_IDLE").is_some(), is_idle);
+    }
+}
+
+#[test]
+fn a_plan_and_the_blast_radius_count_the_same_outage() {
+    for seed in 0..10 {
+        let cluster = Cluster { canaries: vec![1, 2, 3], ..Cluster::new(&mut Dice::new(seed), 9, 20) };
+        let planned =
+            call("isolate", &cluster.snapshot(), &json!({"canary": {"pod": "canary", "interval": 3}}));
+        let counts = |cluster: &Cluster| {
+            let radius = &call("blastRadius", &cluster.snapshot(), &json!({"pod": "stable"}))["radius"];
+            (radius["offline"]["part"].clone(), radius["belowMinIsr"]["part"].clone())
+        };
+        let (now, then) = (counts(&cluster), counts(&cluster.after(&planned["plan"])));
+        let expected = format!(
+            "if pod stable fails, {} partitions would be offline ({} now) and {} below min.insync.replicas, offline ones \
+             included ({} now)",
+            then.0, now.0, then.1, now.1
+        );
+        assert!(planned["findings"].to_string().contains(&expected), "{expected}: {}", planned["findings"]);
+    }
+}
