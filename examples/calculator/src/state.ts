@@ -7,6 +7,7 @@ export interface Judged {
   pod: string;
   /** Every so many partitions go to the pod; 0: none do. */
   interval: number;
+  /** For the topics that do not show their own. In a pasted cluster, 0 means unknown. */
   minIsr: number;
   broken: number[];
 }
@@ -79,14 +80,14 @@ export const EXAMPLE: Setting = {
 
 /** Nothing was pasted yet. */
 export const EMPTY: Cluster = {
-  ...{ ...RULE, texts: [], canary: null, topic: "", as: "current" },
+  ...{ ...RULE, minIsr: 0, texts: [], canary: null, topic: "", as: "current" },
   plan: { throttle: "", perBroker: 5, partial: false, internalTopics: false },
   exempt: { topics: [], prefixes: [], internal: false },
   step: "load",
 };
 
 /** The values of the fields that older links and exports omit. */
-const OMITTED: Cluster = { ...EMPTY, plan: { ...EMPTY.plan, perBroker: 0 }, step: "review" };
+const OMITTED: Cluster = { ...EMPTY, minIsr: 2, plan: { ...EMPTY.plan, perBroker: 0 }, step: "review" };
 
 export const FIRST: State = { mode: "design", design: EXAMPLE, cluster: EMPTY, pinned: null };
 

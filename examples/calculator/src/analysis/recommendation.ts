@@ -20,7 +20,7 @@ const search = (cluster: Cluster, options: OptionsOf<RecommendRequest>): Recomme
     pod: cluster.pod,
     exempt: ownExemptions(cluster),
     maxExposurePercent: cluster.maxExposure,
-    minInsyncReplicas: cluster.minIsr,
+    minInsyncReplicas: cluster.minIsr || null,
     ...options,
   });
 

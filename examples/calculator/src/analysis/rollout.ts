@@ -32,7 +32,8 @@ export function rolledOut(
     "texts" in of
       ? viewed(of)
       : {
-          model: load(null, { brokers: of.brokers, current: placed(of) }),
+          // A design has dedicated controllers, and all of its replicas are in sync.
+          model: load(null, { brokers: of.brokers, voters: [] }).after(placed(of)),
           settings: { ...ruleOf(of), minInsyncReplicas: of.minIsr },
         };
   const { notes: _notes, ...order } = model.rollout({ ...settings, atOnce: atOnce === 0 ? null : atOnce });

@@ -13,7 +13,7 @@ export interface Subject extends Pick<Known, "topics"> {
   /** The parsed inputs, which are the same object for any settings. */
   model: Model;
   /** The pods and the rule, which every report takes. */
-  settings: { brokers: Broker[]; canary: Canary & { pod: string }; minInsyncReplicas: number };
+  settings: { brokers: Broker[]; canary: Canary & { pod: string }; minInsyncReplicas: number | null };
   /** The settings of calls about plans. */
   planning: Subject["settings"] & { rackAware: boolean };
 }
@@ -26,7 +26,7 @@ export function current({ texts, canary, pod, interval, exempt, minIsr }: Cluste
 const subjectOf = memo(({ model, topics, inventory }: Known, rule: string): Subject => {
   const { canary, pod, interval, exempt, minIsr } = JSON.parse(rule) as Cluster;
   const brokers = brokersOf(inventory.brokers, { canary, pod });
-  const settings = { brokers, canary: { pod, interval, exempt }, minInsyncReplicas: minIsr };
+  const settings = { brokers, canary: { pod, interval, exempt }, minInsyncReplicas: minIsr || null };
   return {
     name: nameOf(brokers, topics, "pasted"),
     topics,

@@ -33,8 +33,8 @@ export const exposureField = ({ interval }: Judged, change: Change): TemplateRes
     "set by the interval",
   );
 
-export const minIsrField = (label: string, { minIsr }: Judged, change: Change, wrong?: Wrong): TemplateResult =>
-  numberField(label, minIsr, (minIsr) => change({ minIsr }), { min: 1, ...faultOf("Min in-sync replicas", wrong) });
+export const minIsrField = (label: string, { minIsr }: Judged, change: Change, wrong?: Wrong, min = 1): TemplateResult =>
+  numberField(label, minIsr, (minIsr) => change({ minIsr }), { min, ...faultOf("Min in-sync replicas", wrong) });
 
 export function podField({ pod }: Judged, brokers: readonly Broker[], change: Change): TemplateResult {
   const pods = [...new Set([pod, ...brokers.flatMap((broker) => broker.pod ?? [])])].sort();

@@ -7,12 +7,16 @@ import { named } from "./broker-picker.js";
 import { toCopy } from "./comparison.js";
 
 const TRADEOFFS: Record<RecommendedChoice["tradeoff"], string> = {
-  evenLoad: "Even load",
+  current: "Current pod",
+  evenLoad: "Best overall",
   mostTopics: "More topics covered",
   fewestBytes: "Less to copy",
   spareBroker: "A spare broker",
   lowestExposure: "Lower exposure",
 };
+
+const lacking = ({ coverage: { kindsWithout } }: RecommendedChoice): string =>
+  kindsWithout.length > 0 ? ` (untested: ${kindsWithout.join(", ")})` : "";
 
 export function choiceList(
   found: Recommendation,
@@ -26,11 +30,12 @@ export function choiceList(
       <span>Interval ${choice.interval} on ${named(choice.podBrokers)}</span>
       <span class="faint">
         ${choice.after.partitions.percent}% exposed, ${toCopy(choice)} to copy,
-        ${counted(choice.topicsWithout.length, "topic")} without a canary
+        ${counted(choice.topicsWithout.length, "topic")} without a canary${lacking(choice)}
       </span>
+      ${choice.gains.length > 0 ? html`<span class="faint">Compared with now: ${choice.gains.join(", ")}</span>` : nothing}
     </button>`;
   return html`${choices.length === 0 ? html`<p class="lead fault">No canary pod works on this cluster.</p>` : nothing}
-  ${choices.map((choice, at) => button(choice, at === 0 ? "Recommended" : TRADEOFFS[choice.tradeoff]))}
+  ${choices.map((choice, at) => button(choice, at === 0 && !found.current ? "Recommended" : TRADEOFFS[choice.tradeoff]))}
   ${findings.length > 0 ? list({ findings, causes: [] }) : nothing}
   ${nearest ? button(nearest, "Closest choice") : nothing} ${gaps(found)}`;
 }

@@ -171,7 +171,7 @@ export class PodStep {
         ${exemptFields(cluster, inventory.topics, change)}
         ${
           inventory.topicsWithoutMinIsr > 0 || !hasTopics
-            ? minIsrField("Min ISR of topics that do not show theirs", cluster, change, wrong)
+            ? minIsrField("Min ISR of topics that do not show theirs (0 if unknown)", cluster, change, wrong, 0)
             : nothing
         }
         ${definitions}

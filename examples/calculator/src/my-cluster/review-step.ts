@@ -132,7 +132,8 @@ export class ReviewStep {
     const { cluster } = this.host.asked;
     if (!inventory.current || !stands.current || !drawn.current) return undefined;
     const { minInsyncReplicas, topicsWithoutMinIsr } = inventory.current;
-    const assumed = topicsWithoutMinIsr > 0 || minInsyncReplicas.length === 0 ? [`${cluster.minIsr} (assumed)`] : [];
+    const given = cluster.minIsr === 0 ? "unknown" : `${cluster.minIsr} (assumed)`;
+    const assumed = topicsWithoutMinIsr > 0 || minInsyncReplicas.length === 0 ? [given] : [];
     const summary = cluster.as === "running" || cluster.as === "isolated" ? mended.current?.moves?.summary : undefined;
     const { topic, brokers, columns } = drawn.current;
     return cardOf({
