@@ -94,7 +94,7 @@ impl Planner<'_> {
         match givers {
             Givers::All | Givers::Overloaded => even::balance(&mut leaders),
             Givers::Replaced | Givers::Filled => {
-                (0..MAX_PASSES).take_while(|_| leaders.pass()).for_each(drop)
+                (0..MAX_PASSES).take_while(|_| leaders.pass()).for_each(drop);
             }
         }
         for partition in &leaders.partitions {
