@@ -87,10 +87,7 @@ pub(super) fn balance(leaders: &mut Leaders) {
     cap_sizes(leaders);
     let mut balancer = Balancer::new(leaders);
     for _ in 0..MAX_PASSES {
-        let mut threshold = balancer.shift(i128::MAX);
-        while threshold > 0 {
-            threshold = balancer.shift(threshold - threshold / 3);
-        }
+        while balancer.shift() {}
         if balancer.leaders.givers == Givers::Overloaded || !(balancer.exchange() || balancer.undo(&original))
         {
             break;
@@ -183,25 +180,39 @@ impl<'a> Balancer<'a> {
         from.is_some_and(Load::is_high) || to.is_some_and(Load::is_low)
     }
 
-    /// Moves each leader whose best move gains at least `threshold`. Returns the largest gain that may be left.
-    fn shift(&mut self, threshold: i128) -> i128 {
-        let mut left = 0;
-        for at in 0..index(self.shares.len()) {
-            let partition = self.leaders.partitions.at(at);
-            let from = partition.leader;
-            let others = self.leaders.candidates_of(partition).iter().copied();
-            let best = (others.filter(|to| *to != from && self.is_uneven(from, *to)))
-                .map(|to| (self.gain(from, to, self.shares.at(at), 1), -self.loads.at(to).bytes, to))
-                .max();
-            match best {
-                Some((gain, _, to)) if gain >= threshold => {
-                    self.transfer(at, to);
-                    left = threshold;
+    /// Returns the gain and the new leader of a partition's best move, if it has a gain.
+    fn best_move(&self, at: Index) -> Option<(i128, Index)> {
+        let partition = self.leaders.partitions.at(at);
+        let (from, others) = (partition.leader, self.leaders.candidates_of(partition).iter().copied());
+        let (gain, _, to) = (others.filter(|to| *to != from && self.is_uneven(from, *to)))
+            .map(|to| (self.gain(from, to, self.shares.at(at), 1), -self.loads.at(to).bytes, to))
+            .max()?;
+        (gain > 0).then_some((gain, to))
+    }
+
+    /// Moves single leaders, roughly in the order of their gain. Returns whether it moved any.
+    ///
+    /// A move lowers most other gains, so a gain is computed again only when its turn has come.
+    fn shift(&mut self) -> bool {
+        let all = 0..index(self.shares.len());
+        let mut waiting: Vec<(i128, Index)> =
+            all.filter_map(|at| Some((self.best_move(at)?.0, at))).collect();
+        let has_moves = !waiting.is_empty();
+        while let Some(largest) = waiting.iter().map(|(gain, _)| *gain).max() {
+            let threshold = largest - largest / 3;
+            waiting.retain_mut(|(known, at)| {
+                if *known >= threshold {
+                    let Some((gain, to)) = self.best_move(*at) else { return false };
+                    if gain >= threshold {
+                        self.transfer(*at, to);
+                        return false;
+                    }
+                    *known = gain;
                 }
-                _ => left = left.max(best.map_or(0, |(gain, ..)| gain)),
-            }
+                true
+            });
         }
-        left
+        has_moves
     }
 
     /// Returns whether a broker would lead far more than its share of a topic, with `added` more leaders.
@@ -211,7 +222,7 @@ impl<'a> Balancer<'a> {
         let size = i128::from(self.topic_sizes.get(topic, pod));
         let (even, led) =
             ((size + brokers - 1) / brokers, i128::from(self.leaders.by_topic.get(topic, broker) + added));
-        led > 3 * even || (led > even + 1 && 4 * led > 3 * size)
+        size > 0 && (led > 3 * even || (led > even + 1 && 4 * led > 3 * size))
     }
 
     /// Returns how many more leaders of a partition's topic its leader has than another broker.
@@ -222,8 +233,11 @@ impl<'a> Balancer<'a> {
 
     /// Spreads crowded topics, and exchanges partitions where no single move helps. Returns whether anything changed.
     fn exchange(&mut self) -> bool {
-        let crowded = self.leaders.partitions.iter().filter(|it| self.is_crowded(it.topic, it.leader, 0));
-        let crowded: Vec<Index> = crowded.map(|partition| partition.topic).collect();
+        let has_crowd = |(row, topic): &(&Vec<(Index, i32)>, Index)| {
+            row.iter().any(|(broker, led)| *led > 2 && self.is_crowded(*topic, *broker, 0))
+        };
+        let crowded: Vec<Index> =
+            self.leaders.by_topic.0.iter().zip(0..).filter(has_crowd).map(|it| it.1).collect();
         self.crowded.extend(crowded);
         let (mut has_changed, mut others) = (false, Vec::new());
         for at in 0..index(self.shares.len()) {
