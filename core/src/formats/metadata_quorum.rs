@@ -19,7 +19,7 @@ const UNUSED: [&str; 3] = ["LeaderEpoch", "HighWatermark", "CurrentObservers"];
 pub(super) struct QuorumReader {
     pub(super) cluster_id: Option<String>,
     voters: Vec<BrokerId>,
-    leader: Option<BrokerId>,
+    pub(super) leader: Option<BrokerId>,
     /// Whether `--status` shows a follower that lacks records.
     has_lag: Option<bool>,
     /// For how long the slowest follower has been behind, or -1 if it has never caught up.
@@ -33,7 +33,7 @@ pub(super) struct QuorumReader {
 impl QuorumReader {
     /// Returns whether a text may contain one of the outputs.
     pub(super) fn may_be_in(text: &str) -> bool {
-        text.contains("CurrentVoters:") || text.contains("LogEndOffset")
+        ["CurrentVoters:", "LeaderId:", "LogEndOffset"].iter().any(|word| text.contains(word))
     }
 
     /// Reads a line. Returns whether it belongs to one of the outputs.

@@ -74,13 +74,12 @@ pub use crate::value::{Note, NoteCode};
 pub(crate) use any::SnapshotData;
 pub use any::{BrokersText, Content, Document, parse_brokers, parse_name_map, read_document, snapshot_json};
 pub(crate) use any::{
-    Supplement, add_configs, facts_json, is_snapshot, missing_part, quorum_in, read_snapshot,
-    snapshot_settings, unknown_from,
+    Configs, Supplement, facts_json, is_snapshot, missing_part, quorum_in, read_snapshot, snapshot_settings,
+    unknown_from,
 };
 pub use api_versions::parse_api_versions;
 pub use broker_list::{broker_list_text, parse_broker_list};
 pub use client_calls::client_call;
-pub(crate) use configs::TopicConfigs;
 pub use cruise_control::broker_sets::{BrokerSetEntry, broker_sets_json, parse_broker_sets};
 pub use cruise_control::proposals::{Proposal, parse_proposals, proposals_json, proposals_plan};
 pub use cruise_control::state::parse_cruise_control_state;

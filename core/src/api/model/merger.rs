@@ -7,8 +7,8 @@ use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode, listed},
     formats::{
-        Content, Document, Format, GenerateOutput, Supplement, TopicConfigs, add_configs, is_snapshot,
-        read_document, read_snapshot, refused,
+        Configs, Content, Document, Format, GenerateOutput, Supplement, is_snapshot, read_document,
+        read_snapshot, refused,
     },
     state::{ClusterFacts, ClusterState, Part, Plan, Sizes, Snapshot, unknown_broker},
     value::{Note, NoteCode},
@@ -55,8 +55,8 @@ pub(crate) struct Merger {
     pub(crate) pods: BTreeMap<BrokerId, String>,
     /// The current assignments that `--generate` printed. They only fill gaps, because they show nothing but replicas.
     generated_from: Vec<Plan>,
-    /// The topic configs that `kafka-configs` printed. The topics may come in a later input.
-    configs: TopicConfigs,
+    /// The configs that `kafka-configs` printed. The topics may come in a later input.
+    configs: Configs,
 }
 
 impl Merger {
@@ -70,7 +70,10 @@ impl Merger {
             let what = format_args!("this is cluster {id}, but an earlier input is cluster {known}");
             return Err(refused(source, ErrorCode::InvalidRequest, what, id));
         }
-        let conflicts = self.facts.merge(later);
+        let quorums = self.facts.snapshot.quorum.as_ref().zip(later.snapshot.quorum.as_ref());
+        let has_other_voters = quorums.is_some_and(|(known, later)| known.voters != later.voters);
+        let mut conflicts = self.facts.merge(later);
+        conflicts.extend(has_other_voters.then(|| "the voters of the quorum".into()));
         if !conflicts.is_empty() {
             let message = format!(
                 "input {} contradicts an earlier input, and its values are used: {}; read all inputs at the same time",
@@ -92,9 +95,8 @@ impl Merger {
         let (format, what, mut facts) = if is_snapshot(text) {
             self.has_snapshot = true;
             (Format::Snapshot, Format::Snapshot.what(), read_snapshot(source, text)?)
-        } else if let Some(Supplement { snapshot, mut configs, rest: None }) = Supplement::take(source, text)?
-        {
-            self.configs.append(&mut configs);
+        } else if let Some(Supplement { snapshot, configs, rest: None }) = Supplement::take(source, text)? {
+            self.configs.append(configs);
             (Format::Snapshot, Supplement::WHAT, snapshot.into())
         } else {
             let document = read_document(source, text, None, None)?;
@@ -171,6 +173,6 @@ impl Merger {
             self.facts.snapshot.topics.get_or_insert_default().add_missing(ClusterState::from_plan(&current));
         }
         let configs = core::mem::take(&mut self.configs);
-        self.conflicts.extend(add_configs(self.facts.snapshot.topics.as_mut(), configs));
+        self.conflicts.extend(configs.add_to(&mut self.facts.snapshot));
     }
 }

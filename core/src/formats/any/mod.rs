@@ -21,4 +21,4 @@ pub(crate) use snapshot::{is_snapshot, missing_part, read_snapshot, snapshot_set
 pub(crate) use snapshot_writer::SnapshotData;
 pub(crate) use snapshot_writer::facts_json;
 pub use snapshot_writer::snapshot_json;
-pub(crate) use supplement::{Supplement, add_configs, quorum_in};
+pub(crate) use supplement::{Configs, Supplement, quorum_in};

@@ -17,9 +17,9 @@ use crate::{
 /// What `kafka-metadata-quorum` and `kafka-configs` printed in a text.
 #[derive(Debug)]
 pub(crate) struct Supplement {
-    /// The quorum, the cluster id and the brokers' min ISR.
+    /// The quorum and the cluster id.
     pub(crate) snapshot: Snapshot,
-    pub(crate) configs: TopicConfigs,
+    pub(crate) configs: Configs,
     /// The text with those lines left blank, or `None` if only prompts remain.
     pub(crate) rest: Option<String>,
 }
@@ -46,24 +46,61 @@ impl Supplement {
             is_found |= is_taken;
             has_more |= !is_taken && !is_prompt(line.text);
         }
-        let mut snapshot =
+        let snapshot =
             Snapshot { quorum: quorum.finish(), cluster_id: quorum.cluster_id, ..Snapshot::default() };
-        snapshot.settings.min_insync_replicas = configs.min_isr;
-        Ok(is_found.then(|| Self { snapshot, configs: configs.topics, rest: has_more.then_some(rest) }))
+        if snapshot.quorum.is_none() && quorum.leader.is_some() {
+            return Err(unexpected(
+                source,
+                "an incomplete output of kafka-metadata-quorum",
+                "its line CurrentVoters",
+            ));
+        }
+        let configs = Configs { topics: configs.topics, min_isr: configs.min_isr };
+        Ok(is_found.then(|| Self { snapshot, configs, rest: has_more.then_some(rest) }))
     }
 
     /// Adds the facts to what the rest of the text holds.
     pub(super) fn add_to(self, snapshot: &mut Snapshot, notes: &mut Vec<Note>) {
-        let Snapshot { quorum, cluster_id, settings, .. } = self.snapshot;
+        let Snapshot { quorum, cluster_id, .. } = self.snapshot;
         snapshot.quorum = quorum.or(snapshot.quorum.take());
         snapshot.cluster_id = snapshot.cluster_id.take().or(cluster_id);
-        snapshot.settings.merge(settings);
-        notes.extend(add_configs(snapshot.topics.as_mut(), self.configs));
+        notes.extend(self.configs.add_to(snapshot));
+    }
+}
+
+/// What `kafka-configs` printed.
+#[derive(Debug, Default)]
+pub(crate) struct Configs {
+    topics: TopicConfigs,
+    /// The brokers' min ISR.
+    min_isr: Option<u32>,
+}
+
+impl Configs {
+    /// Adds a later output.
+    pub(crate) fn append(&mut self, mut later: Self) {
+        self.topics.append(&mut later.topics);
+        self.min_isr = self.min_isr.max(later.min_isr);
+    }
+
+    /// Sets the configs of a cluster. Returns notes about those that are not used.
+    pub(crate) fn add_to(self, snapshot: &mut Snapshot) -> Vec<Note> {
+        let mut notes = Vec::from_iter(add_configs(snapshot.topics.as_mut(), self.topics));
+        let mut topics = snapshot.topics.iter().flat_map(|state| &state.topics);
+        // Where the brokers have the lowest value, important topics usually set their own.
+        if self.min_isr == Some(1) && topics.any(|topic| topic.configs.is_none()) {
+            let message = "skipped the brokers' min.insync.replicas of 1, because topics may override it; add the output \
+                           of kafka-configs --describe --entity-type topics";
+            notes.push(Note::new(NoteCode::LinesSkipped, message));
+        } else if self.min_isr.is_some() {
+            snapshot.settings.min_insync_replicas = self.min_isr;
+        }
+        notes
     }
 }
 
 /// Sets the configs of the listed topics. Returns a note that names any other topics.
-pub(crate) fn add_configs(state: Option<&mut ClusterState>, mut configs: TopicConfigs) -> Option<Note> {
+fn add_configs(state: Option<&mut ClusterState>, mut configs: TopicConfigs) -> Option<Note> {
     for topic in state.into_iter().flat_map(|state| &mut state.topics) {
         let Some(later) = configs.remove(&topic.name) else { continue };
         let known = topic.configs.get_or_insert_default();

@@ -37,7 +37,7 @@ impl Fact {
                 Self::Racks => remove(item, "rack"),
                 Self::MinIsr => remove(item, "configs"),
                 Self::Isr => {
-                    item["partitions"].as_array_mut().unwrap().iter_mut().for_each(|row| remove(row, "isr"))
+                    item["partitions"].as_array_mut().unwrap().iter_mut().for_each(|row| remove(row, "isr"));
                 }
                 _ => {}
             }
@@ -70,7 +70,7 @@ fn cluster(seed: u32) -> Cluster {
     let dice = &mut Dice::new(seed);
     let mut cluster = Cluster::new(dice, 9, 6);
     cluster.canaries = vec![7, 8, 9];
-    cluster.voters = [vec![1, 2, 3], vec![1, 4, 7], vec![7, 8, 9], vec![100]][dice.below(4)].clone();
+    cluster.voters = [&[1, 2, 3][..], &[1, 4, 7], &[7, 8, 9], &[100]][dice.below(4)].to_vec();
     if dice.chance(40) {
         cluster.add(dice, "single", 3, 1).min_isr = 2;
     }

@@ -1,6 +1,7 @@
 //! The outputs of `kafka-metadata-quorum` and `kafka-configs`, and other inputs that operators have at hand.
 
 use podstripe::{
+    analysis::FindingCode,
     api::{ClusterModel, ParseRequest, options::RolloutOptions, parse},
     cluster::Rack,
     formats::{Content, NoteCode, parse_brokers, read_document},
@@ -77,6 +78,32 @@ fn configs_and_the_quorum_settle_a_rollout_in_any_order() {
         let order = model.rollout(&RolloutOptions::default()).unwrap();
         assert_eq!((order.steps.len(), order.findings), (steps, vec![]));
     }
+}
+
+#[test]
+fn a_default_of_one_needs_the_configs_of_the_topics() {
+    let (kcat, broker) = (example("kcat.txt"), configs("Default configs for brokers in the cluster", 1));
+    let topics = "Dynamic configs for topic orders are:\nDynamic configs for topic pay-ments.v1 are:\n";
+    let is_unknown = |inputs: &[&str]| {
+        let order =
+            ClusterModel::load(inputs.iter().copied()).unwrap().rollout(&RolloutOptions::default()).unwrap();
+        order.findings.iter().any(|it| it.code == FindingCode::MinIsrUnknown)
+    };
+    assert!(is_unknown(&[&kcat, &broker]) && is_unknown(&[&format!("{kcat}{broker}")]));
+    assert!(!is_unknown(&[&broker, topics, &kcat]) && !is_unknown(&[&format!("{kcat}{broker}{topics}")]));
+}
+
+#[test]
+fn a_quorum_that_is_cut_off_or_contradicted_is_named() {
+    let cut = STATUS.split("MaxFollowerLag:").next().unwrap();
+    let error = ClusterModel::load([TOPICS, cut]).unwrap_err();
+    assert!(error.message().ends_with("expected its line CurrentVoters"), "{error}");
+    let model = ClusterModel::load(["1,2,3", TOPICS, STATUS, &STATUS.replace("[1,2,3]", "[1,2,4]")]).unwrap();
+    let notes = model.rollout(&RolloutOptions::default()).unwrap().notes;
+    assert!(
+        notes.iter().any(|it| it.code == NoteCode::InputsConflict && it.message.contains("voters")),
+        "{notes:?}"
+    );
 }
 
 #[test]
