@@ -214,3 +214,11 @@ test("the sequence works by keyboard alone", async () => {
   assert.equal(download.suggestedFilename(), "podstripe-plan.zip");
   await close();
 });
+
+test("a min ISR that no input shows is unknown, as it is for the command", async () => {
+  const { page, close } = await site.page(clusterOf([kafka("kcat.txt")], { minIsr: 0, step: "review" }));
+  await button(page, "Show the steps").click();
+  await page.locator("rollout-panel").getByText("min.insync.replicas of orders, pay-ments.v1 is unknown").waitFor();
+  assert.match(await copied(page, "Copy card as Markdown"), /; min ISR unknown\n/);
+  await close();
+});
