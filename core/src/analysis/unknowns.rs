@@ -16,7 +16,6 @@ use crate::{
     },
     cluster::{Broker, BrokerId, Rack},
     error::{listed, named},
-    planning::ruled_cluster::RuledCluster,
     state::{ClusterState, DiskCapacity, Row, Sizes, TopicState, ids_where, missing},
     value::brief,
 };
@@ -71,18 +70,13 @@ pub(crate) fn quorum(consequence: &str) -> Finding {
 }
 
 /// Warns if only some live brokers have a known rack.
-pub(crate) fn racks(cluster: &RuledCluster) -> Option<Finding> {
-    let brokers = cluster.cluster.brokers();
+pub(crate) fn racks(brokers: &[Broker]) -> Option<Finding> {
     let ids = ids_where(brokers, |broker| !broker.fenced && broker.rack == Rack::Unknown);
-    (cluster.rack_aware && !ids.is_empty() && brokers.iter().any(|broker| broker.rack.name().is_some())).then(
-        || {
-            let message = format!(
-                "the rack of {} is unknown, so replicas may share a rack; give a rack map",
-                named(&ids)
-            );
-            warning(FindingCode::RacksUnknown, message).with_brokers(ids)
-        },
-    )
+    (!ids.is_empty() && brokers.iter().any(|broker| broker.rack.name().is_some())).then(|| {
+        let message =
+            format!("the rack of {} is unknown, so replicas may share a rack; give a rack map", named(&ids));
+        warning(FindingCode::RacksUnknown, message).with_brokers(ids)
+    })
 }
 
 /// Warns if sizes or capacities are known for only part of the cluster.

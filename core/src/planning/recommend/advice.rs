@@ -45,14 +45,6 @@ pub(super) fn describe(survey: &Survey, obstacle: Obstacle) -> String {
     }
 }
 
-pub(super) fn over_limit(survey: &Survey, exposure: Share) -> String {
-    format!(
-        "{}% of the partitions are exposed, which is over the limit of {}%",
-        exposure.percent(),
-        survey.max_exposure_percent
-    )
-}
-
 /// Returns the reason that no choice works, and the remedy. `nearest` is the index of the closest candidate.
 pub(super) fn why_none(
     problem: &Problem<'_>,

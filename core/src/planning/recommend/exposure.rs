@@ -3,7 +3,7 @@
 //! The hard limit counts all partitions. That understates the risk if the long topics hold most of the data, or if many
 //! partitions are exempt.
 
-use alloc::{format, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 
 use super::survey::{Demand, Survey};
 use crate::analysis::{Finding, FindingCode, Severity, Share};
@@ -40,4 +40,13 @@ pub(super) fn warning(survey: &Survey, demand: &Demand) -> Option<Finding> {
         );
         Finding::new(FindingCode::ExposureTooHigh, Severity::Warning, message)
     })
+}
+
+/// Returns the message for an exposure over the hard limit.
+pub(super) fn over_limit(survey: &Survey, exposure: Share) -> String {
+    format!(
+        "{}% of the partitions are exposed, which is over the limit of {}%",
+        exposure.percent(),
+        survey.max_exposure_percent
+    )
 }

@@ -3,7 +3,8 @@
 use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 
 use super::{
-    advice::{describe, over_limit},
+    advice::describe,
+    exposure::over_limit,
     result::{GridCell, Obstacle, RecommendedChoice},
     screen::Screened,
     survey::{Demand, Survey},

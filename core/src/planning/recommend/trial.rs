@@ -3,7 +3,6 @@
 use alloc::{collections::BTreeMap, format, string::String};
 
 use super::{
-    advice::over_limit,
     exposure,
     result::{Obstacle, RecommendedChoice},
     survey::{Demand, Survey},
@@ -41,7 +40,7 @@ pub(super) fn complete(
         Share::of_wide(demand.weight * outside, (survey.weight - demand.weight) * inside).percent();
     let exposure = choice.after.partitions;
     if survey.is_over_limit(exposure) {
-        let message = over_limit(survey, exposure);
+        let message = exposure::over_limit(survey, exposure);
         trial.failure.get_or_insert((Obstacle::Exposure, message.clone()));
         return Some(message);
     }

@@ -21,7 +21,7 @@
 
 use alloc::{collections::BTreeSet, vec, vec::Vec};
 
-use super::{BASE_BYTES, BYTES_WEIGHT, Givers, Leaders, MAX_PASSES, MEAN, Partition};
+use super::state::{BASE_BYTES, BYTES_WEIGHT, Givers, Leaders, MAX_PASSES, MEAN, Partition};
 use crate::reassign::dense::{Index, NONE, Table as _, Tally, index};
 
 const TOLERANCE_PERCENT: i128 = 5;

@@ -5,87 +5,23 @@
 //! deviation from the mean of the pod, in which bytes within 2% are free and otherwise weigh far more than counts.
 
 mod even;
+mod state;
 
 pub(super) use even::count_range;
+pub(super) use state::Givers;
 
 use alloc::{vec, vec::Vec};
 use core::cmp::Reverse;
 
+use self::state::{BASE_BYTES, BYTES_WEIGHT, Broker, Leaders, MAX_PASSES, MEAN, Partition, Pod};
 use super::{
-    change::{Change, Slot},
+    change::Slot,
     dense::{Index, NONE, Table as _, Tally, index},
     planner::Planner,
 };
 use crate::{analysis::Sizes, cluster::BrokerId};
 
-/// The mean load of a pod, as a fixed-point number.
-const MEAN: i128 = 1 << 24;
 const TOLERANCE: i128 = MEAN / 50;
-/// The cost of a deviation in bytes, relative to the same deviation in counts.
-const BYTES_WEIGHT: i128 = 32;
-/// The weight of an empty partition, so that a few kilobytes in an idle cluster decide nothing.
-const BASE_BYTES: u64 = 1 << 20;
-const MAX_PASSES: usize = 100;
-
-/// The brokers that may give up leaders.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Givers {
-    All,
-    /// Those that lead over 5% more bytes than the mean. Tiered topics are left alone.
-    Overloaded,
-    /// Those that a plan made the preferred leader in place of a replica that it removes.
-    Replaced,
-    /// Like `Replaced`, and a leader that stays may also yield to a new replica.
-    Filled,
-}
-
-impl Givers {
-    /// Returns whether the preferred leader of a partition may change.
-    fn includes(self, change: &Change<'_>) -> bool {
-        match self {
-            Self::All => true,
-            Self::Overloaded => !change.is_tiered(),
-            Self::Replaced => change.loses_leader(),
-            Self::Filled => change.loses_leader() || (change.moves() > 0 && !change.is_tiered()),
-        }
-    }
-}
-
-#[derive(Clone, Copy, Debug, Default)]
-struct Broker {
-    /// Its pod as an index, or `None` if it may not lead.
-    pod: Option<Index>,
-    bytes: i128,
-    count: i128,
-}
-
-/// The totals of a pod.
-#[derive(Clone, Copy, Debug, Default)]
-struct Pod {
-    brokers: i128,
-    bytes: i128,
-    count: i128,
-}
-
-#[derive(Clone, Copy, Debug, Default)]
-struct Partition {
-    change: Index,
-    topic: Index,
-    size: u64,
-    leader: Index,
-    /// The brokers that may lead it, as a range of `Leaders::candidates`.
-    candidates: (Index, Index),
-}
-
-struct Leaders {
-    brokers: Vec<Broker>,
-    pods: Vec<Pod>,
-    /// Sorted by descending size.
-    partitions: Vec<Partition>,
-    candidates: Vec<Index>,
-    by_topic: Tally,
-    givers: Givers,
-}
 
 impl Planner<'_> {
     /// Reorders the replicas of the changes. Without sizes, only counts and topics are balanced.
@@ -179,12 +115,6 @@ impl Planner<'_> {
 }
 
 impl Leaders {
-    fn candidates_of(&self, partition: Partition) -> &[Index] {
-        self.candidates
-            .get(partition.candidates.0 as usize..partition.candidates.1 as usize)
-            .unwrap_or_default()
-    }
-
     /// Returns the bytes that a broker would lead after a change, relative to `MEAN`.
     fn load(&self, broker: Index, added: i128) -> i128 {
         let broker = self.brokers.at(broker);
@@ -224,17 +154,5 @@ impl Leaders {
             }
         }
         has_changed
-    }
-
-    fn transfer(&mut self, at: Index, to: Index) {
-        let Partition { topic, size, leader, .. } = self.partitions.at(at);
-        for (broker, sign) in [(leader, -1), (to, 1)] {
-            self.by_topic.add(topic, broker, sign);
-            self.brokers.update(broker, |broker| {
-                broker.bytes += i128::from(sign) * i128::from(size);
-                broker.count += i128::from(sign);
-            });
-        }
-        self.partitions.update(at, |partition| partition.leader = to);
     }
 }

@@ -15,11 +15,7 @@ const faultOf = (label: string, wrong: Wrong | undefined) => ({
   fault: wrong?.label === label ? wrong.message : undefined,
 });
 
-export const intervalField = (
-  { interval }: Judged,
-  change: Change,
-  wrong?: Wrong,
-): TemplateResult =>
+export const intervalField = ({ interval }: Judged, change: Change, wrong?: Wrong): TemplateResult =>
   sliderField(
     "Canary interval",
     interval,
@@ -28,17 +24,11 @@ export const intervalField = (
     faultOf("Canary interval", wrong),
   );
 
-export const exposureField = (
-  { interval }: Judged,
-  change: Change,
-): TemplateResult =>
+export const exposureField = ({ interval }: Judged, change: Change): TemplateResult =>
   selectField(
     "Target exposure",
     String(100 / interval),
-    SHARES.map((percent) => [
-      String(percent),
-      `at most ${percent}% of each topic`,
-    ]),
+    SHARES.map((percent) => [String(percent), `at most ${percent}% of each topic`]),
     (percent) => change({ interval: 100 / Number(percent) }),
     "set by the interval",
   );
@@ -50,19 +40,10 @@ export const minIsrField = (
   wrong?: Wrong,
   min = 1,
 ): TemplateResult =>
-  numberField(label, minIsr, (minIsr) => change({ minIsr }), {
-    min,
-    ...faultOf("Min in-sync replicas", wrong),
-  });
+  numberField(label, minIsr, (minIsr) => change({ minIsr }), { min, ...faultOf("Min in-sync replicas", wrong) });
 
-export function podField(
-  { pod }: Judged,
-  brokers: readonly Broker[],
-  change: Change,
-): TemplateResult {
-  const pods = [
-    ...new Set([pod, ...brokers.flatMap((broker) => broker.pod ?? [])]),
-  ].sort();
+export function podField({ pod }: Judged, brokers: readonly Broker[], change: Change): TemplateResult {
+  const pods = [...new Set([pod, ...brokers.flatMap((broker) => broker.pod ?? [])])].sort();
   return selectField(
     "Canary pod",
     pod,
@@ -72,16 +53,10 @@ export function podField(
 }
 
 const RULES = new Intl.PluralRules("en", { type: "ordinal" });
-const ENDINGS: Record<string, string> = {
-  one: "st",
-  two: "nd",
-  few: "rd",
-  other: "th",
-};
+const ENDINGS: Record<string, string> = { one: "st", two: "nd", few: "rd", other: "th" };
 
 export function intervalInWords({ interval }: Judged): string {
-  if (interval === 0)
-    return "There are no canary partitions, and any partition can be placed on any broker.";
+  if (interval === 0) return "There are no canary partitions, and any partition can be placed on any broker.";
   if (interval === 1) return "Every partition is a canary partition.";
   const ordinal = `${interval}${ENDINGS[RULES.select(interval)]}`;
   return `Every ${ordinal} partition is a canary. A topic with fewer than ${interval} partitions has none.`;
@@ -89,20 +64,8 @@ export function intervalInWords({ interval }: Judged): string {
 
 export const definitions: TemplateResult = html`<details>
   <summary>Definitions</summary>
-  <p>
-    <b>Pod</b>: a set of brokers that are deployed together. The canary pod is
-    deployed first.
-  </p>
-  <p>
-    <b>Canary partition</b>: a partition with all its replicas in the canary
-    pod. Other partitions have none there.
-  </p>
-  <p>
-    <b>Canary interval</b>: 10 makes every 10th partition of each topic a canary
-    partition.
-  </p>
-  <p>
-    <b>Min ISR</b>: with fewer in-sync replicas, a partition rejects writes with
-    <code>acks=all</code>.
-  </p>
+  <p><b>Pod</b>: a set of brokers that are deployed together. The canary pod is deployed first.</p>
+  <p><b>Canary partition</b>: a partition with all its replicas in the canary pod. Other partitions have none there.</p>
+  <p><b>Canary interval</b>: 10 makes every 10th partition of each topic a canary partition.</p>
+  <p><b>Min ISR</b>: with fewer in-sync replicas, a partition rejects writes with <code>acks=all</code>.</p>
 </details>`;
