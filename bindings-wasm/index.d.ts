@@ -13,6 +13,7 @@ import type {
   CopyTimeRequest,
   DeployStepRequest,
   DiffOptions,
+  DrainTargets,
   ElectRequest,
   ExplainRequest,
   FollowerStartRequest,
@@ -292,7 +293,7 @@ export interface Cluster {
   findStrays(options?: OptionsOf<StraysRequest>): Strays;
   topicHashes(): TopicHashes;
   isolate(options?: OptionsOf<ReassignRequest>): Reassigned;
-  drain(options: OptionsOf<ReassignRequest> & NamedBrokers): Reassigned;
+  drain(options: OptionsOf<ReassignRequest> & NamedBrokers & DrainTargets): Reassigned;
   fill(options: OptionsOf<ReassignRequest> & NamedBrokers): Reassigned;
   fix(options?: OptionsOf<ReassignRequest>): Reassigned;
   changeReplicationFactor(replicationFactor: number, options?: OptionsOf<ReassignRequest>): Reassigned;
@@ -510,7 +511,7 @@ export type NamedBrokers =
 /** Makes every partition satisfy the rules. Compliant replicas stay, in order. */
 export function isolate(request: ReassignRequest): Reassigned;
 /** Moves all replicas off the given brokers. */
-export function drain(request: ReassignRequest & NamedBrokers): Reassigned;
+export function drain(request: ReassignRequest & NamedBrokers & DrainTargets): Reassigned;
 /** Moves replicas onto the given brokers, such as new ones, until they match the others. */
 export function fill(request: ReassignRequest & NamedBrokers): Reassigned;
 /** Replaces duplicate replicas and those on unregistered brokers, and maximizes rack spread. */

@@ -422,6 +422,11 @@ export interface DiffOptions {
   kafkaVersion?: string | null;
 }
 
+export interface DrainTargets {
+  /** The only brokers to which `drain` may move replicas, such as a replacement. Defaults to all that are live. */
+  to?: readonly number[] | string | null;
+}
+
 export interface ElectRequest {
   /** The current topics. A snapshot also supplies every other fact that the request does not give. */
   current: CurrentLike;
