@@ -293,7 +293,7 @@ export interface Cluster {
   findStrays(options?: OptionsOf<StraysRequest>): Strays;
   topicHashes(): TopicHashes;
   isolate(options?: OptionsOf<ReassignRequest>): Reassigned;
-  drain(options: OptionsOf<ReassignRequest> & NamedBrokers & DrainTargets): Reassigned;
+  drain(options: OptionsOf<ReassignRequest> & NamedBrokers): Reassigned;
   fill(options: OptionsOf<ReassignRequest> & NamedBrokers): Reassigned;
   fix(options?: OptionsOf<ReassignRequest>): Reassigned;
   changeReplicationFactor(replicationFactor: number, options?: OptionsOf<ReassignRequest>): Reassigned;
