@@ -28,7 +28,12 @@ pub(super) struct Disk {
 impl Disk {
     /// Returns the level after adding bytes. The upper bound keeps products of levels and sizes from overflowing.
     pub(super) fn level(&self, added: i128) -> i128 {
-        ((self.used + added) * i128::from(EVEN) / self.share.max(1)).clamp(0, 1 << 40)
+        let (scaled, share) = ((self.used + added) * i128::from(EVEN), self.share.max(1));
+        // WebAssembly divides 128-bit integers in software.
+        match (u64::try_from(scaled), u64::try_from(share)) {
+            (Ok(scaled), Ok(share)) => (scaled / share).min(1 << 40).into(),
+            _ => (scaled / share).clamp(0, 1 << 40),
+        }
     }
 
     /// Returns the bytes over the ceiling after adding bytes.

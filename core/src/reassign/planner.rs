@@ -1,11 +1,12 @@
 //! The state that all planners share.
 
 use alloc::vec::Vec;
+use core::{cell::Cell, ptr};
 
 use super::{
     budget::Budget,
     change::{Change, Slot},
-    dense::index,
+    dense::{Index, index},
     fullness::Fullness,
     goal::{Access, Limits},
     obstacles::Obstacles,
@@ -17,7 +18,7 @@ use super::{
     urgency::Urgency,
 };
 use crate::{
-    analysis::{Judge, PlanOptions, Sizes},
+    analysis::{Judge, PlanOptions, Sizes, TopicSizes},
     state::{PartitionState, TopicState, is_internal},
 };
 
@@ -34,6 +35,8 @@ pub(super) struct Planner<'a> {
     pub(super) budget: Budget,
     pub(super) changes: Vec<Change<'a>>,
     pub(super) obstacles: Obstacles,
+    /// The last topic that was looked up by name, with its index and sizes. Partitions mostly come topic by topic.
+    pub(super) last_topic: Cell<Option<(&'a TopicState, Index, TopicSizes<'a>)>>,
 }
 
 impl<'a> Planner<'a> {
@@ -48,17 +51,13 @@ impl<'a> Planner<'a> {
 
     /// Returns a change in which all replicas stay.
     pub(super) fn unchanged(&self, topic: &'a TopicState, now: &'a PartitionState, set: usize) -> Change<'a> {
-        let topic_index = index(self.topics.partition_point(|other| other.name < topic.name));
+        let known = self.last_topic.get().filter(|(last, ..)| ptr::eq(*last, topic));
+        let (_, topic_index, sizes) = known.unwrap_or_else(|| {
+            (topic, index(self.topics.partition_point(|other| other.name < topic.name)), self.sizes.of(topic))
+        });
+        self.last_topic.set(Some((topic, topic_index, sizes)));
         let slots = now.target().iter().copied().map(Slot::Kept).collect();
-        Change {
-            topic,
-            topic_index,
-            now,
-            set,
-            slots,
-            size: self.sizes.of(topic).partition(now),
-            may_choose: false,
-        }
+        Change { topic, topic_index, now, set, slots, size: sizes.partition(now), may_choose: false }
     }
 
     pub(super) fn urgency(&self, topic: &TopicState, now: &PartitionState) -> Urgency {

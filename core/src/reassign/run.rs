@@ -101,6 +101,7 @@ pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigne
         budget: Budget::new(limits),
         changes: Vec::new(),
         obstacles: Obstacles::default(),
+        last_topic: None.into(),
     };
     let mut progress = Vec::new();
     match goal {
@@ -234,8 +235,8 @@ pub(crate) fn broker_changes(current: &ClusterState, plan: &Plan) -> Vec<BrokerC
 
 /// What a plan changes in the topics as they stand.
 fn compare(current: &ClusterState, plan: &Plan) -> Diff {
-    let topics = current.topics.iter();
-    let partitions = topics.flat_map(|topic| topic.partitions.iter().map(move |now| (topic, now)));
+    let topics = by_name(&current.topics);
+    let partitions = topics.iter().flat_map(|topic| topic.partitions.iter().map(move |now| (topic, now)));
     let targets: Vec<_> = partitions.clone().map(|(_, now)| now.target()).collect();
     let rows: Vec<Row<'_>> = partitions
         .zip(&targets)

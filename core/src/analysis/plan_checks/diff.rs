@@ -214,7 +214,10 @@ pub(crate) fn diff_with_recreated(
 
 fn sorted<'a, 'r>(rows: &'a [Row<'r>]) -> Vec<&'a Row<'r>> {
     let mut rows: Vec<_> = rows.iter().collect();
-    rows.sort_by_key(|row| row.key());
+    // The small sort of the WebAssembly build does not detect sorted input.
+    if !rows.is_sorted_by_key(|row| row.key()) {
+        rows.sort_by_key(|row| row.key());
+    }
     rows
 }
 

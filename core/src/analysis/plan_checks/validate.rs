@@ -344,17 +344,22 @@ fn carried<'j>(
     judge: &'j Judge<'_>,
     current: &ClusterState,
 ) -> Result<Vec<Carried<'j>>, Error> {
-    let plan: BTreeMap<(&str, i32), &[BrokerId]> = plan.iter().map(|row| (row.key(), row.replicas)).collect();
+    let mut by_topic: BTreeMap<&str, BTreeMap<i32, &[BrokerId]>> = BTreeMap::new();
+    for rows in plan.chunk_by(|left, right| left.topic == right.topic) {
+        let planned = by_topic.entry(rows.first().map_or("", |row| row.topic)).or_default();
+        planned.extend(rows.iter().map(|row| (row.partition, row.replicas)));
+    }
     let mut sets: Vec<Carried<'_>> = judge
         .all_members()
         .map(|members| Carried { before: SetCount::new(members), after: SetCount::new(members) })
         .collect();
     for topic in &current.topics {
+        let rows = by_topic.get(topic.name.as_str());
         for now in &topic.partitions {
             let Some(set) = sets.get_mut(judge.set_for(&topic.name, now.partition)?) else { continue };
             let target = now.target();
             set.before.add(&target);
-            let planned = plan.get(&(topic.name.as_str(), now.partition));
+            let planned = rows.and_then(|rows| rows.get(&now.partition));
             set.after.add(planned.copied().unwrap_or(&target));
         }
     }

@@ -24,31 +24,37 @@ pub(crate) fn sizes_after(
     capacities: &mut [DiskCapacity],
 ) -> Sizes {
     let topics = topics_of(current);
-    let mut targets = BTreeMap::new();
+    // Each planned partition's replicas, those among them that have no log yet, and its size.
+    let mut targets: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
     for row in plan.rows() {
         let Some((topic, now)) = located(&topics, &row) else { continue };
         let size = sizes.of(topic).partition(now).and_then(|size| i64::try_from(size).ok());
-        targets.insert((row.topic, row.partition), (row.replicas.to_vec(), size));
+        targets
+            .entry(row.topic)
+            .or_default()
+            .insert(row.partition, (row.replicas, row.replicas.to_vec(), size));
     }
     let mut builder = sizes.without_logs();
     let mut counts = vec![0_u64; sizes.dirs.len()];
-    let mut kept = BTreeSet::new();
     for (topic, log) in sizes.in_input_order() {
         let mut log = *log;
         // Kafka chooses directories before it deletes the old replicas.
         counts.get_mut(log.dir as usize).into_iter().for_each(|count| *count += 1);
-        if let Some((replicas, size)) = targets.get(&(topic, log.partition)) {
+        if let Some((replicas, new, size)) =
+            targets.get_mut(topic).and_then(|rows| rows.get_mut(&log.partition))
+        {
             if !replicas.contains(&sizes.broker_of(&log)) {
                 continue;
             }
-            kept.insert((topic, log.partition, sizes.broker_of(&log)));
+            new.retain(|broker| *broker != sizes.broker_of(&log));
             (log.size, log.offset_lag) = size.map_or((log.size, log.offset_lag), |size| (size, 0));
         }
         builder.add_log(topic, log);
     }
     let dirs = usable_dirs(sizes);
-    for (&(topic, partition), (replicas, size)) in &targets {
-        for broker in replicas.iter().filter(|broker| !kept.contains(&(topic, partition, **broker))) {
+    let planned = targets.iter().flat_map(|(topic, rows)| rows.iter().map(move |row| (topic, row)));
+    for (topic, (&partition, (_, new, size))) in planned {
+        for broker in new {
             let emptiest =
                 dirs.get(broker).into_iter().flatten().min_by_key(|dir| counts.get(**dir as usize));
             let (Some(&dir), Some(size)) = (emptiest, *size) else { continue };

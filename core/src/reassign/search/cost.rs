@@ -56,7 +56,7 @@ pub(super) struct Effect {
 /// The change in the objectives that rank below even bytes, most important first.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Cost {
-    pub(super) topic_replicas: i32,
+    topic_replicas: i32,
     topic_leaders: i32,
     pub(super) replicas: i32,
     leaders: i32,
@@ -102,15 +102,29 @@ impl Board {
         Some(effect)
     }
 
+    /// Returns the first part of a step's cost, which decides most steps: the change in how topics crowd on brokers.
+    pub(super) fn crowding(&self, step: &[Hop]) -> i32 {
+        let mut net = Net::default();
+        for &Hop { replica, to } in step {
+            let topic = self.partition_of(replica).topic;
+            net.shift((topic, self.replicas.at(replica).broker), (topic, to));
+        }
+        net.squares(|(topic, broker)| self.topic_replicas.get(topic, broker))
+    }
+
     /// Returns the cost of a step. It is negative for an improvement.
     pub(super) fn cost(&self, step: &[Hop]) -> Cost {
-        let [mut topic_replicas, mut topic_leaders, mut successors] = [Net::default(); 3];
+        Cost { topic_replicas: self.crowding(step), ..self.minor_cost(step) }
+    }
+
+    /// Returns the cost of a step that leaves crowding unchanged.
+    pub(super) fn minor_cost(&self, step: &[Hop]) -> Cost {
+        let [mut topic_leaders, mut successors] = [Net::default(); 2];
         let [mut replicas, mut leaders] = [Net::default(); 2];
         let mut counted = NONE;
         for &Hop { replica, to } in step {
             let (from, partition) = (self.replicas.at(replica).broker, self.partition_of(replica));
             let (topic, first) = (partition.topic, partition.replicas.0);
-            topic_replicas.shift((topic, from), (topic, to));
             replicas.shift(from, to);
             if replica == first {
                 topic_leaders.shift((topic, from), (topic, to));
@@ -125,7 +139,7 @@ impl Board {
             }
         }
         Cost {
-            topic_replicas: topic_replicas.squares(|(topic, broker)| self.topic_replicas.get(topic, broker)),
+            topic_replicas: 0,
             topic_leaders: topic_leaders.squares(|(topic, broker)| self.topic_leaders.get(topic, broker)),
             replicas: replicas.squares(|broker| self.nodes.at(broker).replicas),
             leaders: leaders.squares(|broker| self.nodes.at(broker).leaders),

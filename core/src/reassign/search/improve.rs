@@ -243,20 +243,18 @@ impl<'b> Search<'b> {
     fn take(&mut self, step: &[Hop], aim: Aim) -> Option<()> {
         let removes_leader = step.iter().any(|hop| self.board.replicas.at(hop.replica).is_kept_leader);
         (self.may_remove_leaders || !removes_leader).then_some(())?;
+        let crowding = if aim == Aim::Bytes { 0 } else { self.board.crowding(step) };
+        (crowding <= 0).then_some(())?;
         let effect = self.board.effect(step).filter(|effect| effect.excess <= 0)?;
+        let is_free = || effect.moves == 0 && self.is_in_band(&effect);
         let is_better = match aim {
             Aim::Bytes => effect.moves == 0 && evens_bytes(&effect, if removes_leader { 100 } else { 1000 }),
-            Aim::Spread => {
-                effect.moves == 0 && self.is_in_band(&effect) && self.board.cost(step) < Cost::default()
-            }
+            Aim::Spread => is_free() && (crowding < 0 || self.board.minor_cost(step) < Cost::default()),
             Aim::Wander => {
-                effect.moves == 0 && self.is_in_band(&effect) && {
-                    let cost = self.board.cost(step);
-                    cost.topic_replicas < 0
-                        || (effect.unevenness <= 0 && cost.topic_replicas == 0 && cost.replicas <= 0)
-                }
+                is_free()
+                    && (crowding < 0 || effect.unevenness <= 0 && self.board.minor_cost(step).replicas <= 0)
             }
-            Aim::Topics { .. } => self.is_in_band(&effect) && self.board.cost(step).topic_replicas < 0,
+            Aim::Topics { .. } => crowding < 0 && self.is_in_band(&effect),
         };
         is_better.then(|| {
             for hop in step {
