@@ -110,7 +110,7 @@ def test_no_pod_of_the_same_size_copies_much_less(racks, seed):
 
 def test_a_large_cluster_gets_a_pod_without_warnings_and_alternatives():
     stock = Stock(1, (20, 20, 20), topics=200)
-    best, *others = load(stock.snapshot()).recommend().choices
+    best, *others = load(stock.snapshot(), min_insync_replicas=1).recommend().choices
     weights = {key: bytes * len(replicas) for key, (replicas, bytes) in stock.rows.items()}
     inside, size = sum(weights[key] for key in weights if stock.is_canary(key, best.interval)), len(best.pod_brokers)
     assert 0.5 < inside / size / ((sum(weights.values()) - inside) / (60 - size)) < 1.1

@@ -130,10 +130,10 @@ pub(crate) fn storage(
 /// A copy blocks writes if min ISR exceeds the replication factor. Other moves keep the number of replicas, and
 /// Kafka removes an old replica only when the new one is in sync.
 pub(crate) fn of_moves(current: &ClusterState, given_min_isr: Option<u32>, plan: &[Row<'_>]) -> Vec<Finding> {
-    // A min ISR of 3 is in use only where partitions have more replicas than that, or where a topic shows it.
-    let allows_three =
-        |topic| largest_factor(topic) > 3 || known_min_isr(topic, None).is_some_and(|it| it > 2);
-    let highest = if current.topics.iter().any(allows_three) { 3 } else { 2 };
+    // Any cluster may use a min ISR of 3. A higher one needs a topic that has more replicas than that, or shows it.
+    let possible =
+        |topic| largest_factor(topic).saturating_sub(1).max(known_min_isr(topic, None).unwrap_or(0) as usize);
+    let highest = current.topics.iter().map(possible).fold(3, usize::max);
     let (topics, mut shrinking, mut narrow) = (topics_of(current), Vec::new(), Vec::new());
     for row in plan {
         let Some((topic, now)) = located(&topics, row) else { continue };

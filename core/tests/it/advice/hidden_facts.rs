@@ -76,9 +76,6 @@ fn cluster(seed: u32) -> Cluster {
     }
     if dice.chance(40) {
         cluster.topics[0].min_isr = 3;
-        if cluster.topics[0].partitions[0].replicas.len() < 3 {
-            cluster.add(dice, "stretched", 3, 4);
-        }
     }
     for partition in
         cluster.partitions_mut().filter(|it| seed % 2 == 1 && it.isr.len() > 1 && dice.chance(10))
@@ -190,6 +187,21 @@ fn without_min_isr_a_partition_loses_one_replica_at_a_time() {
     let order = call("rollout", &snapshot, &json!({}));
     assert_eq!(items(&order["steps"]).len(), 3);
     assert!(warning(&order, "MIN_ISR_UNKNOWN").unwrap().starts_with("min.insync.replicas of t is unknown"));
+}
+
+#[test]
+fn moving_two_replicas_warns_of_a_min_isr_that_may_be_three() {
+    let mut cluster = Cluster::new(&mut Dice::new(1), 6, 0);
+    cluster.add(&mut Dice::new(1), "pair", 6, 2).min_isr = 3;
+    cluster.add(&mut Dice::new(1), "triple", 6, 3);
+    cluster.fill_disks_to(20);
+    let (mut snapshot, options) = (cluster.snapshot(), json!({"brokerIds": [1]}));
+    assert!(warning(&call("drain", &snapshot, &options), "MOVE_BLOCKS_WRITES").is_some());
+    Fact::MinIsr.hide(&mut snapshot, 1);
+    let planned = call("drain", &snapshot, &options);
+    assert!(
+        warning(&planned, "MIN_ISR_UNKNOWN").unwrap().starts_with("min.insync.replicas of pair is unknown")
+    );
 }
 
 #[test]
