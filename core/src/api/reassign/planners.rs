@@ -320,7 +320,9 @@ fn check_receivers(judge: &Judge<'_>, goal: &Goal, limits: &Limits) -> Result<()
         _ => return Ok(()),
     };
     let reject = |code, what: String, ids: &[BrokerId]| {
-        Err(Error::new(code, format!("{field}: {what}")).with_field(field).with_value(&listed(ids)))
+        Err(Error::new(code, format!("{field}: {what}"))
+            .with_field(field)
+            .with_value(&listed(ids.get(..1).unwrap_or(ids))))
     };
     let those = |is_wrong: &dyn Fn(&BrokerId) -> bool| -> Vec<BrokerId> {
         receivers.iter().copied().filter(is_wrong).collect()
