@@ -1,6 +1,6 @@
 //! `placeFlat`, which returns replicas as typed arrays.
 
-use js_sys::{Array, Int32Array};
+use js_sys::{Array, Int32Array, JsString};
 use podstripe::{api, value::Value};
 use wasm_bindgen::prelude::*;
 
@@ -11,7 +11,7 @@ use crate::{read, thrown, to_js};
 /// # Errors
 /// Throws the core's error.
 #[wasm_bindgen(js_name = placeFlat)]
-pub fn place_flat(arguments: String, texts: Vec<String>) -> Result<Array, JsValue> {
+pub fn place_flat(arguments: &JsString, texts: Vec<JsString>) -> Result<Array, JsValue> {
     let values = read(arguments, texts).map_err(thrown)?;
     let request = values.first().unwrap_or(&Value::Null);
     #[cfg(feature = "whole")]

@@ -9,21 +9,31 @@
 //! # Errors
 //! A core error is thrown as a plain object, which `js/error.js` wraps in a `PlacementError`.
 
+#![cfg_attr(all(hot_paths, feature = "whole"), feature(optimize_attribute))]
+
 #[cfg(feature = "place")]
 pub mod flat;
+#[cfg(all(feature = "whole", target_family = "wasm"))]
+mod memcmp;
 #[cfg(feature = "whole")]
 mod model;
 #[cfg(feature = "whole")]
 mod partitioner;
 #[cfg(not(feature = "whole"))]
 mod subset;
+mod text;
 
+use js_sys::JsString;
 use podstripe::{
     Error,
     limits::MAX_UTF16_TEXT,
     value::{ToJson, Value},
 };
-use rlsf::SmallGlobalTlsf;
+// The larger variant grows lists in place, and joins adjacent pages.
+#[cfg(feature = "whole")]
+use rlsf::GlobalTlsf;
+#[cfg(not(feature = "whole"))]
+use rlsf::SmallGlobalTlsf as GlobalTlsf;
 use wasm_bindgen::prelude::*;
 
 #[cfg(feature = "whole")]
@@ -32,14 +42,14 @@ use podstripe::api::call as call_by_name;
 use subset::call as call_by_name;
 
 #[global_allocator]
-static ALLOCATOR: SmallGlobalTlsf = SmallGlobalTlsf::new();
+static ALLOCATOR: GlobalTlsf = GlobalTlsf::new();
 
 /// Calls a function of the core by its name, with a JSON list of arguments and the long texts among them.
 ///
 /// # Errors
 /// Throws the core's error.
 #[wasm_bindgen]
-pub fn call(name: &str, arguments: String, texts: Vec<String>) -> Result<String, JsValue> {
+pub fn call(name: &str, arguments: &JsString, texts: Vec<JsString>) -> Result<String, JsValue> {
     read(arguments, texts)
         .and_then(|values| call_by_name(name, &values))
         .and_then(|reply| reply.into_text_within(MAX_UTF16_TEXT))
@@ -47,9 +57,9 @@ pub fn call(name: &str, arguments: String, texts: Vec<String>) -> Result<String,
 }
 
 /// The arguments as values. Their text is freed before the call: together they may be hundreds of megabytes.
-#[expect(clippy::needless_pass_by_value, reason = "it is freed here")]
-fn read(arguments: String, texts: Vec<String>) -> Result<Vec<Value>, Error> {
-    Value::arguments(&arguments, texts)
+fn read(arguments: &JsString, texts: Vec<JsString>) -> Result<Vec<Value>, Error> {
+    let texts = texts.into_iter().map(|long| text::copied(&long)).collect::<Result<_, _>>()?;
+    Value::arguments(&text::copied(arguments)?, texts)
 }
 
 /// Converts a value to objects through its JSON, so that both have the same fields and one serializer is linked.

@@ -1,5 +1,8 @@
 //! A loaded cluster. `js/cluster.js` wraps it, and frees it.
 
+use std::hint::black_box;
+
+use js_sys::JsString;
 use podstripe::{api::ClusterModel, limits::MAX_UTF16_TEXT, value::Value};
 use wasm_bindgen::prelude::*;
 
@@ -16,8 +19,10 @@ impl Model {
     /// # Errors
     /// Throws the core's error.
     #[wasm_bindgen(constructor)]
-    pub fn new(arguments: String, texts: Vec<String>) -> Result<Self, JsValue> {
+    pub fn new(arguments: &JsString, texts: Vec<JsString>) -> Result<Self, JsValue> {
+        let length = texts.iter().map(JsString::length).fold(arguments.length(), u32::saturating_add);
         let values = read(arguments, texts).map_err(thrown)?;
+        reserve(length);
         ClusterModel::from_value(values.first().unwrap_or(&Value::Null)).map(Self).map_err(thrown)
     }
 
@@ -25,7 +30,7 @@ impl Model {
     ///
     /// # Errors
     /// Throws the core's error.
-    pub fn call(&self, name: &str, arguments: String, texts: Vec<String>) -> Result<String, JsValue> {
+    pub fn call(&self, name: &str, arguments: &JsString, texts: Vec<JsString>) -> Result<String, JsValue> {
         read(arguments, texts)
             .and_then(|values| self.0.call(name, &values))
             .and_then(|reply| reply.into_text_within(MAX_UTF16_TEXT))
@@ -36,8 +41,15 @@ impl Model {
     ///
     /// # Errors
     /// Throws the core's error.
-    pub fn derive(&self, name: &str, arguments: String, texts: Vec<String>) -> Result<Self, JsValue> {
+    pub fn derive(&self, name: &str, arguments: &JsString, texts: Vec<JsString>) -> Result<Self, JsValue> {
         let values = read(arguments, texts).map_err(thrown)?;
         self.0.derive(name, values.first().unwrap_or(&Value::Null)).map(Self).map_err(thrown)
     }
+}
+
+/// Grows the memory once for a cluster with inputs of this length. The allocator would grow it page by page, which is slow.
+fn reserve(length: u32) {
+    let mut block = Vec::<u8>::new();
+    _ = block.try_reserve_exact(length as usize);
+    black_box(block);
 }

@@ -26,6 +26,8 @@
 
 #![no_std]
 #![forbid(unsafe_code)]
+// Only tools/wasm-build sets `hot_paths`. It compiles for size, except for the functions that ask for speed.
+#![cfg_attr(hot_paths, feature(optimize_attribute))]
 #![cfg_attr(
     not(test),
     deny(

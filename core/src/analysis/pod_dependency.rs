@@ -45,6 +45,7 @@ impl<'a> Pods<'a> {
     }
 
     /// Returns each pod that has some of these brokers, and how many.
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn shares(&self, brokers: &[BrokerId]) -> Vec<(usize, usize)> {
         let mut pods: Vec<_> = brokers.iter().filter_map(|id| self.of(*id)).collect();
         pods.sort_unstable();
@@ -52,6 +53,7 @@ impl<'a> Pods<'a> {
     }
 
     /// Adds a partition to the outage of each pod, and returns the worst that one pod can do to it.
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn count(&self, outages: &mut [Outage], in_sync: &[BrokerId], condition: &Condition) -> Outage {
         let shares = self.shares(in_sync);
         for (pod, lost) in &shares {
@@ -68,6 +70,7 @@ impl<'a> Pods<'a> {
         self.count(outages, &self.live(&in_sync(now)), &condition);
     }
 
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn live(&self, brokers: &[BrokerId]) -> Vec<BrokerId> {
         brokers.iter().copied().filter(|id| self.judge.is_up(*id)).collect()
     }

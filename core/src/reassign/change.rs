@@ -79,6 +79,7 @@ impl Change<'_> {
     }
 
     /// The brokers that have a replica, in their order.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn brokers(&self) -> Vec<BrokerId> {
         self.slots.iter().filter_map(|slot| slot.broker()).collect()
     }

@@ -37,22 +37,51 @@ impl<T> Table<T> for [T] {
 
 /// A sparse matrix of counts, such as replicas per topic and broker.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Tally(pub(super) Vec<Vec<(Index, i32)>>);
+pub(super) struct Tally(Vec<Row>);
+
+#[derive(Clone, Debug, Default)]
+struct Row {
+    /// Sorted by column.
+    cells: Vec<(Index, i32)>,
+    /// A bit for each of the first 64 columns that has a cell. Binary search is slow in WebAssembly.
+    present: u64,
+}
+
+impl Row {
+    /// Returns the position of a cell, or where to insert it.
+    fn find(&self, column: Index) -> Result<usize, usize> {
+        let Some(bit) = 1_u64.checked_shl(column) else {
+            return self.cells.binary_search_by_key(&column, |cell| cell.0);
+        };
+        let at = (self.present & (bit - 1)).count_ones() as usize;
+        if self.present & bit == 0 { Err(at) } else { Ok(at) }
+    }
+}
 
 impl Tally {
     pub(super) fn new(rows: usize) -> Self {
-        Self(alloc::vec![Vec::new(); rows])
+        Self(alloc::vec![Row::default(); rows])
     }
 
+    /// Returns the columns and counts of each row.
+    pub(super) fn rows(&self) -> impl ExactSizeIterator<Item = &[(Index, i32)]> {
+        self.0.iter().map(|row| row.cells.as_slice())
+    }
+
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn get(&self, row: Index, column: Index) -> i32 {
         let Some(row) = self.0.get(row as usize) else { return 0 };
-        row.binary_search_by_key(&column, |cell| cell.0).map_or(0, |at| row.at(index(at)).1)
+        row.find(column).map_or(0, |at| row.cells.at(index(at)).1)
     }
 
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn add(&mut self, row: Index, column: Index, amount: i32) {
-        self.0.update(row, |row| match row.binary_search_by_key(&column, |cell| cell.0) {
-            Ok(at) => row.update(index(at), |cell| cell.1 += amount),
-            Err(at) => row.insert(at, (column, amount)),
+        self.0.update(row, |row| match row.find(column) {
+            Ok(at) => row.cells.update(index(at), |cell| cell.1 += amount),
+            Err(at) => {
+                row.cells.insert(at, (column, amount));
+                row.present |= 1_u64.checked_shl(column).unwrap_or(0);
+            }
         });
     }
 }

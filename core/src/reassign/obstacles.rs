@@ -69,6 +69,7 @@ impl Obstacles {
     }
 
     /// Whether a partition could take these replicas; if not, it is noted why.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn can_finish(
         &mut self,
         change: &Change<'_>,

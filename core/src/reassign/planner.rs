@@ -50,6 +50,7 @@ impl<'a> Planner<'a> {
     }
 
     /// Returns a change in which all replicas stay.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn unchanged(&self, topic: &'a TopicState, now: &'a PartitionState, set: usize) -> Change<'a> {
         let known = self.last_topic.get().filter(|(last, ..)| ptr::eq(*last, topic));
         let (_, topic_index, sizes) = known.unwrap_or_else(|| {

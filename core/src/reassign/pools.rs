@@ -133,6 +133,7 @@ impl<'j> Pools<'j> {
     }
 
     /// Whether a broker is one of them.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn has(&self, set: usize, broker: BrokerId) -> bool {
         self.members.get(&broker).is_some_and(|member| member.sets.contains(&set))
     }
@@ -251,6 +252,7 @@ impl<'j> Pools<'j> {
     }
 
     /// Moves a broker within its pools: from the place of one load to that of another, where it has one.
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn list(&mut self, broker: BrokerId, before: Option<Load>, after: Option<Load>) {
         let Some(member) = self.members.get(&broker).filter(|_| before != after) else { return };
         for set in &member.sets {

@@ -20,6 +20,7 @@ pub fn repeated(ids: &[BrokerId]) -> Vec<BrokerId> {
 
 /// Returns the distinct ids in `of` that are not in `than`, in their original order.
 #[must_use]
+#[cfg_attr(hot_paths, optimize(speed))]
 pub fn missing(of: &[BrokerId], than: &[BrokerId]) -> Vec<BrokerId> {
     if of.len().max(than.len()) <= FEW {
         let mut missing: Vec<BrokerId> = Vec::new();

@@ -21,7 +21,7 @@ pub(crate) struct Log {
     pub(crate) partition: i32,
     /// The index of its directory in [`Sizes::dirs`].
     pub(crate) dir: u32,
-    /// Its position in the input, which writers preserve.
+    /// Its position in the input, which writers preserve. The positions of a table have no gaps.
     position: u32,
     pub(crate) is_future: bool,
     pub(crate) size: i64,
@@ -81,6 +81,7 @@ impl SizesBuilder {
     }
 
     /// Adds a log. Returns whether it is the first of its topic.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(crate) fn add_log(&mut self, topic: &str, log: Log) -> bool {
         let (known, mut hash) = (self.topics.len(), xxh3_64(topic.as_bytes()));
         let logs = loop {
@@ -104,8 +105,9 @@ impl SizesBuilder {
     pub(crate) fn finish(self) -> Sizes {
         let Self { mut sizes, mut topics, .. } = self;
         for (_, logs) in &mut topics {
-            logs.sort_unstable_by_key(|log| {
-                (log.partition, sizes.broker_of(log), log.is_future, log.position)
+            let rest = |log: &Log| (sizes.broker_of(log), log.is_future);
+            logs.sort_by(|left, right| {
+                left.partition.cmp(&right.partition).then_with(|| rest(left).cmp(&rest(right)))
             });
             logs.shrink_to_fit();
         }
@@ -184,6 +186,7 @@ impl Sizes {
     }
 
     /// Returns the logs of a topic, sorted by partition and broker.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(crate) fn logs_of(&self, topic: &str) -> &[Log] {
         self.topics.get(topic).map_or(&[], Vec::as_slice)
     }
@@ -195,12 +198,13 @@ impl Sizes {
 
     /// Returns all logs with their topics, in input order.
     pub(crate) fn in_input_order(&self) -> Vec<(&str, &Log)> {
-        let mut rows = Vec::with_capacity(self.count());
+        let mut rows = alloc::vec![None; self.count()];
         for (topic, logs) in self.topics() {
-            rows.extend(logs.iter().map(|log| (topic, log)));
+            for log in logs {
+                rows.get_mut(log.position as usize).into_iter().for_each(|row| *row = Some((topic, log)));
+            }
         }
-        rows.sort_by_cached_key(|(_, log)| log.position);
-        rows
+        rows.into_iter().flatten().collect()
     }
 
     /// Renames the topics. The new names must be distinct.
@@ -269,7 +273,14 @@ impl Sizes {
 }
 
 /// Returns the logs of a partition among those of its topic, except targets of moves between directories.
+#[cfg_attr(hot_paths, optimize(speed))]
 pub(crate) fn current_logs(logs: &[Log], partition: i32) -> impl Iterator<Item = &Log> + Clone {
-    let rest = logs.get(logs.partition_point(|log| log.partition < partition)..).unwrap_or_default();
+    // Usually all partitions have the same number of logs, which saves the search.
+    let each = logs.len() / logs.last().map_or(1, |last| last.partition.unsigned_abs() as usize + 1);
+    let guess = each.saturating_mul(partition.unsigned_abs() as usize);
+    let is_own = |at: usize| logs.get(at).is_some_and(|log| log.partition == partition);
+    let is_first = is_own(guess) && !is_own(guess.wrapping_sub(1));
+    let start = if is_first { guess } else { logs.partition_point(|log| log.partition < partition) };
+    let rest = logs.get(start..).unwrap_or_default();
     rest.iter().take_while(move |log| log.partition == partition).filter(|log| !log.is_future)
 }

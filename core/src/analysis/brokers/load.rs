@@ -82,7 +82,14 @@ impl BrokerIndex {
     /// Creates an index from ids in any order.
     #[must_use]
     pub fn new(ids: impl IntoIterator<Item = BrokerId>) -> Self {
-        Self::of(ids.into_iter().collect())
+        // Callers pass every replica of a cluster. Most repetitions are dropped before they are sorted.
+        let mut recent = vec![None; 1024];
+        let is_new = |id: &BrokerId| {
+            recent
+                .get_mut(id.unsigned_abs() as usize % 1024)
+                .is_none_or(|last| last.replace(*id) != Some(*id))
+        };
+        Self::of(ids.into_iter().filter(is_new).collect())
     }
 
     /// The same, of a list that is there.

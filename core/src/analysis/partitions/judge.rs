@@ -194,6 +194,7 @@ impl<'a> Judge<'a> {
         Some(if self.racks_known { self.member(id)?.rack } else { 0 })
     }
 
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn member(&self, id: BrokerId) -> Option<&Member> {
         self.members.get(self.index.place(id)?)
     }
@@ -202,6 +203,7 @@ impl<'a> Judge<'a> {
     ///
     /// # Errors
     /// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub fn set_for(&self, topic: &str, partition: i32) -> Result<usize, Error> {
         Ok(self.eligibility.set_for(topic, partition.unsigned_abs())?)
     }
@@ -233,6 +235,7 @@ impl<'a> Judge<'a> {
 
     /// Returns the replicas on registered brokers outside the set.
     #[must_use]
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub fn misplaced(&self, set: usize, replicas: &[BrokerId]) -> Vec<BrokerId> {
         let mut misplaced = Vec::new();
         if let Some(members) = self.members(set) {

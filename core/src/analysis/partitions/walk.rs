@@ -33,6 +33,7 @@ pub(crate) fn topics_of(state: &ClusterState) -> Topics<'_> {
 }
 
 /// The partition of a row as it is now, with its topic.
+#[cfg_attr(hot_paths, optimize(speed))]
 pub(crate) fn located<'a>(
     topics: &Topics<'a>,
     row: &Row<'_>,

@@ -161,6 +161,7 @@ pub fn diff(before: &[Row<'_>], after: &[Row<'_>], after_is_plan: bool) -> Diff 
 }
 
 /// Like [`diff`], but lists every partition of the `recreated` topics as removed and added.
+#[cfg_attr(hot_paths, optimize(speed))]
 pub(crate) fn diff_with_recreated(
     before: &[Row<'_>],
     after: &[Row<'_>],
@@ -222,6 +223,7 @@ fn sorted<'a, 'r>(rows: &'a [Row<'r>]) -> Vec<&'a Row<'r>> {
 }
 
 impl Diff {
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn count_brokers(&mut self, index: &BrokerIndex, before: Option<&&Row<'_>>, after: Option<&&Row<'_>>) {
         for (at, broker) in before.map_or(&[][..], |row| row.replicas).iter().enumerate() {
             if let Some(load) = index.place(*broker).and_then(|at| self.brokers.get_mut(at)) {

@@ -339,6 +339,7 @@ struct Carried<'j> {
 }
 
 /// What each set of brokers carries.
+#[cfg_attr(hot_paths, optimize(speed))]
 fn carried<'j>(
     plan: &[Row<'_>],
     judge: &'j Judge<'_>,

@@ -17,6 +17,7 @@ use crate::{
 ///
 /// As in Kafka, a new replica goes to the directory with the fewest logs. It gets no log if its size is unknown or its
 /// broker did not report any directory.
+#[cfg_attr(hot_paths, optimize(speed))]
 pub(crate) fn sizes_after(
     current: &ClusterState,
     plan: &Plan,

@@ -31,6 +31,7 @@ pub(crate) struct TopicSizes<'s> {
 impl<'s> TopicSizes<'s> {
     /// Returns the bytes that a new replica copies: the size of the leader's replica, or else of the largest one that is
     /// in sync. A replica that is behind says nothing about the size of its partition.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(crate) fn partition(self, now: &PartitionState) -> Option<u64> {
         let logs = current_logs(self.logs, now.partition).map(|log| (self.all.broker_of(log), log));
         let mut complete = logs.filter(|(broker, log)| !is_behind(now, *broker, Some(log)));
@@ -73,6 +74,7 @@ impl<'s> TopicSizes<'s> {
 }
 
 /// Returns whether a replica is known to lack records. Without an ISR, its log's offset lag decides.
+#[cfg_attr(hot_paths, optimize(speed))]
 fn is_behind(now: &PartitionState, broker: BrokerId, log: Option<&Log>) -> bool {
     match &now.isr {
         Some(isr) => !isr.contains(&broker),

@@ -45,6 +45,7 @@ struct Topic {
     partial: bool,
     #[serde(default)]
     marked_for_deletion: bool,
+    #[serde(deserialize_with = "partitions")]
     partitions: Vec<Partition>,
 }
 
@@ -205,7 +206,7 @@ struct ListedDir<'t> {
     #[serde(borrow)]
     log_dir: Cow<'t, str>,
     error: Option<String>,
-    #[serde(borrow)]
+    #[serde(borrow, deserialize_with = "partitions")]
     partitions: Vec<ListedLog<'t>>,
     total_bytes: Option<i64>,
     usable_bytes: Option<i64>,
@@ -241,6 +242,7 @@ fn brokers<'de, D: Deserializer<'de>>(deserializer: D) -> Result<CompactLogDirs,
     Ok(CompactLogDirs { sizes: builder.finish(), capacities })
 }
 
+#[cfg_attr(hot_paths, optimize(speed))]
 fn add_dir(builder: &mut SizesBuilder, broker: BrokerId, dir: &ListedDir<'_>) -> Result<(), String> {
     if dir.log_dir.len().max(dir.error.as_ref().map_or(0, String::len)) > MAX_NAME_BYTES {
         return Err(format!("a directory of broker {broker} has more than {MAX_NAME_BYTES} bytes"));
@@ -263,6 +265,17 @@ fn add_dir(builder: &mut SizesBuilder, broker: BrokerId, dir: &ListedDir<'_>) ->
         }
     }
     Ok(())
+}
+
+/// Reads a list with [`Items`], whose loop the WebAssembly build compiles for speed.
+#[cfg_attr(hot_paths, optimize(speed))]
+fn partitions<'de, D: Deserializer<'de>, T: Deserialize<'de>>(deserializer: D) -> Result<Vec<T>, D::Error> {
+    let mut items = Vec::new();
+    for_each(deserializer, "partitions", usize::MAX, |item| {
+        items.push(item);
+        Ok(())
+    })?;
+    Ok(items)
 }
 
 /// Passes the items of a list to `take` one by one, so that only one is in memory at a time.
@@ -289,6 +302,7 @@ impl<'de, T: Deserialize<'de>, F: FnMut(T) -> Result<(), String>> Visitor<'de> f
         write!(formatter, "a list of {}", self.what)
     }
 
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn visit_seq<A: SeqAccess<'de>>(mut self, mut items: A) -> Result<(), A::Error> {
         for _ in 0..=self.limit {
             let Some(item) = items.next_element()? else { return Ok(()) };

@@ -21,6 +21,7 @@ pub(crate) fn members<'f>(
 }
 
 /// A number from 0 on as Kafka writes it: a sign or a leading zero would be another key or name for the same number.
+#[cfg_attr(hot_paths, optimize(speed))]
 pub(crate) fn plain_number(digits: &str) -> Option<i32> {
     let is_plain = digits == "0" || !digits.starts_with(['0', '+', '-']);
     digits.parse().ok().filter(|_| is_plain)

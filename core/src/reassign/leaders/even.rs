@@ -53,6 +53,7 @@ struct Load {
 
 impl Load {
     /// Returns the costs of the bytes and of the count after a change.
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn costs(&self, bytes: i128, count: i128) -> (i128, i128) {
         let excess = ((self.bytes + bytes - MEAN).abs() - TOLERANCE).max(0);
         let (count, (fewest, most)) = (self.count + count, self.count_range);
@@ -181,6 +182,7 @@ impl<'a> Balancer<'a> {
     }
 
     /// Returns the gain and the new leader of a partition's best move, if it has a gain.
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn best_move(&self, at: Index) -> Option<(i128, Index)> {
         let partition = self.leaders.partitions.at(at);
         let (from, others) = (partition.leader, self.leaders.candidates_of(partition).iter().copied());
@@ -233,11 +235,11 @@ impl<'a> Balancer<'a> {
 
     /// Spreads crowded topics, and exchanges partitions where no single move helps. Returns whether anything changed.
     fn exchange(&mut self) -> bool {
-        let has_crowd = |(row, topic): &(&Vec<(Index, i32)>, Index)| {
+        let has_crowd = |(row, topic): &(&[(Index, i32)], Index)| {
             row.iter().any(|(broker, led)| *led > 2 && self.is_crowded(*topic, *broker, 0))
         };
         let crowded: Vec<Index> =
-            self.leaders.by_topic.0.iter().zip(0..).filter(has_crowd).map(|it| it.1).collect();
+            self.leaders.by_topic.rows().zip(0..).filter(has_crowd).map(|it| it.1).collect();
         self.crowded.extend(crowded);
         let (mut has_changed, mut others) = (false, Vec::new());
         for at in 0..index(self.shares.len()) {

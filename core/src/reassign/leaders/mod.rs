@@ -48,6 +48,7 @@ impl Planner<'_> {
         }
     }
 
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn leaders(&self, sizes: &Sizes, givers: Givers) -> Leaders {
         let mean = sizes.mean();
         let weight =
@@ -62,7 +63,7 @@ impl Planner<'_> {
             pods.update(pod, |pod| pod.brokers = group.len() as i128);
         }
         let mut order: Vec<_> = self.changes.iter().zip(0..).collect();
-        order.sort_unstable_by_key(|(change, _)| (change.topic_index, change.now.partition));
+        order.sort_by_key(|(change, _)| (change.topic_index, change.now.partition));
         let mut changes = order.into_iter().peekable();
         let (mut partitions, mut candidates) = (Vec::new(), Vec::new());
         let mut by_topic = Tally::new(self.topics.len());

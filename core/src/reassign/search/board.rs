@@ -1,7 +1,8 @@
 //! The state of the search: where each replica is, where it may go, and what each broker holds.
 
-use alloc::{collections::BTreeSet, vec::Vec};
+use alloc::vec::Vec;
 
+use super::replica_set::ReplicaSet;
 use crate::reassign::{
     dense::{Index, NONE, Table as _, Tally},
     fullness::Disk,
@@ -83,8 +84,8 @@ pub(crate) struct Board {
     /// The brokers that may receive copies, sorted, for each eligible set.
     pub(super) takers: Vec<Vec<Index>>,
     /// The replicas on each broker that are not fixed, and those among them that have moved.
-    pub(super) held: Vec<BTreeSet<Index>>,
-    pub(super) moved: Vec<BTreeSet<Index>>,
+    pub(super) held: Vec<ReplicaSet>,
+    pub(super) moved: Vec<ReplicaSet>,
     pub(super) topic_replicas: Tally,
     pub(super) topic_leaders: Tally,
     /// For each preferred leader, how often each broker is the second replica, which takes over if it fails.
@@ -134,12 +135,19 @@ impl Board {
     }
 
     /// Returns the index of the first replica of at most this size.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn first_up_to(&self, size: i128) -> Index {
         let at = self.partitions.partition_point(|partition| i128::from(partition.size) > size);
         self.partitions.get(at).map_or(NONE, |partition| partition.replicas.0)
     }
 
+    /// Returns the range of the replicas whose size is within an eighth of this one.
+    pub(super) fn near_size(&self, size: i128) -> (Index, Index) {
+        (self.first_up_to(size + size / 8), self.first_up_to(size - size / 8 - 1))
+    }
+
     /// Returns whether a hop keeps the rules and leaves the rack spread no worse.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn allows(&self, hop: Hop) -> bool {
         let (replica, partition) = (self.replicas.at(hop.replica), self.partition_of(hop.replica));
         let is_free = partition.replicas.of(&self.replicas).iter().all(|other| other.broker != hop.to);
@@ -148,6 +156,7 @@ impl Board {
     }
 
     /// Like `allows`, but ignores whether the broker already has the partition.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn suits(&self, Hop { replica: at, to }: Hop) -> bool {
         let (replica, partition) = (self.replicas.at(at), self.partition_of(at));
         let (from, target) = (self.nodes.at(replica.broker), self.nodes.at(to));
@@ -165,6 +174,7 @@ impl Board {
     }
 
     /// Returns a partition's preferred leader and its successor.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn succession(&self, partition: Partition) -> [Index; 2] {
         [0, 1].map(|at| partition.replicas.of(&self.replicas).get(at).map_or(NONE, |replica| replica.broker))
     }
@@ -176,13 +186,12 @@ impl Board {
     }
 
     /// Adds a replica to all tables, or with a `sign` of -1 removes it.
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn count(&mut self, at: Index, sign: i32) {
         let (replica, partition) = (self.replicas.at(at), self.partition_of(at));
         let (broker, bytes) = (replica.broker, i128::from(sign) * i128::from(partition.size));
         let position = at - partition.replicas.0;
-        let list = |set: &mut BTreeSet<Index>| {
-            _ = if sign > 0 { set.insert(at) } else { set.remove(&at) };
-        };
+        let list = |set: &mut ReplicaSet| set.set(at, sign > 0);
         self.held.update(broker, list);
         if replica.is_moved() {
             self.moved.update(broker, list);

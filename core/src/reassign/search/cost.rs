@@ -35,6 +35,7 @@ impl<K: Copy + PartialEq> Net<K, i32> {
     }
 
     /// Returns the change in the sum of the squared counts.
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn squares(&self, count: impl Fn(K) -> i32) -> i32 {
         self.iter().filter(|(_, by)| *by != 0).map(|(key, by)| by * (2 * count(key) + by)).sum()
     }
@@ -65,6 +66,7 @@ pub(super) struct Cost {
 
 impl Board {
     /// Returns the effect of a step, or `None` if it breaks a limit.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn effect(&self, step: &[Hop]) -> Option<Effect> {
         let (mut effect, mut received, mut copied) = (Effect::default(), Net::<Index, i64>::default(), 0);
         let mut is_optional = false;
@@ -103,6 +105,7 @@ impl Board {
     }
 
     /// Returns the first part of a step's cost, which decides most steps: the change in how topics crowd on brokers.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn crowding(&self, step: &[Hop]) -> i32 {
         let mut net = Net::default();
         for &Hop { replica, to } in step {
@@ -118,6 +121,7 @@ impl Board {
     }
 
     /// Returns the cost of a step that leaves crowding unchanged.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn minor_cost(&self, step: &[Hop]) -> Cost {
         let [mut topic_leaders, mut successors] = [Net::default(); 2];
         let [mut replicas, mut leaders] = [Net::default(); 2];

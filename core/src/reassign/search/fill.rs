@@ -21,6 +21,7 @@ use core::cmp::Reverse;
 use super::{
     board::{Board, Hop, Replica, Span},
     improve::Search,
+    replica_set::ReplicaSet,
     shortage::{Shortage, missing_bytes},
 };
 use crate::{
@@ -65,7 +66,7 @@ pub(crate) fn fill(board: &mut Board, is_limited: bool) -> usize {
     let blocked = plan(&mut whole, false);
     let deferred = adopt(board, &whole);
     if deferred > 0 {
-        let is_empty = board.moved.iter().all(BTreeSet::is_empty);
+        let is_empty = board.moved.iter().all(ReplicaSet::is_empty);
         top_up(board, if is_empty { Shortage::new } else { |_, _| Shortage::default() });
     }
     blocked + deferred
@@ -136,7 +137,7 @@ fn is_needed(board: &mut Board) -> bool {
     let budget = board.moves_left;
     board.moves_left = budget.min(1);
     top_up(board, Shortage::new);
-    let moved = board.moved.iter().flatten().next().copied();
+    let moved = board.moved.iter().flat_map(ReplicaSet::iter).next().copied();
     if let Some(replica) = moved {
         board.apply(Hop { replica, to: board.replicas.at(replica).home });
     }
@@ -165,7 +166,7 @@ fn construct(board: &mut Board, seed: i64) -> (usize, usize) {
         .iter()
         .filter(|each| each.replicas.of(&board.replicas).iter().any(Replica::is_moved))
         .count();
-    (board.moved.iter().map(BTreeSet::len).sum(), partitions)
+    (board.moved.iter().map(ReplicaSet::len).sum(), partitions)
 }
 
 /// Counts each broker's replicas of the selected topics.

@@ -10,12 +10,13 @@
 //!
 //! Strictly even bytes would leave no choice for the other objectives, because sizes are rarely equal. Hence the band.
 
-use alloc::{collections::BTreeSet, vec, vec::Vec};
+use alloc::{vec, vec::Vec};
 use core::cmp::Reverse;
 
 use super::{
     board::{Board, Freedom, Hop},
     cost::{Cost, Effect},
+    replica_set::ReplicaSet,
 };
 use crate::{
     java::{JavaRandom, RandomBits as _},
@@ -50,12 +51,21 @@ pub(crate) struct Search<'b> {
     emptiest: Vec<Vec<Index>>,
     /// The lowest and highest level of each broker that spreading may cause.
     bands: Vec<(i128, i128)>,
+    /// For each partition, the replicas of about its size. Empty until spreading starts.
+    similar: Vec<(Index, Index)>,
 }
 
 impl<'b> Search<'b> {
     pub(crate) fn new(board: &'b mut Board) -> Self {
         let emptiest = board.takers.clone();
-        Self { board, random: JavaRandom::new(0), may_remove_leaders: false, emptiest, bands: Vec::new() }
+        Self {
+            board,
+            random: JavaRandom::new(0),
+            may_remove_leaders: false,
+            emptiest,
+            bands: Vec::new(),
+            similar: Vec::new(),
+        }
     }
 
     /// Creates a search that may remove leaders to even out bytes.
@@ -92,20 +102,23 @@ impl<'b> Search<'b> {
     }
 
     pub(crate) fn spread(&mut self) {
+        self.similar = self.board.partitions.iter().map(|it| self.board.near_size(it.size.into())).collect();
         let is_optional = self.board.replicas.at(0).home != NONE;
-        if is_optional && self.board.topic_replicas.0.len() > 1 {
+        if is_optional && self.board.topic_replicas.rows().len() > 1 {
             self.spread_by(Aim::Wander, usize::MAX);
         }
         self.spread_by(Aim::Spread, 1);
     }
 
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn spread_by(&mut self, aim: Aim, moves_per_trial: usize) {
         self.fix_bands();
         let mut pending = Vec::new();
         self.repeat(moves_per_trial, |search, trial| {
             if pending.is_empty() {
-                pending.extend(search.board.moved.iter().flatten());
-                pending.sort_unstable();
+                pending.extend(search.board.moved.iter().flat_map(ReplicaSet::iter));
+                #[expect(clippy::stable_sort_primitive, reason = "it merges the brokers' sorted runs")]
+                pending.sort();
             }
             let replica =
                 if trial % 4 == 3 { search.below(search.board.replicas.len()) } else { pending.pop()? };
@@ -151,8 +164,9 @@ impl<'b> Search<'b> {
     }
 
     /// Runs trials until the allowance is spent, or a quarter of it brings no improvement.
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn repeat(&mut self, moves_per_trial: usize, mut trial: impl FnMut(&mut Self, usize) -> Option<()>) {
-        let moves: usize = self.board.moved.iter().map(BTreeSet::len).sum();
+        let moves: usize = self.board.moved.iter().map(ReplicaSet::len).sum();
         let allowance = moves.saturating_mul(TRIALS_PER_MOVE).min(MAX_TRIALS) + moves / moves_per_trial;
         let mut improved = 0;
         for at in 0..allowance {
@@ -165,6 +179,7 @@ impl<'b> Search<'b> {
     }
 
     /// Tries one destination for a replica, alone or with a second hop. Returns `Some` if it took a step.
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn trial(&mut self, replica: Index, aim: Aim) -> Option<()> {
         let first = (0..4).find_map(|_| self.draw_hop(replica, aim))?;
         let (mover, partition) = (self.board.replicas.at(replica), self.board.partition_of(replica));
@@ -181,8 +196,8 @@ impl<'b> Search<'b> {
         if self.take(&[first], aim).is_some() {
             return Some(());
         }
-        let similar =
-            (self.board.first_up_to(wanted + wanted / 8), self.board.first_up_to(wanted - wanted / 8 - 1));
+        let known = self.similar.get(mover.partition as usize).filter(|_| aim != Aim::Bytes).copied();
+        let similar = known.unwrap_or_else(|| self.board.near_size(wanted));
         let all = (0, index(self.board.replicas.len()));
         (0..PARTNERS).find_map(|attempt| {
             let (low, high) = if attempt % 3 == 2 || similar.0 == NONE { all } else { similar };
@@ -204,6 +219,7 @@ impl<'b> Search<'b> {
     }
 
     /// Tries to swap the positions of two new replicas of a partition, which changes its leader or successor for free.
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn trade_places(&mut self, at: Index) -> Option<()> {
         let span = self.board.partition_of(at).replicas;
         let other = span.0 + self.below((span.1 - span.0) as usize);
@@ -216,6 +232,7 @@ impl<'b> Search<'b> {
         )
     }
 
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn draw_hop(&mut self, at: Index, aim: Aim) -> Option<Hop> {
         let replica = self.board.replicas.at(at);
         let to = match replica.freedom {
@@ -240,6 +257,7 @@ impl<'b> Search<'b> {
     }
 
     /// Applies a step if it serves the aim.
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn take(&mut self, step: &[Hop], aim: Aim) -> Option<()> {
         let removes_leader = step.iter().any(|hop| self.board.replicas.at(hop.replica).is_kept_leader);
         (self.may_remove_leaders || !removes_leader).then_some(())?;
@@ -263,6 +281,7 @@ impl<'b> Search<'b> {
         })
     }
 
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn is_in_band(&self, effect: &Effect) -> bool {
         let is_inside = |(broker, bytes)| {
             let (disk, (low, high)) = (self.board.nodes.at(broker).disk, self.bands.at(broker));
@@ -297,7 +316,8 @@ fn evens_bytes(effect: &Effect, parts: i128) -> bool {
 }
 
 /// Returns the first replica of a broker from an index on, or else its last one.
-fn next(lists: &[BTreeSet<Index>], broker: Index, start: Index) -> Option<Index> {
+#[cfg_attr(hot_paths, optimize(speed))]
+fn next(lists: &[ReplicaSet], broker: Index, start: Index) -> Option<Index> {
     let list = lists.get(broker as usize)?;
-    list.range(start..).next().or_else(|| list.last()).copied()
+    list.around(start).1.next().or_else(|| list.iter().next_back()).copied()
 }

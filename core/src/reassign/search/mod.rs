@@ -12,5 +12,6 @@ pub(super) mod improve;
 mod progress;
 pub(super) mod rebalance;
 pub(super) mod removals;
+mod replica_set;
 pub(super) mod setup;
 mod shortage;

@@ -10,6 +10,7 @@ use alloc::{
 use super::{
     board::{Board, Hop},
     rebalance::Rebalancer,
+    replica_set::ReplicaSet,
 };
 use crate::{
     analysis::Share,
@@ -63,8 +64,12 @@ impl Rebalancer<'_> {
             Share::of_wide((board.level(*broker) - mean).max(0), mean)
         };
         let fullest = self.pods.values().flatten().max_by_key(|broker| self.load(**broker, 0));
-        let bytes: i128 =
-            board.moved.iter().flatten().map(|at| i128::from(board.partition_of(*at).size)).sum();
+        let bytes: i128 = board
+            .moved
+            .iter()
+            .flat_map(ReplicaSet::iter)
+            .map(|at| i128::from(board.partition_of(*at).size))
+            .sum();
         BalanceStep {
             moves: self.moves(),
             bytes: board.has_sizes.then(|| bytes.into()),
@@ -75,9 +80,10 @@ impl Rebalancer<'_> {
 }
 
 /// Counts the replicas beyond an even share of their topic within their pod.
+#[cfg_attr(hot_paths, optimize(speed))]
 fn surplus_replicas(board: &Board, pods: &BTreeMap<Index, BTreeSet<Index>>) -> u64 {
     let (mut surplus, mut totals) = (0, vec![0; board.nodes.len()]);
-    for topic in &board.topic_replicas.0 {
+    for topic in board.topic_replicas.rows() {
         let counts = topic.iter().filter_map(|(broker, count)| {
             Some((board.nodes.get(*broker as usize)?.pod, u64::from(count.unsigned_abs())))
         });

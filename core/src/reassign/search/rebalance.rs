@@ -106,6 +106,7 @@ impl<'b> Rebalancer<'b> {
     /// Returns the hops that put a replica on a broker, if the rules allow it.
     ///
     /// If another replica of the partition has left that broker, it returns, and this one takes its place.
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn route(&self, hop: Hop) -> Option<Vec<Hop>> {
         let span = self.board.partition_of(hop.replica).replicas;
         let siblings = span.of(&self.board.replicas);
@@ -155,6 +156,7 @@ impl<'b> Rebalancer<'b> {
     }
 
     /// Returns the taker and the step that even out bytes most, without copying much more than the tolerance requires.
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn best_step(&self, giver: Index, takers: &[Index]) -> Option<(Index, Vec<Hop>)> {
         let (board, held) = (&*self.board, self.board.held.get(giver as usize)?);
         let mut steps = Vec::new();
@@ -166,8 +168,9 @@ impl<'b> Rebalancer<'b> {
             let start =
                 board.first_up_to(ideal.min(board.bytes_left).min(disk.ceiling.saturating_sub(disk.used)));
             let route = |replica: &Index| Some((*replica, self.route(Hop { replica: *replica, to })?));
-            let smaller = held.range(start..).filter_map(route).take(NEIGHBOURS);
-            let larger = held.range(..start).rev().filter_map(route).take(NEIGHBOURS);
+            let (larger, smaller) = held.around(start);
+            let smaller = smaller.filter_map(route).take(NEIGHBOURS);
+            let larger = larger.filter_map(route).take(NEIGHBOURS);
             for (replica, step) in smaller.chain(larger) {
                 let Some(effect) = board.effect(&step) else { continue };
                 let size = i128::from(board.partition_of(replica).size);
@@ -204,6 +207,7 @@ impl<'b> Rebalancer<'b> {
         self.steps.len() > steps
     }
 
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn topic_step(&self, at: Index, first: Index, gap: i32) -> Option<Vec<Hop>> {
         let board = &*self.board;
         let (replica, partition, has) = (board.replicas.at(at), board.partition_of(at), board.siblings(at));
@@ -228,11 +232,9 @@ impl<'b> Rebalancer<'b> {
             .find(|(_, to, step)| self.stays_even(from, *to, size) && board.effect(step).is_some());
         single.map(|(.., step)| step.clone()).or_else(|| {
             routes.iter().find_map(|(Reverse(gain), to, step)| {
-                let (held, middle) = (board.held.get(*to as usize)?, partition.replicas.0);
-                let nearest = held
-                    .range(middle..)
-                    .take(4 * tries)
-                    .chain(held.range(first..middle).rev().take(4 * tries));
+                let (larger, smaller) = board.held.get(*to as usize)?.around(partition.replicas.0);
+                let nearest =
+                    smaller.take(4 * tries).chain(larger.take_while(|at| **at >= first).take(4 * tries));
                 nearest.copied().find_map(|partner| {
                     let other = board.partition_of(partner);
                     let is_useful = other.topic != partition.topic

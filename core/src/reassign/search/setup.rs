@@ -3,7 +3,10 @@
 use alloc::{collections::BTreeMap, vec, vec::Vec};
 use core::cmp::Reverse;
 
-use super::board::{Board, Freedom, Node, Partition, Replica, Span};
+use super::{
+    board::{Board, Freedom, Node, Partition, Replica, Span},
+    replica_set::ReplicaSet,
+};
 use crate::{
     analysis::Judge,
     cluster::BrokerId,
@@ -65,16 +68,14 @@ impl Setup<'_> {
         for change in order.iter().filter_map(|(_, at): &(_, Index)| changes.get(*at as usize)) {
             self.add(&mut board, change);
         }
-        let (mut held, mut moved) =
-            (vec![Vec::new(); board.nodes.len()], vec![Vec::new(); board.nodes.len()]);
+        board.held = vec![ReplicaSet::new(board.replicas.len(), board.nodes.len()); board.nodes.len()];
+        board.moved.clone_from(&board.held);
         for (replica, at) in
             board.replicas.iter().zip(0..).filter(|(replica, _)| replica.freedom != Freedom::Fixed)
         {
-            held.update(replica.broker, |list| list.push(at));
-            moved.update(replica.broker, |list| list.extend(replica.is_moved().then_some(at)));
+            board.held.update(replica.broker, |set| set.set(at, true));
+            board.moved.update(replica.broker, |set| set.set(at, replica.is_moved()));
         }
-        [board.held, board.moved] =
-            [held, moved].map(|lists| lists.into_iter().map(FromIterator::from_iter).collect());
         let result = search(&mut board);
         for (partition, (_, at)) in board.partitions.iter().zip(order) {
             changes.update(at, |change| self.write(partition.replicas.of(&board.replicas), change));
@@ -127,6 +128,7 @@ impl Setup<'_> {
         board
     }
 
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn count(&self, board: &mut Board, topic: Index, replicas: &[BrokerId], sign: i32) {
         let mut brokers = replicas.iter().take(self.positions()).map(|id| self.fullness.index(*id));
         for broker in brokers.clone() {
@@ -139,6 +141,7 @@ impl Setup<'_> {
         board.successors.add(leader, brokers.next().unwrap_or(NONE), sign);
     }
 
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn add(&self, board: &mut Board, change: &Change<'_>) {
         let topic = change.topic_index;
         let (current, planned) = (change.now.target(), change.brokers());
@@ -199,6 +202,7 @@ impl Setup<'_> {
         Span(first, index(board.lists.len()))
     }
 
+    #[cfg_attr(hot_paths, optimize(speed))]
     fn write(&self, replicas: &[Replica], change: &mut Change<'_>) {
         let id = |replica: &Replica| self.judge.index().ids().at(replica.broker);
         if self.scope == Scope::Leaders {
