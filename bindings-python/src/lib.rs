@@ -14,6 +14,7 @@ mod placed;
 mod placement;
 mod replay;
 mod replicas;
+mod settings;
 mod tape;
 
 use pyo3::prelude::*;
@@ -32,6 +33,14 @@ mod _native {
     use crate::placement::{Placement, TopicPlacement, topic_at};
     #[pymodule_export]
     use crate::replicas::Replicas;
+    #[pymodule_export]
+    use crate::settings::parse_settings;
+    /// The names of the settings in `podstripe.toml`.
+    #[pymodule_export]
+    const SETTINGS: &[&str] = podstripe::formats::SettingsFile::NAMES;
+    /// The maximum size of that file.
+    #[pymodule_export]
+    const MAX_SETTINGS_BYTES: usize = podstripe::formats::SettingsFile::MAX_BYTES;
     /// The package's version.
     #[pymodule_export]
     const VERSION: &str = env!("CARGO_PKG_VERSION");

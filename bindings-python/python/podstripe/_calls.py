@@ -89,8 +89,8 @@ def load(
     An input is a text, bytes, a `pathlib.Path`, an open file or decoded JSON. A `str` is never the name of a file.
 
     Args:
-        inputs: Snapshots and tool outputs in any format, oldest first. They are merged field by field, and the other
-            fields of the request replace their part of the result.
+        inputs: Snapshots, tool outputs in any format, `pods.json` and `podstripe.toml`, oldest first. They are merged
+            field by field, and the other fields of the request replace their part of the result.
         racks: The brokers' racks, by broker id or by name: `{1: "a"}` or `{"a": [1]}`, as data or text.
         pods: The brokers' pods, in the forms of `racks`, as Cruise Control's broker sets, or as `server.properties`
             files, which may also set the rule.

@@ -9,7 +9,9 @@ from ._types import Spec
 
 __all__ = [
     "MAX_JSON_BYTES",
+    "MAX_SETTINGS_BYTES",
     "MAX_TEXT_BYTES",
+    "SETTINGS",
     "VERSION",
     "AnswerJson",
     "Model",
@@ -19,18 +21,22 @@ __all__ = [
     "Rows",
     "TopicPlacement",
     "call",
+    "parse_settings",
     "place",
     "place_json",
     "plan_json",
     "topic_at",
 ]
 
+SETTINGS: list[str]
+MAX_SETTINGS_BYTES: int
 MAX_JSON_BYTES: int
 MAX_TEXT_BYTES: int
 VERSION: str
 
 def call(name: str, *arguments: object) -> Any: ...
 def place(request: Mapping[str, Any]) -> Placement: ...
+def parse_settings(source: str, text: str) -> dict[str, str]: ...
 def plan_json(plan: object) -> str: ...
 def place_json(request: str) -> Placement: ...
 def topic_at(placement: Placement, at: int) -> TopicPlacement: ...

@@ -7,6 +7,7 @@
 //! | `rpk_cluster_info`, `tool_brokers` | brokers as `rpk` and other tools list them, as text and in JSON | yes | |
 //! | `inventory`, `msk`, `node_pools` | brokers as CSV or TSV; Amazon MSK's nodes; Strimzi's node pools | yes | |
 //! | `server_properties` | brokers, pods and the canary rule in `server.properties` | yes | |
+//! | `settings_file` | `podstripe.toml` | yes | |
 //! | `kcat`, `kcat_text` | `kcat -L -J`; the text of `kcat -L` | yes | |
 //! | `describe` | the listing of `kafka-topics --describe` | yes | yes |
 //! | `configs`, `metadata_quorum` | the output of `kafka-configs` and of `kafka-metadata-quorum` | yes | |
@@ -62,6 +63,7 @@ mod records;
 mod replica_assignment;
 mod rpk_cluster_info;
 mod server_properties;
+mod settings_file;
 mod text;
 mod tool_brokers;
 mod topicctl;
@@ -74,8 +76,8 @@ pub use crate::value::{Note, NoteCode};
 pub(crate) use any::SnapshotData;
 pub use any::{BrokersText, Content, Document, parse_brokers, parse_name_map, read_document, snapshot_json};
 pub(crate) use any::{
-    Configs, Supplement, facts_json, is_snapshot, missing_part, quorum_in, read_snapshot, snapshot_settings,
-    unknown_from,
+    Configs, Supplement, facts_json, is_name_map, is_snapshot, missing_part, quorum_in, read_snapshot,
+    snapshot_settings, unknown_from,
 };
 pub use api_versions::parse_api_versions;
 pub use broker_list::{broker_list_text, parse_broker_list};
@@ -103,6 +105,7 @@ pub use records::{attribute_names, reassignment_json};
 pub use replica_assignment::{parse_replica_assignment, replica_assignment};
 pub use rpk_cluster_info::parse_rpk_cluster_info;
 pub(crate) use server_properties::{canary_rules, server_properties};
+pub use settings_file::SettingsFile;
 pub use text::Format;
 pub(crate) use text::properties::{BROKER_POD, CANARY_INTERVAL, CANARY_POD, NODE_ID, escaped, trimmed};
 pub(crate) use text::refused;

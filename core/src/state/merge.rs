@@ -35,6 +35,14 @@ impl Snapshot {
         let mut conflicts = Vec::from_iter(self.settings.merge(settings).then(|| "the rules".into()));
         update(&mut self.cluster_id, cluster_id);
         update(&mut self.kafka_version, kafka_version);
+        if self
+            .quorum
+            .as_ref()
+            .zip(quorum.as_ref())
+            .is_some_and(|(known, later)| known.voters != later.voters)
+        {
+            conflicts.push("the voters of the quorum".into());
+        }
         update(&mut self.quorum, quorum);
         if let Some(brokers) = brokers {
             let merge = |known: &mut Broker, later| merge_broker(known, later, &mut conflicts);

@@ -2,6 +2,7 @@
 
 use alloc::{
     collections::{BTreeMap, BTreeSet},
+    format,
     string::String,
     vec::Vec,
 };
@@ -10,15 +11,18 @@ use serde::Serialize;
 use crate::{
     analysis::known_min_isr,
     api::{
-        model::merger::{MAX_INPUTS, MergedInput, Merger, UNNAMED},
+        model::{
+            carried::moved_pods_note,
+            merger::{MAX_INPUTS, MergedInput, Merger, UNNAMED},
+        },
         request::declared::{Declared, Signature, fields},
     },
     cluster::{Broker, BrokerId},
-    error::Error,
+    error::{Error, named},
     formats::facts_json,
     limits::MAX_TEXT_BYTES,
     state::{Plan, unknown_broker},
-    value::{Note, Value},
+    value::{Note, NoteCode, Value},
 };
 
 const FIELDS: &[Declared] = fields! {
@@ -76,9 +80,25 @@ pub fn merge(request: &Value) -> Result<Merged, Error> {
     })
 }
 
+/// Clears the brokers' pods if the given ones contradict them, and drops those of brokers that are not listed.
+fn reconcile(brokers: &mut [Broker], pods: &mut BTreeMap<BrokerId, String>) -> Vec<Note> {
+    let mut notes = Vec::from_iter(moved_pods_note(brokers, |id| pods.get(&id)));
+    for broker in brokers.iter_mut().filter(|_| !notes.is_empty()) {
+        broker.pod = None;
+    }
+    let listed: BTreeSet<BrokerId> = brokers.iter().map(|broker| broker.id).collect();
+    let unknown: Vec<BrokerId> = pods.keys().copied().filter(|id| !listed.contains(id)).collect();
+    if !unknown.is_empty() {
+        pods.retain(|id, _| listed.contains(id));
+        let message = format!("the pods name {}, which the cluster does not list", named(&unknown));
+        notes.push(Note::new(NoteCode::UnknownBrokers, message));
+    }
+    notes
+}
+
 fn finish(mut merger: Merger, inputs: Vec<MergedInput>) -> Merged {
     merger.finish();
-    let Merger { mut facts, pods, plan, conflicts: notes, .. } = merger;
+    let Merger { mut facts, mut pods, plan, conflicts: mut notes, .. } = merger;
     facts.sort_sizes();
     let cluster = &mut facts.snapshot;
     let topics = cluster.topics.as_ref().map_or(&[][..], |state| &state.topics);
@@ -87,10 +107,14 @@ fn finish(mut merger: Merger, inputs: Vec<MergedInput>) -> Merged {
     let current = topics.iter().flat_map(|topic| &topic.partitions).flat_map(|row| &row.replicas);
     let planned = plan.iter().flat_map(|plan| &plan.entries).flat_map(|entry| &entry.replicas);
     let hosts: BTreeSet<BrokerId> = current.chain(planned).copied().collect();
-    let settings: Vec<u32> = topics.iter().filter_map(|topic| known_min_isr(topic, None)).collect();
+    let default = cluster.settings.min_insync_replicas;
+    let settings: Vec<u32> = topics.iter().filter_map(|topic| known_min_isr(topic, default)).collect();
     let topics_without_min_isr = topics.len() - settings.len();
 
     let brokers_listed = cluster.brokers.is_some();
+    if let Some(listed) = &mut cluster.brokers {
+        notes.extend(reconcile(listed, &mut pods));
+    }
     let mut brokers: BTreeMap<BrokerId, Broker> = match cluster.brokers.take() {
         Some(listed) => listed.into_iter().map(|broker| (broker.id, broker)).collect(),
         None => hosts.iter().map(|&id| (id, unknown_broker(id))).collect(),

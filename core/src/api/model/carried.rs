@@ -1,11 +1,14 @@
 //! Finds the rules and settings in a field that holds a whole cluster.
 
+use alloc::{format, string::String};
+
 use super::source::snapshot_in;
 use crate::{
-    error::{Error, ErrorCode},
+    cluster::{Broker, BrokerId},
+    error::{Error, ErrorCode, named},
     formats::{Content, is_snapshot, read_document, server_properties, settings_from, snapshot_settings},
     placement::IsolationRules,
-    state::{Settings, rules_text},
+    state::{Settings, ids_where, rules_text},
     value::{Field, Note, NoteCode, Value},
 };
 
@@ -48,5 +51,18 @@ pub(crate) fn replacement_note(carried: &IsolationRules, given: &IsolationRules)
     (!carried.as_slice().is_empty() && carried != given).then(|| {
         let (given, carried) = (rules_text(given), rules_text(carried));
         Note::new(NoteCode::RuleReplaced, format_args!("using {given}, but the cluster has {carried}"))
+    })
+}
+
+/// Returns a note if given pods contradict those of a cluster's brokers.
+pub(crate) fn moved_pods_note<'p>(
+    brokers: &[Broker],
+    given: impl Fn(BrokerId) -> Option<&'p String>,
+) -> Option<Note> {
+    let moved =
+        ids_where(brokers, |it| it.pod.as_ref().zip(given(it.id)).is_some_and(|(known, pod)| known != pod));
+    (!moved.is_empty()).then(|| {
+        let message = format!("using the given pods, which differ from the cluster's for {}", named(&moved));
+        Note::new(NoteCode::RuleReplaced, message)
     })
 }

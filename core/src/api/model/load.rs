@@ -4,7 +4,7 @@ use alloc::{borrow::Cow, collections::BTreeMap, format, string::String, vec::Vec
 use serde::Serialize;
 
 use super::{
-    carried::replacement_note,
+    carried::{moved_pods_note, replacement_note},
     cluster::ClusterModel,
     merger::{MAX_INPUTS, MergedInput, Merger},
 };
@@ -20,20 +20,20 @@ use crate::{
         },
     },
     cluster::{Broker, BrokerId},
-    error::{Error, ErrorCode, named},
-    formats::{Supplement, parse_name_map, refused, server_properties},
+    error::{Error, ErrorCode},
+    formats::{SettingsFile, Supplement, parse_name_map, refused, server_properties},
     limits::MAX_NAME_BYTES,
     placement::CanarySpec,
     planning::place::checks::checked_rules,
-    state::{ClusterFacts, Origin, Part, Settings, Sizes, Snapshot, as_brokers, ids_where},
+    state::{ClusterFacts, Origin, Part, Settings, Sizes, Snapshot, as_brokers},
     value::{Field, Note, NoteCode, Value, brief},
 };
 
 type Pods = BTreeMap<BrokerId, Option<String>>;
 
 const INPUTS: &[Declared] = fields! {
-    /// Snapshots and tool outputs in any format, oldest first. They are merged field by field, and the other fields of
-    /// the request replace their part of the result.
+    /// Snapshots, tool outputs in any format, `pods.json` and `podstripe.toml`, oldest first. They are merged field by
+    /// field, and the other fields of the request replace their part of the result.
     inputs: "inputs",
     /// The brokers' racks, by broker id or by name: `{1: "a"}` or `{"a": [1]}`, as data or text.
     racks: "labels",
@@ -194,7 +194,7 @@ impl ClusterModel<'static> {
 
 /// Returns whether the last input shows topics as they are, and not only their names or a plan for them.
 fn is_state(input: &MergedInput, merger: &Merger) -> bool {
-    input.what == Some(Supplement::WHAT)
+    matches!(input.what, Some(Supplement::WHAT | SettingsFile::WHAT))
         || merger.has_snapshot && input.topics.is_none() && input.partitions.is_none()
         || input.partitions.is_some() && (input.topics.is_some() || merger.has_generated())
 }
@@ -243,15 +243,11 @@ impl ClusterModel<'_> {
 
     /// Adds pods. If they contradict those that were saved with a rule, they replace them all.
     fn set_pods(&mut self, pods: &Pods) -> Result<(), Error> {
-        let differs = |it: &Broker| {
-            it.pod.is_some() && pods.get(&it.id).is_some_and(|pod| pod.is_some() && *pod != it.pod)
-        };
-        let moved = ids_where(self.brokers(), differs);
-        if moved.is_empty() || !self.has_carried_rules {
+        let note = moved_pods_note(self.brokers(), |id| pods.get(&id)?.as_ref());
+        if note.is_none() || !self.has_carried_rules {
             return self.label("pods", |brokers, notes| apply_pods(brokers, pods, notes));
         }
-        let message = format!("using the given pods, which differ from the cluster's for {}", named(&moved));
-        self.other_notes.push(Note::new(NoteCode::RuleReplaced, message));
+        self.other_notes.extend(note);
         self.replace_pods("pods", pods)
     }
 

@@ -3,15 +3,18 @@
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 use serde::Serialize;
 
+use super::carried::replacement_note;
 use crate::{
+    analysis::KafkaVersion,
     cluster::BrokerId,
-    error::{Error, ErrorCode, listed},
+    error::{Error, ErrorCode, listed, named},
     formats::{
-        Configs, Content, Document, Format, GenerateOutput, Supplement, is_snapshot, read_document,
-        read_snapshot, refused,
+        Configs, Content, Document, Format, GenerateOutput, SettingsFile, Supplement, is_name_map,
+        is_snapshot, parse_name_map, read_document, read_snapshot, refused,
     },
+    placement::IsolationRules,
     state::{ClusterFacts, ClusterState, Part, Plan, Sizes, Snapshot, unknown_broker},
-    value::{Note, NoteCode},
+    value::{Note, NoteCode, quoted},
 };
 
 /// The maximum number of inputs.
@@ -51,12 +54,14 @@ pub(crate) struct Merger {
     pub(crate) plan: Option<Content>,
     /// Notes about inputs that contradict earlier ones.
     pub(crate) conflicts: Vec<Note>,
-    /// The pods that Cruise Control's broker sets declare.
+    /// The pods that pod maps and Cruise Control's broker sets declare.
     pub(crate) pods: BTreeMap<BrokerId, String>,
     /// The current assignments that `--generate` printed. They only fill gaps, because they show nothing but replicas.
     generated_from: Vec<Plan>,
     /// The configs that `kafka-configs` printed. The topics may come in a later input.
     configs: Configs,
+    /// The rules of `podstripe.toml`. As for the command, they replace those of a snapshot in any order.
+    rules: Option<IsolationRules>,
 }
 
 impl Merger {
@@ -64,16 +69,8 @@ impl Merger {
     pub(crate) fn add(&mut self, source: &str, text: &str, index: usize) -> Result<MergedInput, Error> {
         let mut input = MergedInput::default();
         let later = self.read(source, text, &mut input)?;
-        if let (Some(known), Some(id)) = (&self.facts.snapshot.cluster_id, &later.snapshot.cluster_id)
-            && known != id
-        {
-            let what = format_args!("this is cluster {id}, but an earlier input is cluster {known}");
-            return Err(refused(source, ErrorCode::InvalidRequest, what, id));
-        }
-        let quorums = self.facts.snapshot.quorum.as_ref().zip(later.snapshot.quorum.as_ref());
-        let has_other_voters = quorums.is_some_and(|(known, later)| known.voters != later.voters);
-        let mut conflicts = self.facts.merge(later);
-        conflicts.extend(has_other_voters.then(|| "the voters of the quorum".into()));
+        self.check_cluster(source, &later.snapshot)?;
+        let conflicts = self.facts.merge(later);
         if !conflicts.is_empty() {
             let message = format!(
                 "input {} contradicts an earlier input, and its values are used: {}; read all inputs at the same time",
@@ -83,6 +80,50 @@ impl Merger {
             self.conflicts.push(Note::new(NoteCode::InputsConflict, message));
         }
         Ok(input)
+    }
+
+    /// Rejects an input that belongs to another cluster.
+    fn check_cluster(&self, source: &str, later: &Snapshot) -> Result<(), Error> {
+        match (&self.facts.snapshot.cluster_id, &later.cluster_id) {
+            (Some(known), Some(id)) if known != id => {
+                let what = format_args!("this is cluster {id}, but an earlier input is cluster {known}");
+                Err(refused(source, ErrorCode::InvalidRequest, what, id))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn read_settings(&mut self, source: &str, text: &str) -> Result<ClusterFacts, Error> {
+        let file = SettingsFile::parse(source, text)?;
+        let (rules, snapshot) = (file.rules(source)?, file.facts(source)?);
+        self.check_cluster(source, &snapshot)?;
+        if let Some(version) =
+            snapshot.kafka_version.as_deref().filter(|it| KafkaVersion::parse(it).is_none())
+        {
+            let what = format!("kafka-version: expected a release such as 3.9, got {}", quoted(version));
+            return Err(refused(source, ErrorCode::InvalidConfig, what, &quoted(version)));
+        }
+        if let Some(rules) = rules {
+            self.conflicts.extend(self.rules.as_ref().and_then(|earlier| replacement_note(earlier, &rules)));
+            self.rules = Some(rules);
+        }
+        let mut facts = ClusterFacts::from(snapshot);
+        facts.notes.of(Part::Brokers).extend(file.skipped());
+        Ok(facts)
+    }
+
+    /// Adds pods, and returns the number of their brokers.
+    fn add_pods(&mut self, pods: Vec<(BrokerId, String)>) -> usize {
+        let (count, mut moved) = (pods.len(), Vec::new());
+        for (id, pod) in pods {
+            moved.extend(self.pods.insert(id, pod.clone()).filter(|earlier| *earlier != pod).map(|_| id));
+        }
+        if !moved.is_empty() {
+            let message =
+                format!("two inputs give different pods for {}, and the later one is used", named(&moved));
+            self.conflicts.push(Note::new(NoteCode::InputsConflict, message));
+        }
+        count
     }
 
     /// Reads an input without merging it, which keeps the order of its brokers and topics.
@@ -98,6 +139,12 @@ impl Merger {
         } else if let Some(Supplement { snapshot, configs, rest: None }) = Supplement::take(source, text)? {
             self.configs.append(configs);
             (Format::Snapshot, Supplement::WHAT, snapshot.into())
+        } else if SettingsFile::is_in(text) {
+            (Format::Snapshot, SettingsFile::WHAT, self.read_settings(source, text)?)
+        } else if is_name_map(text) {
+            let pods = parse_name_map(source, text)?.into_iter().filter_map(|(id, pod)| Some((id, pod?)));
+            input.brokers = Some(self.add_pods(pods.collect()));
+            (Format::BrokerSets, "a pod map", ClusterFacts::default())
         } else {
             let document = read_document(source, text, None, None)?;
             let what = document.what();
@@ -144,10 +191,8 @@ impl Merger {
             Content::LogDirs(log_dirs) => snapshot.log_dirs = Some(log_dirs),
             Content::Topics(names) => input.topics = Some(names.len()),
             Content::BrokerSets(sets) => {
-                input.brokers = Some(sets.iter().map(|set| set.brokers.len()).sum());
-                for set in sets {
-                    self.pods.extend(set.brokers.into_iter().map(|id| (id, set.id.clone())));
-                }
+                let pods = sets.iter().flat_map(|set| set.brokers.iter().map(|id| (*id, set.id.clone())));
+                input.brokers = Some(self.add_pods(pods.collect()));
             }
             Content::Plans(GenerateOutput { current: Some(current), proposed: Some(proposed) }) => {
                 input.partitions = Some(proposed.entries.len());
@@ -167,12 +212,18 @@ impl Merger {
         !self.generated_from.is_empty()
     }
 
-    /// Adds the partitions that only the output of `--generate` shows, and topic configs. Call it after the last input.
+    /// Adds the partitions that only the output of `--generate` shows, topic configs and the rules of the settings. Call it
+    /// after the last input.
     pub(crate) fn finish(&mut self) {
         for current in self.generated_from.drain(..).rev() {
             self.facts.snapshot.topics.get_or_insert_default().add_missing(ClusterState::from_plan(&current));
         }
         let configs = core::mem::take(&mut self.configs);
         self.conflicts.extend(configs.add_to(&mut self.facts.snapshot));
+        if let Some(rules) = self.rules.take() {
+            let settings = &mut self.facts.snapshot.settings;
+            self.conflicts.extend(replacement_note(&settings.rules, &rules));
+            settings.rules = rules;
+        }
     }
 }

@@ -15,6 +15,7 @@ mod supplement;
 pub use brokers::{BrokersText, parse_brokers};
 pub use content::Content;
 pub use document::{Document, read_document};
+pub(crate) use name_map::is_name_map;
 pub use name_map::parse_name_map;
 pub(crate) use snapshot::{is_snapshot, missing_part, read_snapshot, snapshot_settings, unknown_from};
 #[cfg(feature = "schema")]

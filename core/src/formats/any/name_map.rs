@@ -22,7 +22,7 @@ use crate::{
         records::{broker_id_key, name_from},
         server_properties,
         text::{
-            invalid, is_file_name, is_yaml, kind_of_json, kind_of_text,
+            Format, invalid, is_file_name, is_yaml, kind_of_json, kind_of_text,
             table::{POD, RACK, Table},
             unexpected,
         },
@@ -99,6 +99,26 @@ pub fn parse_name_map(source: &str, text: &str) -> Result<BTreeMap<BrokerId, Opt
         }
     }
     Ok(names)
+}
+
+/// Returns whether a text is a JSON map from names to broker ids, or the reverse, and has no other format.
+pub(crate) fn is_name_map(text: &str) -> bool {
+    /// Longer inputs are not parsed just to find out.
+    const MAX_BYTES: usize = 1 << 20;
+    // One id is enough, so that the reader names what is wrong with the others.
+    let is_id = |id: &Value| match id {
+        Value::Text(digits) => digits.parse::<BrokerId>().is_ok(),
+        other => matches!(other, Value::Int(_) | Value::Float(_)),
+    };
+    let is_entry = |(key, value): &(String, Value)| match value {
+        Value::List(ids) => ids.is_empty() || ids.iter().any(is_id),
+        Value::Text(_) | Value::Null => key.parse::<BrokerId>().is_ok(),
+        _ => false,
+    };
+    text.len() <= MAX_BYTES
+        && Format::of(text).is_none()
+        && Value::from_json("", text)
+            .is_ok_and(|map| !map.entries().is_empty() && map.entries().iter().all(is_entry))
 }
 
 /// Returns the first line if it looks like the header of a table, rather than like JSON.

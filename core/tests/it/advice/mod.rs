@@ -5,6 +5,7 @@ mod hidden_facts;
 mod planners;
 mod recommend;
 mod remedies;
+mod settings;
 
 use podstripe::api;
 use serde_json::{Value, json};

@@ -11,23 +11,16 @@ directory, or the one that `PODSTRIPE_CONFIG` names. Files in it are relative to
 from __future__ import annotations
 
 import os
-import reprlib
 import sys
 from pathlib import Path
 
+from ... import PlacementError, _native
 from ..errors import CommandError
 from .files import read_text
 
-MAX_BYTES = 16 << 10
-"""The parser takes quadratic time and memory on long dotted keys."""
-
 FILES = ("command-config", "brokers", "racks", "pods")
 LISTS = ("exempt-topic", "exempt-prefix")
-FLAGS = ("exempt-internal-topics",)
-SETTINGS = (
-    *("bootstrap-server", *FILES, "canary-name", "canary-interval"),
-    *("min-insync-replicas", "kafka-version", *LISTS, *FLAGS, "cluster-id"),
-)
+SETTINGS = tuple(_native.SETTINGS)
 CONFIG = "PODSTRIPE_CONFIG"
 DEFAULT = Path("podstripe.toml")
 REPLACED_BY = {"--bootstrap-server": ("brokers",), "--snapshot": ("brokers", "bootstrap-server")}
@@ -80,28 +73,7 @@ def _file_name(name: str) -> str:
 
 
 def _read(path: Path) -> dict[str, str]:
-    import tomllib
-
     try:
-        found = tomllib.loads(read_text("", path, MAX_BYTES).removeprefix("\ufeff"))
-    except RecursionError as error:
-        raise CommandError(f"{path}: lists and tables are nested too deeply") from error
-    except ValueError as error:
-        raise CommandError(f"{path}: not valid TOML: {error}") from error
-    for name, value in found.items():
-        if name not in SETTINGS:
-            raise CommandError(f"{path}: unknown setting {name!r}; expected one of {', '.join(SETTINGS)}")
-        if name in FLAGS:
-            if not isinstance(value, bool):
-                raise CommandError(f"{path}: {name}: expected true or false, got {reprlib.repr(value)}")
-            found[name] = str(value).lower()
-        elif name in LISTS:
-            names = value if isinstance(value, list) else [value]
-            if not all(isinstance(each, str) and each.split() == [each] for each in names):
-                raise CommandError(f"{path}: {name}: expected a list of names, got {reprlib.repr(value)}")
-            found[name] = ",".join(names)
-        elif not isinstance(value, (str, int)) or isinstance(value, bool):
-            raise CommandError(f"{path}: {name}: expected a string or an integer, got {reprlib.repr(value)}")
-        if "\0" in str(found[name]):
-            raise CommandError(f"{path}: {name}: expected a string without NUL characters")
-    return {name: str(value) for name, value in found.items()}
+        return _native.parse_settings("settings", read_text("", path, _native.MAX_SETTINGS_BYTES))
+    except PlacementError as error:
+        raise CommandError(f"{path}{str(error).removeprefix('settings')}") from None
