@@ -1297,6 +1297,8 @@ export interface Audit {
     violations: number;
     /** Brokers without a pod, sorted by id. Empty if no rule is in effect. */
     podless: number[];
+    /** Whether the cluster is isolated. It is `null` if no partition violates a rule but that proves nothing: no rule is in effect, a broker with replicas has no pod, or the input may lack partitions. */
+    holds: boolean | null;
   };
   /** Partition counts by state. */
   health: {

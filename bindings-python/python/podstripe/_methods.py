@@ -695,6 +695,7 @@ class Methods(Loaded):
         replication_factor: int | None = None,
         allow_empty: bool | None = None,
         max_disk_percent: int | None = None,
+        skip_remedies: bool | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
@@ -709,6 +710,8 @@ class Methods(Loaded):
             allow_empty: Whether to accept a listing without partitions, such as when a filter matched none.
             max_disk_percent: The disk use in percent above which a log directory is reported. Needs disk capacities.
                 Defaults to 90.
+            skip_remedies: Whether to suggest no remedies. Testing them takes several times as long as the rest of the
+                audit.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.

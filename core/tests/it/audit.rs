@@ -151,7 +151,7 @@ fn c03_brokers_without_a_pod_are_named_with_what_they_hold() {
         answer["isolation"],
         json!({
             "partitions": {"part": 2, "whole": 10, "percent": "20", "percentNumber": 20},
-            "brokers": {"part": 2, "whole": 6, "percent": "33.3", "percentNumber": 33.3}, "violations": 0, "podless": [3, 6],
+            "brokers": {"part": 2, "whole": 6, "percent": "33.3", "percentNumber": 33.3}, "violations": 0, "podless": [3, 6], "holds": null,
         })
     );
     let podless: Vec<&Value> =
@@ -479,7 +479,7 @@ fn rules_that_do_nothing_are_named() {
         vacuous["isolation"],
         json!({
             "partitions": {"part": 0, "whole": 2, "percent": "0", "percentNumber": 0},
-            "brokers": {"part": 2, "whole": 2, "percent": "100", "percentNumber": 100}, "violations": 0, "podless": [],
+            "brokers": {"part": 2, "whole": 2, "percent": "100", "percentNumber": 100}, "violations": 0, "podless": [], "holds": null,
         })
     );
     assert_eq!(vacuous["balance"].as_array().map(Vec::len), Some(1));
@@ -583,7 +583,7 @@ fn requests_that_cannot_be_answered_are_refused() {
             ErrorCode::InvalidRequest,
             "plan",
             "plan: unknown field; an audit request has brokers, current, minInsyncReplicas, kafkaVersion, \
-             replicationFactor, allowEmpty, maxDiskPercent, canary, rules, rackAware, logDirs",
+             replicationFactor, allowEmpty, maxDiskPercent, skipRemedies, canary, rules, rackAware, logDirs",
         ),
     ] {
         let error = call("audit", &request).expect_err("it is refused");

@@ -3,7 +3,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
-from .._answer import Answer, Rows, with_rows
+from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._types import Counts
 from .common import (
     BrokerLoad,
@@ -60,6 +60,9 @@ class Isolation:
     """Number of partitions that violate the isolation rules."""
     podless: tuple[int, ...]
     """Brokers without a pod, sorted by id. Empty if no rule is in effect."""
+    holds: bool | None = NOT_SET
+    """Whether the cluster is isolated. It is `None` if no partition violates a rule but that proves nothing: no rule is
+    in effect, a broker with replicas has no pod, or the input may lack partitions."""
 
 
 @dataclass(frozen=True, slots=True)

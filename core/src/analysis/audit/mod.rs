@@ -2,6 +2,7 @@
 
 pub(super) mod broker_tally;
 pub(super) mod health;
+pub(super) mod isolation;
 pub(super) mod report;
 pub(super) mod throttles;
 pub(super) mod weak_spots;

@@ -17,13 +17,14 @@ use serde::Serialize;
 use super::{
     broker_tally::{Host, Hosts},
     health::HealthCount,
+    isolation::Isolation,
     throttles::leftover_throttle,
     weak_spots::{idle_pods, single_replica},
 };
 use crate::{
     analysis::{
         BrokerLoad, Cause, Condition, Counts, Feasibility, Finding, FindingCode, Health, Judge, KafkaVersion,
-        NotChecked, SetBalance, Severity, Share, Verdict,
+        NotChecked, SetBalance, Severity, Verdict,
         balance::SetCount,
         by_name, causes,
         causes::remedy::Aims,
@@ -52,22 +53,6 @@ pub struct AuditOptions {
     pub kafka_version: KafkaVersion,
 }
 
-/// Compliance with the isolation rules.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-#[serde(rename_all = "camelCase")]
-#[non_exhaustive]
-pub struct Isolation {
-    /// Share of partitions that a rule confines to a pod.
-    pub partitions: Share,
-    /// Share of brokers that are in a pod with a rule.
-    pub brokers: Share,
-    /// Number of partitions that violate the isolation rules.
-    pub violations: u64,
-    /// Brokers without a pod, sorted by id. Empty if no rule is in effect.
-    pub podless: Vec<BrokerId>,
-}
-
 /// The spread of partitions across racks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -90,7 +75,7 @@ pub struct RackSpread {
 ///              "brokers": [], "topics": 1, "partitions": 1, "findings": {"CANARY_OUTSIDE_POD": 1},
 ///              "advice": "move the replicas to brokers that the rules allow", "remedy": {"call": "isolate"}}],
 ///  "isolation": {"partitions": {"part": 2, "whole": 20, "percent": "10"},
-///                "brokers": {"part": 3, "whole": 6, "percent": "50"}, "violations": 1, "podless": []},
+///                "brokers": {"part": 3, "whole": 6, "percent": "50"}, "violations": 1, "podless": [], "holds": false},
 ///  "health": {"partitions": 20, "offline": 0, "underReplicated": 0, "underMinIsr": 0, "underMinIsrSetting": 0,
 ///             "atMinIsr": 0, "leaderNotPreferred": 0, "moving": 0},
 ///  "racks": {"partitions": 20, "narrow": 0},
@@ -154,6 +139,7 @@ pub(crate) fn audit_with(
     audit.causes = causes(&mut audit.findings, Some(judge), Some(&aims));
     audit.counts = Counts::ordered(&mut audit.findings);
     audit.verdict = audit.counts.verdict();
+    audit.isolation.conclude(state, &audit.findings);
     Ok(audit)
 }
 

@@ -30,6 +30,8 @@ options! {
         allow_empty: bool = FLAG,
         /// The disk use in percent above which a log directory is reported. Needs disk capacities. Defaults to 90.
         max_disk_percent: Option<u32> = DISK_PERCENT,
+        /// Whether to suggest no remedies. Testing them takes several times as long as the rest of the audit.
+        skip_remedies: bool = FLAG,
     }
 }
 
@@ -90,6 +92,7 @@ impl ClusterModel<'_> {
             .with(disks.findings())
             .explained_in(&mut audit.causes)
             .add_to(&mut audit.findings);
+        audit.isolation.conclude(current, &audit.findings);
         Ok(Audit { notes, ..audit })
     }
 }
@@ -150,5 +153,6 @@ pub fn audit(request: &AuditRequest) -> Result<Audit, Error> {
         replication_factor,
         allow_empty: request.allow_empty,
         max_disk_percent: request.disks.max_percent,
+        skip_remedies: false,
     })
 }

@@ -22,6 +22,7 @@ impl ClusterModel<'_> {
         let mut causes = core::mem::take(&mut audit.causes);
         for cause in causes.iter_mut().filter(|cause| cause.code.remedy_call().is_some()) {
             let works = cause.remedy.as_ref().is_some_and(|remedy| match remedy.call {
+                _ if options.skip_remedies => false,
                 // The finding counts only the partitions that an election changes.
                 "elect" => true,
                 _ if audit.health.partitions > MAX_PLANNED_PARTITIONS => self.has_no_obstacle(audit, cause),

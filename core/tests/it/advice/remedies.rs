@@ -163,3 +163,14 @@ fn a_plan_and_the_blast_radius_count_the_same_outage() {
         assert!(planned["findings"].to_string().contains(&expected), "{expected}: {}", planned["findings"]);
     }
 }
+
+#[test]
+fn skipping_remedies_keeps_the_findings() {
+    let snapshot = Cluster { canaries: vec![7, 8, 9], ..Cluster::new(&mut Dice::new(1), 9, 6) }.snapshot();
+    let [full, quick] = [false, true].map(|skip| {
+        call("audit", &snapshot, &json!({"canary": {"pod": "canary", "interval": 3}, "skipRemedies": skip}))
+    });
+    let has_remedy = |audit: &Value| items(&audit["causes"]).iter().any(|cause| !cause["remedy"].is_null());
+    assert!(has_remedy(&full) && !has_remedy(&quick));
+    assert_eq!(full["findings"], quick["findings"]);
+}

@@ -65,7 +65,7 @@ class Survey:
         """The arguments that give a call the brokers and rules."""
         self.topic_ids = {it.name: it.topic_id for it in parse(snapshot).topics or () if it.name != PROBE_TOPIC}
         """The topics that audits and plans cover."""
-        self._audit = self.cluster.audit(allow_empty=True)
+        self._audit = self.cluster.audit(allow_empty=True, skip_remedies=True)
         if void := with_codes(self._audit.findings, *VOID_RULE):
             raise ExecutionError(f"cannot enforce the rules: {void[0].message}")
         if not self._audit.isolation.brokers.part:
@@ -75,7 +75,7 @@ class Survey:
         included = [name for name in self.topic_ids if name not in policy.exclude_topics]
         scoped = self._audit
         if included and len(included) < len(self.topic_ids):
-            scoped = load(current=parse(snapshot, topics=included), **self.rules).audit()
+            scoped = load(current=parse(snapshot, topics=included), **self.rules).audit(skip_remedies=True)
         self.violations = scoped.isolation.violations if included else 0
         """Number of partitions that break the rules, without the excluded topics."""
         self.misplaced = with_codes(scoped.findings, *VIOLATIONS) if included else ()
