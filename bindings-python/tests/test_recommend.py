@@ -207,3 +207,22 @@ def test_isolate_moves_internal_topics_out_of_the_pod_if_they_are_exempt():
     assert all(
         move.topic != "__consumer_offsets" for move in cluster.isolate(exclude_topics=["__consumer_offsets"]).moves
     )
+
+
+def test_the_files_of_a_choice_load_as_inputs():
+    snapshot = Stock(2, (6, 6, 6)).snapshot()
+    choice = load(snapshot).recommend().choices[0]
+    cluster = load(snapshot, choice.pods_json, choice.settings_toml.encode())
+    assert cluster.rules == (choice.rule,)
+    assert [each.audit().isolation.holds for each in (cluster, cluster.after(cluster.isolate()))] == [False, True]
+
+
+def test_a_withheld_plan_cannot_be_exported():
+    pods = {"canary": [1], "stable": list(range(2, 19))}
+    cluster = load(Stock(2, (6, 6, 6)).snapshot(), pods=pods, canary={"pod": "canary", "interval": 5})
+    withheld = cluster.isolate()
+    for export in (withheld.to_reassignment_json, lambda: cluster.save_plan(withheld)):
+        with pytest.raises(ValueError, match="this result has no plan"):
+            export()
+    partial = cluster.isolate(partial=True)
+    assert partial.unreachable and partial.to_reassignment_json() == partial.plan.to_reassignment_json()

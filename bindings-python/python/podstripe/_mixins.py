@@ -65,11 +65,17 @@ class WithPlan:
 
     def to_reassignment_json(self) -> str:
         """Return the plan as a `kafka-reassign-partitions` file."""
-        return self.plan.to_reassignment_json()
+        text: str = _native.call("toReassignmentJson", self._exported())
+        return text
 
     def to_client_call(self, client: str, call: str) -> Any:
         """Return the client call arguments for the plan. See `Placement.to_client_call`."""
-        return self.plan.to_client_call(client, call)
+        return shaped(_native.call("toClientCall", self._exported(), client, call))
+
+    def _exported(self) -> object:
+        """Returns the plan, with what tells a withheld plan from an empty one."""
+        unreachable = getattr(self, "unreachable", None)
+        return {"plan": self.plan, "unreachable": unreachable} if unreachable else self.plan
 
 
 class _WithProposed:

@@ -7,7 +7,9 @@ use crate::{
         model::{carried::settings_in, cluster::ClusterModel},
         request::{
             declared::{Declared, fields},
-            inputs::{brokers_from_input, plan_from_input, state_from_input, version_from_text},
+            inputs::{
+                brokers_from_input, check_not_withheld, plan_from_input, state_from_input, version_from_text,
+            },
         },
     },
     error::Error,
@@ -69,6 +71,7 @@ pub(super) fn rules_from(object: &Object<'_>) -> Result<Option<RuledCluster>, Er
 
 /// Reads a saved plan, a result of `place` or of a planner, the output of `--generate`, or any other plan.
 pub(super) fn saved_plan_from(field: &Field<'_>) -> Result<SavedPlan, Error> {
+    check_not_withheld(field)?;
     let own = match field.value() {
         Value::Text(text) if Format::of(text) == Some(Format::Generate) => {
             let proposed = SavedPlan::new(plan_from_input(field, Some(Half::Proposed), &mut Vec::new())?)?;

@@ -6,6 +6,7 @@
 use alloc::{string::String, vec::Vec};
 
 use crate::{
+    api::request::inputs::check_not_withheld,
     error::Error,
     formats::{self, check_rows, check_whole, placed_rows, plan_from, rows_of_topic, topic_name},
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
@@ -66,6 +67,7 @@ fn planned(value: &Value) -> Result<Plan, Error> {
     let top = Top::new("placement", value);
     let what = "a placement {topics} or a plan {partitions}";
     let result = top.field().open_object(what)?;
+    check_not_withheld(&top.field())?;
     let root = result.get("plan")?.or(result.get("proposed")?).unwrap_or(top.field());
     let object = root.open_object(what)?;
     if let Some(rows) = object.get("partitions")? {

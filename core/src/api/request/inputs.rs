@@ -67,6 +67,20 @@ pub(super) fn part_of_answer<'f>(
     Err(field.error(ErrorCode::UnexpectedFormat, format_args!("the input contains {has}; expected {what}")))
 }
 
+/// Rejects a planner's result that has no plan because its goal is unreachable. It must not pass for "nothing to do".
+pub(crate) fn check_not_withheld(result: &Field<'_>) -> Result<(), Error> {
+    let has_items = |list: Option<&Value>| matches!(list, Some(Value::List(items)) if !items.is_empty());
+    let value = result.value();
+    if has_items(value.at("unreachable"))
+        && !has_items(value.at("plan").and_then(|plan| plan.at("partitions")))
+    {
+        let what =
+            format_args!("this result has no plan, because its goal cannot be reached; see its findings");
+        return Err(result.error(ErrorCode::InvalidRequest, what));
+    }
+    Ok(())
+}
+
 /// Returns a note from a result of `parse` that is used as an input.
 pub(crate) fn parsed_note(parsed: &Value, code: NoteCode) -> Option<Note> {
     let Value::List(notes) = parsed.at("notes")? else { return None };

@@ -94,3 +94,40 @@ fn a_drain_to_brokers_that_cannot_take_the_replicas_says_why() {
     );
     assert_eq!(planned["plan"]["partitions"], json!([]));
 }
+
+#[test]
+fn a_withheld_plan_is_not_exported_as_an_empty_one() {
+    let snapshot = Cluster { canaries: vec![9], ..Cluster::new(&mut Dice::new(1), 9, 6) }.snapshot();
+    let withheld = call("isolate", &snapshot, &json!({"canary": {"pod": "canary", "interval": 3}}));
+    let needless = call("fix", &snapshot, &json!({}));
+    for (result, is_rejected) in [(withheld, true), (needless, false)] {
+        assert_eq!(result["plan"]["partitions"], json!([]));
+        for (name, argument) in
+            [("savePlan", json!({"plan": result, "current": snapshot})), ("toReassignmentJson", result)]
+        {
+            let argument = podstripe::value::Value::from_json("", &argument.to_string()).unwrap();
+            let error = podstripe::api::call(name, &[argument]).err().map(|error| error.to_string());
+            assert_eq!(
+                error.map(|it| it.contains("this result has no plan")),
+                is_rejected.then_some(true),
+                "{name}"
+            );
+        }
+    }
+}
+
+#[test]
+fn isolation_holds_only_on_evidence() {
+    let cluster = Cluster { canaries: vec![7, 8, 9], ..Cluster::new(&mut Dice::new(1), 9, 6) };
+    let rule = json!({"canary": {"pod": "canary", "interval": 3}});
+    let holds = |snapshot: &_, options: &_| call("audit", snapshot, options)["isolation"]["holds"].as_bool();
+    let isolated = cluster.after(&call("isolate", &cluster.snapshot(), &rule)["plan"]).snapshot();
+    assert_eq!((holds(&cluster.snapshot(), &rule), holds(&isolated, &rule)), (Some(false), Some(true)));
+    assert_eq!(holds(&isolated, &json!({})), None);
+    assert_eq!(holds(&isolated, &json!({"canary": {"pod": "other", "interval": 3}})), None);
+    let [mut podless, mut filtered, mut hidden] = [(); 3].map(|()| isolated.clone());
+    podless["brokers"][0]["pod"] = json!(null);
+    filtered["topics"][0]["partial"] = true.into();
+    hidden["unknown"] = json!([{"what": "hiddenTopics", "why": "no permission"}]);
+    assert_eq!([podless, filtered, hidden].map(|snapshot| holds(&snapshot, &rule)), [None; 3]);
+}
