@@ -1718,6 +1718,10 @@ export interface GridCell {
   obstacle: Obstacle | null;
   /** The reason or the outcome, as a sentence. */
   message: string;
+  /** The partitions with a replica in the pod after the plan. It is an estimate unless the cell has a choice. */
+  exposure: Share;
+  /** The topics with a canary partition, of those that are not exempt. */
+  coverage: Share;
 }
 /** The restart order for a deployment. */
 export interface Rollout {

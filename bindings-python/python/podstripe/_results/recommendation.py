@@ -123,6 +123,10 @@ class GridCell:
     """Why it does not work, or `None` if it does."""
     message: str
     """The reason or the outcome, as a sentence."""
+    exposure: Share = NOT_SET
+    """The partitions with a replica in the pod after the plan. It is an estimate unless the cell has a choice."""
+    coverage: Share = NOT_SET
+    """The topics with a canary partition, of those that are not exempt."""
 
 
 @dataclass(frozen=True, slots=True)

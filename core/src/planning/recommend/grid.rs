@@ -10,9 +10,12 @@ use super::{
     survey::{Demand, Survey},
     trial::Trials,
 };
+use crate::analysis::Share;
 
 /// The most values on one axis.
 const AXIS: usize = 12;
+/// The interval of KIP-1095's example, which readers look for.
+const USUAL_INTERVAL: u32 = 10;
 
 /// Returns the cells around the choices, sorted by pod size and interval.
 pub(super) fn grid(
@@ -27,15 +30,23 @@ pub(super) fn grid(
     let is_acceptable = |demand: &&Demand| !survey.is_over_limit(demand.exposure);
     let lowest = survey.demands.iter().find(is_acceptable).map_or(0, |demand| demand.interval);
     let chosen_sizes = choices.iter().filter_map(|choice| u32::try_from(choice.pod_brokers.len()).ok());
-    let intervals =
-        axis(&intervals, lowest.saturating_sub(2), choices.iter().map(|choice| choice.interval).collect());
+    let usual = intervals.contains(&USUAL_INTERVAL).then_some(USUAL_INTERVAL);
+    let wanted = choices.iter().map(|choice| choice.interval).chain(usual).collect();
+    let intervals = axis(&intervals, lowest.saturating_sub(2), wanted);
     let mut cells = Vec::new();
     for pod_size in axis(&sizes, smallest - 1, chosen_sizes.collect()) {
         for (at, demand) in
             survey.demands.iter().enumerate().filter(|(_, it)| intervals.contains(&it.interval))
         {
-            let (obstacle, message) = outcome(survey, screened, trials, pod_size as usize, at, demand);
-            cells.push(GridCell { pod_size, interval: demand.interval, obstacle, message });
+            let (size, interval) = (pod_size as usize, demand.interval);
+            let choice = choices.iter().find(|it| it.interval == interval && it.pod_brokers.len() == size);
+            let exposure = choice.map_or(demand.exposure, |choice| choice.after.partitions);
+            let (obstacle, message) = match choice {
+                Some(_) => (None, format!("{}% of the partitions are exposed", exposure.percent())),
+                None => outcome(survey, screened, trials, size, at, demand),
+            };
+            let coverage = Share { part: demand.topics, whole: survey.ruled_topics };
+            cells.push(GridCell { pod_size, interval, obstacle, message, exposure, coverage });
         }
     }
     cells
@@ -82,7 +93,7 @@ fn outcome(
                     format!("disks {place} the pod would be about {}% full", candidate.disk_percent()),
                 )
             }
-            _ => (None, format!("{}% of the partitions are exposed", demand.exposure.percent())),
+            _ => (None, format!("about {}% of the partitions are exposed", demand.exposure.percent())),
         });
     outcomes.min_by_key(|(obstacle, _)| obstacle.is_some()).unwrap_or_else(|| blocked(Obstacle::Members))
 }

@@ -197,6 +197,10 @@ pub struct GridCell {
     pub obstacle: Option<Obstacle>,
     /// The reason or the outcome, as a sentence.
     pub message: String,
+    /// The partitions with a replica in the pod after the plan. It is an estimate unless the cell has a choice.
+    pub exposure: Share,
+    /// The topics with a canary partition, of those that are not exempt.
+    pub coverage: Share,
 }
 
 /// Why a pod size and interval do not work.

@@ -84,6 +84,8 @@ pub(super) struct Survey {
     pub(super) weight: i128,
     pub(super) partitions: u64,
     pub(super) replicas: i128,
+    /// The topics that have partitions and are not exempt.
+    pub(super) ruled_topics: u64,
     /// The partitions of the topics that are not exempt.
     pub(super) ruled_partitions: u64,
     /// The known bytes in them, counting one replica each.
@@ -173,6 +175,7 @@ impl Survey {
             weight,
             partitions,
             replicas,
+            ruled_topics: ruled().filter(|topic| !topic.partitions.is_empty()).count() as u64,
             ruled_partitions,
             ruled_bytes,
             pod_factor: ruled().map(largest_factor).max().unwrap_or(1).max(1),

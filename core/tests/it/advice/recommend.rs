@@ -145,3 +145,26 @@ fn a_pod_at_the_limit_for_skew_is_planned_before_it_is_ruled_out() {
         }
     }
 }
+
+#[test]
+fn the_grid_has_the_usual_interval_and_the_figures_of_each_choice() {
+    for seed in 0..3 {
+        let dice = &mut Dice::new(seed);
+        let mut cluster = Cluster::new(dice, 15, 6);
+        cluster.add(dice, "long", 90, 3);
+        // Internal topics are not moved by default, so the outcome differs from the estimate.
+        cluster.add(dice, "__consumer_offsets", 3, 3);
+        cluster.fill_disks_to(10);
+        let options = json!({"maxExposurePercent": 4, "exempt": {"internal": false}});
+        let found = call("recommend", &cluster.snapshot(), &options);
+        let grid = items(&found["grid"]);
+        assert!(grid.iter().any(|cell| cell["interval"] == 10) && !items(&found["choices"]).is_empty());
+        for choice in items(&found["choices"]) {
+            let size = items(&choice["podBrokers"]).len();
+            let cell =
+                grid.iter().find(|it| it["interval"] == choice["interval"] && it["podSize"] == size).unwrap();
+            assert_eq!(cell["exposure"], choice["after"]["partitions"]);
+            assert_eq!(cell["coverage"], choice["coverage"]["topics"]);
+        }
+    }
+}
