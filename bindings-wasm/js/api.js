@@ -5,6 +5,10 @@ import { withFields } from "./fields.js";
 import { partitionersOf } from "./partitioner.js";
 import { seeded } from "./seed.js";
 
+/** An engine in a worker returns promises. */
+const mapped = (result, map) => (result instanceof Promise ? result.then(map) : map(result));
+const parsed = (text) => mapped(text, JSON.parse);
+
 /**
  * Builds the package's functions on those of an engine: `call(name, text, texts)`, which returns text,
  * `placeFlat(text, texts)`, and the class `Partitioner`.
@@ -14,8 +18,10 @@ import { seeded } from "./seed.js";
  * @param {(options: unknown) => unknown[]} convert.options returns the arguments that carry a partitioner's options
  * @param {(head: any) => object} convert.head returns the head of `placeFlat` as an object
  * @param {(thrown: any) => object | undefined} convert.details returns the core's error, if that is what was thrown
+ * @param {(values: unknown[]) => unknown[]} [convert.arguments] replaces `argumentsText`
  */
 export function bind(engine, convert) {
+  const writeArguments = convert.arguments ?? argumentsText;
   const enter = (write, value, run) => {
     const functions = engine();
     const written = write(value);
@@ -25,41 +31,41 @@ export function bind(engine, convert) {
       throw errorOf(thrown, convert.details(thrown));
     }
   };
-  const call = (name, ...values) => enter(argumentsText, values, ({ call }, text, texts) => call(name, text, texts));
+  const call = (name, ...values) => enter(writeArguments, values, ({ call }, text, texts) => call(name, text, texts));
   /** A call that takes some fields of its request as arguments, and the others as options. */
   const callWith = (name, options, fields) => call(name, withFields(options, fields));
   const placeJson = (request) => call("place", seeded(request));
   const plain = Object.entries(CALLS).map(([name, kind]) => [
     name,
-    (request) => (kind === "text" ? call(name, request) : JSON.parse(call(name, request))),
+    (request) => (kind === "text" ? call(name, request) : parsed(call(name, request))),
   ]);
   return {
     ...Object.fromEntries(plain),
     enter,
     // These take a seed or several arguments.
-    place: (request) => JSON.parse(placeJson(request)),
+    place: (request) => parsed(placeJson(request)),
     placeJson,
     placeFlat(request) {
-      const [head, ...lists] = enter(argumentsText, [seeded(request)], ({ placeFlat }, text, texts) =>
-        placeFlat(text, texts),
-      );
-      const answer = convert.head(head);
-      answer.topics.forEach((topic, at) => {
-        const [replicas, specs] = lists.slice(2 * at, 2 * at + 2);
-        if (replicas !== undefined) Object.assign(topic, { replicas, specs });
+      const parts = enter(writeArguments, [seeded(request)], ({ placeFlat }, text, texts) => placeFlat(text, texts));
+      return mapped(parts, ([head, ...lists]) => {
+        const answer = convert.head(head);
+        answer.topics.forEach((topic, at) => {
+          const [replicas, specs] = lists.slice(2 * at, 2 * at + 2);
+          if (replicas !== undefined) Object.assign(topic, { replicas, specs });
+        });
+        return answer;
       });
-      return answer;
     },
-    readBrokers: (text, options) => JSON.parse(call("readBrokers", decoded(text), options)),
-    readMetadata: (text) => JSON.parse(call("readMetadata", decoded(text))),
-    parse: (text, options) => JSON.parse(callWith("parse", options, { text })),
+    readBrokers: (text, options) => parsed(call("readBrokers", decoded(text), options)),
+    readMetadata: (text) => parsed(call("readMetadata", decoded(text))),
+    parse: (text, options) => parsed(callWith("parse", options, { text })),
     convert: (text, to, options) => callWith("convert", options, { text, to }),
-    generate: (request) => JSON.parse(call("generate", seeded(request))),
+    generate: (request) => parsed(call("generate", seeded(request))),
     generateText: (request) => call("generateText", seeded(request)),
-    diff: (before, after, options) => JSON.parse(callWith("diff", options, { before, after })),
-    explain: (request) => JSON.parse(call("explain", seeded(request))),
+    diff: (before, after, options) => parsed(callWith("diff", options, { before, after })),
+    explain: (request) => parsed(call("explain", seeded(request))),
     ...partitionersOf((options, run) => enter(convert.options, options, run)),
     toReplicaAssignment: (placement, topic) => call("toReplicaAssignment", placement, topic),
-    toClientCall: (placement, client, name) => JSON.parse(call("toClientCall", placement, client, name)),
+    toClientCall: (placement, client, name) => parsed(call("toClientCall", placement, client, name)),
   };
 }

@@ -19,10 +19,11 @@ const [LEAST_INTEGER, BEYOND_INTEGERS] = [-(2n ** 63n), 2n ** 64n];
 
 /**
  * @param {unknown[]} values the arguments of a call, whatever a caller gave
+ * @param {boolean} [isForWorker] whether the sources of a worker's clusters may stand among the texts
  * @returns {[text: string, texts: string[]]}
  */
-export function argumentsText(values) {
-  const writer = new Writer(TEXT);
+export function argumentsText(values, isForWorker = false) {
+  const writer = new Writer(TEXT, isForWorker);
   return [`[${values.map((value) => writer.value(value, 0)).join()}]`, writer.texts];
 }
 
@@ -77,8 +78,10 @@ class Writer {
   texts = [];
   #left = MOST;
   #form;
+  #isForWorker;
 
-  constructor(form) {
+  constructor(form, isForWorker) {
+    this.#isForWorker = isForWorker;
     this.#form = form;
   }
 
@@ -106,7 +109,7 @@ class Writer {
 
   #parts(value, depth) {
     if (depth > DEEPEST) this.#left = 0;
-    if (Object.hasOwn(value, CLUSTER) && this.#left > 0) return this.value(value[CLUSTER], depth + 1);
+    if (Object.hasOwn(value, CLUSTER) && this.#left > 0) return this.#cluster(value[CLUSTER], depth);
     if (this.#form === TEXT && depth <= LARGE) {
       const budget = { left: this.#left };
       const plain = plainText(value, depth, budget);
@@ -120,6 +123,12 @@ class Writer {
     if (Array.isArray(value) || ArrayBuffer.isView(value)) return this.#list(value, depth);
     if (value instanceof Map) return this.#map(value, depth);
     return isOpaque(value) ? this.#form.mark(`${value.constructor?.name || "object"}`) : this.#object(value, depth);
+  }
+
+  /** A cluster holds its text or, if it is in a worker, a function that returns its source. */
+  #cluster(held, depth) {
+    if (typeof held !== "function") return this.value(held, depth + 1);
+    return this.#form.mark(this.#isForWorker ? this.texts.push(held()) - 1 : "Cluster of podstripe/worker");
   }
 
   #list(list, depth) {

@@ -1,47 +1,15 @@
 // @ts-check
 // Loaded clusters, which need no freeing.
-//
-// The garbage collector cannot see an engine's memory, and runs finalizers only when the event loop turns. So the engine
-// keeps only the clusters that were used last. Each object keeps its inputs, and is parsed again if it was evicted.
 import { argumentsText, decoded } from "./arguments.js";
-import { CALLS } from "./calls.js";
-import { CLUSTER, isMissing, withFields } from "./fields.js";
+import { loadRequest, methodRequest, resultOf } from "./cluster-calls.js";
+import { CLUSTER } from "./fields.js";
 import { METHODS } from "./methods.js";
-import { seeded } from "./seed.js";
+import { Models } from "./models.js";
 
-/**
- * @typedef {object} Model the engine's parsed cluster
- * @property {(name: string, text: string, texts: string[]) => string} call
- * @property {(name: string, text: string, texts: string[]) => Model} derive
- * @property {() => void} free
- * @typedef {() => Model} Parse
- */
-
-/** The number of parsed clusters that an engine keeps. */
-const CAPACITY = 8;
+/** @typedef {() => import("./models.js").Model} Parse */
 
 /** The key of a function that returns the cluster behind a proxy. */
 const TARGET = Symbol("target");
-
-const SEEDED = /^(place|addPartitions|explain|generate)/;
-
-/** @param {any} item */
-const isInput = (item) =>
-  typeof item === "string" ||
-  item instanceof Uint8Array ||
-  Array.isArray(item) ||
-  CLUSTER in Object(item) ||
-  item?.podstripeSnapshot;
-
-/**
- * A list that holds texts, bytes, clusters or lists is several inputs. Any other list is decoded JSON, such as brokers.
- *
- * @param {unknown} inputs
- */
-function listOf(inputs) {
-  if (isMissing(inputs)) return [];
-  return Array.isArray(inputs) && inputs.some(isInput) ? inputs : [inputs];
-}
 
 /**
  * Returns an engine's functions with `load`.
@@ -50,23 +18,10 @@ function listOf(inputs) {
  * @param {Api} api
  */
 export function withClusters(api) {
-  /** @type {Map<Parse, Model>} The engine's models by the function that parses each, least recently used first. */
-  const models = new Map();
+  const models = new Models();
+  const collected = new FinalizationRegistry(models.evict);
   /** @param {Parse} parse */
-  const evict = (parse) => {
-    models.get(parse)?.free();
-    models.delete(parse);
-  };
-  const collected = new FinalizationRegistry(evict);
-
-  /** @param {Parse} parse */
-  function modelOf(parse) {
-    const model = models.get(parse) ?? parse();
-    models.delete(parse);
-    models.set(parse, model);
-    [...models.keys()].slice(0, -CAPACITY).forEach(evict);
-    return model;
-  }
+  const modelOf = (parse) => models.get(parse, parse);
 
   /**
    * Returns a function that passes these arguments, as they are now, to the engine.
@@ -112,7 +67,7 @@ export function withClusters(api) {
    * @returns {Parse}
    */
   function parserOf(inputs, options) {
-    return bound([withFields(options, { inputs: listOf(inputs) })], ({ Model }, text, texts) => new Model(text, texts));
+    return bound([loadRequest(inputs, options)], ({ Model }, text, texts) => new Model(text, texts));
   }
 
   /**
@@ -186,18 +141,13 @@ export function withClusters(api) {
     }
 
     static {
-      for (const [name, positional] of Object.entries(METHODS)) {
-        const isText = CALLS[/** @type {keyof typeof CALLS} */ (name)] === "text";
+      for (const name of Object.keys(METHODS)) {
         /**
          * @this {Cluster}
          * @param {unknown[]} values
          */
         const method = function (...values) {
-          const given = positional.map((field, at) => [field, values[at]]);
-          const fields = Object.fromEntries(given.filter(([, value]) => !isMissing(value)));
-          const request = withFields(values[positional.length], fields);
-          const result = call(this, name, SEEDED.test(name) ? seeded(request) : request);
-          return isText ? result : JSON.parse(result);
+          return resultOf(name, call(this, name, methodRequest(name, values)));
         };
         Object.defineProperty(this.prototype, name, { value: method, writable: true, configurable: true });
       }

@@ -18,6 +18,7 @@ const FOLDERS = {
   podstripe: packageFile("podstripe/"),
   contract: new URL("contract/", import.meta.url),
   vectors: new URL("tests/conformance/js/", root),
+  bench: new URL("tests/bench/engines/", root),
 };
 const FLAGS = [
   "--no-sandbox",
@@ -45,7 +46,7 @@ async function answer(request, response) {
   }
 }
 
-/** A page in which `/podstripe/`, `/contract/` and `/vectors/` can be imported. */
+/** A page in which `/podstripe/`, `/contract/`, `/vectors/` and `/bench/` can be imported. */
 export async function open() {
   const server = createServer(answer);
   await new Promise((done) => server.listen(0, "127.0.0.1", done));

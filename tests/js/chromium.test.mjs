@@ -3,10 +3,23 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 
 import { open } from "./browser.mjs";
-import { data, placerData } from "./data.mjs";
+import { data, packageFile, placerData } from "./data.mjs";
+import { largeCluster } from "./large-cluster.mjs";
+
+const { place } = await import(packageFile("podstripe/node.js"));
 
 const { page, close } = await open();
 after(close);
+
+// First, while this thread has no instance that could answer.
+const remote = await page.evaluate(async (snapshot) => {
+  const [{ load }, sync] = [await import("/podstripe/worker/index.js"), await import("/podstripe/index.js")];
+  const { choices } = await (await load(snapshot)).recommend();
+  const { caught } = await import("/contract/expect.mjs");
+  return [choices.length > 0, caught(() => sync.place({})).code];
+}, largeCluster(place));
+test("podstripe/worker recommends for 2,000 topics without an engine in the page", () =>
+  assert.deepEqual(remote, [true, "NOT_INITIALISED"]));
 
 const outcomes = {
   page: await page.evaluate(async (given) => {
@@ -40,8 +53,16 @@ const outcomes = {
     const { run } = await import("/contract/run.mjs");
     return run(api, given);
   }, placerData()),
+  promised: await page.evaluate(
+    async (given) => {
+      const [api, sync] = [await import("/podstripe/worker/index.js"), await import("/podstripe/index.js")];
+      const [{ run }, { promised }] = [await import("/contract/run.mjs"), await import("/contract/promised.mjs")];
+      return run(api, { ...given, sync }, promised);
+    },
+    { ...data("wasm"), snapshot: largeCluster(place, { brokers: 12, topics: 4 }) },
+  ),
 };
-const LEAST = { page: 300, worker: 300, place: 100 };
+const LEAST = { page: 300, worker: 300, place: 100, promised: 5 };
 
 for (const [where, list] of Object.entries(outcomes)) {
   test(`${where}: the contract has run`, () => assert.ok(list.length > LEAST[where]));

@@ -30,9 +30,28 @@ def files(core: Core) -> dict[str, str]:
         "bindings-wasm/js/calls.js": f"export const CALLS = {json.dumps(kinds)};",
         "bindings-wasm/js/exports.js": f'import {{ api }} from "./whole.js";\n\n{exports}',
         "bindings-node/js/exports.js": f'import {{ api }} from "./engine.js";\n\n{exports}',
+        **_worker([*core.calls, *(name for name in NOT_CALLS if "partitioner" not in name.lower())]),
     }
     prettier = (BIN / "prettier", "--config", "tools/npm/prettier.json", "--stdin-filepath")
     return {path: run(*prettier, path, text=f"// {MARK}\n\n{text}") for path, text in texts.items()}
+
+
+def _worker(functions: list[str]) -> dict[str, str]:
+    """Returns the entries of `podstripe/worker` and their declarations."""
+    shared = "init, engine, PlacementError"
+    exports = f"export const {{ {shared}, {', '.join(functions)} }} = api;\nexport default init;"
+    declarations = [
+        'import type { FunctionOf } from "./types.js";\n',
+        'export type * from "podstripe";',
+        f'export {{ default, {shared} }} from "podstripe";',
+        'export type { CallOptions, Cluster } from "./types.js";\n',
+        *(f'export const {name}: FunctionOf<"{name}">;' for name in functions),
+    ]
+    return {
+        "bindings-wasm/js/worker/index.js": f'// @ts-check\nimport {{ api }} from "./browser-host.js";\n\n{exports}',
+        "bindings-wasm/js/worker/node.js": f'// @ts-check\nimport {{ api }} from "./node-host.js";\n\n{exports}',
+        "bindings-wasm/js/worker/index.d.ts": "\n".join(declarations),
+    }
 
 
 def _requests(core: Core) -> str:

@@ -13,7 +13,7 @@ async function ask(lines) {
   const batch = await page.evaluate(async (given) => {
     const [api, { check }] = [await import("/podstripe/index.js"), await import("/vectors/vector.mjs")];
     await api.init();
-    return given.map((line) => check(api, line));
+    return Promise.all(given.map((line) => check(api, line)));
   }, lines);
   batch.forEach(outcomes.add);
 }

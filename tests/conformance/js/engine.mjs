@@ -102,7 +102,7 @@ if (realpathSync(process.argv[1]) === import.meta.filename) {
   const isWhole = !isPlacer(api);
   const outcomes = tally(engine, isWhole);
   for (const [name, lines] of vectors(folders)) {
-    for (const line of lines) if (isWhole || isPlacement(line)) outcomes.add(check(api, line));
+    for (const line of lines) if (isWhole || isPlacement(line)) outcomes.add(await check(api, line));
     outcomes.endFile(name);
   }
   process.exitCode = outcomes.end();

@@ -128,12 +128,12 @@ function members(path, ours, theirs, name) {
 export const isReport = (line) => isObject(line) && questions(line).length > 0;
 
 /** The canonical answers, and what is wrong with the first bad one. */
-export function checkReport(api, line) {
+export async function checkReport(api, line) {
   const answers = [];
   for (const [name, request, fault] of questions(line)) {
     let ours;
     try {
-      ours = name === "parse" ? api.parse(request.text) : api[name](request);
+      ours = await (name === "parse" ? api.parse(request.text) : api[name](request));
     } catch (error) {
       if (!(error instanceof api.PlacementError)) throw error;
       ours = error.toJSON();

@@ -99,14 +99,14 @@ function differs(line, { proposed }) {
 export const isPlacer = (api) => !("generate" in api);
 
 /** Asks about a vector: the canonical answers, that of `place` apart too, and what is wrong with them. */
-export function check(api, line) {
+export async function check(api, line) {
   if (!isPlacement(line)) return checkReport(api, line);
   const { id } = line;
-  const placed = api.placeJson(requestOf(line));
+  const placed = await api.placeJson(requestOf(line));
   const fault = faultOf(line, JSON.parse(placed).topics);
   const request = fault === null && !isPlacer(api) ? proposalOf(line) : undefined;
   if (request === undefined) return { id, placed, json: placed, fault };
-  const generated = api.generate(request);
+  const generated = await api.generate(request);
   // Nothing in an answer is changed by being read and written again: no number of it needs more than 53 bits.
   return { id, placed, json: `${placed}\n${JSON.stringify(generated)}`, fault: differs(line, generated) };
 }

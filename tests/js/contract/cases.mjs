@@ -2,7 +2,7 @@ import { calls } from "./calls.mjs";
 import { caught, holds, same } from "./expect.mjs";
 
 /** A row's arguments as the request that `calls` takes. */
-const request = ({ call, arguments: given }) =>
+export const request = ({ call, arguments: given }) =>
   ({
     readBrokers: ([brokers, options]) => ({ brokers, ...options }),
     readMetadata: ([text]) => ({ text }),

@@ -12,6 +12,7 @@ const COMMON = [
   "arguments.js",
   "calls.js",
   "cluster.js",
+  "cluster-calls.js",
   "exports.js",
   "deprecated.js",
   "error.js",
@@ -19,6 +20,7 @@ const COMMON = [
   "index.d.ts",
   "index.js",
   "methods.js",
+  "models.js",
   "package.json",
   "partitioner.js",
   "seed.js",
@@ -26,11 +28,16 @@ const COMMON = [
 const ENTRIES = ["index.js", "inline.js", "node.js", "packed.js", "public.js", "slim.js", "workerd.js"];
 const PLACE = [...ENTRIES, "index.d.ts", "placer.js", "podstripe_place.js", "podstripe_place_bg.wasm"];
 const BLAST_RADIUS = ["index.d.ts", "index.js", "podstripe_blast_radius.js", "podstripe_blast_radius_bg.wasm"];
+const WORKER = [
+  ...["birpc.js", "browser-host.js", "channel.d.ts", "channel.js", "client.js", "cluster.js", "index.d.ts", "index.js"],
+  ...["node-host.js", "node-thread.js", "node.js", "server.js", "signal.js", "thread.js", "types.d.ts"],
+];
 const OWN = {
   podstripe: [
     ...ENTRIES.filter((name) => name !== "index.js"),
     ...["instance.js", "podstripe.js", "podstripe_bg.wasm", "requests.d.ts", "results.d.ts", "whole.js"],
     ...PLACE.map((name) => `place/${name}`),
+    ...WORKER.map((name) => `worker/${name}`),
     ...BLAST_RADIUS.map((name) => `blast-radius/${name}`),
   ],
   "podstripe-node": ["engine.js", "platform.js"],

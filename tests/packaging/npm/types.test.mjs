@@ -25,7 +25,7 @@ for (const [resolution, options] of Object.entries(RESOLUTIONS)) {
   test(`right programs, ${resolution}`, () =>
     tsc(
       ...options,
-      ...["right", "right-node", "right-place", "right-reports", "right-plans", "right-deprecated"].map(
+      ...["right", "right-node", "right-place", "right-reports", "right-plans", "right-worker", "right-deprecated"].map(
         (name) => `types/${name}.mts`,
       ),
     ));

@@ -1,0 +1,51 @@
+// @ts-check
+// The requests and results of `load` and of a cluster's methods.
+import { CALLS } from "./calls.js";
+import { CLUSTER, isMissing, withFields } from "./fields.js";
+import { METHODS } from "./methods.js";
+import { seeded } from "./seed.js";
+
+const SEEDED = /^(place|addPartitions|explain|generate)/;
+
+/** @param {any} item */
+const isInput = (item) =>
+  typeof item === "string" ||
+  item instanceof Uint8Array ||
+  Array.isArray(item) ||
+  CLUSTER in Object(item) ||
+  item?.podstripeSnapshot;
+
+/**
+ * A list that holds texts, bytes, clusters or lists is several inputs. Any other list is decoded JSON, such as brokers.
+ *
+ * @param {unknown} inputs
+ */
+function listOf(inputs) {
+  if (isMissing(inputs)) return [];
+  return Array.isArray(inputs) && inputs.some(isInput) ? inputs : [inputs];
+}
+
+/**
+ * @param {unknown} inputs
+ * @param {unknown} options
+ */
+export const loadRequest = (inputs, options) => withFields(options, { inputs: listOf(inputs) });
+
+/**
+ * @param {string} name
+ * @param {unknown[]} values the positional fields, and then the options
+ */
+export function methodRequest(name, values) {
+  const positional = METHODS[/** @type {keyof typeof METHODS} */ (name)];
+  const given = positional.map((field, at) => [field, values[at]]);
+  const fields = Object.fromEntries(given.filter(([, value]) => !isMissing(value)));
+  const request = withFields(values[positional.length], fields);
+  return SEEDED.test(name) ? seeded(request) : request;
+}
+
+/**
+ * @param {string} name
+ * @param {string} text
+ */
+export const resultOf = (name, text) =>
+  CALLS[/** @type {keyof typeof CALLS} */ (name)] === "text" ? text : JSON.parse(text);

@@ -1,0 +1,138 @@
+// @ts-check
+// Clusters that stay in the worker. Each object keeps its inputs, and sends them again if the worker evicted the cluster or
+// was replaced.
+import { argumentsText, decoded } from "../arguments.js";
+import { loadRequest, methodRequest, resultOf } from "../cluster-calls.js";
+import { CLUSTER } from "../fields.js";
+import { METHODS } from "../methods.js";
+import { takeSignal } from "./signal.js";
+
+/** @import { Call, Source } from "./server.js" */
+
+/**
+ * Returns a call that names its clusters by id, except for a new one.
+ *
+ * @param {Call} call
+ * @param {Source} [fresh]
+ * @returns {Call}
+ */
+function withoutSources({ cluster, texts, ...rest }, fresh) {
+  /** @type {(source: Source) => Source} */
+  const brief = ({ id, call }) => (call && id === fresh?.id ? { id, call: withoutSources(call) } : { id });
+  return {
+    ...rest,
+    cluster: cluster && brief(cluster),
+    texts: texts.map((own) => (typeof own === "string" ? own : brief(own))),
+  };
+}
+
+/**
+ * @param {string} name
+ * @param {unknown} argument
+ * @param {Source} [cluster]
+ * @returns {Call}
+ */
+function callOf(name, argument, cluster) {
+  const [text, texts] = argumentsText([argument], true);
+  return { name, text, texts, cluster };
+}
+
+/**
+ * Returns `load`, and the function that sends any call.
+ *
+ * @param {(request: { call: Call, collected: number[] }, signal?: AbortSignal) => Promise<any>} post
+ */
+export function clustersOf(post) {
+  let count = 0;
+  /** @type {number[]} The clusters that the worker can free. They are sent with the next call. */
+  const collected = [];
+  const registry = new FinalizationRegistry((/** @type {number} */ id) => collected.push(id));
+  /** @type {WeakMap<Source, unknown>} */
+  const topics = new WeakMap();
+
+  /**
+   * @param {Call} call
+   * @param {AbortSignal} [signal]
+   * @param {Source} [fresh]
+   */
+  async function send(call, signal, fresh) {
+    const result = await post({ call: withoutSources(call, fresh), collected: collected.splice(0) }, signal);
+    return result ?? post({ call, collected: [] }, signal);
+  }
+
+  /**
+   * @param {Call} call
+   * @param {AbortSignal} [signal]
+   * @returns {Promise<Cluster>}
+   */
+  async function created(call, signal) {
+    const source = { id: (count += 1), call };
+    registry.register(source, source.id);
+    return new Cluster(source, JSON.parse(await send(callOf("summary", null, source), signal, source)));
+  }
+
+  class Cluster {
+    /**
+     * @param {Source} source
+     * @param {import("podstripe").ClusterSummary} summary
+     */
+    constructor(source, summary) {
+      this.summary = summary;
+      this.brokers = summary.brokers;
+      this.rules = summary.settings?.rules ?? [];
+      this.notes = summary.notes;
+      // A function passes through a reactive proxy unchanged, and makes `structuredClone` fail instead of losing data.
+      Object.assign(this, { [CLUSTER]: () => source });
+    }
+
+    get topics() {
+      const source = sourceOf(this);
+      if (!topics.has(source)) {
+        const list = send(callOf("topics", null, source)).then(JSON.parse);
+        topics.set(source, list);
+        list.catch(() => topics.delete(source));
+      }
+      return topics.get(source);
+    }
+
+    toJSON() {
+      throw new TypeError("a cluster of podstripe/worker stays in the worker; use await cluster.toJson()");
+    }
+  }
+
+  /** @type {(cluster: any) => Source} */
+  const sourceOf = (cluster) => cluster[CLUSTER]();
+
+  /**
+   * @param {string} name
+   * @param {(source: Source, signal: AbortSignal | undefined, ...values: any[]) => Promise<unknown>} run
+   */
+  function define(name, run) {
+    /**
+     * @this {Cluster}
+     * @param {unknown[]} values
+     */
+    const value = async function (...values) {
+      return run(sourceOf(this), ...takeSignal(values));
+    };
+    Object.defineProperty(Cluster.prototype, name, { value, writable: true, configurable: true });
+  }
+
+  for (const name of Object.keys(METHODS)) {
+    define(name, async (source, signal, ...values) =>
+      resultOf(name, await send(callOf(name, methodRequest(name, values), source), signal)),
+    );
+  }
+  for (const name of ["adopt", "after"]) {
+    define(name, (source, signal, argument) => created(callOf(name, decoded(argument), source), signal));
+  }
+  define("toJson", (source, signal, options) => send(callOf("toJson", options?.redact, source), signal));
+
+  /** @param {unknown[]} values */
+  async function load(...values) {
+    const [signal, inputs, options] = takeSignal(values);
+    return created(callOf("load", loadRequest(inputs, options)), signal);
+  }
+
+  return { load, send };
+}

@@ -1,0 +1,5 @@
+// @ts-check
+// The script of the Web Worker.
+import { start } from "./server.js";
+
+start();
