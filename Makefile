@@ -207,7 +207,7 @@ test-install: $(VENV)/test.group packages go test-jvm
 engines: js-release python-release go jvm $(BUILT)/conformance
 	@tools/need chromium
 
-# Runs all eight engines on the vectors of a folder: make vectors DIR=folder
+# Runs all nine engines on the vectors of a folder: make vectors DIR=folder
 vectors: engines
 	@$(WITH_RELEASE) tests/conformance/run "$(DIR)"
 
@@ -279,7 +279,7 @@ test-wheels: wheels
 	$(BIN)/pytest -q tests/packaging/test_wheels.py
 
 # Benchmarks, on release builds, and other tools.
-.PHONY: moves bench bench-placement bench-cli bench-traffic bench-fleet bench-calculator wasm-size lighthouse calculator-pictures fuzz
+.PHONY: moves bench bench-placement bench-wasm bench-cli bench-traffic bench-fleet bench-calculator wasm-size lighthouse calculator-pictures fuzz
 
 bench: bench-placement
 	cargo bench -p podstripe
@@ -291,6 +291,10 @@ bench-placement: $(VENV)/test.group python-release js-release go jvm
 	tools/go -C bindings-wasm/go build -o "$(CURDIR)/target/bench-go" ../../tests/bench/engines/place.go
 	tests/conformance/kafka/run classpath >/dev/null
 	$(WITH_RELEASE) $(BIN)/python tests/bench/placement.py $(ROUNDS)
+
+bench-wasm: js-release
+	@tools/need chromium
+	$(WITH_RELEASE) node tests/bench/wasm.mjs $(ROUNDS)
 
 moves: $(VENV)/integration.group python python-release
 	$(WITH_RELEASE) $(BIN)/python examples/python/moves_table.py docs/moves.md
