@@ -4,7 +4,9 @@ import type { Share } from "podstripe";
 import type { Matrix } from "podstripe-elements/diagram";
 import type { Engine, Kind } from "./engine.js";
 import type { Cluster, Setting, State, Text } from "./state.js";
-import type { Step } from "./workers/serve.js";
+import type { Step } from "./workers/step.js";
+
+type Share = Pick<FullShare, "part" | "whole">;
 
 export interface Host {
   readonly asked: State;

@@ -28,9 +28,11 @@ export interface Judgment {
 
 const audited = memo(({ model, settings }: Subject): Audit => model.audit({ ...settings, allowEmpty: true }));
 
+export const isViolation = ({ code }: Finding): boolean =>
+  code === "CANARY_OUTSIDE_POD" || code === "ORDINARY_INSIDE_POD";
+
 /** Returns one finding for each partition that violates the rule. */
-export const violationsOf = (subject: Subject): Finding[] =>
-  audited(subject).findings.filter(({ code }) => code === "CANARY_OUTSIDE_POD" || code === "ORDINARY_INSIDE_POD");
+export const violationsOf = (subject: Subject): Finding[] => audited(subject).findings.filter(isViolation);
 
 export const topicRows = memo((subject: Subject): TopicRow[] => {
   const { model, settings } = subject;

@@ -9,7 +9,7 @@ import { beyond, errorsOf } from "./objections.js";
 import { outcomeOf } from "./recommendation.js";
 import type { Cluster } from "../state.js";
 import { current, fewestMoves, type Subject } from "./subject.js";
-import type { Step } from "../workers/serve.js";
+import type { Step } from "../workers/step.js";
 
 export interface Planned {
   canary: Subject["settings"]["canary"];

@@ -6,7 +6,7 @@ import { placed } from "./placed.js";
 import { ruleOf } from "./request.js";
 import type { Cluster, Setting } from "../state.js";
 import { viewed } from "./subject.js";
-import type { Step } from "../workers/serve.js";
+import type { Step } from "../workers/step.js";
 
 export interface RolledOut extends Omit<Rollout, "steps" | "notes"> {
   canary: Canary;

@@ -1,5 +1,7 @@
 // The worker for everything that needs the full module.
-import { PlacementError, init } from "podstripe";
+import { init } from "podstripe";
+import { serve } from "podstripe/worker/channel";
+import { compliance } from "../analysis/compliance.js";
 import { inventory } from "../analysis/inventory.js";
 import { judged } from "../analysis/judged.js";
 import { redacted } from "../my-cluster/redaction.js";
@@ -12,7 +14,6 @@ import { outcome, recommended, recommendedAt } from "../analysis/recommendation.
 import { rolledOut } from "../analysis/rollout.js";
 import { drawn, stands } from "../analysis/stands.js";
 import { told, why } from "../analysis/told.js";
-import { serve } from "./serve.js";
 
 const ANSWERS = {
   reached,
@@ -22,6 +23,7 @@ const ANSWERS = {
   designRollout: rolledOut,
   sample,
   inventory,
+  compliance,
   stands,
   drawn,
   judged,
@@ -36,4 +38,4 @@ const ANSWERS = {
 
 export type AnalystAnswers = typeof ANSWERS;
 
-serve({ init, PlacementError }, ANSWERS);
+serve(init, ANSWERS);

@@ -1,9 +1,9 @@
 // The worker that draws the first answer. It needs only the small module of `podstripe/place`.
-import { PlacementError, init, place, placeFlat, toReassignmentJson, toReplicaAssignment } from "podstripe/place";
+import { init, place, placeFlat, toReassignmentJson, toReplicaAssignment } from "podstripe/place";
+import { serve } from "podstripe/worker/channel";
 import type { Placed } from "../analysis/placed.js";
 import { requestOf } from "../analysis/request.js";
 import type { Setting } from "../state.js";
-import { serve } from "./serve.js";
 
 const ANSWERS = {
   placed: (setting: Setting): Placed => placeFlat(requestOf(setting)) as Placed,
@@ -13,4 +13,4 @@ const ANSWERS = {
 
 export type PlacerAnswers = typeof ANSWERS;
 
-serve({ init, PlacementError }, ANSWERS);
+serve(init, ANSWERS);

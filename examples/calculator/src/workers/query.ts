@@ -2,7 +2,7 @@
 import type { ErrorDetails } from "podstripe";
 import type { Answer, Engine, Kind, Listener, Question } from "../engine.js";
 import { worded, type Wrong } from "../controls/labels.js";
-import type { Step } from "./serve.js";
+import type { Step } from "./step.js";
 
 export class Query<K extends Kind> implements Listener<K> {
   /** The last answer. It stays while a newer question is pending or has failed, so that the page does not jump. */

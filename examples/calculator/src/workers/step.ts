@@ -1,0 +1,6 @@
+/** The progress of a long computation. */
+export interface Step {
+  done: number;
+  of: number;
+  words: string;
+}
