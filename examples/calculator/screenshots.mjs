@@ -1,5 +1,6 @@
 // Writes the pictures of docs/calculator.md: make calculator-pictures
 import { rmSync } from "node:fs";
+import { load, place } from "podstripe";
 import { Site, data, drop, hundred, inRepository, racked, step, stock } from "./test/page.mjs";
 import { settled } from "./test/settled.mjs";
 
@@ -18,6 +19,19 @@ const outage = cluster({
   interval: 3,
 });
 
+/** Returns the files of a second visit: an isolated cluster in which Kafka has since placed three topics. */
+function drifted() {
+  const plain = load(stock({ brokers: 18, topics: 24 }));
+  const ruled = plain.adopt(plain.recommend().choices[0]);
+  const topics = ["refunds", "returns", "reviews"].map((name) => ({ name, partitions: 24, replicationFactor: 3 }));
+  return {
+    "cluster.json": ruled
+      .after(ruled.isolate())
+      .after(place({ brokers: plain, topics, seed: 1 }))
+      .toJson(),
+  };
+}
+
 const shots = [
   { name: "light" },
   { name: "dark", colorScheme: "dark" },
@@ -27,6 +41,7 @@ const shots = [
   { name: "hundred", state: { ...hundred(10_000), topic: "clicks" } },
   { name: "load", state: cluster({ texts: [...kafka("describe.txt", "list-endpoints.txt"), wrong], step: "load" }) },
   { name: "pod", viewport: wide(1000), files: large },
+  { name: "repair", viewport: wide(640), files: drifted() },
   { name: "review", viewport: wide(1560), files: large, at: "Review" },
   { name: "outage", viewport: wide(1100), state: outage },
   { name: "export", state: cluster({ plan: { throttle: "50000000", perBroker: 5 } }), files: large, at: "Export" },

@@ -33,8 +33,10 @@ export async function textOfFile(file: File): Promise<Text> {
   if (file.size > MOST_BYTES) {
     throw new Error(`${file.name} is ${count(file.size)} bytes; the limit is ${count(MOST_BYTES)}`);
   }
-  return file.size <= MOST_SHORT ? wordsOfFile(file) : file;
+  return file.size <= MOST_SHORT && !(await isZip(file)) ? wordsOfFile(file) : file;
 }
+
+export const isZip = async (file: Blob): Promise<boolean> => (await file.slice(0, 4).text()) === "PK\x03\x04";
 
 /** Unlike `Blob.text`, this follows a byte order mark, so it reads the UTF-16 that PowerShell writes. */
 export function wordsOfFile(file: Blob): Promise<string> {

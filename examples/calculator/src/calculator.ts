@@ -70,7 +70,7 @@ export class Calculator extends LitElement implements Host {
     try {
       const exported = (await Promise.all(texts.map((text) => stateIn(text, this.asked)))).find(Boolean);
       if (exported) this.become(exported);
-      else (await this.modes.cluster.load()).add(texts);
+      else await (await this.modes.cluster.load()).add(texts);
     } catch (fault) {
       this.refused = message(fault);
     }

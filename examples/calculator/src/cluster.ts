@@ -79,3 +79,10 @@ const rackName = (at: number): string =>
 /** Returns the pasted brokers with the pods that the user selected, if any. */
 export const brokersOf = (brokers: Broker[], { canary, pod }: Pick<Cluster, "canary" | "pod">): Broker[] =>
   canary ? inPods(brokers, canary, pod) : brokers;
+
+/** Returns the ids of the selected pod's brokers, sorted. */
+export const membersOf = (brokers: Broker[], selection: Pick<Cluster, "canary" | "pod">): number[] =>
+  brokersOf(brokers, selection)
+    .filter(({ pod }) => pod === selection.pod)
+    .map(({ id }) => id)
+    .sort((left, right) => left - right);

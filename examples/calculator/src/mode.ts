@@ -1,6 +1,6 @@
 // What the page and its two modes need from each other.
 import { html, type TemplateResult } from "lit";
-import type { Share } from "podstripe";
+import type { Share as FullShare } from "podstripe";
 import type { Matrix } from "podstripe-elements/diagram";
 import type { Engine, Kind } from "./engine.js";
 import type { Cluster, Setting, State, Text } from "./state.js";

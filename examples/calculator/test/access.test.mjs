@@ -42,6 +42,17 @@ for (const { name, state, scheme = "light", width = 1400, open = [] } of [
     scheme,
   })),
   {
+    name: "a loaded rule, on a small phone",
+    state: at("load", {
+      texts: [
+        ...healthy.texts,
+        '{"canary": [0, 1, 2], "stable": [3, 4, 5]}',
+        'canary-name = "canary"\ncanary-interval = 3',
+      ],
+    }),
+    width: 320,
+  },
+  {
     name: "a review with everything open",
     state: at("review", healthy),
     open: ["Changes by topic", "Generate a new assignment", "Show the steps"],

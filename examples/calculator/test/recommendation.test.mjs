@@ -49,8 +49,8 @@ async function opened(snapshot, state = { mode: "cluster" }) {
 
 const inputs = (page) =>
   page.locator("placement-calculator").evaluate(({ asked: { cluster } }) => [cluster.canary, cluster.interval]);
-const cell = (page, { podSize, interval }) =>
-  page.getByRole("gridcell", { name: `Pod size ${podSize} at interval ${interval} ` });
+const point = (page, interval) => page.getByRole("button", { name: `Interval ${interval} exposes ` });
+const labelsOf = (page) => page.locator("choice-chart button").evaluateAll((all) => all.map((own) => own.ariaLabel));
 
 /** Asserts that the headline and the table have the figures of a choice. */
 async function shows(page, { before: today, after: planned }) {
@@ -86,16 +86,27 @@ for (const [name, snapshot, limit] of [
       choices.map(({ interval, after: { partitions } }) => [String(interval), partitions.percent]),
     );
     assert.match(await page.locator(".choice[aria-pressed=true]").innerText(), /^Recommended/);
-    const labels = await page
-      .locator("choice-chart td[tabindex]")
-      .evaluateAll((all) => all.map((own) => own.ariaLabel));
-    assert.deepEqual(
-      labels.map((label) => label.replace(/ (works|is recommended):/, ":")),
-      grid.map(
-        ({ podSize, interval, obstacle, message }) =>
-          `Pod size ${podSize} at interval ${interval}${obstacle ? " does not work" : ""}: ${message}.`,
-      ),
-    );
+    // A choice has the figures of its card. Every other point is an estimate, and says so.
+    const expected = ({ interval, exposure, coverage }, about = "") =>
+      `Interval ${interval} exposes ${about}${exposure.percent}% of the partitions, and covers ${coverage.part} of `;
+    const labels = await labelsOf(page);
+    choices.forEach(({ interval, after: { partitions }, coverage }, at) => {
+      const start = expected({ interval, exposure: partitions, coverage: coverage.topics });
+      const cost = /exposed, (.+) to copy/.exec(offered[at])[1];
+      assert.ok(
+        labels.some((label) => label.startsWith(start) && label.includes(cost)),
+        `${start}${cost}`,
+      );
+    });
+    for (const label of labels.filter((own) => !own.includes("To copy"))) {
+      assert.ok(
+        grid.some((cell) => label.startsWith(expected(cell, "about "))),
+        label,
+      );
+    }
+    // The small cluster's topics are too short for this interval.
+    assert.equal(await point(page, 10).count(), limit ? 0 : 1);
+    assert.doesNotMatch(await page.locator(".choosing").innerText(), /\bRF\b/);
 
     await step(page, "Export");
     const zipped = unzipSync(await saved(page, "Download podstripe-plan.zip"));
@@ -135,7 +146,7 @@ test("on a large cluster, the exposure is shown as an estimate until the plan is
   await page.evaluate(() => {
     const { postMessage } = Worker.prototype;
     Worker.prototype.postMessage = function (message) {
-      if (message.kind === "outcome") globalThis.release = () => postMessage.call(this, message);
+      if (message.a?.[0] === "outcome") globalThis.release = () => postMessage.call(this, message);
       else postMessage.call(this, message);
     };
   });
@@ -148,31 +159,45 @@ test("on a large cluster, the exposure is shown as an estimate until the plan is
   await close();
 });
 
-test("a cell of the chart is selected by click or by keyboard, unless it does not work", async () => {
+test("a point of the chart is selected by click or by keyboard, unless it does not work", async () => {
   const { run } = commandFor(MEDIUM);
-  const { choices, grid } = run("recommend");
-  const best = ({ podSize, interval }) =>
-    run("recommend", "--pod-size", podSize, "--canary-interval", interval).choices[0];
+  const { choices } = run("recommend");
+  const best = (interval) => run("recommend", "--canary-interval", interval).choices[0];
   const { page, close } = await opened(MEDIUM);
+  const labels = await labelsOf(page);
+  const intervals = (pattern) => labels.filter((own) => pattern.test(own)).map((own) => Number(/\d+/.exec(own)));
 
-  const blocked = grid.find(({ obstacle }) => obstacle === "exposure");
-  await cell(page, blocked).click();
-  await page.locator("choice-chart .reason").getByText(`does not work: ${blocked.message}`).waitFor();
+  await point(page, intervals(/over the limit/)[0]).click();
+  await page.locator("choice-chart .reason").getByText("does not work: it is over the limit of 10%").waitFor();
   await shows(page, choices[0]);
 
-  const at = grid.findLastIndex(
-    (own, index) => !own.obstacle && index > 0 && !grid[index - 1].obstacle && grid[index - 1].podSize === own.podSize,
-  );
-  await cell(page, grid[at]).click();
-  await shows(page, best(grid[at]));
-  await page.keyboard.press("ArrowLeft");
-  await page.keyboard.press("Enter");
-  await shows(page, best(grid[at - 1]));
-  assert.equal(await cell(page, grid[at - 1]).getAttribute("aria-selected"), "true");
-  assert.equal(await page.locator('choice-chart [tabindex="0"]').count(), 1);
+  const [first, second] = intervals(/about .* topics\.$/);
+  await point(page, first).click();
+  await shows(page, best(first));
+  await point(page, second).press("Enter");
+  await shows(page, best(second));
+  assert.equal(await point(page, second).getAttribute("aria-pressed"), "true");
 
   await page.getByRole("button", { name: /^Recommended/ }).click();
   await shows(page, choices[0]);
+  await close();
+});
+
+test("a selected choice follows the highest exposure, and the user's own selection gets a warning", async () => {
+  const { run } = commandFor(MEDIUM);
+  const { page, close } = await opened(MEDIUM);
+  const limit = page.getByRole("spinbutton", { name: "Highest exposure" });
+  for (const percent of [4, 2, 20]) {
+    await limit.fill(String(percent));
+    await shows(page, run("recommend", "--max-exposure", percent).choices[0]);
+  }
+  await page.getByLabel("Or enter broker ids").fill("4,5,6");
+  await page.getByRole("spinbutton", { name: "Canary interval" }).fill("12");
+  await limit.fill("3");
+  await page.getByText("This selection is over the highest exposure of 3%.").waitFor();
+  await settled(page);
+  assert.deepEqual(await inputs(page), [[4, 5, 6], 12]);
+  assert.match(await page.locator(".outcome").innerText(), /has 3 brokers for a replication factor of 3/);
   await close();
 });
 

@@ -27,6 +27,8 @@ export interface Inventory extends Omit<Merged, "snapshot" | "plan" | "inputs"> 
   /** The number of partitions in the pasted plan. */
   planned: number;
   hasSizes: boolean;
+  /** The rules of a snapshot or of the settings. */
+  rules: Cluster["rules"];
 }
 
 /** The merged inputs: the model that podstripe reads, and the topics that the page draws. */
@@ -54,10 +56,11 @@ function merged(texts: readonly Text[]): Known {
   const inputs = texts.map((text) => (typeof text === "string" ? text : new FileReaderSync().readAsText(text)));
   const { snapshot: text, plan, inputs: read, ...facts } = merge({ inputs });
   const { brokers = [], topics = [], logDirs } = JSON.parse(text) as Snapshot;
+  const model = load(text);
   return {
     topics,
     plan,
-    model: load(text),
+    model,
     inventory: {
       ...facts,
       entries: read.map((input, at) => entryOf(input, inputs[at] ?? "")),
@@ -67,6 +70,7 @@ function merged(texts: readonly Text[]): Known {
       partitions: topics.reduce((sum, { partitions }) => sum + partitions.length, 0),
       planned: plan?.partitions.length ?? 0,
       hasSizes: logDirs !== undefined,
+      rules: model.rules,
     },
   };
 }

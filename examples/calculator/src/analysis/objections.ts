@@ -1,5 +1,6 @@
 // Combines the findings of several checks of one plan.
 import type { Cause, Finding } from "podstripe";
+import { withoutFlags } from "../controls/labels.js";
 import type { Checked } from "./checked.js";
 
 /** Returns whether one of the causes covers the finding. */
@@ -14,7 +15,9 @@ const linesOf = ({ causes, findings }: Checked): (Cause | Finding)[] => [
 
 /** Returns the distinct messages of all errors. */
 export const errorsOf = (...results: readonly Checked[]): string[] => [
-  ...new Set(results.flatMap(linesOf).flatMap(({ severity, message }) => (severity === "error" ? [message] : []))),
+  ...new Set(
+    results.flatMap(linesOf).flatMap(({ severity, message }) => (severity === "error" ? [withoutFlags(message)] : [])),
+  ),
 ];
 
 /** Returns `result` without the lines that `shown` already has. */

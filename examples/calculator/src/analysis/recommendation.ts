@@ -13,8 +13,6 @@ export interface Outcome {
   obstacles: string[];
 }
 
-export type Cell = Pick<Recommendation["grid"][number], "podSize" | "interval">;
-
 const search = (cluster: Cluster, options: OptionsOf<RecommendRequest>): Recommendation =>
   current(cluster).model.recommend({
     pod: cluster.pod,
@@ -26,9 +24,9 @@ const search = (cluster: Cluster, options: OptionsOf<RecommendRequest>): Recomme
 
 export const recommended = (cluster: Cluster): Recommendation => search(cluster, {});
 
-/** Returns the best brokers for one cell of the chart. */
-export const recommendedAt = ({ cluster, cell }: { cluster: Cluster; cell: Cell }): Recommendation =>
-  search(cluster, cell);
+/** Returns the best brokers for one point of the chart. */
+export const recommendedAt = ({ cluster, interval }: { cluster: Cluster; interval: number }): Recommendation =>
+  search(cluster, { interval });
 
 export const outcome = (cluster: Cluster): Outcome => outcomeOf(current(cluster));
 
@@ -42,6 +40,8 @@ export const outcomeOf = memo(({ model, settings }: Subject): Outcome => {
     const selection = { pod, interval, exempt, include, podSize: include.length };
     const { choices, nearest, findings } = model.recommend({
       ...selection,
+      // A loaded rule would come first, with its own exemptions.
+      rules: [],
       maxExposurePercent: 100,
       minInsyncReplicas,
     });

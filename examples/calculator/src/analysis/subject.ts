@@ -35,7 +35,7 @@ const subjectOf = memo(({ model, topics, inventory }: Known, rule: string): Subj
     planning: {
       ...settings,
       // With no rack known at all, this is the command's --disable-rack-aware. Partly known racks are an error.
-      rackAware: brokers.some(({ rack }) => rack !== undefined),
+      rackAware: model.summary.settings?.rackAware !== false && brokers.some(({ rack }) => rack !== undefined),
     },
   };
 });

@@ -27,7 +27,7 @@ function causeItem({ severity, message, advice, findings }: Cause, own: readonly
       ${own.map((finding) => html`<li>${withoutFlags(finding.message)}</li>`)}
     </ul>
     ${all > own.length ? html`<p class="faint">... and ${count(all - own.length)} more.</p>` : nothing}`;
-  const fix = advice ? html`<p>Suggested fix: ${advice}.</p>` : nothing;
+  const fix = advice ? html`<p>Suggested fix: ${withoutFlags(advice)}.</p>` : nothing;
   return item({ severity, message }, advice || addsDetail ? [fix, addsDetail ? details : nothing] : undefined);
 }
 

@@ -32,10 +32,12 @@ export function worded({ message, field, code }: Partial<ErrorDetails> & Pick<Er
   return { message: own.replace(" (in JSON, as decimal text where it may pass 2^53)", ""), ...(label && { label }) };
 }
 
-/** Advice that names an option of the library or the command, and the same advice for the page. */
-const ADVICE: readonly (readonly [option: string, words: string])[] = [
+/** The options and the shorthand of the library's messages, and the page's words for them. */
+const ADVICE: readonly (readonly [option: string | RegExp, words: string])[] = [
   ["set exempt.internal (--exempt-internal-topics)", "exempt Kafka's internal topics"],
   ["set partial to plan", "select the option below to plan"],
+  [/, RF (?=\d)/g, " for a replication factor of "],
+  [/\bRF (?=\d)/g, "replication factor "],
 ];
 
 export const withoutFlags = (message: string): string =>

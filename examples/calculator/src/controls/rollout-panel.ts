@@ -5,6 +5,7 @@ import { emptyCanary } from "./empty-canary.js";
 import { optionalField, put } from "./fields.js";
 import { gaps } from "./findings.js";
 import type { RolledOut, RolloutStep } from "../analysis/rollout.js";
+import { withoutFlags } from "./labels.js";
 import { panel } from "./styles.js";
 import { count, counted } from "./words.js";
 
@@ -150,7 +151,7 @@ export class RolloutPanel extends LitElement {
     return html`
       ${steps.some(({ pod }) => pod === canary.pod) ? emptyCanary(isolated, canary) : nothing}
       ${steps.length > 0 ? this.controls(steps) : nothing} ${heldBack.length > 0 ? mustWait(heldBack) : nothing}
-      ${findings.map(({ severity, message }) => html`<p><b>${severity}:</b> ${message}</p>`)}
+      ${findings.map(({ severity, message }) => html`<p><b>${severity}:</b> ${withoutFlags(message)}</p>`)}
       ${steps.length > 0 ? this.table(steps) : nothing}
       <p>
         ${counted(brokers, "broker")} in ${counted(steps.length, "step")}. Brokers in the same step can restart

@@ -67,5 +67,8 @@ export const definitions: TemplateResult = html`<details>
   <p><b>Pod</b>: a set of brokers that are deployed together. The canary pod is deployed first.</p>
   <p><b>Canary partition</b>: a partition with all its replicas in the canary pod. Other partitions have none there.</p>
   <p><b>Canary interval</b>: 10 makes every 10th partition of each topic a canary partition.</p>
+  <p><b>Exposure</b>: the share of partitions with a replica in the canary pod.</p>
+  <p><b>Coverage</b>: the share of topics with a canary partition. Exempt topics are not counted.</p>
+  <p><b>ISR</b>: the replicas of a partition that are in sync with its leader.</p>
   <p><b>Min ISR</b>: with fewer in-sync replicas, a partition rejects writes with <code>acks=all</code>.</p>
 </details>`;

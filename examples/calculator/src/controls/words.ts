@@ -19,3 +19,7 @@ const UNITS: readonly Unit[] = [
   ["min", 60],
   ["s", 1],
 ];
+
+/** Lists the first three names. */
+export const firstOf = (names: readonly string[]): string =>
+  names.slice(0, 3).join(", ") + (names.length > 3 ? ` and ${count(names.length - 3)} more` : "");

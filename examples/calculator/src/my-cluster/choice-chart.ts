@@ -1,201 +1,106 @@
-// A chart of pod size against interval, which shows the choices that work and why the others do not.
-import { LitElement, css, html, nothing, type TemplateResult } from "lit";
+// A chart of exposure against coverage, with a point for each interval and the cost of each choice.
+import { LitElement, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Recommendation } from "podstripe";
-import type { Cell } from "../analysis/recommendation.js";
 import { withoutFlags } from "../controls/labels.js";
+import { count, counted } from "../controls/words.js";
+import { laidOut, type Mark, type Placed } from "./chart-layout.js";
+import { axisOf, pointsOf, type Point } from "./chart-points.js";
+import { choiceChartStyles } from "./choice-chart-styles.js";
+import { toCopy } from "./comparison.js";
 
-type GridCell = Recommendation["grid"][number];
-type Kind = NonNullable<GridCell["obstacle"]> | "best" | "works";
+/** The interval of KIP-1095's example, which is always shown. */
+const USUAL_INTERVAL = 10;
 
-const KINDS: Record<Kind, readonly [sign: string, words: string]> = {
-  best: ["★", "recommended"],
-  works: ["✓", "works"],
-  exposure: ["%", "too much exposure"],
-  disks: ["D", "disks too full"],
-  noCanary: ["0", "no canary partition"],
-  replicationFactor: ["F", "too few brokers for the replication factor"],
-  racks: ["R", "too few racks"],
-  quorum: ["Q", "quorum at risk"],
-  members: ["B", "too few eligible brokers"],
-  plan: ["!", "the plan has an error"],
-};
+const costsOf = ({ choices }: Point): string[] =>
+  choices.map((own) => toCopy(own) + (choices.length > 1 ? ` for ${counted(own.podBrokers.length, "broker")}` : ""));
 
-const isAt = (cell: Cell, other: Cell | undefined): boolean =>
-  cell.podSize === other?.podSize && cell.interval === other.interval;
+function describe(point: Point): string {
+  const { interval, exposure, coverage, choices, obstacle } = point;
+  const figures =
+    `Interval ${interval} exposes ${choices.length > 0 ? "" : "about "}${exposure.percent}% of the partitions, and ` +
+    `covers ${count(coverage.part)} of ${counted(coverage.whole, "topic")}.`;
+  if (obstacle) return `${figures} It does not work: ${withoutFlags(obstacle)}.`;
+  return choices.length > 0 ? `${figures} To copy: ${costsOf(point).join(", ")}.` : figures;
+}
 
-/** Dispatches `selected` with a cell that works. It is one stop of the Tab key, and arrow keys move within it. */
+/** Shifts a label from the centre of its mark to one side. */
+const shift = (direction: number): string => `calc(${50 * direction - 50}% + ${direction}rem)`;
+
+const costLabel = ({ x, y, lift, side: [right, up], lines }: Mark & Placed): TemplateResult =>
+  html`<span class="cost" style="left: ${x}%; top: ${100 - y - lift}%; translate: ${shift(right)} ${shift(-up)}"
+    >${lines.join("\n")}</span
+  >`;
+
+/** Dispatches `selected` with a point that works. */
 @customElement("choice-chart")
 export class ChoiceChart extends LitElement {
-  @property({ attribute: false }) cells: readonly GridCell[] = [];
-  @property({ attribute: false }) best: Cell | undefined;
-  @property({ attribute: false }) selected: Cell | undefined;
-  @state() private focused: Cell | undefined;
-  @state() private hovered: Cell | undefined;
+  @property({ attribute: false }) found: Recommendation | undefined;
+  /** The selected interval. */
+  @property({ attribute: false }) interval = 0;
+  @state() private pointed: number | undefined;
 
-  static override styles = css`
-    :host {
-      display: block;
-      font-size: 0.8rem;
-    }
-    table {
-      width: 100%;
-      border-spacing: 2px;
-      table-layout: fixed;
-      font-variant-numeric: tabular-nums;
-    }
-    th,
-    caption {
-      padding: 0;
-      color: var(--faint);
-      font-size: 0.75rem;
-      font-weight: 400;
-    }
-    td[tabindex] {
-      height: 1.5rem;
-      padding: 0;
-      border-radius: 3px;
-      text-align: center;
-      cursor: default;
-    }
-    td[tabindex],
-    .legend b {
-      background: var(--surface);
-      color: var(--faint);
-    }
-    td.works,
-    .legend .works {
-      background: color-mix(in srgb, var(--good) 22%, var(--paper));
-      color: var(--ink);
-      cursor: pointer;
-    }
-    td.best,
-    .legend .best {
-      background: var(--good);
-      color: var(--paper);
-      cursor: pointer;
-    }
-    td[aria-selected="true"] {
-      outline: 2px solid var(--accent);
-    }
-    td:focus-visible {
-      outline: 3px dotted var(--ink);
-    }
-    .legend {
-      display: flex;
-      flex-wrap: wrap;
-      gap: 0.2rem 0.8rem;
-      margin: 0.3rem 0;
-    }
-    .legend b {
-      display: inline-block;
-      width: 1.2rem;
-      border-radius: 3px;
-      font-weight: 400;
-      text-align: center;
-    }
-    .reason {
-      min-height: 2.9em;
-      margin: 0;
-      font-size: 0.85rem;
-      overflow-wrap: anywhere;
-    }
-  `;
+  static override styles = choiceChartStyles;
 
-  private get axes(): { sizes: number[]; intervals: number[] } {
-    const values = (name: keyof Cell): number[] =>
-      [...new Set(this.cells.map((cell) => cell[name]))].sort((left, right) => left - right);
-    return { sizes: values("podSize"), intervals: values("interval") };
-  }
-
-  private find(place: Cell | undefined): GridCell | undefined {
-    return this.cells.find((cell) => isAt(cell, place));
-  }
-
-  private kindOf(cell: GridCell): Kind {
-    return cell.obstacle ?? (isAt(cell, this.best) ? "best" : "works");
-  }
-
-  private describe(cell: GridCell): string {
-    const verdict = cell.obstacle ? "does not work" : this.kindOf(cell) === "best" ? "is recommended" : "works";
-    return `Pod size ${cell.podSize} at interval ${cell.interval} ${verdict}: ${withoutFlags(cell.message)}.`;
-  }
-
-  override render(): TemplateResult {
-    const { sizes, intervals } = this.axes;
-    const active = this.find(this.focused) ?? this.find(this.selected);
-    const stop = active ?? this.find(this.best) ?? this.cells[0];
-    const described = this.find(this.hovered) ?? active;
-    const kinds = new Set<string>(this.cells.map((cell) => this.kindOf(cell)));
-    return html`<table
-        role="grid"
-        @focusout=${() => (this.focused = undefined)}
-        @pointerleave=${() => (this.hovered = undefined)}
-      >
-        <caption>
-          Rows: brokers in the pod. Columns: canary interval.
-        </caption>
-        <thead>
-          <tr>
-            <td></td>
-            ${intervals.map((interval) => html`<th scope="col">${interval}</th>`)}
-          </tr>
-        </thead>
-        <tbody>
-          ${sizes.map(
-            (podSize) =>
-              html`<tr>
-                <th scope="row">${podSize}</th>
-                ${intervals.map((interval) => this.cell(this.find({ podSize, interval }), stop))}
-              </tr>`,
-          )}
-        </tbody>
-      </table>
+  override render(): TemplateResult | typeof nothing {
+    if (!this.found) return nothing;
+    const [points, limit] = [pointsOf(this.found), this.found.maxExposurePercent];
+    const exposures = points.map(({ exposure }) => exposure.percentNumber ?? 0);
+    const across = axisOf([...exposures, Math.min(limit, 1.5 * Math.max(...exposures))]);
+    const up = axisOf(points.map(({ coverage }) => coverage.percentNumber ?? 0));
+    const marks = points.map((point) => ({
+      ...point,
+      x: across.at(point.exposure.percentNumber ?? 0),
+      y: up.at(point.coverage.percentNumber ?? 0),
+      isNeeded: point.choices.length > 0 || point.interval === USUAL_INTERVAL,
+      lines: costsOf(point),
+    }));
+    const line = [...marks].sort((left, right) => right.interval - left.interval).map(({ x, y }) => `${x},${100 - y}`);
+    const shown = laidOut(marks).sort((left, right) => right.interval - left.interval);
+    const described = points.find(({ interval }) => interval === this.pointed);
+    return html`<p class="faint">Coverage: topics with a canary partition</p>
+      <div class="plot" role="group" aria-label="Exposure against coverage, by interval">
+        <div aria-hidden="true">
+          ${across.at(limit) < 100 ? html`<span class="limit" style="left: ${across.at(limit)}%">over the limit</span>` : nothing}
+          ${up.ticks.map((tick) => html`<span class="y" style="bottom: ${up.at(tick)}%"><i>${tick}%</i></span>`)}
+          ${across.ticks.map((tick) => html`<span class="x" style="left: ${across.at(tick)}%">${tick}%</span>`)}
+          <svg viewBox="0 0 100 100" preserveAspectRatio="none">
+            <polyline points=${line.join(" ")}></polyline>
+            <path class="dots" d=${marks.map(({ x, y }) => `M${x},${100 - y}h0.01`).join("")}></path>
+            <path stroke-dasharray="2" d=${shown.map(({ x, y, lift }) => `M${x},${100 - y}v${-lift}`).join("")}></path>
+          </svg>
+          ${shown.filter(({ lines }) => lines.length > 0).map(costLabel)}
+        </div>
+        ${shown.map((mark) => this.button({ ...mark, y: mark.y + mark.lift }))}
+      </div>
+      <p class="faint across">Exposure: partitions that a bad build reaches</p>
       <p class="legend" aria-hidden="true">
-        ${Object.entries(KINDS).map(([kind, [sign, words]]) =>
-          kinds.has(kind) ? html`<span><b class=${kind}>${sign}</b> ${words}</span>` : nothing,
-        )}
+        <span><b class="mark offered"></b> a choice, with the data to copy</span>
+        <span><b class="mark"></b> estimate</span>
+        <span><b class="mark blocked"></b> does not work</span>
       </p>
       <p class="reason">
-        ${described ? this.describe(described) : "Point at a cell to see why it works or does not."}
+        ${described ? describe(described) : "Each number is an interval. Select one to get the best brokers for it."}
       </p>`;
   }
 
-  private cell(cell: GridCell | undefined, stop: Cell | undefined): TemplateResult {
-    if (!cell) return html`<td></td>`;
-    return html`<td
-      class=${this.kindOf(cell)}
-      tabindex=${isAt(cell, stop) ? 0 : -1}
-      aria-label=${this.describe(cell)}
-      aria-selected=${isAt(cell, this.selected)}
-      @click=${() => this.select(cell)}
-      @keydown=${(event: KeyboardEvent) => this.pressed(event, cell)}
-      @focus=${() => ([this.focused, this.hovered] = [cell, undefined])}
-      @pointerenter=${() => (this.hovered = cell)}
+  private button(mark: Point & Mark): TemplateResult {
+    const { interval, choices, obstacle, x, y } = mark;
+    const [point, leave] = [() => (this.pointed = interval), () => (this.pointed = undefined)];
+    const select = () =>
+      obstacle ? point() : this.dispatchEvent(new CustomEvent<Point>("selected", { detail: mark }));
+    return html`<button
+      class="mark ${obstacle ? "blocked" : choices.length > 0 ? "offered" : ""}"
+      style="left: ${x}%; bottom: ${y}%"
+      aria-label=${describe(mark)}
+      aria-pressed=${interval === this.interval}
+      @click=${select}
+      @focus=${point}
+      @blur=${leave}
+      @pointerenter=${point}
+      @pointerleave=${leave}
     >
-      ${KINDS[this.kindOf(cell)][0]}
-    </td>`;
-  }
-
-  private select({ podSize, interval, obstacle }: GridCell): void {
-    if (!obstacle) this.dispatchEvent(new CustomEvent<Cell>("selected", { detail: { podSize, interval } }));
-  }
-
-  private pressed(event: KeyboardEvent, cell: GridCell): void {
-    const { sizes, intervals } = this.axes;
-    const [row, column] = [sizes.indexOf(cell.podSize), intervals.indexOf(cell.interval)];
-    const target = {
-      ArrowUp: { row: row - 1, column },
-      ArrowDown: { row: row + 1, column },
-      ArrowLeft: { row, column: column - 1 },
-      ArrowRight: { row, column: column + 1 },
-      Home: { row, column: 0 },
-      End: { row, column: intervals.length - 1 },
-    }[event.key];
-    if (target)
-      this.renderRoot.querySelector("tbody")?.rows[target.row]?.querySelectorAll("td")[target.column]?.focus();
-    else if (event.key === "Enter" || event.key === " ") this.select(cell);
-    else return;
-    event.preventDefault();
+      ${interval}
+    </button>`;
   }
 }

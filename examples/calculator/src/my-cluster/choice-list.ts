@@ -18,6 +18,13 @@ const TRADEOFFS: Record<RecommendedChoice["tradeoff"], string> = {
 const lacking = ({ coverage: { kindsWithout } }: RecommendedChoice): string =>
   kindsWithout.length > 0 ? ` (untested: ${kindsWithout.join(", ")})` : "";
 
+/** Spells out the code of a finding. */
+const inWords = (gain: string): string =>
+  gain.replace(
+    /^avoids (\w+)$/,
+    (_, code: string) => `avoids the finding "${code.toLowerCase().replaceAll("_", " ")}"`,
+  );
+
 export function choiceList(
   found: Recommendation,
   selected: RecommendedChoice | undefined,
@@ -32,7 +39,7 @@ export function choiceList(
         ${choice.after.partitions.percent}% exposed, ${toCopy(choice)} to copy,
         ${counted(choice.topicsWithout.length, "topic")} without a canary${lacking(choice)}
       </span>
-      ${choice.gains.length > 0 ? html`<span class="faint">Compared with now: ${choice.gains.join(", ")}</span>` : nothing}
+      ${choice.gains.length > 0 ? html`<span class="faint">Compared with the current pod after its plan: ${choice.gains.map(inWords).join(", ")}</span>` : nothing}
     </button>`;
   return html`${choices.length === 0 ? html`<p class="lead fault">No canary pod works on this cluster.</p>` : nothing}
   ${choices.map((choice, at) => button(choice, at === 0 && !found.current ? "Recommended" : TRADEOFFS[choice.tradeoff]))}

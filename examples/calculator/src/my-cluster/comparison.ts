@@ -4,11 +4,8 @@ import type { PodExposure, RecommendedChoice, Share } from "podstripe";
 import type { Outcome } from "../analysis/recommendation.js";
 import { list } from "../controls/findings.js";
 import { withoutFlags } from "../controls/labels.js";
-import { count, counted } from "../controls/words.js";
+import { count, counted, firstOf } from "../controls/words.js";
 import { fact, sizeOf } from "./plan-costs.js";
-
-/** The number of topics without a canary partition that are named. */
-const NAMED = 3;
 
 export function toCopy({ bytesMoved, sizesUnknown, replicasMoved }: RecommendedChoice): string {
   if (replicasMoved === 0) return "nothing";
@@ -69,7 +66,7 @@ function costs(choice: RecommendedChoice): TemplateResult {
   const { replicasMoved, bytesMoved, fullestDisk, podLoadPercent, topicsWithout, findings } = choice;
   const copied =
     replicasMoved === 0 ? "" : bytesMoved === null ? " of unknown size" : ` in ${counted(replicasMoved, "replica")}`;
-  const names = [...topicsWithout.slice(0, NAMED), ...(topicsWithout.length > NAMED ? ["..."] : [])].join(", ");
+  const names = firstOf(topicsWithout);
   return html`<dl class="facts">
       ${fact("to copy", toCopy(choice) + copied)}
       ${fact("fullest disk", fullestDisk ? `${fullestDisk.percent}% on broker ${fullestDisk.broker}` : "unknown")}

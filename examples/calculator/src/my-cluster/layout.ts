@@ -192,9 +192,18 @@ export const clusterLayout: CSSResult = css`
   .outages h2 {
     margin: 0;
   }
+  .isolation {
+    border-left: 4px solid var(--warning);
+    overflow-wrap: anywhere;
+  }
+  .isolation h3 {
+    margin: 0.8rem 0 0;
+  }
+  .isolation.well,
   .outages.well {
     border-color: var(--good);
   }
+  .isolation.down,
   .outages.down {
     border-color: var(--broken);
   }

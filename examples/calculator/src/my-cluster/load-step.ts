@@ -66,6 +66,9 @@ function summary(inventory: Inventory): TemplateResult {
     topics.length > 0 &&
       inventory.topicsWithoutMinIsr > 0 &&
       `min.insync.replicas is unknown for ${counted(inventory.topicsWithoutMinIsr, "topic")}: set it in step 2.`,
+    inventory.rules.length === 0 &&
+      brokers.some(({ pod }) => pod) &&
+      "Pods are known, but no rule: add podstripe.toml, or set the interval in step 2.",
     planned > 0 && `A plan for ${counted(planned, "partition")}`,
     hasSizes
       ? "Replica sizes are known."

@@ -66,7 +66,8 @@ export class PasteField extends LitElement {
           @input=${(event: Event) => (this.draft = textOf(event))}
         ></textarea>
         <span id="kinds" class="faint">
-          kafka-topics --describe, list-endpoints, kcat -L, log-dirs, plans, podstripe snapshot
+          kafka-topics --describe, list-endpoints, kcat -L, log-dirs, plans, podstripe snapshot, pods.json,
+          podstripe.toml, an exported zip
         </span>
       </div>
       ${

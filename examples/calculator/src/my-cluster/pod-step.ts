@@ -1,33 +1,39 @@
 // Step 2: the recommendation, the selected pod and interval, and their outcome.
 import { html, nothing, type TemplateResult } from "lit";
-import type { Recommendation, RecommendedChoice, Share } from "podstripe";
+import type { RecommendedChoice, Share } from "podstripe";
 import type { Inventory } from "../analysis/inventory.js";
-import type { Cell, Outcome } from "../analysis/recommendation.js";
-import { brokersOf } from "../cluster.js";
+import type { Outcome } from "../analysis/recommendation.js";
+import { brokersOf, membersOf } from "../cluster.js";
 import { numberField } from "../controls/fields.js";
+import { withoutFlags } from "../controls/labels.js";
 import { definitions, intervalField, intervalInWords, minIsrField, podField } from "../controls/rule-fields.js";
 import { count } from "../controls/words.js";
 import type { Headline, Host } from "../mode.js";
 import { EMPTY, message, type Cluster } from "../state.js";
 import { brokerPicker } from "./broker-picker.js";
+import type { Point } from "./chart-points.js";
 import "./choice-chart.js";
 import { choiceList } from "./choice-list.js";
 import { comparison, estimate, type Figures } from "./comparison.js";
 import { exemptFields } from "./exempt-fields.js";
-import { keyOf, ownExemptions } from "./exemptions.js";
+import { keyOf } from "./exemptions.js";
 import type { Queries } from "./queries.js";
 
 /** From this many partitions, planning takes long enough for an estimate to be shown first. */
 const SLOW_TO_PLAN = 2000;
 
-const cellOf = ({ podBrokers, interval }: RecommendedChoice): Cell => ({ podSize: podBrokers.length, interval });
+const exemptOf = ({ rule }: RecommendedChoice): Cluster["exempt"] => rule.exempt ?? EMPTY.exempt;
 
 export class PodStep {
   /** The input for which the recommendation is selected when it arrives. */
   private awaited: Cluster["texts"] | undefined;
   /** The state before and after the recommendation was selected for the user. */
   private preselected: { before: Cluster; after: Cluster } | undefined;
-  /** Why the cell that was clicked could not be selected. It is shown until the state changes. */
+  /** The state after a choice or a point was selected. */
+  private picked: Cluster | undefined;
+  /** The state after the limit was changed while a choice was selected. The selection then follows the recommendation. */
+  private limited: Cluster | undefined;
+  /** Why the point that was clicked could not be selected. It is shown until the state changes. */
   private refused: { cluster: Cluster; words: string } | undefined;
 
   constructor(
@@ -57,32 +63,44 @@ export class PodStep {
   /** Selects the recommendation once it is known, unless the input or the user has chosen a pod or an interval. */
   preselect(): void {
     const { texts, canary, interval } = this.cluster;
-    const isDeclared = this.asks.inventory.current?.brokers.some(({ pod }) => pod);
+    const { brokers = [], rules = [] } = this.asks.inventory.current ?? {};
+    const isDeclared = rules.length > 0 || brokers.some(({ pod }) => pod);
     if (this.awaited !== texts || canary !== null || interval !== EMPTY.interval || isDeclared)
       this.awaited = undefined;
-    const found = this.asks.recommended.current;
-    const best = found?.choices[0];
+    const best = this.asks.recommended.current?.choices[0];
+    if (best && this.limited === this.cluster) {
+      this.limited = undefined;
+      queueMicrotask(() => this.select(best));
+    }
     if (!this.awaited || !best) return;
     this.awaited = undefined;
     queueMicrotask(() => {
       const before = this.cluster;
-      this.select(found, best);
+      this.select(best);
       this.preselected = { before, after: this.cluster };
     });
   }
 
-  private select({ exempt }: Recommendation, { podBrokers, interval }: RecommendedChoice): void {
-    this.change({ canary: podBrokers, interval, exempt: ownExemptions(this.cluster) ?? exempt });
+  private select(choice: RecommendedChoice): void {
+    this.change({ canary: choice.podBrokers, interval: choice.interval, exempt: exemptOf(choice) });
+    this.picked = this.cluster;
   }
 
-  private async selectCell(cell: Cell): Promise<void> {
+  private readonly setLimit = (maxExposure: number): void => {
+    const follows = this.selected !== undefined || this.cluster === this.limited || this.cluster === this.picked;
+    this.change({ maxExposure });
+    this.limited = follows ? this.cluster : undefined;
+  };
+
+  private async selectPoint({ interval, choices: [offered] }: Point): Promise<void> {
+    if (offered) return this.select(offered);
     const { cluster } = this;
     try {
-      const found = await this.asks.recommendedAt.fetch({ cluster, cell });
+      const found = await this.asks.recommendedAt.fetch({ cluster, interval });
       if (this.host.asked.mode !== "cluster" || this.cluster !== cluster) return;
       const [best] = found.choices;
-      if (best) return this.select(found, best);
-      this.refused = { cluster, words: found.findings.map((finding) => finding.message).join("; ") };
+      if (best) return this.select(best);
+      this.refused = { cluster, words: found.findings.map((finding) => withoutFlags(finding.message)).join("; ") };
     } catch (fault) {
       this.refused = { cluster, words: message(fault) };
     }
@@ -90,20 +108,19 @@ export class PodStep {
   }
 
   private get members(): number[] {
-    const brokers = brokersOf(this.asks.inventory.answer?.brokers ?? [], this.cluster);
-    return brokers
-      .filter(({ pod }) => pod === this.cluster.pod)
-      .map(({ id }) => id)
-      .sort((left, right) => left - right);
+    return membersOf(this.asks.inventory.answer?.brokers ?? [], this.cluster);
   }
 
   /** The recommended choice that the inputs amount to, if any. */
   private get selected(): RecommendedChoice | undefined {
     const { cluster, members } = this;
     const found = this.asks.recommended.answer;
-    if (!found || keyOf(found.exempt) !== keyOf(cluster.exempt)) return undefined;
+    if (!found) return undefined;
     return [...found.choices, ...(found.nearest ? [found.nearest] : [])].find(
-      ({ podBrokers, interval }) => interval === cluster.interval && podBrokers.join() === members.join(),
+      (choice) =>
+        choice.interval === cluster.interval &&
+        choice.podBrokers.join() === members.join() &&
+        keyOf(exemptOf(choice)) === keyOf(cluster.exempt),
     );
   }
 
@@ -168,39 +185,38 @@ export class PodStep {
       </section>
       <section class="card exempt" aria-labelledby="exempt">
         <h2 id="exempt">Exempt topics</h2>
-        ${exemptFields(cluster, inventory.topics, change)}
-        ${
-          inventory.topicsWithoutMinIsr > 0 || !hasTopics
-            ? minIsrField("Min ISR of topics that do not show theirs (0 if unknown)", cluster, change, wrong, 0)
-            : nothing
-        }
-        ${definitions}
+        ${exemptFields(cluster, inventory.topics, change)} ${this.minIsr(inventory)} ${definitions}
       </section>
     </div>`;
   }
 
+  /** Renders the field for min ISR, unless every topic shows its own. */
+  minIsr({ topics, topicsWithoutMinIsr }: Inventory): unknown {
+    const label = "Min ISR of topics that do not show theirs (0 if unknown)";
+    const isNeeded = topicsWithoutMinIsr > 0 || topics.length === 0;
+    return isNeeded ? minIsrField(label, this.cluster, this.change, this.asks.stands.fault, 0) : nothing;
+  }
+
   private get advice(): TemplateResult {
-    const { cluster, members } = this;
+    const { cluster } = this;
     const { answer, fault, isStale } = this.asks.recommended;
     const found = fault ? undefined : answer;
     const limit = cluster.maxExposure ?? answer?.maxExposurePercent ?? null;
     const refused = this.refused?.cluster === cluster ? this.refused.words : undefined;
-    const best = found?.choices[0];
     return html`<div class="options ${found && isStale ? "old" : ""}">
       <div>
-        ${numberField("Highest exposure (%)", limit, (maxExposure) => this.change({ maxExposure }), { min: 1 })}
+        ${numberField("Highest exposure (%)", limit, this.setLimit, { min: 1 })}
         ${fault ? html`<p class="fault" role="alert">No recommendation: ${fault.message}</p>` : nothing}
         ${found || fault ? nothing : html`<p>Finding the best pod.</p>`}
-        ${found ? choiceList(found, this.selected, (choice) => this.select(found, choice)) : nothing}
+        ${found ? choiceList(found, this.selected, (choice) => this.select(choice)) : nothing}
       </div>
       <div>
         ${
           found?.grid.length
             ? html`<choice-chart
-                .cells=${found.grid}
-                .best=${best && cellOf(best)}
-                .selected=${{ podSize: members.length, interval: cluster.interval }}
-                @selected=${({ detail }: CustomEvent<Cell>) => void this.selectCell(detail)}
+                .found=${found}
+                .interval=${cluster.interval}
+                @selected=${({ detail }: CustomEvent<Point>) => void this.selectPoint(detail)}
               ></choice-chart>`
             : nothing
         }
@@ -215,7 +231,10 @@ export class PodStep {
     if (members.length === 0) return html`<p>Select a choice or the canary brokers to see the outcome.</p>`;
     if (rough) return estimate(rough.today, rough.canaries, rough.last);
     if (!outcome) return html`<p class=${fault ? "fault" : ""}>${fault?.message ?? "Planning."}</p>`;
+    const [exposed, limit] = [outcome.choice?.after.partitions, this.asks.recommended.current?.maxExposurePercent];
+    const isOver = exposed && limit && exposed.part * 100 > exposed.whole * limit;
     return html`<div class=${isStale && outcome === result?.answer ? "old" : ""}>
+      ${isOver ? html`<p class="warned" role="note">This selection is over the highest exposure of ${limit}%.</p>` : nothing}
       ${comparison(outcome, this.today)}
     </div>`;
   }

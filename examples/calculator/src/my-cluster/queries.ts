@@ -9,6 +9,7 @@ import { keyOf, ownExemptions } from "./exemptions.js";
 export class Queries {
   readonly sample: Query<"sample">;
   readonly inventory: Query<"inventory">;
+  readonly compliance: Query<"compliance">;
   readonly stands: Query<"stands">;
   readonly drawn: Query<"drawn">;
   readonly judged: Query<"judged">;
@@ -26,6 +27,7 @@ export class Queries {
     const { engine } = host;
     this.sample = new Query(engine, "sample", "Generating the sample");
     this.inventory = new Query(engine, "inventory", "Parsing the input");
+    this.compliance = new Query(engine, "compliance", "Checking the rule");
     this.stands = new Query(engine, "stands", "Computing the blast radius");
     this.drawn = new Query(engine, "drawn", "Drawing the topic");
     this.judged = new Query(engine, "judged", "Checking the cluster");
@@ -44,7 +46,16 @@ export class Queries {
 
   private get derived() {
     const choosing = [this.recommended, this.recommendedAt, this.outcome];
-    return [this.stands, ...choosing, this.drawn, this.judged, this.mended, this.anew, this.rollout.query];
+    return [
+      this.compliance,
+      this.stands,
+      ...choosing,
+      this.drawn,
+      this.judged,
+      this.mended,
+      this.anew,
+      this.rollout.query,
+    ];
   }
 
   /** Whether the input describes partitions. Until then, only the first step is available. */
@@ -53,7 +64,8 @@ export class Queries {
     return topics.length > 0 || planned > 0;
   }
 
-  ask(cluster: Cluster): void {
+  /** `isChecking` is whether the page checks the loaded rule, in place of choosing a pod. */
+  ask(cluster: Cluster, isChecking: boolean): void {
     const { texts, step, as, plan } = cluster;
     if (texts.length === 0) this.inventory.clear();
     else this.inventory.ask(texts, [texts]);
@@ -62,13 +74,14 @@ export class Queries {
       for (const query of this.derived) query.clear();
       return;
     }
+    if (inventory.rules.length > 0) this.compliance.ask(texts, [texts]);
     const rule = ruleInputs(cluster);
     const view = [
       ...rule,
       as,
       ...(as === "running" || as === "isolated" ? [plan.partial, plan.internalTopics] : [0, 0]),
     ];
-    if (step === "pod" && inventory.topics.length > 0) {
+    if (step === "pod" && !isChecking && inventory.topics.length > 0) {
       // This step describes the cluster as it is today, whatever Review shows.
       this.stands.ask({ ...cluster, as: "current", broken: [] }, ["today", ...rule]);
       if (brokersOf(inventory.brokers, cluster).some(({ pod }) => pod === cluster.pod)) this.outcome.ask(cluster, rule);
@@ -84,7 +97,8 @@ export class Queries {
       this.judged.ask(cluster, view);
       this.rollout.ask(cluster, view);
     }
-    if ((step === "review" || step === "export") && inventory.topics.length > 0)
+    const needsRepair = isChecking && this.compliance.current?.holds === false;
+    if ((step === "review" || step === "export" || needsRepair) && inventory.topics.length > 0)
       this.mended.ask(cluster, [...rule, plan]);
   }
 

@@ -1,0 +1,25 @@
+// The rule that the input has, and how the page's selection relates to it.
+import type { Inventory } from "../analysis/inventory.js";
+import { membersOf } from "../cluster.js";
+import { EMPTY, type Cluster } from "../state.js";
+import { keyOf } from "./exemptions.js";
+
+type Selection = Pick<Cluster, "pod" | "interval" | "exempt" | "canary">;
+
+/** Returns the selection that equals the input's rule. The page can express only a single canary rule. */
+export function loadedSelection({ rules: [rule, other] }: Inventory): Selection | undefined {
+  if (!rule?.interval || other) return undefined;
+  return { pod: rule.pod, interval: rule.interval, exempt: rule.exempt ?? EMPTY.exempt, canary: null };
+}
+
+/** Returns whether the selection is the input's rule, on the input's pod. */
+export function followsRule(cluster: Cluster, inventory: Inventory): boolean {
+  const loaded = loadedSelection(inventory);
+  const key = (own: Selection): string =>
+    JSON.stringify([own.pod, own.interval, keyOf(own.exempt), membersOf(inventory.brokers, own)]);
+  return loaded !== undefined && key(loaded) === key(cluster);
+}
+
+/** Inputs with the same pods and rules have the same key. */
+export const settingsKey = ({ rules, brokers }: Inventory): string =>
+  JSON.stringify([rules, brokers.flatMap(({ id, pod }) => (pod ? [id, pod] : []))]);
