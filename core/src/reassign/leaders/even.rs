@@ -61,6 +61,11 @@ impl Load {
         (BYTES_WEIGHT * excess * excess, surplus * surplus)
     }
 
+    /// Returns the fewest bytes that are worth a change.
+    fn smallest_shift(&self) -> i128 {
+        SMALLEST_SHIFT.min(self.per_leader / 2)
+    }
+
     const fn is_high(&self) -> bool {
         self.bytes > MEAN + TOLERANCE || self.count > self.count_range.1
     }
@@ -169,7 +174,7 @@ impl<'a> Balancer<'a> {
         };
         let (before, after) = (both(0, 0), both(bytes, count));
         let gain = before.0 + before.1 - after.0 - after.1;
-        let is_worthwhile = after.1 < before.1 || bytes >= SMALLEST_SHIFT.min(from.per_leader / 2);
+        let is_worthwhile = after.1 < before.1 || bytes >= from.smallest_shift();
         if is_worthwhile { gain } else { gain.min(0) }
     }
 
@@ -270,7 +275,11 @@ impl<'a> Balancer<'a> {
     fn partner(&mut self, at: Index, to: Index, spreads: bool) -> Option<Index> {
         let partition = self.leaders.partitions.at(at);
         let from = partition.leader;
-        if !spreads && !self.is_uneven(from, to) {
+        // An exchange shifts at most this partition's bytes, and gains only if that is less than the brokers differ by.
+        let (giver, taker) = (self.loads.get(from as usize)?, self.loads.get(to as usize)?);
+        let may_gain = self.is_uneven(from, to)
+            && self.shares.at(at).min(giver.bytes - taker.bytes) >= giver.smallest_shift();
+        if !spreads && !may_gain {
             return None;
         }
         if self.pairs.is_empty() {
