@@ -18,8 +18,6 @@ const remote = await page.evaluate(async (snapshot) => {
   const { caught } = await import("/contract/expect.mjs");
   return [choices.length > 0, caught(() => sync.place({})).code];
 }, largeCluster(place));
-test("podstripe/worker recommends for 2,000 topics without an engine in the page", () =>
-  assert.deepEqual(remote, [true, "NOT_INITIALISED"]));
 
 const outcomes = {
   page: await page.evaluate(async (given) => {
@@ -68,3 +66,6 @@ for (const [where, list] of Object.entries(outcomes)) {
   test(`${where}: the contract has run`, () => assert.ok(list.length > LEAST[where]));
   for (const { name, fault } of list) test(`${where}: ${name}`, () => assert.equal(fault, null));
 }
+
+test("podstripe/worker recommends for 2,000 topics without an engine in the page", () =>
+  assert.deepEqual(remote, [true, "NOT_INITIALISED"]));
