@@ -78,6 +78,11 @@ test("another pod is a comparison, which says that it replaces the rule", async 
   await settled(page);
   assert.match(await page.locator(".choice[aria-pressed=true]").innerText(), /^Current pod[^]*nothing to copy/);
   await page.locator(".choice[aria-pressed=false]").first().click();
+  await settled(page);
+  await page.reload();
+  await page.getByRole("button", { name: /^Current pod/ }).click();
+  await settled(page);
+  await page.locator(".choice[aria-pressed=false]").first().click();
   await step(page, "Export");
   await page.getByText("its plan replaces the loaded rule").waitFor();
   await button(page, "Back to the loaded rule").click();

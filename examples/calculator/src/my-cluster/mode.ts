@@ -8,12 +8,12 @@ import "../sharing/share-panel.js";
 import { EMPTY, STEPS, message, type Cluster, type State, type Text } from "../state.js";
 import { counted } from "../controls/words.js";
 import { exportStep, type Consent } from "./export-step.js";
-import { isolationCard, verdictOf } from "./isolation-card.js";
 import { loadStep } from "./load-step.js";
-import { followsRule, loadedSelection, settingsKey } from "./loaded-rule.js";
+import { loadedSelection, settingsKey } from "./loaded-rule.js";
 import { PodStep } from "./pod-step.js";
 import { Queries } from "./queries.js";
 import { ReviewStep } from "./review-step.js";
+import { RuleCheck } from "./rule-check.js";
 import { unpacked } from "./unzip.js";
 
 const SAMPLE = "sample cluster";
@@ -24,12 +24,11 @@ export class ClusterMode implements Mode {
   private readonly asks: Queries;
   private readonly pod: PodStep;
   private readonly review: ReviewStep;
+  private readonly rule: RuleCheck;
   /** The texts that were added last, and the state and the loaded settings before them. */
   private arrived: { texts: readonly Text[]; before: State; settings?: string } | undefined;
   /** What was skipped of the last input. */
   private skipped: { texts: readonly Text[]; notes: string[] } | undefined;
-  /** The input whose rule the user asked to compare with other pods. */
-  private compared: readonly Text[] | undefined;
   /** The last sentence, which stays until there is a new one. */
   private said = "";
   private readonly consent: Consent = {};
@@ -38,6 +37,7 @@ export class ClusterMode implements Mode {
     this.asks = new Queries(host);
     this.pod = new PodStep(host, this.asks);
     this.review = new ReviewStep(host, this.asks);
+    this.rule = new RuleCheck(host, this.asks, this.go);
   }
 
   get queries(): Mode["queries"] {
@@ -64,14 +64,9 @@ export class ClusterMode implements Mode {
     this.skipped = { texts: this.cluster.texts, notes: opened.flatMap(({ note }) => note ?? []) };
   }
 
-  /** Whether the page checks the loaded rule, in place of choosing a pod. */
-  private get isChecking(): boolean {
-    const inventory = this.asks.inventory.current;
-    return !!inventory?.topics.length && followsRule(this.cluster, inventory) && this.compared !== this.cluster.texts;
-  }
-
   ask(): void {
-    this.asks.ask(this.cluster, this.isChecking);
+    this.asks.ask(this.cluster, this.rule.isChecking);
+    this.rule.keepComparison();
     this.pod.preselect();
     const [arrived, inventory] = [this.arrived, this.asks.inventory.current];
     if (!arrived || !inventory) return;
@@ -105,13 +100,7 @@ export class ClusterMode implements Mode {
         brokers.length === 0 ? "No brokers or topics yet" : `${counted(brokers.length, "broker")}, but no topics yet`;
       return { text: `${what}. Paste the output of kafka-topics --describe.` };
     }
-    if (this.showsIsolation) {
-      const { current, fault: failure } = this.asks.compliance;
-      const text = current ? verdictOf(current) : (failure?.message ?? "Checking the rule.");
-      const broken =
-        current && current.holds !== null ? { part: current.violations, whole: current.partitions.whole } : undefined;
-      return { text, isFault: failure !== undefined, share: broken };
-    }
+    if (this.rule.isShown) return this.rule.headline;
     if (!stands.result?.answer) return { text: "Computing the blast radius." };
     const { question: setting, answer } = stands.result;
     const selection = this.cluster.step === "pod" && inventory.current.topics.length > 0 && this.pod.headline;
@@ -142,12 +131,12 @@ export class ClusterMode implements Mode {
           )}
         </ol>
         ${
-          step !== "export" && next && asks.hasPartitions && !(this.showsIsolation && this.isChecking)
+          step !== "export" && next && asks.hasPartitions && !(this.rule.isShown && this.rule.isChecking)
             ? html`<button class="button primary" @click=${() => go(next)}>Next: ${NEXT[step]}</button>`
             : nothing
         }
       </div>
-      ${step === "load" && !this.showsIsolation ? nothing : this.warnings} ${this.otherRule} ${this.isolation}
+      ${step === "load" && !this.rule.isShown ? nothing : this.warnings} ${this.rule.note} ${this.rule.card}
       ${step === "load" && this.skipped?.texts === cluster.texts ? this.skipped.notes.map((note) => html`<p class="faint" role="note">${note}</p>`) : nothing}
       ${this.step(step)}
       <share-panel
@@ -165,50 +154,13 @@ export class ClusterMode implements Mode {
     scrollTo({ top: 0 });
   };
 
-  private get showsIsolation(): boolean {
-    const [{ rules = [], topics = [] } = {}, { step }] = [this.asks.inventory.current, this.cluster];
-    return rules.length > 0 && topics.length > 0 && (step === "load" || (step === "pod" && this.isChecking));
-  }
-
-  private get isolation(): unknown {
-    const { inventory, compliance, mended } = this.asks;
-    if (!this.showsIsolation || !inventory.current) return nothing;
-    const compare = (): void => {
-      this.compared = this.cluster.texts;
-      this.go("pod");
-    };
-    const actions = this.isChecking ? { repair: mended, go: this.go, compare } : undefined;
-    return isolationCard(inventory.current, compliance, actions);
-  }
-
-  /** Says that the selection is not the loaded rule, so that no plan replaces it unnoticed. */
-  private get otherRule(): unknown {
-    const inventory = this.asks.inventory.current;
-    if (!inventory?.rules.length || inventory.topics.length === 0 || this.isChecking) return nothing;
-    const loaded = loadedSelection(inventory);
-    if (!loaded) {
-      return html`<p class="warned" role="note">
-        This page plans for one rule with an interval, so its plans do not keep the loaded rules. To repair them, run
-        podstripe isolate.
-      </p>`;
-    }
-    const restore = (): void => {
-      this.compared = undefined;
-      this.host.change(loaded);
-    };
-    return html`<p class="warned row" role="note">
-      ${followsRule(this.cluster, inventory) ? "Select other brokers or another interval to compare them with the loaded rule." : "This is a comparison: its plan replaces the loaded rule."}
-      <button class="button" @click=${restore}>Back to the loaded rule</button>
-    </p>`;
-  }
-
   private readonly redact = (cluster: Cluster): Promise<Cluster> => this.asks.redacted.fetch(cluster);
 
   private step(step: Cluster["step"]): unknown {
     const { host, asks, cluster } = this;
     const inventory = asks.inventory.answer;
     if (step === "load" || !inventory) return loadStep(cluster, asks.inventory, () => void this.loadSample());
-    if (step === "pod") return this.isChecking ? this.pod.minIsr(inventory) : this.pod.render(inventory);
+    if (step === "pod") return this.rule.isChecking ? this.pod.minIsr(inventory) : this.pod.render(inventory);
     return step === "review" ? this.review.render(inventory) : exportStep(host, asks.mended, inventory, this.consent);
   }
 

@@ -16,7 +16,7 @@ import "./choice-chart.js";
 import { choiceList } from "./choice-list.js";
 import { comparison, estimate, type Figures } from "./comparison.js";
 import { exemptFields } from "./exempt-fields.js";
-import { keyOf } from "./exemptions.js";
+import { keyOf, ownExemptions } from "./exemptions.js";
 import type { Queries } from "./queries.js";
 
 /** From this many partitions, planning takes long enough for an estimate to be shown first. */
@@ -82,7 +82,9 @@ export class PodStep {
   }
 
   private select(choice: RecommendedChoice): void {
-    this.change({ canary: choice.podBrokers, interval: choice.interval, exempt: exemptOf(choice) });
+    // The user may have changed the exemptions since the search. Only the current rule has its own.
+    const own = choice.tradeoff === "current" ? undefined : ownExemptions(this.cluster);
+    this.change({ canary: choice.podBrokers, interval: choice.interval, exempt: own ?? exemptOf(choice) });
     this.picked = this.cluster;
   }
 
