@@ -78,4 +78,5 @@ def test_the_notice_names_each_compiled_in_library_that_asks_for_it() -> None:
     asking = {name for name, licence in licences.items() if not re.search(free, licence)}
     notice = (ROOT / "NOTICE").read_text()
     listed = re.findall(r"^  (\S+(?:, \S+)*) +(?:Copyright|by) .* (?:MIT|ISC)$", notice, re.MULTILINE)
-    assert {name for names in listed for name in names.split(", ")} == asking
+    # birpc is the JavaScript library that tools/wasm-package copies.
+    assert {name for names in listed for name in names.split(", ")} == asking | {"birpc"}
