@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from test_cli import podstripe
 
-from podstripe import load
+from podstripe import _native, apply_step, lease_step, load
 
 
 @pytest.fixture(autouse=True)
@@ -19,6 +19,11 @@ def among_stored_files(root, tmp_path, monkeypatch):
 @pytest.fixture
 def with_snapshot_version_2(root, tmp_path, monkeypatch):
     monkeypatch.chdir(shutil.copytree(root / "tests/compat/stored-17026986", tmp_path / "version-2"))
+
+
+@pytest.fixture
+def with_published_rule(root, tmp_path, monkeypatch):
+    monkeypatch.chdir(shutil.copytree(root / "tests/compat/stored-282523e7", tmp_path / "version-3"))
 
 
 def stored(name):
@@ -82,3 +87,24 @@ def test_a_saved_plan_isolates_its_snapshot_and_the_rollback_does_not(with_snaps
         ]
 
     assert (violations("--current", "plan.json"), violations("--current", "plan.rollback.json")) == (0, 24)
+
+
+def test_a_snapshot_of_version_3_and_its_settings_are_read_whole(with_published_rule):
+    assert json.loads(load(Path("cluster.json")).to_json()) == stored("cluster.json")
+    assert json.loads(podstripe("snapshot", "--snapshot", "cluster.json").out) == stored("cluster.json")
+    assert settings()["--cluster-id"] == stored("cluster.json")["clusterId"]
+
+
+def test_the_records_of_the_rule_topic_give_the_rule_and_a_free_lease(with_published_rule):
+    cluster, log = stored("cluster.json"), stored("rule-log.json")
+    brokers = [broker | {"pod": None} for broker in cluster["brokers"]]
+    read = json.loads(_native.call("snapshot", {"brokers": brokers, "topics": cluster["topics"], "ruleLog": log}))
+    assert (read["settings"], read["brokers"]) == (cluster["settings"], cluster["brokers"])
+    claims = [json.loads(record.value) for record in lease_step(log, 0, "next").records if record.value]
+    assert [(claim["state"], claim["term"]) for claim in claims] == [("claim", log["end"])]
+
+
+@pytest.mark.parametrize("name", ["plan.json", "creation.json"])
+def test_a_saved_plan_applies_to_its_snapshot(with_published_rule, name):
+    step = apply_step(Path("cluster.json"), 0, plan=Path(name), first=True)
+    assert (step.status, step.progress.partitions) == ("confirm", len(stored(name)["partitions"]))

@@ -21,7 +21,7 @@ PACKAGE = "bindings-python/python/podstripe"
 # A class keeps the arguments of the oldest of these releases that has it.
 RELEASED: dict[str, list[str]] = {
     name: facts
-    for release in ("17026986", "900cf7f")
+    for release in ("282523e7", "17026986", "900cf7f")
     for name, facts in json.loads((ROOT / f"tests/compat/releases/{release}/python.json").read_bytes()).items()
 }
 SCALARS = {"integer": "int", "string": "str", "boolean": "bool", "null": "None"}

@@ -2,8 +2,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
+import { strFromU8, unzipSync } from "fflate";
+import { load } from "podstripe";
 import { runnerImport } from "vite";
-import { Site, drop, inRepository, pressed } from "./page.mjs";
+import { Site, button, drop, inRepository, pressed, says } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -64,6 +66,34 @@ for (const version of [3, 4]) {
     }
   });
 }
+
+const withRule = (name) => readFileSync(inRepository(`tests/compat/stored-282523e7/${name}`));
+
+test("a stored link and export of a recommended pod open whole", async () => {
+  const exported = String(withRule("calculator.json"));
+  const [linked, dropped] = [await site.page(String(withRule("calculator-link.txt")).trim()), await site.page()];
+  await drop(dropped.page, { "podstripe.json": exported });
+  for (const { page, close } of [linked, dropped]) {
+    await button(page, "Download podstripe-plan.zip").waitFor();
+    assert.deepEqual((await stateOf(page)).cluster, JSON.parse(exported).cluster);
+    await close();
+  }
+});
+
+test("a stored zip supplies its rule, and its plan isolates the cluster", async () => {
+  const zip = withRule("calculator-plan.zip");
+  const { texts } = JSON.parse(withRule("calculator.json")).cluster;
+  const isolated = load(texts).after(strFromU8(unzipSync(zip)["plan.json"]));
+  const { page, close } = await site.page({ mode: "cluster" });
+  await page.getByLabel("Or choose files").setInputFiles([
+    { name: "cluster.json", mimeType: "", buffer: Buffer.from(isolated.toJson()) },
+    { name: "podstripe-plan.zip", mimeType: "", buffer: zip },
+  ]);
+  await says(page, "The cluster is isolated.");
+  const { canary, interval, exempt } = (await stateOf(page)).cluster;
+  assert.deepEqual([canary, interval, exempt.internal], [[3, 4, 9], 10, true]);
+  await close();
+});
 
 test("an export of version 2, which has both modes, opens with the same inputs", async () => {
   const { fieldsOf } = (await runnerImport(inRepository("examples/calculator/src/sharing/link.ts"))).module;

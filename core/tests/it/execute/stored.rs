@@ -2,7 +2,7 @@
 
 use podstripe::{
     api::{ApplyRequest, apply_step, call},
-    execute::{ActionKind, ApplyJournal, DeployJournal, ProbeOutcome, StepStatus},
+    execute::{ActionKind, ApplyJournal, DeployJournal, ProbeOutcome, StepStatus, TrafficBaseline},
     formats::snapshot_json,
     value::Value,
 };
@@ -17,9 +17,10 @@ use crate::support::files;
 
 const CLUSTER_ID: &str = "MkU3OEVBNTcwNTJENDM2Qg";
 
-/// The folders of `tests/compat` with journals of versions 1 and 2.
+/// The folders of `tests/compat` with journals of versions 1 to 3.
 const V1: &str = "stored-d68981f1";
 const V2: &str = "stored-17026986";
+const V3: &str = "stored-282523e7";
 
 fn stored(folder: &str, name: &str) -> String {
     files::read(&format!("tests/compat/{folder}/{name}")).trim_end().into()
@@ -84,6 +85,17 @@ fn the_journal_of_enforce_opens_whole() {
     assert_eq!(ApplyJournal::from_text(&text).unwrap().to_text(), text);
 }
 
+#[test]
+fn the_files_of_a_cluster_with_a_published_rule_open_whole() {
+    let [journal, baseline] = ["plan.journal", "baseline.json"].map(|name| stored(V3, name));
+    assert_eq!(ApplyJournal::from_text(&journal).unwrap().to_text(), journal);
+    assert_eq!(TrafficBaseline::from_text(&baseline).unwrap().to_text(), baseline);
+    for plan in ["plan.json", "creation.json"].map(|name| stored(V3, name)) {
+        let request = Value::from_json("", &json!({"plan": plan}).to_string()).unwrap();
+        assert_eq!(call("savePlan", &[request]).unwrap().into_text(), plan);
+    }
+}
+
 /// Returns a deployer that resumes a stored journal with the probe.
 fn resuming(folder: &str, name: &str) -> Deployer {
     let text = stored(folder, name);
@@ -94,7 +106,8 @@ fn resuming(folder: &str, name: &str) -> Deployer {
     let digest = |text: &str| serde_json::from_str::<serde_json::Value>(text).unwrap()["build"].to_string();
     let own = digest(&deployer.decide().journal.unwrap().to_text());
     deployer.journal = Some(text.replace(&digest(&text), &own));
-    deployer.kafka = Kafka { nodes: deployer.kafka.nodes, now: 1_798_400_000, ..cluster(V1, "replicas") };
+    let now = if folder == V3 { 1_798_600_000 } else { 1_798_400_000 };
+    deployer.kafka = Kafka { nodes: deployer.kafka.nodes, now, ..cluster(V1, "replicas") };
     deployer.crash();
     deployer
 }
@@ -109,6 +122,8 @@ fn the_journals_of_deploy_open_whole_and_resume() {
         (V2, "deploy-soaking.journal", false, &[1, 2, 3]),
         (V2, "deploy-failed-after-promotion.journal", false, &[4, 5, 6, 1, 2, 3]),
         (V2, "deploy-failed-after-promotion.journal", true, &[1, 2, 3]),
+        (V3, "deploy-failed.journal", false, &[4, 5, 6, 1, 2, 3]),
+        (V3, "deploy-failed.journal", true, &[1, 2, 3]),
     ] {
         let mut deployer = resuming(folder, name);
         deployer.request.retry = retry;
@@ -130,6 +145,7 @@ fn the_journals_of_deploy_are_undone() {
         (V1, "deploy-failed-after-promotion.journal", &[1, 4, 5, 6]),
         (V2, "deploy-soaking.journal", &[4, 5, 6]),
         (V2, "deploy-failed-after-promotion.journal", &[1, 4, 5, 6]),
+        (V3, "deploy-failed.journal", &[4, 5, 6]),
     ] {
         let mut deployer = resuming(folder, name);
         (deployer.request.cancel, deployer.request.has_undo) = (true, true);
