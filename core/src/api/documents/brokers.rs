@@ -4,11 +4,13 @@ use alloc::{borrow::Cow, collections::BTreeMap, string::String, vec::Vec};
 
 use crate::{
     analysis::similar_labels,
-    api::model::carried::replacement_note,
+    api::model::carried::{clear_moved_pods, replacement_note},
     api::request::object::{requested, text_or_json},
     cluster::{Broker, BrokerId, Rack},
     error::{Error, ErrorCode, listed, named},
-    formats::{BrokersText, Note, NoteCode, parse_brokers, parse_name_map, refused, server_properties},
+    formats::{
+        BrokersText, Note, NoteCode, is_snapshot, parse_brokers, parse_name_map, refused, server_properties,
+    },
     setter::setter,
     value::{Value, quoted},
 };
@@ -71,7 +73,7 @@ impl<'a> BrokersRequest<'a> {
 ///
 /// # Errors
 /// Returns a format error; `BROKER_ID_NOT_REGISTERED` if a map names a broker that a complete listing lacks;
-/// `INVALID_REQUEST` if a map and the broker input disagree.
+/// `INVALID_REQUEST` if a map and the broker input disagree. The pods of a snapshot are replaced instead, with a note.
 pub fn read_brokers(request: &BrokersRequest<'_>) -> Result<BrokersText, Error> {
     let mut read = parse_brokers("brokers", &request.brokers)?;
     let BrokersText { brokers, notes, settings } = &mut read;
@@ -79,7 +81,11 @@ pub fn read_brokers(request: &BrokersRequest<'_>) -> Result<BrokersText, Error> 
         apply_racks(brokers, &parse_name_map("racks", racks)?, notes)?;
     }
     if let Some(pods) = &request.pods {
-        apply_pods(brokers, &parse_name_map("pods", pods)?, notes)?;
+        let map = parse_name_map("pods", pods)?;
+        if is_snapshot(&request.brokers) {
+            notes.extend(clear_moved_pods(brokers, |id| map.get(&id)?.as_ref()));
+        }
+        apply_pods(brokers, &map, notes)?;
         if let Some(declared) = server_properties("pods", pods)?.filter(|it| it.settings.has_rules()) {
             let rules = &mut settings.get_or_insert_default().rules;
             notes.extend(replacement_note(rules, &declared.settings.rules));

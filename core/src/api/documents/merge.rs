@@ -12,7 +12,7 @@ use crate::{
     analysis::known_min_isr,
     api::{
         model::{
-            carried::moved_pods_note,
+            carried::clear_moved_pods,
             merger::{MAX_INPUTS, MergedInput, Merger, UNNAMED},
         },
         request::declared::{Declared, Signature, fields},
@@ -82,10 +82,7 @@ pub fn merge(request: &Value) -> Result<Merged, Error> {
 
 /// Clears the brokers' pods if the given ones contradict them, and drops those of brokers that are not listed.
 fn reconcile(brokers: &mut [Broker], pods: &mut BTreeMap<BrokerId, String>) -> Vec<Note> {
-    let mut notes = Vec::from_iter(moved_pods_note(brokers, |id| pods.get(&id)));
-    for broker in brokers.iter_mut().filter(|_| !notes.is_empty()) {
-        broker.pod = None;
-    }
+    let mut notes = Vec::from_iter(clear_moved_pods(brokers, |id| pods.get(&id)));
     let listed: BTreeSet<BrokerId> = brokers.iter().map(|broker| broker.id).collect();
     let unknown: Vec<BrokerId> = pods.keys().copied().filter(|id| !listed.contains(id)).collect();
     if !unknown.is_empty() {

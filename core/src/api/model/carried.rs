@@ -66,3 +66,15 @@ pub(crate) fn moved_pods_note<'p>(
         Note::new(NoteCode::RuleReplaced, message)
     })
 }
+
+/// Clears the brokers' pods if the given ones contradict them, and returns the note about that.
+pub(crate) fn clear_moved_pods<'p>(
+    brokers: &mut [Broker],
+    given: impl Fn(BrokerId) -> Option<&'p String>,
+) -> Option<Note> {
+    let note = moved_pods_note(brokers, given)?;
+    for broker in brokers {
+        broker.pod = None;
+    }
+    Some(note)
+}

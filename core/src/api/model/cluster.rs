@@ -54,8 +54,8 @@ pub struct ClusterModel<'a> {
     /// The brokers and rules. It has no brokers if they are unknown.
     pub(crate) cluster: RuledCluster,
     pub(crate) has_brokers: bool,
-    /// Whether a snapshot supplied rules. Other pods may then replace its pods.
-    pub(super) has_carried_rules: bool,
+    /// Whether the pods came from a snapshot, or with a rule. Other pods may then replace them.
+    pub(super) has_saved_pods: bool,
     /// What the cluster itself declares, which the pods and rules in use may differ from.
     pub(crate) published: Option<Published>,
     pub(super) topics: Option<Cow<'a, ClusterState>>,
@@ -85,7 +85,7 @@ impl Default for ClusterModel<'_> {
         Self {
             cluster: RuledCluster::new(Cluster::default()),
             has_brokers: false,
-            has_carried_rules: false,
+            has_saved_pods: false,
             published: None,
             topics: None,
             by_name: Cow::default(),
@@ -206,7 +206,7 @@ impl<'a> ClusterModel<'a> {
             notes: copy.notes,
             other_notes: copy.other_notes,
             has_brokers: self.has_brokers,
-            has_carried_rules: self.has_carried_rules,
+            has_saved_pods: self.has_saved_pods,
             topics_origin: self.topics_origin,
             sizes_are_explicit: self.sizes_are_explicit,
             kafka_version: self.kafka_version,

@@ -241,10 +241,10 @@ impl ClusterModel<'_> {
         Ok(())
     }
 
-    /// Adds pods. If they contradict those that were saved with a rule, they replace them all.
+    /// Adds pods. If they contradict those of a snapshot or a rule, they replace them all.
     fn set_pods(&mut self, pods: &Pods) -> Result<(), Error> {
         let note = moved_pods_note(self.brokers(), |id| pods.get(&id)?.as_ref());
-        if note.is_none() || !self.has_carried_rules {
+        if note.is_none() || !self.has_saved_pods {
             return self.label("pods", |brokers, notes| apply_pods(brokers, pods, notes));
         }
         self.other_notes.extend(note);

@@ -134,7 +134,7 @@ impl ClusterModel<'_> {
         self.cluster.rack_aware = settings.rack_aware.unwrap_or(self.cluster.rack_aware);
         self.min_isr = settings.min_insync_replicas.or(self.min_isr);
         if settings.has_rules() {
-            self.has_carried_rules = true;
+            self.has_saved_pods = true;
             self.replace_rules(settings.rules);
         }
     }
@@ -210,6 +210,7 @@ impl ClusterModel<'_> {
     fn read_brokers<'v>(&mut self, field: &Field<'v>, snapshots: &mut Snapshots<'v>) -> Result<(), Error> {
         let brokers = if let Some(facts) = snapshots.get(field)? {
             self.adopt_notes(facts, Part::Brokers);
+            self.has_saved_pods = true;
             let brokers = facts.snapshot.brokers.take();
             brokers.ok_or_else(|| missing_part(&field.path(), &facts.snapshot, Part::Brokers))?
         } else {
@@ -289,6 +290,7 @@ impl ClusterModel<'_> {
         let could_have_sizes = facts.source.as_ref().map_or(is_snapshot, |it| it.explicit_sizes.is_some());
         if let Some(brokers) = facts.snapshot.brokers.take().filter(|_| !self.has_brokers) {
             self.adopt_notes(&mut facts, Part::Brokers);
+            self.has_saved_pods |= is_snapshot;
             self.set_brokers(brokers)?;
         }
         if (facts.sizes.is_some() && self.read_sizes().is_none())

@@ -2,19 +2,22 @@
 
 from __future__ import annotations
 
+from contextlib import suppress
+from dataclasses import replace
 from pathlib import Path
 from typing import Annotated
 
-from ... import parse
+from ... import Cluster, PlacementError, parse
 from ..._answer import unbuilt
 from ...kafka import PARTS
 from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, MinIsr, PodsFile, RacksFile, Source
 from ..framework.command import OutputFile, Result, command
-from ..framework.groups import Only, Without
+from ..framework.groups import Only, Without, flags_of, options_of
 from ..framework.options import option
 from ..framework.rules import IgnoreUnknownPod, RuleOptions
 from ..framework.run import Run
+from ..io.settings import is_typed
 
 
 @command(OutputFile)
@@ -42,9 +45,37 @@ def snapshot(
     if text is None:
         raise run.missing("option --bootstrap-server or --snapshot")
     remarks = [] if source.snapshot else _gaps(text)
-    cluster = options.load(run, snapshot=text)
+    cluster, warnings = _load(run, options, text)
     run.notes = [*run.notes, *(note for note in cluster.notes if note.code == "RULE_REPLACED")]
-    return Result(text=cluster.to_json(redact=redact), remarks=remarks)
+    return Result(text=cluster.to_json(redact=redact), remarks=[*remarks, *warnings])
+
+
+def _load(run: Run, options: ClusterOptions, snapshot: str | Path) -> tuple[Cluster, list[str]]:
+    """Returns the cluster with the settings that fit it, and a warning about any others.
+
+    A snapshot is often taken because the cluster has changed, so outdated settings must not prevent it. If the command
+    line has racks, pods or a rule, the user wants them in the file, and any error stands.
+    """
+    try:
+        return options.load(run, snapshot=snapshot), []
+    except (CommandError, PlacementError) as error:
+        if any(map(is_typed, ("--racks", "--pods", *flags_of(options_of(RuleOptions)).values()))):
+            raise
+        without_rule = replace(options, rules=options.rules.without_settings())
+        reductions = {
+            "rule": without_rule,
+            "racks": replace(options, racks=None),
+            "pods and rule": replace(without_rule, pods=None),
+            "racks, pods and rule": replace(without_rule, racks=None, pods=None),
+        }
+        tried = [options]
+        for omitted, reduced in reductions.items():
+            if reduced not in tried:
+                tried.append(reduced)
+                with suppress(CommandError, PlacementError):
+                    warning = f"warning: the snapshot omits the {omitted} of your settings: {error}"
+                    return reduced.load(run, snapshot=snapshot), [warning]
+        raise
 
 
 def _gaps(snapshot: str | Path) -> list[str]:
