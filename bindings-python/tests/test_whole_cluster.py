@@ -6,6 +6,7 @@ import json
 import pickle
 import pydoc
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 from test_cli import podstripe as command
@@ -342,10 +343,12 @@ def test_an_unknown_object_is_not_an_empty_cluster(empty):
             call()
 
 
-def test_the_help_has_the_main_names_and_a_star_import_has_all():
+def test_the_help_leads_to_the_cluster_and_completion_mocks_and_a_star_import_have_every_name():
     text = pydoc.render_doc(podstripe, renderer=pydoc.plaintext)
-    assert len(text.splitlines()) < 3000
-    assert ("class Cluster(" in text, "class FollowerStart(" in text) == (True, False)
+    assert "help(podstripe.Cluster)" in "".join(text.splitlines()[:20])
+    assert "class Cluster(" in text
+    mock = Mock(spec=podstripe)
+    assert [name for name in podstripe.__all__ if name not in dir(podstripe) or not hasattr(mock, name)] == []
     names = {}
     exec("from podstripe import *", names)
     assert {"FollowerStart", "drain", *dir(podstripe)} - names.keys() == {"__version__"}

@@ -28,6 +28,13 @@ PARTS = {
     "results": ("Results", "The frozen dataclasses that the functions return.", "_results"),
     "errors": ("Errors", "Every error is a `PlacementError`.", "_errors"),
 }
+# The names of the first part, whichever module they come from.
+MAIN_NAMES = (
+    *("load", "Cluster", "place", "records"),
+    *("Broker", "Topic", "Canary", "Exemptions", "Rule"),
+    *("Placement", "Recommendation", "RecommendedChoice", "Audit", "BlastRadius", "Reassigned", "Validation"),
+    *("Finding", "Note", "Share", "PlacementError"),
+)
 # The public modules beside the package itself.
 MODULES = {"fleet": "Fleets of clusters", "kafka": "Live clusters", "typing": "Input types"}
 
@@ -37,7 +44,7 @@ def python_library() -> dict[str, str]:
     package = ast.parse((ROOT / "bindings-python/python/podstripe/__init__.pyi").read_text(encoding="utf-8"))
     imports = [node for node in package.body if isinstance(node, ast.ImportFrom) and node.level == 1]
     module = {alias.name: str(node.module).split(".")[0] for node in imports for alias in node.names}
-    module |= dict.fromkeys(dir(podstripe), "_cluster")
+    module |= dict.fromkeys(MAIN_NAMES, "_cluster")
     pages = {
         f"python/{name}.md": f"# {title}\n\n::: podstripe.{name}\n    options:\n      show_root_heading: false\n"
         for name, title in MODULES.items()

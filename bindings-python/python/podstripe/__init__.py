@@ -8,8 +8,8 @@
 `load` returns a `Cluster`, whose methods place topics, report and plan. `podstripe.kafka` reads and changes live
 clusters, and `podstripe.fleet` compares many.
 
-`help` and `dir` show the names that most programs need. `__all__` lists all others too, such as every result class and
-the functions that take a cluster in pieces.
+`help(podstripe.Cluster)` is the place to start. This module also has every result class, and functions that take a
+cluster in pieces.
 """
 
 from collections.abc import Sequence
@@ -22,14 +22,6 @@ from ._native import VERSION, Replicas
 __version__ = VERSION
 
 __all__ = list(_HOMES)
-
-_MAIN = (
-    *("load", "Cluster", "place", "records"),
-    *("Broker", "Topic", "Canary", "Exemptions", "Rule"),
-    *("Placement", "Recommendation", "RecommendedChoice", "Audit", "BlastRadius", "Reassigned", "Validation"),
-    *("Finding", "Note", "Share", "PlacementError"),
-)
-"""The names that the help and the API reference lead with."""
 
 # It has all that a sequence has: polars takes it for one.
 Sequence.register(Replicas)
@@ -46,4 +38,4 @@ def __getattr__(name: str) -> object:
 
 
 def __dir__() -> list[str]:
-    return ["__version__", *_MAIN]
+    return ["__version__", *__all__]
