@@ -42,7 +42,7 @@ pub(super) fn idle_pods(judge: &Judge<'_>, replicas: &[u64]) -> Vec<Finding> {
             brief(pod),
             load.percent()
         );
-        Some(Finding::new(FindingCode::PodIdle, Severity::Warning, message))
+        Some(Finding::new(FindingCode::PodIdle, Severity::Info, message))
     });
     idle.collect()
 }

@@ -139,7 +139,7 @@ codes! {
         PodAllFenced = "POD_ALL_FENCED",
         /// After the plan, the failure of a pod affects more partitions. A warning only if no rule requires that.
         PodDependency = "POD_DEPENDENCY",
-        /// The brokers in a pod have less than half the load of other brokers. A warning in an audit if under 5%.
+        /// The brokers in a pod have less than half the load of other brokers. An audit reports it only under 5%.
         PodIdle = "POD_IDLE",
         /// The brokers in a pod have more than twice the load of other brokers.
         PodOverloaded = "POD_OVERLOADED",
@@ -278,7 +278,6 @@ impl FindingCode {
             Self::NoIsolatedPartition => &[Error, Warning, Info],
             Self::DirectoriesUnknown
             | Self::PodDependency
-            | Self::PodIdle
             | Self::RacksUnknown
             | Self::ReassignmentInFlight
             | Self::ThrottleLeftBehind => &[Warning, Info],
@@ -291,6 +290,7 @@ impl FindingCode {
             | Self::NoOp
             | Self::NoSpareRack
             | Self::PlanWithheld
+            | Self::PodIdle
             | Self::TieredFollowers
             | Self::UnavailableBrokerKept => &[Info],
             _ => &[Warning],

@@ -6,7 +6,7 @@ use podstripe::analysis::FindingCode;
 use serde_json::{Value, json};
 
 use super::{call, clusters::Cluster, items, warning};
-use crate::support::Dice;
+use crate::support::{Dice, quick_or_long};
 
 type Fault = fn(&mut Cluster, &mut Dice, &mut Value);
 
@@ -73,7 +73,7 @@ fn follow(cluster: &Cluster, remedy: &Value, rule: &Value) -> Cluster {
 #[test]
 fn every_remedy_works_when_it_is_followed() {
     let (mut followed, mut withdrawn) = (BTreeSet::new(), 0);
-    for seed in 0..120 {
+    for seed in (0..12).chain((12..120).step_by(quick_or_long(7, 1))) {
         let dice = &mut Dice::new(seed);
         let (mut cluster, mut options) =
             (Cluster::new(dice, [6, 6, 9][seed as usize / 12 % 3], 14), json!({}));
@@ -132,7 +132,7 @@ fn a_failed_log_directory_is_the_cause_of_its_lagging_replicas() {
 }
 
 #[test]
-fn an_audit_warns_of_a_pod_that_tests_almost_nothing() {
+fn a_pod_that_tests_almost_nothing_is_an_info_of_the_audit() {
     for (partitions, is_idle) in [(100, true), (10, false)] {
         let dice = &mut Dice::new(1);
         let mut cluster = Cluster { canaries: vec![4, 5, 6], ..Cluster::new(dice, 6, 0) };
@@ -140,7 +140,9 @@ fn an_audit_warns_of_a_pod_that_tests_almost_nothing() {
         cluster.fill_disks_to(20);
         let rule = json!({"canary": {"pod": "canary", "interval": partitions}});
         let isolated = cluster.after(&call("isolate", &cluster.snapshot(), &rule)["plan"]);
-        assert_eq!(warning(&call("audit", &isolated.snapshot(), &rule), "POD_IDLE").is_some(), is_idle);
+        let audit = call("audit", &isolated.snapshot(), &rule);
+        let idle = audit["findings"].as_array().unwrap().iter().find(|it| it["code"] == "POD_IDLE");
+        assert_eq!(idle.map(|it| &it["severity"]), is_idle.then_some(&json!("info")));
     }
 }
 

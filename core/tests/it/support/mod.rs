@@ -10,6 +10,11 @@ mod step_calls;
 pub(crate) use dice::Dice;
 use serde_json::Value;
 
+/// Returns the first value in `make test`, and the second in `make test-long`, which sets `LONG_TESTS`.
+pub(crate) fn quick_or_long<T>(quick: T, long: T) -> T {
+    if std::env::var_os("LONG_TESTS").is_some() { long } else { quick }
+}
+
 /// Parses a result, checks that each field `xNumber` is the number that `x` shows, and removes it.
 pub(crate) fn without_numbers(json: &str) -> Value {
     fn is_shown(number: &Value, text: &Value) -> bool {
