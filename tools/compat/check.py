@@ -1,4 +1,4 @@
-"""Fails if the current interfaces break programs written against a release recorded in tests/compat/releases."""
+"""Fails if the current interfaces or exit codes break programs written for a release in tests/compat/releases."""
 
 from __future__ import annotations
 
@@ -8,10 +8,11 @@ import sys
 from collections.abc import Collection, Iterator
 from pathlib import Path
 
+import scripts
 import surfaces
 
 RECORDS = Path(__file__).parents[2] / "tests/compat/releases"
-READERS = (surfaces.rust, surfaces.python, surfaces.command, surfaces.typescript, surfaces.results)
+READERS = (surfaces.rust, surfaces.python, surfaces.command, surfaces.typescript, surfaces.results, scripts.scripts)
 
 
 def breaks(released: dict[str, list[str]], current: dict[str, list[str]]) -> Iterator[str]:

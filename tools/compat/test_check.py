@@ -1,11 +1,13 @@
 """The compatibility check reports breaking changes and accepts additions."""
 
+import json
 from dataclasses import make_dataclass
 
 import pytest
+import scripts
 import surfaces
 import typer
-from check import breaks, is_accepted
+from check import RECORDS, breaks, is_accepted
 
 
 def broken(before, after):
@@ -78,3 +80,31 @@ def test_json_fields_and_their_types():
 def test_an_accepted_change_cannot_hide_a_removal(entry, current, expected):
     (line,) = breaks({"T": ["a: A"]}, current)
     assert is_accepted(line, [entry], current) == expected
+
+
+@pytest.mark.parametrize(
+    ("before", "after", "is_broken"), [(0, 0, False), (0, 1, True), (0, 2, True), (1, 0, True), (2, 0, False)]
+)
+def test_a_script_keeps_its_exit_code_unless_it_was_rejected(before, after, is_broken, tmp_path):
+    (folder := tmp_path / "tests/compat").mkdir(parents=True)
+    (folder / "scripts.txt").write_text("# A comment.\n[tests/compat]\nmv code moved && exit $(cat moved)\n")
+
+    def exiting_with(code):
+        (folder / "code").write_text(str(code))
+        return list(scripts.scripts(tmp_path))
+
+    line = f"compat$ mv code moved && exit $(cat moved): lost `exits with {before}`"
+    assert broken(exiting_with(before), exiting_with(after)) == [line] * is_broken
+    assert not (folder / "moved").exists()
+
+
+def test_a_crash_is_not_a_finding(tmp_path):
+    with pytest.raises(RuntimeError, match="ZeroDivisionError"):
+        scripts.exit_code(tmp_path, "python -c 1/0")
+
+
+def test_every_script_has_the_exit_code_of_a_release():
+    records = [json.loads(path.read_bytes()) for path in RECORDS.glob("*/scripts.json")]
+    recorded = {name for record in records for name, facts in record.items() if facts[0].startswith("exits")}
+    cases = scripts.listed((RECORDS.parent / "scripts.txt").read_text(encoding="utf-8"))
+    assert {scripts.name_of(*case) for case in cases} == recorded
