@@ -52,7 +52,7 @@ groups    1 of 3 bumped, up to 3 times in total
 exposure  brokers 3,4,5: hosting 9 of 10 partitions -> 8 of 10
 canary    isolation violations: 9 -> 7
 strays    none
-not checked: disk capacity (needs a snapshot or live cluster of Kafka 3.3 or later)
+not checked: disk capacity (needs a new snapshot or live cluster of Kafka 3.3 or later)
 
   severity  code            finding
   . info    POD_DEPENDENCY  if pod canary fails, 2 partitions would be offline (1 now) and 5 below \

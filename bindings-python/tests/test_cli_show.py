@@ -56,7 +56,13 @@ OTHERS = {
 
 
 def test_every_example_of_kafka_s_tools_is_here() -> None:
-    assert {path.name for path in KAFKA.iterdir()} == {*SHOWN, "README.md", "verify-running.txt", "snapshot.json"}
+    assert {path.name for path in KAFKA.iterdir()} == {
+        *SHOWN,
+        "README.md",
+        "verify-running.txt",
+        "snapshot.json",
+        "cluster.json",
+    }
 
 
 @pytest.mark.parametrize(("name", "row"), SHOWN.items(), ids=SHOWN)

@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from typer.main import get_command
 
+from podstripe import Canary, load
 from podstripe.cli.app import PLANNERS, application
 
 ROOT = Path(__file__).parents[2]
@@ -100,3 +101,12 @@ def test_one_page_states_the_input_limits():
     for name in ("MAX_TEXT_BYTES", "MAX_JSON_BYTES"):
         (size,) = re.findall(rf"{name}: usize = (\d+) << 20", page("core/src/limits.rs"))
         assert [path.name for path in PAGES if re.search(rf"\b{size} Mi?B\b", page(path))] == ["texts.md"]
+
+
+def test_the_snapshot_of_the_guides_has_every_fact():
+    cluster = load(ROOT / "examples/data/kafka-4.4/cluster.json")
+    ruled = load(cluster, pods={"stable": [0, 1, 2], "canary": [3, 4, 5]}, canary=Canary("canary", 10))
+    assert cluster.rollout().verdict == "fine"
+    for result in (ruled.rollout(), cluster.recommend(), ruled.audit(), ruled.isolate()):
+        assert not result.not_checked
+        assert [finding.code for finding in result.findings if "UNKNOWN" in finding.code] == []

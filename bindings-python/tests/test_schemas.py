@@ -45,12 +45,12 @@ def test_recorded_results(call):
         validator(schema).validate(row.get("answer", row.get("error")))
 
 
-def test_snapshots_of_both_versions():
+def test_snapshots_of_every_version():
     texts = [row["answer"] for row in ROWS if row["call"] == "snapshot" and "answer" in row]
     texts += [path.read_text() for path in (ROOT / "tests/compat").glob("stored-*/cluster.json")]
     texts.append((ROOT / "tests/compat/snapshot-2.json").read_text())
     snapshots = [json.loads(text) for text in texts]
-    assert {snapshot["podstripeSnapshot"] for snapshot in snapshots} == {1, 2}
+    assert {snapshot["podstripeSnapshot"] for snapshot in snapshots} == {1, 2, 3}
     for snapshot in snapshots:
         SNAPSHOT.validate(snapshot)
 

@@ -105,6 +105,6 @@ def test_the_records_of_the_rule_topic_give_the_rule_and_a_free_lease(with_publi
 
 
 @pytest.mark.parametrize("name", ["plan.json", "creation.json"])
-def test_a_saved_plan_applies_to_its_snapshot(with_published_rule, name):
+def test_an_applied_plan_is_recognised_as_done(with_published_rule, name):
     step = apply_step(Path("cluster.json"), 0, plan=Path(name), first=True)
-    assert (step.status, step.progress.partitions) == ("confirm", len(stored(name)["partitions"]))
+    assert (step.status, list(step.actions)) == ("done", [])

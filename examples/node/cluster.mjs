@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { load } from "podstripe";
 
-const snapshot = readFileSync("examples/data/kafka-4.4/snapshot.json");
+const snapshot = readFileSync("examples/data/kafka-4.4/cluster.json");
 
 const pods = { stable: [0, 1, 2], canary: [3, 4, 5] };
 const cluster = load(snapshot, { pods, canary: { pod: "canary", interval: 5 } });

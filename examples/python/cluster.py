@@ -4,7 +4,7 @@ from pathlib import Path
 
 from podstripe import Canary, load
 
-SNAPSHOT = Path(__file__).parents[1] / "data/kafka-4.4/snapshot.json"
+SNAPSHOT = Path(__file__).parents[1] / "data/kafka-4.4/cluster.json"
 
 cluster = load(SNAPSHOT, pods={"stable": [0, 1, 2], "canary": [3, 4, 5]}, canary=Canary("canary", interval=5))
 plan = cluster.isolate(internal_topics=True)

@@ -39,8 +39,8 @@ pub(crate) fn min_isr<'a>(
     let is_unknown =
         |topic: &&TopicState| !topic.partitions.is_empty() && known_min_isr(topic, given).is_none();
     let message = format!(
-        "min.insync.replicas of {} is unknown, so {consequence}; give the cluster's value, a snapshot, or the output \
-         of kafka-configs --describe",
+        "min.insync.replicas of {} is unknown, so {consequence}; give the cluster's value or the output of \
+         kafka-configs --describe, or take a new snapshot with DescribeConfigs permission on the topics",
         names(topics.into_iter().filter(is_unknown))?
     );
     Some(warning(FindingCode::MinIsrUnknown, message))
@@ -53,8 +53,8 @@ pub(crate) fn isr<'a>(
 ) -> Option<Finding> {
     let is_unknown = |topic: &&TopicState| topic.partitions.iter().any(|now| now.isr.is_none());
     let message = format!(
-        "the in-sync replicas (ISR) of {} are unknown, so {consequence}; give a snapshot, or the output of \
-         kafka-topics --describe",
+        "the in-sync replicas (ISR) of {} are unknown, so {consequence}; give the output of \
+         kafka-topics --describe, or take a new snapshot",
         names(topics.into_iter().filter(is_unknown))?
     );
     Some(warning(FindingCode::IsrUnknown, message))
@@ -63,8 +63,8 @@ pub(crate) fn isr<'a>(
 /// Warns that the controller quorum is unknown.
 pub(crate) fn quorum(consequence: &str) -> Finding {
     let message = format!(
-        "the controller quorum is unknown, so {consequence}; give its voters (none if no broker is a controller), a \
-         snapshot, or the output of kafka-metadata-quorum describe"
+        "the controller quorum is unknown, so {consequence}; give its voters (none if no broker is a controller) or \
+         the output of kafka-metadata-quorum describe, or take a new snapshot with Describe permission on the cluster"
     );
     warning(FindingCode::QuorumUnknown, message)
 }

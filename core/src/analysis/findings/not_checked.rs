@@ -25,7 +25,7 @@ impl NotChecked {
     pub(crate) const QUORUM: Self = Self { what: "the controller quorum", needs: "the ids of its voters" };
     /// Whether the voters that are not brokers are running.
     pub(crate) const VOTERS: Self =
-        Self { what: "whether dedicated controllers are running", needs: "a snapshot of the cluster" };
+        Self { what: "whether dedicated controllers are running", needs: "a new snapshot of the cluster" };
     /// Whether isolation holds.
     pub(crate) const ISOLATION: Self =
         Self { what: "isolation", needs: "a canary pod and interval, or other rules" };
@@ -49,7 +49,7 @@ impl NotChecked {
         Self { what: "min.insync.replicas", needs: "the cluster's setting, or topics with their configs" };
     /// How many bytes are copied.
     pub(crate) const CAPACITY: Self =
-        Self { what: "disk capacity", needs: "a snapshot or live cluster of Kafka 3.3 or later" };
+        Self { what: "disk capacity", needs: "a new snapshot or live cluster of Kafka 3.3 or later" };
     pub(crate) const DISKS: Self =
         Self { what: "disk space", needs: "the current assignment and log directories" };
     pub(crate) const SIZES: Self =

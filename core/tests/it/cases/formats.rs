@@ -257,6 +257,7 @@ fn every_file_of_kafkas_is_known_for_what_it_is() {
         let stem = file.split('.').next().unwrap_or_default();
         let format = match stem {
             "kcat" if file.ends_with("json") => "kcat-json",
+            "cluster" => "snapshot",
             "verify-running" => {
                 let error = denied(file);
                 assert_eq!(error.code(), ErrorCode::UnexpectedFormat);

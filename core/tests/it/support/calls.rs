@@ -31,7 +31,8 @@ impl Call {
 }
 
 /// What Kafka 4.4 and kcat printed.
-pub(crate) const FILES: [&str; 17] = [
+pub(crate) const FILES: [&str; 18] = [
+    "cluster.json",
     "describe.txt",
     "describe-brokers-down.txt",
     "describe-reassigning.txt",
