@@ -103,7 +103,7 @@ test:
 	@tools/need rust python node
 	$(MAKE) $(IN_PARALLEL) $(VENV)/test.group $(BUILT)/conformance
 	$(MAKE) --no-print-directory python
-	$(MAKE) $(IN_PARALLEL) test-python test-rust test-js test-parity test-vectors
+	$(MAKE) $(IN_PARALLEL) js test-python test-rust test-js test-parity test-vectors
 
 test-rust:
 	@tools/need rust
@@ -117,34 +117,46 @@ test-js: js
 
 # The command, the cluster object and the older functions agree, in Python and JavaScript.
 test-parity: $(VENV)/test.group python js
-	$(BIN)/pytest -q tests/parity
+	$(BIN)/pytest -q -m "not slow" tests/parity
 
 DIR ?= tests/vectors
 test-vectors: python js $(BUILT)/conformance
 	@tests/conformance/run --basic "$(DIR)"
 
-# Release builds with browsers, Kafka, other hosts and package managers.
-.PHONY: test-integration installed test-browser test-calculator test-go test-jvm test-fleet test-slow test-readme test-packages \
-  test-npm-packages test-other-packages test-install live-suites beside-live-suites engines vectors kafka-diff \
-  kafka-live kafka-releases
+# One test of each feature that needs Kafka, a browser, another host or a package manager.
+.PHONY: test-integration test-live test-built prepared installed test-browser test-calculator test-go test-jvm test-fleet \
+  test-readme test-packages test-npm-packages test-other-packages test-install test-source-install live-suites \
+  beside-live-suites engines vectors kafka-diff kafka-live kafka-releases
+
+# Selects the live, fleet and packaging tests by their pytest markers. The default is all of them.
+MARKS :=
+QUICK := NATIVE=dev MARKS="not slow and not release"
+
+test-integration:
+	$(MAKE) test-live
+	$(MAKE) test-built
 
 # The live tests often wait, but their timeouts assume that a core is free when they need one. So only work without
-# timeouts runs beside them, at the lowest priority. What both sides need is built first.
-test-integration:
+# timeouts runs beside them, at the lowest priority.
+test-live: prepared
+	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites $(QUICK) BESIDE="packages docs test-source-install"
+
+test-built: prepared
+	$(MAKE) $(IN_PARALLEL) engines test-calculator test-install test-browser test-go test-jvm test-fleet test-readme \
+	  test-packages vectors kafka-diff $(QUICK) N=500
+
+live-suites:
+	$(MAKE) kafka-live
+	$(MAKE) kafka-releases
+
+beside-live-suites:
+	nice -n 19 $(MAKE) $(BESIDE)
+
+# Builds what the parallel targets share.
+prepared:
 	@tools/need rust python node java chromium
 	@tools/rust-target wasm32-unknown-unknown
 	$(MAKE) $(IN_PARALLEL) installed $(PORTABLE)
-	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites
-	$(MAKE) $(IN_PARALLEL) engines test-calculator test-install test-browser test-go test-jvm test-fleet test-readme \
-	  test-npm-packages vectors kafka-diff MARKS="not release"
-
-# kafka-live applies plans on the newest release, so the secured runs of `apply` use only the older one here.
-live-suites:
-	$(MAKE) kafka-live
-	$(MAKE) kafka-releases SELECT="not (test_apply.py and 4.4)"
-
-beside-live-suites:
-	nice -n 19 $(MAKE) python-release npm-packages docs test-other-packages test-slow MARKS="not release"
 
 GO := bindings-wasm/go examples/go tests/conformance/go
 installed:
@@ -177,19 +189,13 @@ test-go: go
 test-jvm: jvm
 	mvn -q -B -f bindings-wasm/jvm/pom.xml surefire:test
 
-# The long seeded runs, on the development build for its overflow checks.
-test-slow: $(VENV)/test.group python
-	$(BIN)/pytest -q -m slow bindings-python/tests
-
 # Dask, Ray and the comparison with kafka-assigner.
 test-fleet: $(VENV)/integration.group python python-release
-	$(WITH_RELEASE) $(BIN)/pytest -q -m integration bindings-python/tests
+	$(WITH_RELEASE) $(BIN)/pytest -q -m "integration$(if $(MARKS), and ($(MARKS)))" bindings-python/tests
 
 test-readme: $(VENV)/test.group python js go jvm
 	$(BIN)/pytest -q tests/readme
 
-# Selects the packaging tests by their pytest markers. The default is all of them.
-MARKS :=
 test-packages: test-other-packages test-npm-packages
 
 # The Python package, the crates, the version and the type generators.
@@ -202,7 +208,12 @@ test-npm-packages: npm-tools npm-packages
 
 # After test-jvm, because both use Maven's build folder.
 test-install: $(VENV)/test.group packages go test-jvm
-	$(BIN)/pytest -q -m "$(MARKS)" --durations=5 tests/packaging/test_*install*.py
+	$(BIN)/pytest -q -m "$(MARKS)" --durations=5 tests/packaging/test_*install*.py --deselect $(SOURCE_INSTALL)
+
+# The README's pip command. It has its own target because it compiles the core, and needs no built package.
+SOURCE_INSTALL := tests/packaging/test_install.py::test_the_pip_command_of_the_readme
+test-source-install: $(VENV)/test.group
+	$(BIN)/pytest -q $(SOURCE_INSTALL)
 
 engines: js-release python-release go jvm $(BUILT)/conformance
 	@tools/need chromium
@@ -220,16 +231,31 @@ kafka-diff: engines
 kafka-live: $(VENV)/test.group python js jvm
 	tools/npm-install tests/live/js
 	cargo build -q -p podstripe-draws
-	$(BIN)/pytest --disable-warnings --durations=5 tests/live --ignore tests/live/production --ignore tests/live/long
+	$(BIN)/pytest --disable-warnings --durations=5 -m "$(MARKS)" tests/live --ignore tests/live/production --ignore tests/live/long
 
 # Secured clusters of older releases: make kafka-releases KAFKA_RELEASES=3.9.1-zookeeper
 # SELECT is an expression for pytest's -k.
 SELECT :=
 kafka-releases: $(VENV)/test.group python
 	@tools/need java
-	$(BIN)/pytest --disable-warnings --durations=5 -k "$(SELECT)" tests/live/production
+	$(BIN)/pytest --disable-warnings --durations=5 -m "$(MARKS)" -k "$(SELECT)" tests/live/production
 
-# Live runs that are too long for CI. CLUSTERS_AT_ONCE clusters run side by side.
+# Repetitions, older Kafka releases, long seeded runs, and the fully optimised wheel and addon.
+.PHONY: test-long test-slow test-rust-long
+
+test-long: prepared
+	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites MARKS=slow BESIDE="packages test-rust-long test-slow"
+	$(MAKE) $(IN_PARALLEL) engines test-browser test-fleet test-install vectors kafka-diff MARKS="not release"
+
+# The long seeded runs use the development builds, for their overflow checks.
+test-rust-long:
+	LONG_TESTS=1 cargo test -q --test it -- --include-ignored
+
+test-slow: $(VENV)/test.group python js
+	$(BIN)/pytest -q -m "slow and not integration" bindings-python/tests
+	$(BIN)/pytest -q -m slow tests/parity
+
+# Live experiments, which together take hours. CLUSTERS_AT_ONCE clusters run side by side.
 .PHONY: kafka-builds kafka-enforce kafka-soaks kafka-containment kafka-upgrade synthetic-soaks
 CLUSTERS_AT_ONCE ?= 1
 LONG_RUN = $(BIN)/pytest --disable-warnings -n $(CLUSTERS_AT_ONCE)
@@ -252,17 +278,18 @@ kafka-upgrade:
 
 # The error rates of the probe's verdict.
 synthetic-soaks:
-	APPLY_RUNS=10000 cargo test -q --release --test it execute::soaks -- --nocapture
+	APPLY_RUNS=10000 cargo test -q --release --test it execute::soaks -- --ignored --nocapture
 
 # Builds and checks the packages for every platform. Nothing is uploaded.
 .PHONY: release-check msrv test-bundlers test-wheels
 
 release-check:
 	@tools/need rust python node java chromium musl mingw
-	$(MAKE) $(VENV)/release.group msrv test-packages test-install test-bundlers test-go test-jvm test-wheels addons crates
+	$(MAKE) test-long
+	$(MAKE) $(VENV)/release.group msrv test-packages test-source-install test-install test-bundlers test-go test-jvm \
+	  test-wheels addons crates
 	$(BIN)/pytest -q tests/packaging/test_addons.py
 	$(MAKE) kafka-releases KAFKA_RELEASES="2.8.2-zookeeper 3.9.1-zookeeper"
-	$(MAKE) kafka-releases SELECT="test_apply.py and 4.4"
 	$(BIN)/cargo-deny --locked check licenses bans sources
 	$(BIN)/twine check --strict dist/*.tar.gz dist/wheels/*.whl
 	$(BIN)/python tools/release.py

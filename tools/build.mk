@@ -17,6 +17,14 @@ crate = $(1)/Cargo.toml $(call tree,$(1)/src)
 unless-exists = $(if $(wildcard $(1)),,FORCE)
 FORCE:
 
+# The Cargo profile of the wheel and the addon in the release packages. With `dev` they reuse the core that `make test`
+# has compiled. Each profile has a stamp, so a change of profile builds both again.
+NATIVE := release
+$(BUILT)/native-$(NATIVE):
+	@rm -f $(BUILT)/native-*
+	$(STAMP)
+$(BUILT)/wheel $(BUILT)/node-release: $(BUILT)/native-$(NATIVE)
+
 CORE := Cargo.toml Cargo.lock rust-toolchain.toml LICENSE NOTICE $(call crate,core) $(call crate,core/placement) \
   $(call crate,tools/features)
 EXTENSION := $(CORE) $(call crate,bindings-python) bindings-python/pyproject.toml
@@ -63,7 +71,7 @@ python-release: $(BUILT)/wheel
 $(BUILT)/wheel: $(PYTHON_PACKAGE) $(call unless-exists,dist/*.whl) | $(VENV)/demo.group
 	@tools/need rust
 	rm -rf dist/*.whl dist/*.tar.gz target/python-release
-	$(BIN)/maturin build -q --release -m bindings-python/Cargo.toml -o dist
+	$(BIN)/maturin build -q --profile $(NATIVE) -m bindings-python/Cargo.toml -o dist
 	$(BIN)/maturin sdist -m bindings-python/Cargo.toml -o dist
 	$(BIN)/python -m pip install -q --no-index --no-deps --target target/python-release dist/*.whl
 	$(STAMP)
@@ -93,7 +101,7 @@ $(BUILT)/wasm-dev: $(call unless-exists,$(NPM)/podstripe)
 $(BUILT)/wasm-release: $(call unless-exists,$(NPM_RELEASE)/podstripe)
 
 $(BUILT)/node-dev $(BUILT)/node-release: $(BUILT)/node-%: $(NODE_PACKAGE)
-	tools/node-build $(FOLDER)/podstripe-node $*
+	tools/node-build $(FOLDER)/podstripe-node $(*:release=$(NATIVE))
 	$(STAMP)
 $(BUILT)/node-dev: $(call unless-exists,$(NPM)/podstripe-node)
 $(BUILT)/node-release: $(call unless-exists,$(NPM_RELEASE)/podstripe-node)

@@ -21,7 +21,7 @@ jobs:
   # This job runs third-party build scripts and tests, so it cannot request a publishing token.
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@v5
         with: { persist-credentials: false }

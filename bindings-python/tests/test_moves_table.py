@@ -12,6 +12,7 @@ from sized_cluster import JOBS
 
 
 @pytest.mark.integration
+@pytest.mark.slow
 def test_the_document_is_what_the_example_writes(root: Path, tmp_path: Path) -> None:
     page, text = tmp_path / "moves.md", (root / "docs/moves.md").read_text(encoding="utf-8")
     page.write_text(text.partition("<!--")[0], encoding="utf-8")

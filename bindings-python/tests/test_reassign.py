@@ -18,6 +18,7 @@ import pytest
 import podstripe
 
 CLUSTERS = 400
+quick_and_long = pytest.mark.parametrize("clusters", [60, pytest.param(CLUSTERS, marks=pytest.mark.slow)])
 PODS = ("stable", "stable", "canary", None)
 
 
@@ -208,10 +209,10 @@ class Goal:
     task: Callable[[Cluster, int], Task | None]
     options: Mapping[str, Any]
 
-    def plans(self) -> Iterator[tuple[Cluster, dict[int, Task], Plan]]:
+    def plans(self, clusters: int) -> Iterator[tuple[Cluster, dict[int, Task], Plan]]:
         """The same random clusters each time, what their partitions need, and the plan for them."""
         draw = random.Random(7)
-        for _ in range(CLUSTERS):
+        for _ in range(clusters):
             cluster = Cluster.drawn(draw)
             tasks = {at: task for at in range(len(cluster.rows)) if (task := self.task(cluster, at))}
             planned = self.call(**cluster.asked(), **self.options, partial=True)
@@ -228,10 +229,11 @@ GOALS = {
 
 
 @pytest.mark.parametrize("name", GOALS)
-def test_no_plan_has_fewer_moves(name: str) -> None:
+@quick_and_long
+def test_no_plan_has_fewer_moves(name: str, clusters: int) -> None:
     program = Program()
     ours, best = [], []
-    for cluster, tasks, plan in GOALS[name].plans():
+    for cluster, tasks, plan in GOALS[name].plans(clusters):
         assert plan.keys() <= tasks.keys(), "a partition that meets the goal stays as it is"
         for at, task in tasks.items():
             if at not in plan and cluster.live().isdisjoint(cluster.rows[at]):
@@ -249,9 +251,10 @@ def test_no_plan_has_fewer_moves(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", GOALS)
-def test_the_order_of_the_input_does_not_matter(name: str) -> None:
+@quick_and_long
+def test_the_order_of_the_input_does_not_matter(name: str, clusters: int) -> None:
     draw = random.Random(1)
-    for cluster, _, plan in GOALS[name].plans():
+    for cluster, _, plan in GOALS[name].plans(clusters):
         asked = cluster.asked()
         draw.shuffle(asked["brokers"])
         draw.shuffle(asked["current"][0]["partitions"])
@@ -294,9 +297,10 @@ def most_even(cluster: Cluster, tasks: dict[int, Task], plan: Plan, groups: list
 
 @pytest.mark.parametrize("what", ["replicas", "leaders"])
 @pytest.mark.parametrize("name", GOALS)
-def test_no_plan_with_as_many_moves_is_much_more_even(name: str, what: str) -> None:
+@quick_and_long
+def test_no_plan_with_as_many_moves_is_much_more_even(name: str, what: str, clusters: int) -> None:
     gaps: Counter[int] = Counter()
-    for cluster, tasks, plan in GOALS[name].plans():
+    for cluster, tasks, plan in GOALS[name].plans(clusters):
         if plan:
             groups = cluster.groups(plan, never={0, 1} if name == "drain" else set())
             load = loads((plan.get(at, row) for at, row in enumerate(cluster.rows)), what)

@@ -11,8 +11,6 @@ import pytest
 
 import podstripe
 
-CLUSTERS = 1000
-
 
 def test_the_order_of_kips_cluster(kip_brokers: list[podstripe.Broker]) -> None:
     rows = [[1, 2, 3]] * 9 + [[4, 5, 6]]
@@ -44,10 +42,11 @@ def fewest(brokers: list[int], limits: list[tuple[frozenset[int], int]]) -> int:
 
 
 @pytest.mark.parametrize("rule", ["exact", "strict"])
-def test_the_steps_are_few(rule: Literal["exact", "strict"]) -> None:
+@pytest.mark.parametrize("clusters", [150, pytest.param(1000, marks=pytest.mark.slow)])
+def test_the_steps_are_few(rule: Literal["exact", "strict"], clusters: int) -> None:
     draw = random.Random(7)
     more = 0
-    for _ in range(CLUSTERS):
+    for _ in range(clusters):
         brokers = list(range(draw.randint(3, 8)))
         needed = draw.randint(1, 2)
         rows = [draw.sample(brokers, draw.randint(2, min(4, len(brokers)))) for _ in range(draw.randint(1, 10))]
@@ -65,4 +64,4 @@ def test_the_steps_are_few(rule: Literal["exact", "strict"]) -> None:
         best = fewest(ready, limits) if ready else 0
         assert best <= len(order.steps) <= best + 1
         more += len(order.steps) > best
-    assert more <= CLUSTERS * 5 // 100
+    assert more <= clusters * 5 // 100

@@ -65,7 +65,15 @@ def test_a_bad_build_stays_in_the_canary_pod_and_is_undone(shell):
     shell("podstripe apply plan.rollback.json --bootstrap-server $KAFKA --yes --max-disk-percent 100")
 
 
-@pytest.mark.parametrize("name", ["denies-clients", "closed-port", "one-in-five", "one-client-writes"])
+@pytest.mark.parametrize(
+    "name",
+    [
+        "denies-clients",
+        pytest.param("closed-port", marks=pytest.mark.slow),
+        pytest.param("one-in-five", marks=pytest.mark.slow),
+        "one-client-writes",
+    ],
+)
 def test_a_build_that_fails_clients_is_stopped_and_undone(shell, name):
     """`make kafka-builds` tries all the others."""
     is_stopped_and_undone(shell, BUILDS[name])

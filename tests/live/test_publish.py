@@ -189,6 +189,7 @@ def test_a_deployment_keeps_its_lease_while_it_restarts_the_leader_of_the_topic(
             log.wait_for("moved")
 
 
+@pytest.mark.slow
 def test_a_paused_holder_loses_its_lease_within_a_minute_and_then_changes_nothing(shell):
     create(shell, "slow", "1:2,1:2")
     write(shell.cluster.bootstrap, "slow", 2, 400)

@@ -6,6 +6,7 @@ exactly as they do for a user.
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -50,22 +51,30 @@ def clone(tmp_path_factory):
     return folder
 
 
+def placed_after_pip(source, clone, folder):
+    venv.create(folder, symlinks=True)
+    pip = (sys.executable, "-m", "pip", "--python", folder / "bin/python")
+    run(*pip, "install", "--no-compile", source, cwd=clone, quick=True)
+    topic = ("--topic", "orders", "--partitions", "4", "--replication-factor", "3", "--seed", "42")
+    return run("bin/podstripe", "place", "--brokers", BROKERS, *topic, "--replica-assignment", cwd=folder)
+
+
+def test_the_pip_command_of_the_readme(clone, tmp_path):
+    (source,) = re.findall(r'^pip install "(.+?)"', (ROOT / "README.md").read_text(encoding="utf-8"), re.M)
+    assert placed_after_pip(source, clone, tmp_path) == EXPECTED
+
+
 @pytest.mark.parametrize(
     "source",
     [
         "{wheel}[cli]",
-        pytest.param(".[cli]", marks=pytest.mark.release),
         pytest.param("podstripe[cli] @ git+file://{clone}", marks=pytest.mark.release),
         pytest.param("podstripe[cli] @ git+file://{clone}#subdirectory=bindings-python", marks=pytest.mark.release),
     ],
 )
 def test_pip(source, clone, tmp_path):
     (wheel,) = (ROOT / "dist").glob("*.whl")
-    venv.create(tmp_path, symlinks=True)
-    pip = (sys.executable, "-m", "pip", "--python", tmp_path / "bin/python")
-    run(*pip, "install", "--no-compile", source.format(wheel=wheel, clone=clone), cwd=clone, quick=True)
-    topic = ("--topic", "orders", "--partitions", "4", "--replication-factor", "3", "--seed", "42")
-    assert run("bin/podstripe", "place", "--brokers", BROKERS, *topic, "--replica-assignment", cwd=tmp_path) == EXPECTED
+    assert placed_after_pip(source.format(wheel=wheel, clone=clone), clone, tmp_path) == EXPECTED
 
 
 @pytest.mark.parametrize(
@@ -92,6 +101,7 @@ def test_cargo(clone, tmp_path):
     assert run("cargo", "run", "-q", BROKERS, cwd=project, quick=True) == EXPECTED
 
 
+@pytest.mark.slow
 def test_go(tmp_path):
     project = shutil.copytree(PROJECTS / "go", tmp_path / "my project")
     run(ROOT / "tools/go", "mod", "init", "example.com/project", cwd=project)

@@ -56,7 +56,7 @@ def parameters(call):
     return inspect.signature(getattr(podstripe, snake(call))).parameters
 
 
-@pytest.fixture(scope="module", params=[1, 2])
+@pytest.fixture(scope="module", params=[1, pytest.param(2, marks=pytest.mark.slow)])
 def folder(request, tmp_path_factory):
     folder = tmp_path_factory.mktemp("cluster")
     clusters.write(folder, request.param)

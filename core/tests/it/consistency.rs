@@ -204,7 +204,7 @@ fn reports(rows: &[Drawn], fenced: u8, set: &[i32], min_isr: u32) -> Reports {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2000, failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: crate::support::quick_or_long(300, 2000), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn reports_agree(

@@ -149,6 +149,7 @@ def test_ctrl_c_says_how_to_go_on_and_cancelling_cleans_up(kafka, topic):
     assert throttles(kafka, topic) == before
 
 
+@pytest.mark.slow
 def test_each_missing_permission_is_named_and_the_run_resumes(kafka, topic):
     def grant(*rules):
         user = "User:nobody"
@@ -178,6 +179,7 @@ def test_each_missing_permission_is_named_and_the_run_resumes(kafka, topic):
     assert throttles(kafka, topic) == before
 
 
+@pytest.mark.slow
 def test_a_lost_connection_leaves_a_run_that_resumes_without_a_source_broker(kafka, topic):
     """Runs last, because a broker stays down."""
     before = throttles(kafka, topic)

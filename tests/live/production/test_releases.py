@@ -189,6 +189,7 @@ def test_a_user_without_permissions_gets_no_empty_snapshot(kafka):
     assert (ended.returncode, ended.stdout) == (2, "") and "Describe permission" in ended.stderr
 
 
+@pytest.mark.slow
 def test_a_silent_first_address_does_not_use_up_the_timeout(newest):
     with socket.create_server(("127.0.0.1", 0)) as silent:
         ended = newest.run(
@@ -264,6 +265,7 @@ def test_the_commands_right_after_a_broker_is_killed(kafka):
     assert ("QUORUM_AT_RISK" in codes(order)) == kafka.is_kraft
 
 
+@pytest.mark.slow
 def test_a_frozen_broker_does_not_block_the_read(newest):
     newest.processes[5].send_signal(signal.SIGSTOP)
     ended = newest.run(

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::{call, clusters::Cluster, ids, items, warning};
-use crate::support::Dice;
+use crate::support::{Dice, quick_or_long};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Fact {
@@ -158,7 +158,7 @@ fn unsafe_results(cluster: &Cluster, partial: &Value, seed: u32) -> Vec<(&'stati
 #[test]
 fn a_result_is_safe_or_names_the_missing_fact() {
     let mut mattered = BTreeSet::new();
-    for seed in 0..14 {
+    for seed in 0..quick_or_long(4, 14) {
         let cluster = cluster(seed);
         assert_eq!(unsafe_results(&cluster, &cluster.snapshot(), seed), [], "seed {seed}");
         for (fact, step) in FACTS.into_iter().flat_map(|fact| [(fact, 1), (fact, 2)]) {

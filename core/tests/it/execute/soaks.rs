@@ -11,7 +11,7 @@ use super::{
     deployer::Deployer,
     random_runs::runs,
 };
-use crate::support::Dice;
+use crate::support::{Dice, quick_or_long};
 
 /// What is wrong with broker 4.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -173,19 +173,18 @@ fn soak(seed: u32, build: Build) -> ProbeVerdict {
     }
 }
 
-#[test]
-fn under_one_percent_of_good_soaks_fail() {
-    let runs = runs(10);
-    let verdicts = (0..runs).map(|seed| (seed, soak(seed, Build::Good)));
+/// Returns the seeds on which a good build does not pass.
+fn false_alarms(seeds: impl Iterator<Item = u32>) -> Vec<u32> {
+    let verdicts = seeds.map(|seed| (seed, soak(seed, Build::Good)));
     let failures = verdicts.filter(|(_, verdict)| verdict.status != ProbeStatus::Good);
-    let failed =
-        failures.inspect(|(seed, it)| println!("seed {seed}: {:?}: {}", it.status, it.message)).count();
-    println!("{failed} of {runs} good soaks did not pass");
-    assert!(failed * 100 < runs as usize);
+    failures
+        .inspect(|(seed, it)| println!("seed {seed}: {:?}: {}", it.status, it.message))
+        .map(|(seed, _)| seed)
+        .collect()
 }
 
-#[test]
-fn at_least_99_percent_of_bad_soaks_are_caught() {
+/// Returns each bad build with the number of its soaks that blame the right broker for the right reason.
+fn caught(runs: u32) -> [(Build, usize); 5] {
     use ProbeReason::{Errors, Feature, Reads, Slow, Stalls, Writes};
     let kinds: [(Build, &[ProbeReason]); 5] = [
         (Build::StopsWrites, &[Writes]),
@@ -195,8 +194,7 @@ fn at_least_99_percent_of_bad_soaks_are_caught() {
         (Build::Failing, &[Errors, Feature]),
         (Build::Slow, &[Slow, Stalls]),
     ];
-    for (build, reasons) in kinds {
-        let runs = runs(30);
+    kinds.map(|(build, reasons)| {
         let is_caught = |seed: &u32| {
             let verdict = soak(*seed, build);
             let is_caught =
@@ -206,7 +204,38 @@ fn at_least_99_percent_of_bad_soaks_are_caught() {
             }
             is_caught
         };
-        let caught = (0..runs).filter(is_caught).count();
+        (build, (0..runs).filter(is_caught).count())
+    })
+}
+
+#[test]
+fn good_soaks_pass() {
+    // In seed 523, a group that commits rarely misses one commit.
+    assert_eq!(false_alarms((0..quick_or_long(2, 10)).chain([523])), [0; 0]);
+}
+
+#[test]
+fn bad_soaks_are_caught() {
+    let runs = quick_or_long(4, 30);
+    for (build, caught) in caught(runs) {
+        assert_eq!(caught, runs as usize, "{build:?}");
+    }
+}
+
+#[test]
+#[ignore = "a rate needs many runs: make test-long"]
+fn under_one_percent_of_good_soaks_fail() {
+    let runs = runs(1000);
+    let failed = false_alarms(0..runs).len();
+    println!("{failed} of {runs} good soaks did not pass");
+    assert!(failed * 100 < runs as usize);
+}
+
+#[test]
+#[ignore = "a rate needs many runs: make test-long"]
+fn at_least_99_percent_of_bad_soaks_are_caught() {
+    let runs = runs(500);
+    for (build, caught) in caught(runs) {
         println!("{build:?}: {caught} of {runs} were caught");
         assert!(caught * 100 >= runs as usize * 99);
     }
