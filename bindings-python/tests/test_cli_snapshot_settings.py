@@ -42,6 +42,7 @@ def canaries(cluster):
         (RULE + PODS + 'racks = "stale.json"', "racks", "no broker 99"),
         (RULE + 'pods = "gone.json"\nracks = "gone.json"', "racks, pods and rule", "gone.json"),
         (PODS + 'canary-name = "canary"', "rule", "interval"),
+        (PODS + 'canary-name = "renamed"\ncanary-interval = 10', "rule", "pods.json has no pod 'renamed'"),
     ],
 )
 def test_only_the_settings_that_do_not_fit_are_omitted_with_a_warning(settings, omitted, cause):

@@ -56,11 +56,11 @@ def _load(run: Run, options: ClusterOptions, snapshot: str | Path) -> tuple[Clus
     A snapshot is often taken because the cluster has changed, so outdated settings must not prevent it. If the command
     line has racks, pods or a rule, the user wants them in the file, and any error stands.
     """
-    try:
+    if any(map(is_typed, ("--racks", "--pods", *flags_of(options_of(RuleOptions)).values()))):
         return options.load(run, snapshot=snapshot), []
+    try:
+        return _load_fitting(run, options, snapshot), []
     except (CommandError, PlacementError) as error:
-        if any(map(is_typed, ("--racks", "--pods", *flags_of(options_of(RuleOptions)).values()))):
-            raise
         without_rule = replace(options, rules=options.rules.without_settings())
         reductions = {
             "rule": without_rule,
@@ -74,8 +74,16 @@ def _load(run: Run, options: ClusterOptions, snapshot: str | Path) -> tuple[Clus
                 tried.append(reduced)
                 with suppress(CommandError, PlacementError):
                     warning = f"warning: the snapshot omits the {omitted} of your settings: {error}"
-                    return reduced.load(run, snapshot=snapshot), [warning]
+                    return _load_fitting(run, reduced, snapshot), [warning]
         raise
+
+
+def _load_fitting(run: Run, options: ClusterOptions, snapshot: str | Path) -> Cluster:
+    """Loads the cluster. Fails if the pods lack that of a rule, because other commands would reject the saved file."""
+    cluster = options.load(run, snapshot=snapshot)
+    if options.pods and (absent := {rule.pod for rule in cluster.rules} - {broker.pod for broker in cluster.brokers}):
+        raise CommandError(f"{options.pods} has no pod {min(absent)!r}")
+    return cluster
 
 
 def _gaps(snapshot: str | Path) -> list[str]:
