@@ -296,6 +296,7 @@ function textsOfCases() {
       texts.push(...assigned(`${length} x ${factor}`, { name: "t", replicas: Array.from({ length }, row) }));
     }
   }
+  texts.push(...assigned("mixed factors", { name: "t", replicas: [[1, 2, 3], [4, 5], [6]] }));
   return texts.filter(({ text }) => text.trim() !== "");
 }
 

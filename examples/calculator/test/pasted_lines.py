@@ -110,7 +110,10 @@ def found(what: str, answer: Any) -> dict[str, Any]:
     how_many = f"{number:,} finding{'' if number == 1 else 's'}" if number else "no findings"
     return {
         "head": f"{what}, checked against the brokers and the rule: {how_many}.",
-        "causes": [f"{cause.severity}: {cause.message}" for cause in answer.causes],
+        "causes": [
+            f"{cause.severity}: {cause.message}".replace(", RF ", " for a replication factor of ")
+            for cause in answer.causes
+        ],
     }
 
 

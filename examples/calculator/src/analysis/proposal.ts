@@ -60,7 +60,10 @@ function proposed(name: string, make: () => Omit<Proposal, "name">): Proposal {
 
 /** For mixed replication factors, the library's message suggests an option that the page does not have. */
 function reasonOf(fault: unknown): string {
-  return fault instanceof PlacementError && fault.code === "INVALID_REPLICATION_FACTOR" && fault.field === "current"
+  const isAboutFactor =
+    fault instanceof PlacementError && fault.code === "INVALID_REPLICATION_FACTOR" && fault.field === "current";
+  // The value is a single number if there are too few brokers for it.
+  return isAboutFactor && !Number.isInteger(Number(fault.value))
     ? `topic ${fault.topic}: partitions have different numbers of replicas, ${fault.value}`
     : message(fault);
 }
