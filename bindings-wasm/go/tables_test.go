@@ -155,7 +155,12 @@ func TestTopicsThatWereParsedAreTheText(t *testing.T) {
 		}
 		audited++
 		audit := func(current any) *Audit {
-			answer, err := engine.Audit(t.Context(), AuditRequest{Brokers: string(brokers), Current: current})
+			request := AuditRequest{Brokers: string(brokers), Current: current}
+			if len(document.Disks) > 0 {
+				// Disk capacities are not part of the topics.
+				request.LogDirs = string(text)
+			}
+			answer, err := engine.Audit(t.Context(), request)
 			if err != nil {
 				t.Fatalf("%s: %v", file, err)
 			}

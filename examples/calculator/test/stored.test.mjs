@@ -5,7 +5,7 @@ import { after, before, test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
 import { load } from "podstripe";
 import { runnerImport } from "vite";
-import { Site, button, drop, inRepository, pressed, says } from "./page.mjs";
+import { Site, button, drop, inRepository, pressed, saved, says, step } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -90,8 +90,10 @@ test("a stored zip supplies its rule, and its plan isolates the cluster", async 
     { name: "podstripe-plan.zip", mimeType: "", buffer: zip },
   ]);
   await says(page, "The cluster is isolated.");
-  const { canary, interval, exempt } = (await stateOf(page)).cluster;
-  assert.deepEqual([canary, interval, exempt.internal], [[3, 4, 9], 10, true]);
+  await step(page, "Export");
+  const stored = (name) => strFromU8(unzipSync(zip)[name]);
+  for (const name of ["pods.json", "podstripe.toml"])
+    assert.equal(String(await saved(page, `Save ${name}`)), stored(name));
   await close();
 });
 
