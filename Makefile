@@ -174,10 +174,14 @@ test-browser: js-release
 	$(WITH_RELEASE) tests/js/run --browser
 	node tools/wasm-size.mjs $(NPM_RELEASE)/podstripe
 
-test-calculator: calculator-built python
+# The two halves are separate targets, so that make can run them side by side.
+CALCULATOR_TEST = cd examples/calculator && CHROMIUM="$(or $(CALCULATOR_BROWSER),$(CHROMIUM))" \
+  node --test --test-reporter=spec --test-concurrency=1
+.PHONY: test-calculator-1 test-calculator-2
+test-calculator: test-calculator-1 test-calculator-2
+test-calculator-1 test-calculator-2: test-calculator-%: calculator-built python
 	@tools/need chromium
-	cd examples/calculator && CHROMIUM="$(or $(CALCULATOR_BROWSER),$(CHROMIUM))" \
-	  node --test --test-reporter=spec --test-concurrency=1 test/*.test.mjs
+	$(CALCULATOR_TEST) --test-shard=$*/2 test/*.test.mjs
 
 STATICCHECK := honnef.co/go/tools/cmd/staticcheck@v0.8.2
 test-go: go
@@ -241,15 +245,20 @@ kafka-releases: $(VENV)/test.group python
 	$(BIN)/pytest --disable-warnings --durations=5 -m "$(MARKS)" -k "$(SELECT)" tests/live/production
 
 # Repetitions, older Kafka releases, long seeded runs, and the fully optimised wheel and addon.
-.PHONY: test-long test-slow test-rust-long
+.PHONY: test-long test-slow test-rust-long test-calculator-long
 
 test-long: prepared
 	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites MARKS=slow BESIDE="packages test-rust-long test-slow"
-	$(MAKE) $(IN_PARALLEL) engines test-browser test-fleet test-install vectors kafka-diff MARKS="not release"
+	$(MAKE) $(IN_PARALLEL) engines test-calculator-long test-browser test-fleet test-install vectors kafka-diff \
+	  MARKS="not release"
 
 # The long seeded runs use the development builds, for their overflow checks.
 test-rust-long:
 	LONG_TESTS=1 cargo test -q --test it -- --include-ignored
+
+test-calculator-long: calculator-built
+	@tools/need chromium
+	export LONG_TESTS=1 && $(CALCULATOR_TEST) test/controls.test.mjs
 
 test-slow: $(VENV)/test.group python js
 	$(BIN)/pytest -q -m "slow and not integration" bindings-python/tests

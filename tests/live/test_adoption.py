@@ -10,6 +10,7 @@ from itertools import chain
 from pathlib import Path
 from threading import Event
 
+import pytest
 from aiokafka import AIOKafkaProducer
 from cluster import until
 from confluent_kafka import OFFSET_BEGINNING, Consumer, Producer, SerializingProducer, TopicPartition
@@ -121,6 +122,7 @@ def change_leaders(shell):
     until("every partition has a new leader", elected)
 
 
+@pytest.mark.slow
 def test_with_interval_0_every_client_sends_what_its_stock_producer_sends(shell, java):
     relay = ["node", Path(__file__).with_name("js") / "relay.mjs"]
     serializers = {"key.serializer": StringSerializer("utf_16"), "value.serializer": StringSerializer()}

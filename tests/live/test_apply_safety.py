@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from typing import Any
 
+import pytest
 from cluster import until
 from records import Writer, count, write
 from shell import Shell
@@ -45,6 +46,7 @@ def test_a_move_that_would_block_writes_is_rejected_and_its_remedy_loses_none(sh
     assert count(shell.cluster.bootstrap, "single", 1)["single", 0] == 1000 + writer.written["single", 0]
 
 
+@pytest.mark.slow
 def test_a_copy_that_producers_outrun_ends_with_its_cause(shell: Shell) -> None:
     create(shell, "busy", "2:3", 5000)
     shell.plan(busy={0: [2, 4]})
@@ -56,6 +58,7 @@ def test_a_copy_that_producers_outrun_ends_with_its_cause(shell: Shell) -> None:
     until("the move is cancelled", lambda: replicas(shell, "busy") == [2, 3])
 
 
+@pytest.mark.slow
 def test_an_adopted_move_to_a_failed_directory_ends_with_its_cause(shell: Shell) -> None:
     create(shell, "doomed", "2:3", 5000)
     directory = shell.cluster.log_dirs(1)[1]

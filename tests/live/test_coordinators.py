@@ -58,6 +58,7 @@ def isolate_and_stop(shell: Shell, options: str) -> Any:
     return predicted
 
 
+@pytest.mark.slow
 def test_coordinators_fail_with_the_pod_unless_internal_topics_are_exempt(shell: Shell) -> None:
     shell("kafka-topics.sh --create --topic orders --replica-assignment 1:2:3 --bootstrap-server $KAFKA")
     # Creates __transaction_state.

@@ -29,6 +29,7 @@ def test_a_command_that_restarts_nothing_ends_in_a_timeout(shell):
     assert step["message"] == "timed out after 3 s: no restart of broker 4 has been seen"
 
 
+@pytest.mark.slow
 def test_a_bad_build_stays_in_the_canary_pod_and_is_undone(shell):
     shell.create_isolated("orders")
     options = "--bootstrap-server $KAFKA --pods pods.json --canary-name canary --canary-interval 10"
@@ -80,6 +81,7 @@ def test_a_build_that_fails_clients_is_stopped_and_undone(shell, name):
     assert "podstripe" not in shell("kafka-topics.sh --list --bootstrap-server $KAFKA")
 
 
+@pytest.mark.slow
 def test_a_second_call_notices_a_canary_that_restarted_and_got_its_leaders_back(shell):
     shell.create_isolated("orders")
     command = f"{DEPLOY} --exec 'deploy-broker {{broker}}' --verify 'test {{host}} = 127.0.0.1' --soak 0"

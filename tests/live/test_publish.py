@@ -136,6 +136,7 @@ def test_any_consumer_reads_the_rule_and_a_bad_record_stops_changes_until_it_is_
     assert kafka.load(admin).rules == ()
 
 
+@pytest.mark.slow
 def test_enforce_gives_way_to_a_drain_does_not_refill_its_broker_and_follows_a_new_rule(shell, admin):
     shell(f"kafka-topics.sh --delete --topic orders {AT}")
     create(shell, "kept", "1:2,4:5")
@@ -166,6 +167,7 @@ def test_enforce_gives_way_to_a_drain_does_not_refill_its_broker_and_follows_a_n
     assert kafka.load(admin).summary.settings.published.drained == (4,)
 
 
+@pytest.mark.slow
 def test_a_deployment_keeps_its_lease_while_it_restarts_the_leader_of_the_topic(shell):
     (leader,) = (it["partitions"][0]["leader"] for it in snapshot(shell)["topics"] if it["name"] == TOPIC)
     restarted = []

@@ -1,4 +1,4 @@
-// Every control of the page is pressed, in both modes and at three sizes: each does something, and nothing goes wrong.
+// Every control of the page is pressed, in both modes: each does something, and nothing goes wrong.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { Site, data, racked } from "./page.mjs";
@@ -25,12 +25,15 @@ const VIEWS = [
   ]),
 ];
 
+/** `make test-long` sets LONG_TESTS, to repeat each view at the larger sizes. */
+const SIZES = [
+  [390, 844],
+  [1024, 768],
+  [1440, 900],
+].slice(0, process.env.LONG_TESTS ? undefined : 1);
+
 for (const [mode, state, least] of VIEWS) {
-  for (const [width, height] of [
-    [1440, 900],
-    [1024, 768],
-    [390, 844],
-  ]) {
+  for (const [width, height] of SIZES) {
     test(`${mode}, ${width} x ${height}`, async (context) => {
       const { page, faults, close } = await site.page(state, { viewport: { width, height } });
       // Links lead out: what is there is not asked for.
