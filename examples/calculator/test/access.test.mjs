@@ -5,6 +5,7 @@ import { createRequire } from "node:module";
 import { after, before, test } from "node:test";
 import { Site, data, hundred, racked, stock } from "./page.mjs";
 import { settled } from "./settled.mjs";
+import { repetitionIf } from "./tier.mjs";
 
 let site;
 before(async () => {
@@ -20,26 +21,27 @@ const texts = ["describe-brokers-down.txt", "list-endpoints-fenced.txt", "log-di
 const at = (step, more) => ({ mode: "cluster", cluster: { texts, canary: [0, 1, 2], interval: 3, step, ...more } });
 const healthy = { texts: [data("kafka-4.4/snapshot.json")] };
 
-for (const { name, state, scheme = "light", width = 1400, open = [] } of [
+for (const { name, state, scheme = "light", width = 1400, open = [], isRepetition } of [
   { name: "light" },
-  { name: "dark", scheme: "dark" },
-  { name: "a phone", width: 390 },
+  { name: "dark", scheme: "dark", isRepetition: true },
+  { name: "a phone", width: 390, isRepetition: true },
   { name: "a broken pod, in the dark", state: { broken: [4, 5, 6] }, scheme: "dark" },
   { name: "pasted topics", state: { brokers: racked, text: data("kafka-4.4/describe.txt") } },
   { name: "a pasted text that is wrong", state: { text: '{\n"version":' } },
-  { name: "a hundred brokers", state: hundred(10_000) },
+  { name: "a hundred brokers", state: hundred(10_000), isRepetition: true },
   { name: "the builders", open: ["Generate brokers", "Choose the canary pod", "Edit brokers"] },
   { name: "the advanced settings", open: ["Advanced", "Show the steps"] },
   { name: "no input yet", state: { mode: "cluster" } },
   ...["load", "pod", "review", "export"].flatMap((step) => [
     { name: `${step}, during an outage`, state: at(step), scheme: "dark" },
-    { name: `${step}, on a small phone`, state: at(step, healthy), width: 320 },
+    { name: `${step}, on a small phone`, state: at(step, healthy), width: 320, isRepetition: true },
   ]),
   ...["light", "dark"].map((scheme) => ({
     name: `a recommendation, ${scheme}`,
     state: at("load", { texts: [stock({ brokers: 12, topics: 3 }, 5)], canary: null, interval: 10 }),
     open: ["2. Canary pod"],
     scheme,
+    isRepetition: scheme === "dark",
   })),
   {
     name: "a loaded rule, on a small phone",
@@ -58,7 +60,7 @@ for (const { name, state, scheme = "light", width = 1400, open = [] } of [
     open: ["Changes by topic", "Generate a new assignment", "Show the steps"],
   },
 ]) {
-  test(`axe finds nothing: ${name}`, async () => {
+  test(`axe finds nothing: ${name}`, repetitionIf(isRepetition), async () => {
     const options = { bypassCSP: true, colorScheme: scheme, viewport: { width, height: 900 } };
     const { page, close } = await site.page(state, options);
     for (const words of open) await page.getByText(words, { exact: true }).click();

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { Site, data, racked } from "./page.mjs";
 import { settled } from "./settled.mjs";
+import { repetitionIf } from "./tier.mjs";
 
 let site;
 before(async () => {
@@ -25,16 +26,15 @@ const VIEWS = [
   ]),
 ];
 
-/** `make test-long` sets LONG_TESTS, to repeat each view at the larger sizes. */
 const SIZES = [
   [390, 844],
   [1024, 768],
   [1440, 900],
-].slice(0, process.env.LONG_TESTS ? undefined : 1);
+];
 
 for (const [mode, state, least] of VIEWS) {
   for (const [width, height] of SIZES) {
-    test(`${mode}, ${width} x ${height}`, async (context) => {
+    test(`${mode}, ${width} x ${height}`, repetitionIf(width > 390), async (context) => {
       const { page, faults, close } = await site.page(state, { viewport: { width, height } });
       // Links lead out: what is there is not asked for.
       await page.context().route(/^https:/, (route) => route.fulfill({ body: "" }));

@@ -8,6 +8,7 @@ import { after, before, test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
 import { Site, button, copied, data, drop, inRepository, saved, says, source, step, stock } from "./page.mjs";
 import { settled } from "./settled.mjs";
+import { repetitionIf } from "./tier.mjs";
 
 let site, folder;
 before(async () => {
@@ -94,7 +95,8 @@ async function opened({ files, canary, interval, plan = {}, exempt, more = [] })
 }
 
 for (const [name, given] of Object.entries(SAMPLES)) {
-  test(`W1: the plan is the command's in every view: ${name}`, async () => {
+  const tier = repetitionIf(!["with sizes", "brokers down", "an exempt topic"].includes(name));
+  test(`W1: the plan is the command's in every view: ${name}`, tier, async () => {
     const { page, faults, close, options, planning } = await opened(given);
     const isolate = (...more) => command("isolate", ...options, ...planning, ...more);
     const plan = isolate("--reassignment-json", "--save", join(folder, "plan.json"));

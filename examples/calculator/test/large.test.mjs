@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { Site, says } from "./page.mjs";
 import { settled } from "./settled.mjs";
+import { repetitionIf } from "./tier.mjs";
 
 let site;
 before(async () => {
@@ -14,7 +15,7 @@ after(() => site?.close());
 const PARTITIONS = 313_000;
 
 for (const way of ["pasted", "dropped"]) {
-  test(`thirty megabytes, ${way}`, async (context) => {
+  test(`thirty megabytes, ${way}`, repetitionIf(way === "dropped"), async (context) => {
     const { page, faults, close } = await site.page({ mode: "cluster" });
     await settled(page);
     const size = await page.evaluate(arrive, { way, partitions: PARTITIONS });

@@ -5,6 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { Site, data, drop, fragmentOf, inRepository, paste, pressed, says, selectOnly, step } from "./page.mjs";
 import { settled } from "./settled.mjs";
+import { repetitionIf } from "./tier.mjs";
 
 let site;
 before(async () => {
@@ -12,9 +13,28 @@ before(async () => {
 });
 after(() => site?.close());
 
-test("every describe and plan of the cases, and every output kept of Kafka's tools", async (context) => {
-  const { page, faults, close } = await site.page();
+test("one input of each kind: a listing, a snapshot, a plan and an error", async () => {
+  const names = ["describe.txt", "cluster.json", "generate.txt", "verify-running.txt", "10 x 3", "mixed factors"];
+  const expected = await compared(textsOfCases().filter(({ name }) => names.some((it) => name.startsWith(it))));
+  assert.ok(expected.some(({ fault }) => fault !== undefined));
+  assert.ok(expected.some(({ anew }) => anew?.plan !== undefined));
+  assert.ok(expected.filter(({ anew }) => anew?.fault !== undefined).length >= 2);
+});
+
+test("every describe and plan of the cases, and every output of Kafka's tools", repetitionIf(true), async (context) => {
   const texts = textsOfCases();
+  const expected = await compared(texts);
+  const refused = expected.filter(({ fault }) => fault !== undefined).length;
+  const proposed = expected.filter(({ anew }) => anew?.plan !== undefined).length;
+  context.diagnostic(
+    `${texts.length} texts: ${refused} refused with their error, ${proposed} with a plan that mends them`,
+  );
+  assert.ok(texts.length > 50 && refused > 5 && proposed > 10);
+});
+
+/** Asserts that the page and the Python engine agree on each text, and returns their results. */
+async function compared(texts) {
+  const { page, faults, close } = await site.page();
   const expected = JSON.parse(
     execFileSync(inRepository(".venv/bin/python"), [inRepository("examples/calculator/test/pasted_lines.py")], {
       input: JSON.stringify(texts),
@@ -25,15 +45,10 @@ test("every describe and plan of the cases, and every output kept of Kafka's too
   for (const [at, { name, text }] of texts.entries()) {
     assert.deepEqual(await shown(page, text), expected[at], name);
   }
-  const refused = expected.filter(({ fault }) => fault !== undefined).length;
-  const proposed = expected.filter(({ anew }) => anew?.plan !== undefined).length;
-  context.diagnostic(
-    `${texts.length} texts: ${refused} refused with their error, ${proposed} with a plan that mends them`,
-  );
-  assert.ok(texts.length > 50 && refused > 5 && proposed > 10);
   assert.deepEqual(faults, []);
   await close();
-});
+  return expected;
+}
 
 /** All that the page says of a text alone, of whose brokers 4, 5 and 6 are canary. */
 async function shown(page, text) {

@@ -8,6 +8,7 @@ import { after, before, test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
 import { Site, button, data, drop, inRepository, saved, says, step, stock } from "./page.mjs";
 import { settled } from "./settled.mjs";
+import { repetitionIf } from "./tier.mjs";
 
 let site, root;
 before(async () => {
@@ -74,7 +75,8 @@ for (const [name, snapshot, limit] of [
   ["the page's sample"],
   ["60 brokers with one down", stock({ brokers: 60, topics: 400 }, 17)],
 ]) {
-  test(`V1: the step opens with the command's recommendation, and exports its files: ${name}`, async () => {
+  const tier = repetitionIf(name.startsWith("60 brokers"));
+  test(`V1: the step opens with the command's recommendation, and exports its files: ${name}`, tier, async () => {
     const { run, read } = commandFor(snapshot ?? stock({ brokers: 18, topics: 24 }));
     const { choices, grid } = run("recommend", "--write", ...(limit ? ["--max-exposure", limit] : []));
     const { page, faults, close } = await opened(snapshot, { mode: "cluster", cluster: { maxExposure: limit } });
