@@ -17,7 +17,10 @@ test("require() gives the same module", () => {
   assert.equal(createRequire(import.meta.url)(fileURLToPath(entry)).place, api.place);
 });
 
-test("100,000 placements, and failing ones between, leave memory flat", async () => {
+// The development build needs a minute for the full count. `make test-browser` sets PACKAGES to the release build.
+const PLACEMENTS = process.env.PACKAGES ? 100_000 : 5000;
+
+test(`${PLACEMENTS} placements, and failing ones between, leave memory flat`, async () => {
   const { memory } = (await import(packageFile("podstripe/podstripe.js"))).initSync();
   const bad = kip({ seed: 1.5 });
   const run = (count) => {
@@ -28,7 +31,7 @@ test("100,000 placements, and failing ones between, leave memory flat", async ()
   };
   run(100);
   const before = memory.buffer.byteLength;
-  run(100_000);
+  run(PLACEMENTS);
   assert.equal(memory.buffer.byteLength, before);
 });
 
