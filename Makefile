@@ -124,9 +124,9 @@ test-vectors: python js $(BUILT)/conformance
 	@tests/conformance/run --basic "$(DIR)"
 
 # One test of each feature that needs Kafka, a browser, another host or a package manager.
-.PHONY: test-integration test-live test-built prepared installed test-browser test-calculator test-go test-jvm test-fleet \
-  test-readme test-packages test-npm-packages test-other-packages test-install test-source-install live-suites \
-  beside-live-suites engines vectors kafka-diff kafka-live kafka-releases
+.PHONY: test-integration test-live test-built prepared installed test-browser test-calculator lint-go test-go \
+  test-jvm test-fleet test-readme test-packages test-npm-packages test-other-packages test-install test-source-install \
+  live-suites beside-live-suites engines vectors kafka-diff kafka-live kafka-releases
 
 # Selects the live, fleet and packaging tests by their pytest markers. The default is all of them.
 MARKS :=
@@ -139,11 +139,12 @@ test-integration:
 # The live tests often wait, but their timeouts assume that a core is free when they need one. So only work without
 # timeouts runs beside them, at the lowest priority.
 test-live: prepared
-	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites $(QUICK) BESIDE="packages docs test-source-install"
+	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites $(QUICK) \
+	  BESIDE="packages docs test-source-install lint-go test-other-packages"
 
 test-built: prepared
 	$(MAKE) $(IN_PARALLEL) engines test-calculator test-install test-browser test-go test-jvm test-fleet test-readme \
-	  test-packages vectors kafka-diff $(QUICK) N=500
+	  test-npm-packages vectors kafka-diff $(QUICK) N=500
 
 live-suites:
 	$(MAKE) kafka-live
@@ -184,10 +185,12 @@ test-calculator-1 test-calculator-2: test-calculator-%: calculator-built python
 	$(CALCULATOR_TEST) --test-shard=$*/2 test/*.test.mjs
 
 STATICCHECK := honnef.co/go/tools/cmd/staticcheck@v0.8.2
-test-go: go
+lint-go: go
 	for folder in $(GO); do \
 	  test -z "$$(tools/go -C $$folder fmt .)" && tools/go -C $$folder vet . && tools/go -C $$folder run $(STATICCHECK) . || exit 1; \
 	done
+
+test-go: go
 	tools/go -C bindings-wasm/go test .
 
 test-jvm: jvm
@@ -256,9 +259,9 @@ test-long: prepared
 test-rust-long:
 	LONG_TESTS=1 cargo test -q --test it -- --include-ignored
 
-test-calculator-long: calculator-built
+test-calculator-long: calculator-built python
 	@tools/need chromium
-	export LONG_TESTS=1 && $(CALCULATOR_TEST) test/controls.test.mjs
+	export LONG_TESTS=1 && $(CALCULATOR_TEST) --test-only $$(grep -l tier.mjs test/*.test.mjs)
 
 test-slow: $(VENV)/test.group python js
 	$(BIN)/pytest -q -m "slow and not integration" bindings-python/tests
@@ -295,8 +298,8 @@ synthetic-soaks:
 release-check:
 	@tools/need rust python node java chromium musl mingw
 	$(MAKE) test-long
-	$(MAKE) $(VENV)/release.group msrv test-packages test-source-install test-install test-bundlers test-go test-jvm \
-	  test-wheels addons crates
+	$(MAKE) $(VENV)/release.group msrv test-packages test-source-install test-install test-bundlers lint-go test-go \
+	  test-jvm test-wheels addons crates
 	$(BIN)/pytest -q tests/packaging/test_addons.py
 	$(MAKE) kafka-releases KAFKA_RELEASES="2.8.2-zookeeper 3.9.1-zookeeper"
 	$(BIN)/cargo-deny --locked check licenses bans sources

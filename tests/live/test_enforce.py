@@ -7,6 +7,7 @@ import re
 import signal
 from contextlib import closing
 
+import pytest
 from cluster import ROOT, until
 from enforcing import READS, command, create, pods_of, running, throttles, topics
 from kafka.admin import KafkaAdminClient
@@ -50,6 +51,7 @@ def test_created_and_grown_topics_come_under_the_rule_once_every_broker_is_up(sh
     assert count(bootstrap, "automatic", 10) + count(bootstrap, "grown", 10) == writer.written
 
 
+@pytest.mark.slow
 def test_no_throttle_outlasts_a_kill_and_a_restart(shell: Shell) -> None:
     bootstrap, enforcing = shell.cluster.bootstrap, f"{command(shell)} --yes"
     create(shell, "kept", "2:4:3")

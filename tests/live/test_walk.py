@@ -8,24 +8,27 @@ import re
 import shlex
 import shutil
 
+import pytest
 import terminal
+from builds import QUICK
 from cluster import ROOT
 from records import Member, Writer, count
 from shell import Shell
 
 PAGE = ROOT / "docs/tutorial.md"
 STEP = re.compile(r"^```sh\n(?P<commands>.*?)^```$(?:\n\n```text\n(?P<shown>.*?)^```$)?", re.M | re.S)
-# Only the soaks are shorter. The probe has its default thresholds, so each soak still waits for a good verdict.
+# The soaks are shorter, but each still waits for a good verdict.
 SOAKS = {"--soak 10m": "--soak 3s", "--soak 1m": "--soak 0"}
 # For a test machine whose own disk is nearly full.
 FULL_DISK = {f"{name} ": f"{name} --max-disk-percent 100 " for name in ("apply", "recommend", "audit")}
 
 
-def run(shell: Shell, commands: str) -> tuple[str, list[int]]:
+def run(shell: Shell, commands: str, thresholds: str = "") -> tuple[str, list[int]]:
     """What the commands print, and the brokers that they deployed to."""
     deployed: list[int] = []
     disk = shutil.disk_usage(shell.folder)
     changes = SOAKS | {"localhost:9092": shell.cluster.bootstrap} | (FULL_DISK if disk.free < disk.total // 8 else {})
+    changes["podstripe deploy"] = f"podstripe deploy {thresholds}"
     for text, change in changes.items():
         commands = commands.replace(text, change)
     on_terminal = shlex.join(["python", terminal.__file__, commands])
@@ -38,7 +41,8 @@ def words(text: str) -> list[str]:
     return re.sub(r"\d+(\.\d+)?( [kM]?B\b| bytes)?", "N", text).split()
 
 
-def test_the_walk_through_a_canary_rollout(shell: Shell) -> None:
+@pytest.mark.parametrize("thresholds", [QUICK, pytest.param("", marks=pytest.mark.slow)], ids=["quick", "default"])
+def test_the_walk_through_a_canary_rollout(shell: Shell, thresholds: str) -> None:
     page = PAGE.read_text(encoding="utf-8")
     create, *steps = STEP.finditer(page)
     (shell.folder / "pods.json").unlink()
@@ -47,7 +51,7 @@ def test_the_walk_through_a_canary_rollout(shell: Shell) -> None:
     bootstrap = shell.cluster.bootstrap
     with Member(bootstrap, "billing", "orders"), Writer(bootstrap, [("orders", id) for id in range(20)]) as writer:
         for step in steps:
-            printed, brokers = run(shell, step["commands"])
+            printed, brokers = run(shell, step["commands"], thresholds)
             deployed += brokers
             outputs[step] = terminal.abridge_like(printed, step["shown"])
             assert "UPDATE" in os.environ or words(outputs[step]) == words(step["shown"]), printed
