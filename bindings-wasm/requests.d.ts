@@ -127,9 +127,9 @@ export interface AssignPartitionsRequest {
 }
 
 export interface AuditRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers: BrokersLike;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
   /** The `min.insync.replicas` of topics that do not show their own. Defaults to 1. */
   minInsyncReplicas?: number | null;
@@ -154,9 +154,9 @@ export interface AuditRequest {
 }
 
 export interface BalanceLeadersRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers: BrokersLike;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
   /** Selects the brokers of this pod. */
   pod?: string | null;
@@ -189,9 +189,9 @@ export interface BatchesRequest {
   plan: string | PlanLike;
   /** Selects one of the two plans in the output of `kafka-reassign-partitions --generate`. */
   half?: Half | null;
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers?: BrokersLike | null;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
   /** The `min.insync.replicas` of topics that do not show their own. Defaults to 1. */
   minInsyncReplicas?: number | null;
@@ -223,9 +223,9 @@ export interface BatchesRequest {
 }
 
 export interface BlastRadiusRequest {
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers?: BrokersLike | null;
   /** Selects the brokers of this pod. */
   pod?: string | null;
@@ -270,7 +270,7 @@ export interface CompareOptions {
    * an error.
    */
   maxDiskPercent?: number | null;
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers?: BrokersLike | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -283,7 +283,7 @@ export interface CompareOptions {
 }
 
 export interface CompareRequest {
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
   /** The canary intervals, pod sizes and plans to compare. */
   choices: readonly Choice[];
@@ -298,7 +298,7 @@ export interface CompareRequest {
    * an error.
    */
   maxDiskPercent?: number | null;
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers?: BrokersLike | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
@@ -430,13 +430,13 @@ export interface DrainTargets {
 }
 
 export interface ElectRequest {
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
   /** The plan, as text in any format, as data, or as the result of a planner. */
   plan?: string | PlanLike | null;
   /** Selects one of the two plans in the output of `kafka-reassign-partitions --generate`. */
   half?: Half | null;
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers?: BrokersLike | null;
   /** The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest known. */
   kafkaVersion?: string | null;
@@ -483,7 +483,7 @@ export interface ExplainRequest {
   rackAware?: boolean | null;
   /** `seeds` is the number of seeds to sample for the leader distribution, or 0 for none. Defaults to 100. */
   resonance?: { seeds?: number | null } | null;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;
 }
 
@@ -501,9 +501,9 @@ export interface FollowerStartRequest {
 }
 
 export interface GenerateRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers: BrokersLike;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
   /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
   logDirs?: LogDirsLike | null;
@@ -550,9 +550,9 @@ export interface GroupHashRequest {
 }
 
 export interface ImpactRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers: BrokersLike;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
   /** The plan, as text in any format, as data, or as the result of a planner. */
   plan: string | PlanLike;
@@ -661,9 +661,9 @@ export interface LoadOptions {
   pods?: ClusterInput | null;
   /** Whether `current` may be blank, such as when a filter matched no partition. */
   allowEmpty?: boolean | null;
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers?: BrokersLike | null;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;
   /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
   logDirs?: LogDirsLike | null;
@@ -689,8 +689,8 @@ export interface LoadOptions {
 }
 
 export interface MergeRequest {
-  /** Texts in any supported format, oldest first. */
-  inputs: readonly string[];
+  /** The inputs of `load`, and plans, oldest first. */
+  inputs: readonly ClusterInput[];
 }
 
 export interface ParseOptions {
@@ -764,14 +764,14 @@ export interface PlaceRequest {
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;
 }
 
 export interface PlannerOptions {
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers: BrokersLike;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
   /** The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest known. */
   kafkaVersion?: string | null;
@@ -794,9 +794,9 @@ export interface PlannerOptions {
 }
 
 export interface PreflightRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers: BrokersLike;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;
   /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
   logDirs?: LogDirsLike | null;
@@ -891,9 +891,9 @@ export interface Producer {
 }
 
 export interface PublishStepRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers: BrokersLike;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
@@ -918,9 +918,9 @@ export interface PublishStepRequest {
 }
 
 export interface ReassignRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers: BrokersLike;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
   /** The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest known. */
   kafkaVersion?: string | null;
@@ -960,9 +960,9 @@ export interface ReassignRequest {
 }
 
 export interface RecommendRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers: BrokersLike;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
   /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
   logDirs?: LogDirsLike | null;
@@ -1008,7 +1008,7 @@ export interface RecommendRequest {
 }
 
 export interface RollbackRequest {
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
   /** The plan, as text in any format, as data, or as the result of a planner. */
   plan: string | PlanLike;
@@ -1017,9 +1017,9 @@ export interface RollbackRequest {
 }
 
 export interface RolloutRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers: BrokersLike;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
   /** The `min.insync.replicas` of topics that do not show their own. Defaults to 1. */
   minInsyncReplicas?: number | null;
@@ -1078,12 +1078,12 @@ export interface RulesOptions {
 export interface SavePlanRequest {
   /** A plan, or a result of `place`, which needs no current topics. */
   plan: string | object;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;
 }
 
 export interface SnapshotRequest {
-  /** A snapshot to rewrite, in place of the facts below. */
+  /** A snapshot to rewrite. The facts below take precedence over it. */
   snapshot?: string | null;
   /** Whether to replace the names of topics, groups and log directories. */
   redact?: boolean | null;
@@ -1172,7 +1172,7 @@ export interface StepRequest {
 }
 
 export interface StraysRequest {
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
   /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
   logDirs: LogDirsLike;
@@ -1195,9 +1195,9 @@ export interface TopicHashRequest {
 }
 
 export interface TopicHashesRequest {
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers: BrokersLike;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current: CurrentLike;
   /** The consumer groups and their topics. Defaults to those of a snapshot. */
   groups?: readonly GroupLike[] | string | null;
@@ -1208,9 +1208,9 @@ export interface ValidateRequest {
   plan: string | PlanLike;
   /** Selects one of the two plans in the output of `kafka-reassign-partitions --generate`. */
   half?: Half | null;
-  /** The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`. */
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
   brokers?: BrokersLike | null;
-  /** The current topics. A snapshot also supplies every other fact that the request does not give. */
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;
   /** The `min.insync.replicas` of topics that do not show their own. Defaults to 1. */
   minInsyncReplicas?: number | null;

@@ -119,7 +119,8 @@ export type WarningCode =
   | "CANNOT_FINISH"
   | "OBSERVERS_LOST"
   | "TOPIC_MARKED_FOR_DELETION"
-  | "PODS_WITHOUT_RULE";
+  | "PODS_WITHOUT_RULE"
+  | "RULE_UNKNOWN";
 /** A format that `parse` reads. */
 export type ReadableFormat =
   | "snapshot"
@@ -474,7 +475,7 @@ export interface IsolationRule {
 export interface Published {
   /** Where the rules come from. */
   source: RuleSource;
-  /** The rules. Empty if they were withdrawn, or are unknown. */
+  /** The rules. Empty if there are none, or if they are unknown. */
   rules: IsolationRule[];
   /** The brokers of each pod. */
   pods: Record<string, number[]>;
@@ -627,6 +628,8 @@ export interface ClusterSummary {
   notes: Note[];
   /** The rules and settings, or `null` if all have their defaults. */
   settings?: Settings;
+  /** How the pods or rules in use differ from the published ones, or `null` if they agree or none are known. */
+  conflict?: string;
 }
 /** A note about an input, such as skipped lines or missing information. */
 export interface Note {
@@ -864,6 +867,20 @@ export interface Document {
   disks?: DiskCapacity[];
   /** The rules and settings in a snapshot or in `server.properties`. */
   settings?: Settings;
+  /** The cluster id. */
+  clusterId?: string;
+  /** The Kafka release of the brokers. */
+  kafkaVersion?: string;
+  /** The controller quorum. */
+  quorum?: Quorum;
+  /** The brokers' replication throttles. */
+  throttles?: BrokerThrottle[];
+  /** The facts that the source could not show. */
+  unknown?: UnknownFact[];
+  /** The configs of topics and brokers that this input does not list. */
+  configs?: Configs;
+  /** Set if the format is `snapshot`, but the topics come from a tool's output and so may not be all. */
+  mayBeFiltered?: boolean;
 }
 /** A reassignment plan in the format of `kafka-reassign-partitions`. */
 export interface Plan {
@@ -923,6 +940,13 @@ export interface ReplicaSize {
   /** Whether this is the target of a move between directories. */
   isFuture: boolean;
 }
+/** Configs of topics and brokers that an input does not list itself. */
+export interface Configs {
+  /** The configs of each topic. */
+  topic: Record<string, Record<string, string>>;
+  /** Those configs of each broker that podstripe uses, by broker id. The empty id has the cluster's defaults. */
+  broker: Record<string, Record<string, string>>;
+}
 /** The cluster that several inputs describe together. */
 export interface Merged {
   /** The cluster as a snapshot. Every call accepts it as `brokers`, `current` or `logDirs`. */
@@ -939,7 +963,7 @@ export interface Merged {
   minInsyncReplicas: number[];
   /** The number of topics whose `min.insync.replicas` is unknown. */
   topicsWithoutMinIsr: number;
-  /** Notes about inputs that contradict earlier ones. */
+  /** Notes about the inputs together, such as about one that contradicts an earlier one. */
   notes: Note[];
 }
 /** A summary of one input of `merge`. */
@@ -2916,7 +2940,7 @@ export interface PublishStep {
   revision: string;
   /** The action that creates the rule topic, if it does not exist. */
   creation: ClusterAction | null;
-  /** The configs of that topic. */
+  /** The configs of the topic. Without a `creation`, set them on the existing topic once the `moves` have finished. */
   topicConfigs: Record<string, string>;
   /** The tombstones of unreadable records. Write them before taking the lease. */
   repairs: RuleRecord[];
@@ -2928,4 +2952,10 @@ export interface PublishStep {
   counts: Counts;
   /** The obstacles and risks. */
   findings: Finding[];
+  /** The reassignments that replicate an existing topic outside the isolated pods, before it gets its first rule. */
+  moves?: ClusterAction[];
+  /** The names of the `topicConfigs` that the rule depends on. Leave out any other that the cluster rejects. */
+  requiredConfigs?: string[];
+  /** Whether the topic has records that cannot be read, which `ignoreClusterRule` replaces. */
+  hasUnreadableRecords?: true;
 }

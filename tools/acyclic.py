@@ -24,6 +24,7 @@ from pathlib import Path
 # The crates, by the names that paths begin with.
 CRATES = {
     "podstripe_placement": "core/placement/src",
+    "podstripe_snapshot": "core/snapshot/src",
     "podstripe": "core/src",
     "podstripe_node": "bindings-node/src",
     "podstripe_portable": "bindings-wasm/portable/src",
@@ -34,7 +35,7 @@ CRATES = {
 # What each folder holds, bottom up: a file may import what stands above it in the list, never what stands below. Those
 # in one line do not know each other. "*" are all others.
 LAYERS: dict[str, list[tuple[str, ...]]] = {
-    "": [("podstripe_placement",), ("podstripe",), ("*",)],
+    "": [("podstripe_placement", "podstripe_snapshot"), ("podstripe",), ("*",)],
     "podstripe_placement": [
         ("limits", "java", "message"),
         ("cluster",),

@@ -25,7 +25,7 @@ $(BUILT)/native-$(NATIVE):
 	$(STAMP)
 $(BUILT)/wheel $(BUILT)/node-release: $(BUILT)/native-$(NATIVE)
 
-CORE := Cargo.toml Cargo.lock rust-toolchain.toml LICENSE NOTICE $(call crate,core) $(call crate,core/placement) \
+CORE := Cargo.toml Cargo.lock rust-toolchain.toml LICENSE NOTICE $(call crate,core) $(call crate,core/placement) $(call crate,core/snapshot) \
   $(call crate,tools/features)
 EXTENSION := $(CORE) $(call crate,bindings-python) bindings-python/pyproject.toml
 PYTHON_PACKAGE := $(EXTENSION) bindings-python/README.md \
@@ -169,7 +169,7 @@ $(BUILT)/tarballs: $(BUILT)/wasm-release $(BUILT)/node-release $(ELEMENTS) tools
 	$(STAMP)
 
 crates:
-	cargo package -q --locked --allow-dirty --no-verify --target-dir target/crates -p podstripe-placement -p podstripe
+	cargo package -q --locked --allow-dirty --no-verify --target-dir target/crates -p podstripe-placement -p podstripe-snapshot -p podstripe
 
 wheels addons: %: $(BUILT)/%
 $(BUILT)/wheels $(BUILT)/addons: $(BUILT)/%: tools/cross-build | $(VENV)/release.group

@@ -22,7 +22,7 @@ from typing import Any
 from packaging.requirements import Requirement
 
 ROOT = Path(__file__).parents[1]
-CRATES = ("podstripe-placement", "podstripe")
+CRATES = ("podstripe-placement", "podstripe-snapshot", "podstripe")
 PLATFORM_PACKAGES = "podstripe-node-[a-z]*.tgz"
 # Relative to dist. The podstripe-node in dist itself is for tarball installs, and depends on no platform's package.
 NPM_PACKAGES = ("podstripe", "addons/podstripe-node", "podstripe-elements")

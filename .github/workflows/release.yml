@@ -89,7 +89,7 @@ jobs:
         env:
           CARGO_REGISTRY_TOKEN: ${{ steps.auth.outputs.token }}
         run: |
-          for crate in podstripe-placement podstripe; do
+          for crate in podstripe-placement podstripe-snapshot podstripe; do
             cargo info --registry crates-io "$crate@$(tools/version)" >/dev/null 2>&1 ||
               cargo publish --locked --no-verify -p "$crate"
           done

@@ -60,8 +60,7 @@ def test_what_is_wrong_stands_in_the_row(snapshots: Path, tmp_path: Path) -> Non
     rows = {(row["cluster"], row["interval"], row["pod_size"]): row for row in table(tmp_path / "fleet.csv")}
     assert rows["broken", "5", "3"]["error_code"] == "PARSE_ERROR"
     assert rows["topics", "5", "3"]["error"] == (
-        "current: this is the output of kafka-topics --describe; expected brokers as JSON, "
-        "the output of kafka-cluster list-endpoints, or the output of kcat -L"
+        "current: this input lists no brokers; expected a snapshot or the output of kcat -L, or give the brokers too"
     )
     small = rows["eu/small", "5", "6"]
     assert (small["fits"], small["error_code"], small["brokers"]) == ("false", "INVALID_REPLICATION_FACTOR", "4")

@@ -71,8 +71,8 @@ export function decoded(value) {
   return new TextDecoder(encoding, { ignoreBOM: true }).decode(value);
 }
 
-/** Whether a key is a broker's or a partition's id. */
-const isId = (key) => /^\d+$/.test(key);
+/** Whether a key is an id or an internal topic, which @platformatic/kafka lists with the value `undefined`. */
+const isId = (key) => /^(\d+$|__)/.test(key);
 
 class Writer {
   texts = [];

@@ -22,7 +22,7 @@ const isInput = (item) =>
  */
 function listOf(inputs) {
   if (isMissing(inputs)) return [];
-  return Array.isArray(inputs) && inputs.some(isInput) ? inputs : [inputs];
+  return Array.isArray(inputs) && (inputs.length === 0 || inputs.some(isInput)) ? inputs : [inputs];
 }
 
 /**

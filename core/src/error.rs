@@ -353,6 +353,16 @@ crate::schema::named_schema!(Error, "ErrorDetails", {
     },
 });
 
+/// Returns the error about an input or one of its fields. `what` completes the sentence "`field`: ...".
+pub(crate) fn refused(
+    field: &str,
+    code: ErrorCode,
+    what: impl fmt::Display,
+    value: &dyn fmt::Display,
+) -> Error {
+    Error::new(code, format_args!("{field}: {what}")).with_field(field).with_value(value)
+}
+
 /// `broker 1`, `brokers 1, 2`.
 pub(crate) fn named(brokers: &[i32]) -> impl fmt::Display {
     words(move |to| write!(to, "broker{} {}", plural(brokers.len()), listed(brokers)))

@@ -12,7 +12,11 @@ from typing import Any
 import pytest
 
 ROOT = Path(__file__).parents[2]
-CRATES = {"podstripe-placement": ROOT / "core/placement", "podstripe": ROOT / "core"}
+CRATES = {
+    "podstripe-placement": ROOT / "core/placement",
+    "podstripe-snapshot": ROOT / "core/snapshot",
+    "podstripe": ROOT / "core",
+}
 # Made by cargo.
 CARGOS_OWN = {".cargo_vcs_info.json", "Cargo.lock", "Cargo.toml", "Cargo.toml.orig"}
 

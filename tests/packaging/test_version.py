@@ -30,7 +30,7 @@ def test_the_tool_prints_it() -> None:
 
 
 def test_the_published_crates_agree() -> None:
-    assert CARGO["dependencies"]["podstripe-placement"]["version"] == VERSION
+    assert {CARGO["dependencies"][f"podstripe-{part}"]["version"] for part in ("placement", "snapshot")} == {VERSION}
 
 
 def test_no_other_file_has_a_copy() -> None:

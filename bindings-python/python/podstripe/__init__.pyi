@@ -168,6 +168,8 @@ from ._results.deploy_step import DeployStep as DeployStep
 from ._results.diff import Diff as Diff, PartitionChange as PartitionChange
 from ._results.document import (
     BrokerSet as BrokerSet,
+    BrokerThrottle as BrokerThrottle,
+    Configs as Configs,
     DiskCapacity as DiskCapacity,
     Document as Document,
     FailedLogDir as FailedLogDir,
@@ -175,7 +177,9 @@ from ._results.document import (
     LogDirs as LogDirs,
     PartitionCondition as PartitionCondition,
     Proposal as Proposal,
+    Quorum as Quorum,
     ReplicaSize as ReplicaSize,
+    UnknownFact as UnknownFact,
 )
 from ._results.election import Elected as Elected, Election as Election
 from ._results.explanation import (

@@ -89,14 +89,14 @@ def load(
     An input is a text, bytes, a `pathlib.Path`, an open file or decoded JSON. A `str` is never the name of a file.
 
     Args:
-        inputs: Snapshots, tool outputs in any format, `pods.json` and `podstripe.toml`, oldest first. They are merged
-            field by field, and the other fields of the request replace their part of the result.
+        inputs: Snapshots, tool outputs, results of an admin client or of `parse`, `pods.json` and `podstripe.toml`,
+            oldest first. They are merged field by field, and the other fields of the request take precedence.
         racks: The brokers' racks, by broker id or by name: `{1: "a"}` or `{"a": [1]}`, as data or text.
         pods: The brokers' pods, in the forms of `racks`, as Cruise Control's broker sets, or as `server.properties`
             files, which may also set the rule.
         allow_empty: Whether `current` may be blank, such as when a filter matched no partition.
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
         groups: The consumer groups and their topics. Defaults to those of a snapshot.
@@ -163,7 +163,7 @@ def place(
             it.
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
 
     >>> import podstripe
     >>> brokers = [podstripe.Broker(i, pod="stable" if i <= 3 else "canary", rack=None) for i in range(1, 7)]
@@ -207,8 +207,8 @@ def generate(
     If `log_dirs` is given separately, the current assignment shows each replica's log directory.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
@@ -264,8 +264,8 @@ def generate_text(
     """Return the result of `generate` exactly as Kafka's tool prints it.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
@@ -320,8 +320,8 @@ def isolate(
     those of `validate`. See docs/moves.md for the objective.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
@@ -382,8 +382,8 @@ def drain(
     """Move all replicas off the brokers selected by `broker_ids`, `rack` or `pod`.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         pod: Selects the brokers of this pod.
         rack: Selects the brokers in this rack.
         broker_ids: Selects the brokers with these ids.
@@ -448,8 +448,8 @@ def fill(
     bytes.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         pod: Selects the brokers of this pod.
         rack: Selects the brokers in this rack.
         broker_ids: Selects the brokers with these ids.
@@ -510,8 +510,8 @@ def fix(
     """Replace duplicate replicas and those on unregistered brokers, and maximize rack spread.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
@@ -568,8 +568,8 @@ def change_replication_factor(
     """Add or remove replicas without moving the rest.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         replication_factor: The number of replicas per partition.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
@@ -625,8 +625,8 @@ def balance_leaders(
     The selected brokers, if any, are demoted to the end of each list.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         pod: Selects the brokers of this pod.
         rack: Selects the brokers in this rack.
         broker_ids: Selects the brokers with these ids.
@@ -680,8 +680,8 @@ def rebalance(
     Without sizes, replica counts stand in for bytes. `progress` shows what each part of the budget achieves.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
@@ -738,8 +738,8 @@ def batches(
     Args:
         plan: The plan, as text in any format, as data, or as the result of a planner.
         half: Selects one of the two plans in the output of `kafka-reassign-partitions --generate`.
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
@@ -770,7 +770,7 @@ def rollback(current: CurrentLike, plan: PlanLike, *, half: Half | None = None) 
     """Return the plan that restores the current assignment after `plan` has run.
 
     Args:
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         plan: The plan, as text in any format, as data, or as the result of a planner.
         half: Selects one of the two plans in the output of `kafka-reassign-partitions --generate`.
 
@@ -797,10 +797,10 @@ def elect(
     """List partitions not led by their preferred leader, now or after a plan, as input for kafka-leader-election.
 
     Args:
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         plan: The plan, as text in any format, as data, or as the result of a planner.
         half: Selects one of the two plans in the output of `kafka-reassign-partitions --generate`.
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
@@ -861,8 +861,8 @@ def validate(
     Args:
         plan: The plan, as text in any format, as data, or as the result of a planner.
         half: Selects one of the two plans in the output of `kafka-reassign-partitions --generate`.
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
@@ -903,8 +903,8 @@ def audit(
     """Audit a cluster's isolation, health, racks, balance and disks.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
@@ -946,8 +946,8 @@ def preflight(
     """Check pods and rules for fit, failures, spillover, exposure and disk space before enabling them.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
         topics: Topics to create. One replaces a current topic of the same name.
@@ -993,7 +993,7 @@ def compare(
     evaluated unchanged. For many clusters, use `podstripe.fleet`.
 
     Args:
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         choices: The canary intervals, pod sizes and plans to compare.
         pod: The name of the canary pod. Defaults to that of the cluster's only rule, or else to `canary-broker`.
         internal_topics: Whether Kafka's internal topics may move.
@@ -1001,7 +1001,7 @@ def compare(
             pod.
         max_disk_percent: The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a
             warning and over 100 an error.
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
@@ -1047,8 +1047,8 @@ def recommend(
     fit, and the quorum keeps its majority without the pod. If it is empty, `findings` says why and what would help.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
         max_exposure_percent: The highest acceptable share of partitions with a replica in the canary pod, in percent.
@@ -1106,8 +1106,8 @@ def rollout(
     running. Broken isolation and a quorum that depends on the canary pod are warnings.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         voters: The voters of the controller quorum, `[]` if no broker is one, or the output of `kafka-metadata-quorum
             describe`. Defaults to those of a snapshot.
@@ -1160,8 +1160,8 @@ def blast_radius(
     With replica sizes, bytes are counted too. The result's `indirect` covers coordinators, groups and the quorum.
 
     Args:
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
         pod: Selects the brokers of this pod.
         rack: Selects the brokers in this rack.
         broker_ids: Selects the brokers with these ids.
@@ -1224,7 +1224,7 @@ def explain(
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         resonance: `seeds` is the number of seeds to sample for the leader distribution, or 0 for none. Defaults to 100.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
 
     >>> brokers = [{"id": id, "rack": None, "pod": "canary" if id > 3 else "stable"} for id in range(1, 7)]
     >>> topic = {"name": "orders", "partitions": 20, "replicationFactor": 3}
@@ -1265,8 +1265,8 @@ def impact(
     "group_version_raised": True}`.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         plan: The plan, as text in any format, as data, or as the result of a planner.
         half: Selects one of the two plans in the output of `kafka-reassign-partitions --generate`.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
@@ -1311,7 +1311,7 @@ def find_strays(
     """Find logs on brokers that are missing from the metadata (KIP-550). Nothing is modified.
 
     Args:
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
         contains_all_replicas: Whether the topics are all that the cluster has, so that any other log is stray. Defaults
@@ -1332,8 +1332,8 @@ def topic_hashes(brokers: BrokersLike, current: CurrentLike, *, groups: GroupsLi
     """Compute the current hash of each topic and each subscribed group.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         groups: The consumer groups and their topics. Defaults to those of a snapshot.
 
     >>> topic = {"name": "t", "topicId": "AAAAAAAAAAEAAAAAAAAAAg", "partitions": [{"partition": 0, "replicas": [1]}]}
@@ -1353,7 +1353,7 @@ def save_plan(current: CurrentLike | None, plan: PlanLike) -> str:
 
     Args:
         plan: A plan, or a result of `place`, which needs no current topics.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
 
     >>> rows = [{"topic": "t", "partition": 0, "replicas": [3, 2]}]
     >>> save_plan([{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2]}]}], {"partitions": rows})
@@ -1666,8 +1666,8 @@ def publish_step(
     Changes nothing. `podstripe.kafka.publish` writes them.
 
     Args:
-        brokers: The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
-        current: The current topics. A snapshot also supplies every other fact that the request does not give.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.

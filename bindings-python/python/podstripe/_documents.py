@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
-from typing import TYPE_CHECKING
+from collections.abc import Mapping, Sequence
+from typing import TYPE_CHECKING, Any
 
 from . import _native
 
@@ -37,7 +37,7 @@ def parse(
     return answer
 
 
-def merge(inputs: Sequence[TextLike]) -> Merged:
+def merge(inputs: Sequence[TextLike | Mapping[str, Any] | Sequence[Any] | Document]) -> Merged:
     """Merge inputs in any supported format into one cluster, field by field. Where they disagree, the later one wins.
 
     >>> merged = merge(["Topic: t\\tPartition: 0\\tLeader: 1\\tReplicas: 1,2\\tIsr: 1,2", '[{"id": 1, "rack": "a"}]'])

@@ -112,7 +112,7 @@ pub use clients::partition_for::{KeyPartitions, PartitionForRequest, partition_f
 pub use clients::partitioner::{next_partition, partitioner};
 pub use documents::brokers::{BrokersRequest, read_brokers};
 pub use documents::convert::{ConvertRequest, ParseRequest, convert, parse};
-pub use documents::merge::{Merged, merge};
+pub use documents::merge::{Merged, MergedInput, merge};
 pub use documents::metadata::{Metadata, read_metadata};
 pub use documents::snapshot::{SnapshotRequest, snapshot};
 pub use execute::save_plan::save_plan;
@@ -121,7 +121,7 @@ pub use hashes::single::{GroupHashRequest, HashAnswer, TopicHashRequest, group_h
 pub use impact::copy_time::{CopyTimeRequest, copy_time};
 pub use impact::follower_start::{FollowerStartRequest, follower_start};
 pub use impact::request::{ImpactRequest, impact};
-pub use model::{cluster::ClusterModel, load::ClusterSummary, merger::MergedInput};
+pub use model::{cluster::ClusterModel, load::ClusterSummary};
 pub use placement::existing::place_input;
 pub use placement::export::{client_call, plan_json, reassignment_json, replica_assignment};
 pub use placement::flat::{FlatPlacement, FlatTopic, place_flat};

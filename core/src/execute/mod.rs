@@ -50,7 +50,10 @@ pub use probe::{
     },
     verdict::{ProbeFigures, ProbeVerdict, ProbedBroker},
 };
-pub(crate) use rule_topic::publication::{adopt_published, drained_record, rule_record, unfit_topic};
+pub(crate) use rule_topic::{
+    layout::{Layout, REQUIRED_CONFIGS},
+    publication::{drained_record, rule_record},
+};
 pub use rule_topic::{
     lease::{LeaseRequest, LeaseStatus, LeaseStep, lease_step},
     log::{RuleLog, RuleRecord},

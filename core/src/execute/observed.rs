@@ -12,7 +12,10 @@ use crate::{
     error::{Error, ErrorCode, are, count_of, named},
     formats::nothing,
     planning::ruled_cluster::RuledCluster,
-    state::{BrokerThrottle, ClusterState, Fact, PartitionState, Snapshot, TopicState, ids_where},
+    state::{
+        BrokerThrottle, ClusterState, Fact, PartitionState, Settings, Snapshot, TopicState, ids_where,
+        lists_unread_rule,
+    },
     value::brief,
 };
 
@@ -100,9 +103,13 @@ impl<'a> Observed<'a> {
     }
 
     /// Returns a finding if the cluster's own rule is unknown, or differs from that of a run. It is an error unless the
-    /// user has chosen to ignore that rule.
+    /// user has chosen to ignore that rule, or the driver has not tried to read it.
     pub(super) fn overruled(&self, ruled: &RuledCluster, is_ignored: bool) -> Option<Finding> {
-        let published = self.snapshot.settings.published.as_ref()?;
+        let Some(published) = &self.snapshot.settings.published else {
+            let settings = Settings { rules: ruled.rules.clone(), ..Settings::default() };
+            let note = settings.rule_note(self.brokers, lists_unread_rule(Some(self.state), &[]))?;
+            return Some(Finding::new(FindingCode::RuleUnknown, Severity::Warning, note.message));
+        };
         let (code, message) = if let Some(problem) = &published.problem {
             (FindingCode::RuleUnknown, format!("the cluster's rule is unknown: {problem}"))
         } else {

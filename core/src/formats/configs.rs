@@ -5,31 +5,28 @@
 //!   min.insync.replicas=2 sensitive=false synonyms={DYNAMIC_TOPIC_CONFIG:min.insync.replicas=2}
 //! ```
 //!
-//! Of a broker's configs, only `min.insync.replicas` is read.
+//! Of a broker's configs, only those that podstripe uses are kept.
 
-use alloc::{collections::BTreeMap, string::String, vec::Vec};
+use alloc::string::String;
 
-use super::text::Line;
-use crate::error::Error;
-
-const MIN_ISR: &str = "min.insync.replicas";
-
-/// The configs of each topic.
-pub(crate) type TopicConfigs = BTreeMap<String, Vec<(String, String)>>;
+use super::{records::set_broker_config, text::Line};
+use crate::{
+    error::Error,
+    state::{Configs, MIN_ISR},
+};
 
 #[derive(Debug)]
 enum Entity {
     Topic(String),
-    Broker,
+    /// A broker's id, which is empty for the cluster's defaults.
+    Broker(String),
     Other,
 }
 
 /// Reads the lines of one or more outputs.
 #[derive(Debug, Default)]
 pub(super) struct ConfigsReader {
-    pub(super) topics: TopicConfigs,
-    /// The highest value among the brokers, any of which may lead a partition.
-    pub(super) min_isr: Option<u32>,
+    pub(super) configs: Configs,
     /// Whose configs are being listed.
     entity: Option<Entity>,
 }
@@ -44,19 +41,28 @@ impl ConfigsReader {
     pub(super) fn read(&mut self, line: &Line<'_>) -> Result<bool, Error> {
         if let Some(entity) = heading(line.text) {
             if let Entity::Topic(name) = &entity {
-                self.topics.entry(name.clone()).or_default();
+                self.configs.topic.entry(name.clone()).or_default();
             }
             self.entity = Some(entity);
             return Ok(true);
         }
-        let entry = line.text.split_once(" sensitive=").and_then(|(entry, _)| entry.split_once('='));
-        let Some(((key, value), entity)) = entry.zip(self.entity.as_ref()) else { return Ok(false) };
-        let min_isr = (key == MIN_ISR).then(|| line.number(MIN_ISR, value)).transpose()?;
+        let entry = line
+            .text
+            .split_once(" sensitive=")
+            .and_then(|(entry, rest)| Some((entry.split_once('=')?, rest)));
+        let Some((((key, value), rest), entity)) = entry.zip(self.entity.as_ref()) else { return Ok(false) };
+        if key == MIN_ISR {
+            line.number(MIN_ISR, value)?;
+        }
         match entity {
             Entity::Topic(name) => {
-                self.topics.entry(name.clone()).or_default().push((key.into(), value.into()));
+                self.configs.topic.entry(name.clone()).or_default().insert(key.into(), value.into());
             }
-            Entity::Broker => self.min_isr = self.min_isr.max(min_isr.map(i32::unsigned_abs)),
+            // Kafka also describes a config that it does not know as sensitive.
+            Entity::Broker(_) if rest.starts_with("true") => {}
+            Entity::Broker(id) => {
+                set_broker_config(&mut self.configs, id, key, Some(value).filter(|it| *it != "null"));
+            }
             Entity::Other => {}
         }
         Ok(true)
@@ -67,7 +73,8 @@ fn heading(line: &str) -> Option<Entity> {
     let (scope, rest) = line.strip_suffix(" are:")?.split_once(" configs for ")?;
     ["Dynamic", "All", "Default"].contains(&scope).then(|| match rest.split_once(' ') {
         Some(("topic", name)) => Entity::Topic(name.into()),
-        Some(("broker" | "brokers", _)) => Entity::Broker,
+        Some(("broker", id)) => Entity::Broker(id.into()),
+        Some(("brokers", _)) => Entity::Broker(String::new()),
         _ => Entity::Other,
     })
 }

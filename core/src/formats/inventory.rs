@@ -6,7 +6,7 @@
 //! 1;a;stable
 //! ```
 
-use alloc::{string::String, vec::Vec};
+use alloc::string::String;
 
 use super::text::{
     BrokerLines, Line, invalid,
@@ -16,15 +16,14 @@ use crate::{
     cluster::{Broker, Rack},
     error::{Error, listed},
     limits::MAX_NAME_BYTES,
+    state::{ClusterFacts, Part},
     value::{Note, NoteCode, quoted},
 };
 
 /// Reads the brokers of a table. An empty cell means no rack or no pod. Without a rack column, racks are unknown.
-pub(super) fn parse_inventory(
-    source: &str,
-    table: Table<'_>,
-    notes: &mut Vec<Note>,
-) -> Result<Vec<Broker>, Error> {
+pub(super) fn parse_inventory(source: &str, table: Table<'_>) -> Result<ClusterFacts<'static>, Error> {
+    let mut facts = ClusterFacts::default();
+    let notes = facts.notes.of(Part::Brokers);
     let header = table.header.clone();
     let column = |names| match table.columns(names).as_slice() {
         [] => Ok(None),
@@ -75,7 +74,10 @@ pub(super) fn parse_inventory(
     if let [_, None, ..] = columns {
         notes.push(Note::new(NoteCode::RacksUnknown, "the table has no rack column, so racks are unknown"));
     }
-    Ok(brokers.into_brokers())
+    let [.., fenced, cordoned] = columns;
+    (facts.scope.hides_fenced, facts.scope.hides_cordoned) = (fenced.is_none(), cordoned.is_none());
+    facts.snapshot.brokers = Some(brokers.into_brokers());
+    Ok(facts)
 }
 
 /// The values that spreadsheets write for a formula that failed.

@@ -16,7 +16,7 @@
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
-    records::{CompactLogDirs, Ignored, ToolLogDirs, capacities_from, topic_partition, versioned},
+    records::{Compact, Ignored, ToolLogDirs, capacities_from, topic_partition, versioned},
     text::{
         Format, Joined, Piece, Wanted, as_printed, error_at, json_pieces, listed_twice, note_skipped,
         read_as, unexpected,
@@ -54,10 +54,10 @@ pub(crate) fn parse_sizes(
     let printed = as_printed(checked_text(source, text, MAX_TEXT_BYTES)?);
     let (pieces, others) = json_pieces(Piece { line: 1, text: &printed });
     if let [piece] = pieces.as_slice()
-        && let Ok(CompactLogDirs { sizes, capacities }) = serde_json::from_str(piece.text)
+        && let Ok(read) = Compact::read_log_dirs(piece.text)
     {
         note_skipped(&others, &HEADINGS, notes);
-        return Ok((sizes, capacities));
+        return Ok(read);
     }
     read_as(source, text, &WANTED, notes, |field, notes| {
         Ok((sizes_from(field, notes)?, capacities_from(field)?))

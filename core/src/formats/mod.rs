@@ -27,7 +27,7 @@
 //! | `client_calls` | what Kafka's clients take to create, grow and move topics | | yes |
 //!
 //! ```text
-//! any/       a text of any kind; a snapshot, which holds several; brokers in any form; which broker has which rack or pod
+//! any/       an input of any kind, as facts; a snapshot, which holds several; brokers in any form; which broker has which rack or pod
 //!  │
 //! a file a format: none knows another
 //!  │
@@ -37,7 +37,7 @@
 //! ```
 //!
 //! Each module depends only on lower layers. A new format needs a file here, its kind in `text::format`, and a line in
-//! `any::document` that reads it or in `any::content` that writes it.
+//! `any::texts` that reads it or in `any::content` that writes it.
 //!
 //! Errors give the line and field, and notes report any skipped input. Formats do not depend on the placers.
 
@@ -76,8 +76,9 @@ pub use crate::value::{Note, NoteCode};
 pub(crate) use any::SnapshotData;
 pub use any::{BrokersText, Content, Document, parse_brokers, parse_name_map, read_document, snapshot_json};
 pub(crate) use any::{
-    Configs, Supplement, facts_json, is_name_map, is_snapshot, missing_part, quorum_in, read_snapshot,
-    snapshot_settings, unknown_from,
+    Hints, Input, Record, brokers_from_data, facts_json, is_cluster, missing_part, notes_of_result,
+    part_of_result, read_input, read_labels, read_quorum, read_text, reject_empty, topics_from_data,
+    unknown_from,
 };
 pub use api_versions::parse_api_versions;
 pub use broker_list::{broker_list_text, parse_broker_list};
@@ -91,20 +92,18 @@ pub use in_flight::parse_in_flight;
 pub use kcat::json::parse_kcat_json;
 pub use kcat::text::parse_kcat_text;
 pub use list_endpoints::parse_list_endpoints;
-pub(crate) use log_dirs::parse_sizes;
 pub use log_dirs::{log_dirs_text, parse_log_dirs};
 pub use move_commands::{kafkactl_text, kcl_text, rpk_text};
 pub use reassignment::{GenerateOutput, Half, generate_text, parse_generate, parse_reassignment};
 pub(crate) use records::{
-    DiskReader, SAVED_PLAN, brokers_from, canary_from, capacities_from, check_rows, check_whole,
-    described_quorum_from, disks_from, exempting, exemptions_from, groups_from, names_from, nothing,
-    one_topic, placed_rows, plan_from, publication_in, rows_of_topic, rule_from, settings_from, state_from,
-    throttles_from, topic_id_from, topic_name, write_reassignment,
+    SAVED_PLAN, add_configs, brokers_from, canary_from, canary_rules, check_rows, check_whole,
+    described_quorum_from, disks_from, exempting, exemptions_from, names_from, nothing, one_topic,
+    placed_rows, plan_from, publication_in, rows_of_topic, rule_from, throttles_from, topic_configs_from,
+    topic_id_from, topic_name, write_reassignment,
 };
 pub use records::{attribute_names, reassignment_json};
 pub use replica_assignment::{parse_replica_assignment, replica_assignment};
 pub use rpk_cluster_info::parse_rpk_cluster_info;
-pub(crate) use server_properties::{canary_rules, server_properties};
 pub use settings_file::SettingsFile;
 pub use text::Format;
 pub(crate) use text::properties::{BROKER_POD, CANARY_INTERVAL, CANARY_POD, NODE_ID, escaped, trimmed};

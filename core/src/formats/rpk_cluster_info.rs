@@ -56,3 +56,9 @@ fn broker_from(line: &Line<'_>, has_racks: bool) -> Result<Broker, Error> {
     let rack = if rest.is_empty() { Rack::None } else { rack_in(line, rest)? };
     Ok(Broker { rack, ..Broker::new(id) })
 }
+
+/// Returns the cluster id, which follows the heading `CLUSTER` and its underline.
+pub(super) fn rpk_cluster_id(text: &str) -> Option<&str> {
+    let mut lines = text.lines().map(str::trim).skip_while(|line| *line != "CLUSTER");
+    lines.nth(2).filter(|id| !id.is_empty() && !id.contains(char::is_whitespace))
+}

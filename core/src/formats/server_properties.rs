@@ -9,39 +9,34 @@
 
 use alloc::{format, string::String, vec::Vec};
 
-use super::text::{
-    BrokerLines, as_printed, is_server_properties,
-    properties::{
-        BROKER_ID, BROKER_POD, BROKER_RACK, CANARY_INTERVAL, CANARY_POD, KEYS, NODE_ID, PROCESS_ROLES,
-        Property, properties_files, trimmed,
+use super::{
+    records::{canary_rules, shown},
+    text::{
+        BrokerLines, as_printed, is_server_properties,
+        properties::{
+            BROKER_ID, BROKER_POD, BROKER_RACK, CANARY_INTERVAL, CANARY_POD, KEYS, NODE_ID, PROCESS_ROLES,
+            Property, properties_files, trimmed,
+        },
+        refused,
     },
-    refused,
 };
 use crate::{
     cluster::{Broker, BrokerId, Rack},
     error::{Error, ErrorCode},
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES},
-    placement::{CanarySpec, DEFAULT_CANARY_POD, IsolationRules},
-    state::{Settings, rules_text},
+    placement::IsolationRules,
+    state::{CORDONED_LOG_DIRS, ClusterFacts, Configs, LOG_DIRS, Part, rules_text},
     value::{Note, NoteCode, checked_text, quoted},
 };
 
-/// The contents of one or more files.
-pub(crate) struct ServerProperties {
-    /// The brokers, without nodes that are only controllers.
-    pub brokers: Vec<Broker>,
-    /// The canary rule, if there is one.
-    pub settings: Settings,
-    pub notes: Vec<Note>,
-}
-
 /// Reads `server.properties` files. Returns `None` for any other format.
-pub(crate) fn server_properties(source: &str, text: &str) -> Result<Option<ServerProperties>, Error> {
+pub(crate) fn server_properties(source: &str, text: &str) -> Result<Option<ClusterFacts<'static>>, Error> {
     if !is_server_properties(text) {
         return Ok(None);
     }
     let text = as_printed(checked_text(source, text, MAX_TEXT_BYTES)?);
     let (mut brokers, mut notes) = (BrokerLines::default(), Vec::new());
+    let mut facts = ClusterFacts::default();
     let mut declared: Option<(String, IsolationRules)> = None;
     for file in properties_files(&text) {
         let place = file.name.map_or_else(|| source.into(), |name| format!("{source}: {}", quoted(name)));
@@ -49,6 +44,7 @@ pub(crate) fn server_properties(source: &str, text: &str) -> Result<Option<Serve
             for properties in split_nodes(&place, &file.properties)? {
                 let node = Node { source: &place, properties };
                 if let Some((id, broker)) = node.broker(&mut notes)? {
+                    node.add_cordon(broker.id, &mut facts.pending.configs, &mut notes);
                     brokers.add(&id.at(&place), broker)?;
                 }
                 let Some(rules) = node.rules()? else { continue };
@@ -74,28 +70,10 @@ pub(crate) fn server_properties(source: &str, text: &str) -> Result<Option<Serve
         let message = "the properties do not show broker.rack, so racks are unknown";
         notes.push(Note::new(NoteCode::RacksUnknown, message));
     }
-    let rules = declared.map(|(_, rules)| rules).unwrap_or_default();
-    Ok(Some(ServerProperties { brokers, settings: Settings { rules, ..Settings::default() }, notes }))
-}
-
-/// Returns the rules for the values of `canary.pod.name` and `canary.partition.interval`, or the reason why they are
-/// invalid.
-pub(crate) fn canary_rules(pod: Option<&str>, interval: &str) -> Result<IsolationRules, String> {
-    let Some(interval) = trimmed(interval).parse().ok().filter(|interval| *interval >= 0) else {
-        return Err(format!("expected {CANARY_INTERVAL} from 0 to 2147483647, got {}", shown(interval)));
-    };
-    let pod = trimmed(pod.unwrap_or(DEFAULT_CANARY_POD));
-    if pod.is_empty() && interval > 0 {
-        return Err(format!("{CANARY_POD} is blank; expected the name of a pod"));
-    }
-    let rule = CanarySpec { pod: pod.into(), interval }.rule();
-    IsolationRules::new(rule.into_iter().collect()).map_err(|error| format!("{}", Error::from(error)))
-}
-
-/// Quotes the first word of a value. The rest may be another property that was joined to it by mistake.
-fn shown(value: &str) -> String {
-    let word = value.split([' ', '\t', '=', ':']).next().unwrap_or_default();
-    format!("{}{}", quoted(word), if word.len() < value.len() { " and more" } else { "" })
+    facts.snapshot.settings.rules = declared.map(|(_, rules)| rules).unwrap_or_default();
+    (facts.snapshot.brokers, *facts.notes.of(Part::Brokers)) = (Some(brokers), notes);
+    (facts.scope.hides_fenced, facts.scope.hides_cordoned) = (true, true);
+    Ok(Some(facts))
 }
 
 /// Splits concatenated files, which is unambiguous only if all have the same keys in the same order.
@@ -211,11 +189,31 @@ impl<'p> Node<'p> {
             Some((_, name)) if is_variable(name) => Rack::Unknown,
             Some((_, name)) if !name.is_empty() => Rack::Named(name.into()),
             // An excerpt does not show that the broker has no rack.
-            None if self.properties.iter().all(|it| KEYS.contains(&it.key.as_str())) => Rack::Unknown,
+            None if self.properties.iter().all(|it| is_read(&it.key)) => Rack::Unknown,
             _ => Rack::None,
         };
         let pod = pod.map(|(_, name)| name).filter(|name| !name.is_empty()).map(String::from);
         Ok(Some((property, Broker { rack, pod, ..Broker::new(id) })))
+    }
+
+    /// Adds the configs that say whether the broker is cordoned, if any directory is.
+    fn add_cordon(&self, id: BrokerId, configs: &mut Configs, notes: &mut Vec<Note>) {
+        match self.get(CORDONED_LOG_DIRS) {
+            Ok(Some((_, dirs))) if !dirs.is_empty() => {
+                for name in LOG_DIRS.into_iter().chain([CORDONED_LOG_DIRS]) {
+                    if let Ok(Some((_, value))) = self.get(name) {
+                        configs.set(format!("{id}"), name, value);
+                    }
+                }
+            }
+            Ok(_) => {}
+            Err(_) => {
+                let message = format_args!(
+                    "broker {id}: cannot read {CORDONED_LOG_DIRS}, so the broker may be cordoned"
+                );
+                notes.push(Note::new(NoteCode::NotRead, message));
+            }
+        }
     }
 
     /// Returns the rules, or `None` if the file does not decide them. A controller without an interval has no rule.
@@ -227,6 +225,10 @@ impl<'p> Node<'p> {
         let line = property.at(self.source);
         rules.map(Some).map_err(|what| line.coded(ErrorCode::InvalidConfig, what, CANARY_INTERVAL))
     }
+}
+
+fn is_read(key: &str) -> bool {
+    KEYS.contains(&key) || key == CORDONED_LOG_DIRS
 }
 
 /// Returns whether a config provider or a template supplies the value.

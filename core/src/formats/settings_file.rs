@@ -16,12 +16,12 @@ use toml::de::{DeTable, DeValue};
 
 use super::{
     records::{exempting, topic_name},
-    text::{Format, Joined, Line, refused},
+    text::{Joined, Line, refused},
 };
 use crate::{
     error::{Error, ErrorCode},
     placement::{CanarySpec, DEFAULT_CANARY_POD, Exemptions, IsolationRules},
-    state::{Settings, Snapshot},
+    state::{ClusterFacts, Overrides},
     value::{Note, NoteCode, Top, Value, brief, opens_json, quoted},
 };
 
@@ -107,7 +107,7 @@ impl SettingsFile {
             line.split_once('=')
                 .is_some_and(|(key, _)| Self::NAMES.contains(&key.trim().trim_matches(['"', '\''])))
         };
-        !opens_json(text) && text.lines().take(Self::MAX_BYTES).any(is_setting) && Format::of(text).is_none()
+        !opens_json(text) && text.lines().take(Self::MAX_BYTES).any(is_setting)
     }
 
     /// Returns a setting. An empty one is unset.
@@ -137,7 +137,7 @@ impl SettingsFile {
     }
 
     /// Returns the rules, which are empty for an interval of 0, or `None` if the file sets no interval.
-    pub(crate) fn rules(&self, source: &str) -> Result<Option<IsolationRules>, Error> {
+    fn rules(&self, source: &str) -> Result<Option<IsolationRules>, Error> {
         let pod = self.get("canary-name");
         let Some(interval) = self.count(source, "canary-interval", 0)? else {
             let what = "canary-name needs canary-interval";
@@ -152,19 +152,23 @@ impl SettingsFile {
         Ok(Some(IsolationRules::new(Vec::from_iter(rule.map(|rule| exempting(rule, exempt))))?))
     }
 
-    /// Returns what the file says about its cluster, apart from the rules.
-    pub(crate) fn facts(&self, source: &str) -> Result<Snapshot, Error> {
-        let min_insync_replicas = self.count(source, "min-insync-replicas", 1)?.map(i32::unsigned_abs);
-        Ok(Snapshot {
-            cluster_id: self.get("cluster-id").map(Into::into),
+    /// Returns what the file sets.
+    pub(crate) fn facts(&self, source: &str) -> Result<ClusterFacts<'static>, Error> {
+        let mut facts = ClusterFacts::default();
+        facts.pending.overrides = Overrides {
+            rules: self.rules(source)?,
+            rack_aware: None,
+            min_isr: self.count(source, "min-insync-replicas", 1)?.map(i32::unsigned_abs),
             kafka_version: self.get("kafka-version").map(Into::into),
-            settings: Settings { min_insync_replicas, ..Settings::default() },
-            ..Snapshot::default()
-        })
+            cluster_id: self.get("cluster-id").map(Into::into),
+        };
+        facts.snapshot.cluster_id.clone_from(&facts.pending.overrides.cluster_id);
+        facts.other_notes.extend(self.skipped());
+        Ok(facts)
     }
 
     /// Names the settings that have no effect on a loaded cluster. A pod map is an input of its own.
-    pub(crate) fn skipped(&self) -> Option<Note> {
+    fn skipped(&self) -> Option<Note> {
         let is_skipped = |name: &&str| {
             matches!(*name, "bootstrap-server" | "command-config" | "brokers" | "racks")
                 || name.starts_with("exempt-") && self.get("canary-interval").is_none()

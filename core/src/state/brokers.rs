@@ -6,16 +6,26 @@ use serde::{Serialize, Serializer};
 use super::ClusterState;
 use crate::cluster::{Broker, BrokerId, Rack};
 
-/// Completes a list of live brokers: any other broker that holds a replica is added as fenced, with an unknown rack.
-pub(crate) fn add_stopped_brokers(brokers: &mut Vec<Broker>, state: &ClusterState) {
-    let mut known: BTreeSet<BrokerId> = brokers.iter().map(|broker| broker.id).collect();
-    let partitions = state.topics.iter().flat_map(|topic| &topic.partitions);
-    for id in partitions.flat_map(|partition| &partition.replicas) {
-        if known.insert(*id) {
-            brokers.push(Broker { fenced: true, ..unknown_broker(*id) });
-        }
+/// Completes a list of live brokers: any other broker that holds a replica is added as fenced. Its rack and pod are
+/// those in `former`, or else unknown. Returns the ids of the added brokers.
+pub(crate) fn add_stopped_brokers(
+    brokers: &mut Vec<Broker>,
+    state: &ClusterState,
+    former: &[Broker],
+) -> Vec<BrokerId> {
+    let mut listed: Vec<BrokerId> = brokers.iter().map(|broker| broker.id).collect();
+    listed.sort_unstable();
+    let hosts =
+        state.topics.iter().flat_map(|topic| &topic.partitions).flat_map(|partition| &partition.replicas);
+    let stopped: BTreeSet<BrokerId> = hosts.copied().filter(|id| listed.binary_search(id).is_err()).collect();
+    for &id in &stopped {
+        let known = former.iter().rfind(|broker| broker.id == id).cloned();
+        brokers.push(Broker { fenced: true, ..known.unwrap_or_else(|| unknown_broker(id)) });
     }
-    brokers.sort_by_key(|broker| broker.id);
+    if !stopped.is_empty() {
+        brokers.sort_by_key(|broker| broker.id);
+    }
+    stopped.into_iter().collect()
 }
 
 /// Returns a broker of which only the id is known.

@@ -38,7 +38,6 @@ mod facts;
 mod group;
 mod ids;
 mod log_dirs;
-mod merge;
 mod name;
 mod operations;
 mod plan;
@@ -59,7 +58,10 @@ pub(crate) use brokers::{
 };
 pub(crate) use disk_log::SharedName;
 pub use disk_log::{DiskLog, Disks, IdOnDisk, MovedState, UnscannedDir};
-pub(crate) use facts::{ClusterFacts, Origin, PartNotes, Source};
+pub(crate) use facts::{
+    BROKER_POD, BROKER_RACK, CORDONED_LOG_DIRS, ClusterFacts, Configs, LOG_DIRS, Labels, Listing, MIN_ISR,
+    Origin, Overrides, PartNotes, Rank, Scope, Source, Subject,
+};
 pub use group::{Group, GroupType};
 pub(crate) use ids::ids_where;
 pub use ids::{missing, repeated};
@@ -69,13 +71,14 @@ pub use operations::{BrokerThrottle, DiskCapacity, Quorum};
 pub use plan::{Plan, PlanEntry, Row};
 pub(crate) use plan::{PrintedPlan, partition_repeated, sort_rows};
 pub(crate) use probe_topic::PROBE_TOPIC;
-pub(crate) use published::{DeclaredRule, PodMembers, pod_members, same_rules};
+pub(crate) use published::{DeclaredRule, PodMembers, pod_members, same_rules, unfit_topic};
 pub use published::{Published, RuleSource};
 pub use replica_counts::ReplicaCounts;
 #[cfg(feature = "schema")]
 pub(crate) use rule_data::RuleData;
 pub(crate) use rule_data::{as_rule, as_rules, rules_text};
 pub use settings::Settings;
+pub(crate) use settings::{lists_unread_rule, replacement_note};
 pub(crate) use sizes::{Log, NO_SIZES, Sizes, SizesBuilder, current_logs};
 pub use snapshot::{Fact, Part, Snapshot, Unknown};
 pub(crate) use topic::THROTTLED_REPLICAS;

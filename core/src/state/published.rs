@@ -4,13 +4,13 @@ use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 use serde::Serialize;
 
 use super::{
-    ids_where,
+    TopicState, ids_where,
     rule_data::{as_rules, rules_text},
 };
 use crate::{
     cluster::{Broker, BrokerId},
     error::named,
-    placement::IsolationRules,
+    placement::{IsolationRules, RULE_TOPIC},
     value::{Note, NoteCode},
 };
 
@@ -31,9 +31,10 @@ pub enum RuleSource {
 }
 
 /// Whether the brokers declare a canary rule through the configs of KIP-1095.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) enum DeclaredRule {
     /// No broker whose configs were read declares one.
+    #[default]
     None,
     /// The brokers agree on a rule, which is now in the snapshot's settings.
     Declared,
@@ -49,7 +50,7 @@ pub(crate) enum DeclaredRule {
 pub struct Published {
     /// Where the rules come from.
     pub source: RuleSource,
-    /// The rules. Empty if they were withdrawn, or are unknown.
+    /// The rules. Empty if there are none, or if they are unknown.
     #[serde(serialize_with = "as_rules")]
     #[cfg_attr(feature = "schema", schemars(with = "Vec<super::RuleData<'static>>"))]
     pub rules: IsolationRules,
@@ -142,4 +143,12 @@ pub(crate) fn pod_members(brokers: &[Broker]) -> PodMembers {
         ids.sort_unstable();
     }
     pods
+}
+
+/// Returns why a rule would not be safe in this topic, if it would not.
+pub(crate) fn unfit_topic(topic: &TopicState) -> Option<String> {
+    let policy = topic.config("cleanup.policy").filter(|policy| policy.contains("delete"));
+    policy.map(|_| {
+        format!("retention can delete the records of topic {RULE_TOPIC}; set its cleanup.policy to compact")
+    })
 }

@@ -1,13 +1,15 @@
 //! A snapshot that can be shown to others: the same cluster under other names.
 
 use alloc::{
+    borrow::Cow,
     collections::{BTreeMap, BTreeSet},
     format,
     string::{String, ToString as _},
+    sync::Arc,
     vec::Vec,
 };
 
-use super::{ClusterFacts, PROBE_TOPIC, Sizes, Snapshot, TopicId, is_internal};
+use super::{ClusterFacts, PROBE_TOPIC, PartNotes, Sizes, Snapshot, TopicId, is_internal};
 use crate::placement::{Exemptions, IsolationRule, IsolationRules, RULE_TOPIC};
 
 /// The topic configs that are kept, unless their value has a word that is not in [`WORDS`].
@@ -69,7 +71,7 @@ impl Snapshot {
     }
 }
 
-impl ClusterFacts {
+impl ClusterFacts<'_> {
     /// Replaces the names as [`Snapshot::redacted`] describes.
     pub(crate) fn redact(&mut self) {
         // Lists every field, so that a new one does not compile until it is considered here.
@@ -77,7 +79,7 @@ impl ClusterFacts {
             cluster_id,
             kafka_version,
             brokers: _,
-            topics: state,
+            topics: _,
             log_dirs: _,
             groups,
             unknown,
@@ -86,7 +88,9 @@ impl ClusterFacts {
             throttles: _,
             settings,
         } = &mut self.snapshot;
-        let (listed, sizes) = (state.iter().flat_map(|state| &state.topics), self.sizes.iter());
+        let mut state = self.topics.as_mut().map(Cow::to_mut);
+        let (listed, sizes) =
+            (state.iter().flat_map(|state| &state.topics), self.sizes.as_deref().into_iter());
         let logged = sizes.clone().flat_map(Sizes::topics).map(|(topic, _)| topic);
         let read = groups.iter().flatten().flat_map(|group| &group.topics);
         let names = listed.clone().map(|topic| &topic.name).chain(read).map(String::as_str);
@@ -109,9 +113,7 @@ impl ClusterFacts {
             (published.rules, published.by, published.at) = (renamed(&published.rules), None, None);
             published.problem = published.problem.as_ref().map(|_| "the reason is left out".into());
         }
-        if let Some(source) = &mut self.source {
-            (source.listing, source.notes, source.other_notes) = (None, None, Vec::new());
-        }
+        (self.listing, self.notes, self.other_notes) = (None, PartNotes::default(), Vec::new());
         *cluster_id = None;
         kafka_version.take_if(|version| !is_anonymous(version));
         for disk in disks {
@@ -132,7 +134,7 @@ impl ClusterFacts {
                 *dir = dirs.of(dir);
             }
         }
-        if let Some(sizes) = &mut self.sizes {
+        if let Some(sizes) = self.sizes.as_mut().map(Arc::make_mut) {
             for dir in &mut sizes.dirs {
                 dir.log_dir = dirs.of(&dir.log_dir);
             }

@@ -255,6 +255,11 @@ impl TopicState {
         Self { name: name.into(), ..Self::default() }
     }
 
+    /// Returns whether the input names the topic, but shows none of its partitions.
+    pub(crate) const fn is_only_named(&self) -> bool {
+        self.partial && self.partitions.is_empty()
+    }
+
     /// Returns the stated partition count, or else that of a complete listing.
     pub(crate) fn known_partition_count(&self) -> Option<i32> {
         self.partition_count

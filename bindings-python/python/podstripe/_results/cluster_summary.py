@@ -34,3 +34,5 @@ class ClusterSummary(Answer):
     """Notes about the inputs."""
     settings: Settings | None = None
     """The rules and settings, or `None` if all have their defaults."""
+    conflict: str | None = None
+    """How the pods or rules in use differ from the published ones, or `None` if they agree or none are known."""

@@ -104,7 +104,7 @@ class Published:
     source: RuleSource
     """Where the rules come from."""
     rules: Rows[Rule]
-    """The rules. Empty if they were withdrawn, or are unknown."""
+    """The rules. Empty if there are none, or if they are unknown."""
     pods: dict[str, tuple[int, ...]]
     """The brokers of each pod."""
     drained: tuple[int, ...]

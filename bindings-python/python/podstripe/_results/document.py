@@ -12,6 +12,7 @@ from .common import (
     TopicState,
 )
 from .enums import (
+    Fact,
     ReadableFormat,
     Trouble,
 )
@@ -58,6 +59,20 @@ class Document(Answer):
     """The capacities of the log directories."""
     settings: Settings | None = None
     """The rules and settings in a snapshot or in `server.properties`."""
+    cluster_id: str | None = None
+    """The cluster id."""
+    kafka_version: str | None = None
+    """The Kafka release of the brokers."""
+    quorum: Quorum | None = None
+    """The controller quorum."""
+    throttles: Rows[BrokerThrottle] = ()
+    """The brokers' replication throttles."""
+    unknown: Rows[UnknownFact] = ()
+    """The facts that the source could not show."""
+    configs: Configs | None = None
+    """The configs of topics and brokers that this input does not list."""
+    may_be_filtered: bool | None = None
+    """Set if the format is `snapshot`, but the topics come from a tool's output and so may not be all."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,6 +141,52 @@ class DiskCapacity:
     """The size of the volume, in bytes."""
     usable_bytes: int
     """The free space on the volume, in bytes."""
+
+
+@dataclass(frozen=True, slots=True)
+class Quorum:
+    """The controller quorum. A cluster that uses `ZooKeeper` has no voters."""
+
+    voters: tuple[int, ...]
+    """The node ids of the voters, ascending."""
+    leader: int | None
+    """The active controller, or `None` if unknown."""
+    lagging: tuple[int, ...] | None
+    """The voters that are down or behind the leader, or `None` if unknown."""
+
+
+@dataclass(frozen=True, slots=True)
+class BrokerThrottle:
+    """A broker's replication throttles, in bytes per second. `None` means that the throttle is not set."""
+
+    broker: int
+    """The broker."""
+    leader_rate: int | None
+    """`leader.replication.throttled.rate` in bytes per second, or `None` if not set."""
+    follower_rate: int | None
+    """`follower.replication.throttled.rate` in bytes per second, or `None` if not set."""
+    log_dir_rate: int | None
+    """`replica.alter.log.dirs.io.max.bytes.per.second` in bytes per second, or `None` if not set."""
+
+
+@dataclass(frozen=True, slots=True)
+class UnknownFact:
+    """A fact that could not be read from the cluster."""
+
+    what: Fact
+    """The missing fact."""
+    why: str
+    """The reason reported by the client or broker."""
+
+
+@dataclass(frozen=True, slots=True)
+class Configs:
+    """Configs of topics and brokers that an input does not list itself."""
+
+    topic: dict[str, dict[str, str]]
+    """The configs of each topic."""
+    broker: dict[str, dict[str, str]]
+    """Those configs of each broker that podstripe uses, by broker id. The empty id has the cluster's defaults."""
 
 
 @dataclass(frozen=True, slots=True)

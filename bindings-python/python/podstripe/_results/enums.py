@@ -90,6 +90,20 @@ Trouble = Literal["offline", "underMinIsr", "underReplicated", "reassigning", "l
 GroupType = Literal["consumer", "share", "streams", "classic"]
 """The protocol that a group uses."""
 
+Fact = Literal[
+    "brokers",
+    "kafkaVersion",
+    "fencedBrokers",
+    "cordonedBrokers",
+    "topics",
+    "hiddenTopics",
+    "configs",
+    "reassignments",
+    "logDirs",
+    "groups",
+]
+"""A fact that may be missing from a snapshot."""
+
 ErrorCode = Literal[
     "INVALID_REQUEST",
     "INVALID_TOPIC_EXCEPTION",
@@ -145,6 +159,7 @@ WarningCode = Literal[
     "OBSERVERS_LOST",
     "TOPIC_MARKED_FOR_DELETION",
     "PODS_WITHOUT_RULE",
+    "RULE_UNKNOWN",
 ]
 """A stable code to match on. See docs/codes.md."""
 
@@ -340,20 +355,6 @@ ProbeReason = Literal[
 
 LeaseStatus = Literal["pending", "held", "waiting", "refused", "lost", "released", "unknown"]
 """The status of a run's lease."""
-
-Fact = Literal[
-    "brokers",
-    "kafkaVersion",
-    "fencedBrokers",
-    "cordonedBrokers",
-    "topics",
-    "hiddenTopics",
-    "configs",
-    "reassignments",
-    "logDirs",
-    "groups",
-]
-"""A fact that may be missing from a snapshot."""
 
 WritableFormat = Literal[
     "brokers",

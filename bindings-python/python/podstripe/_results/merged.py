@@ -31,7 +31,7 @@ class Merged(Answer):
     topics_without_min_isr: int
     """The number of topics whose `min.insync.replicas` is unknown."""
     notes: Rows[Note]
-    """Notes about inputs that contradict earlier ones."""
+    """Notes about the inputs together, such as about one that contradicts an earlier one."""
 
 
 @with_rows

@@ -32,7 +32,7 @@ class PublishStep(Answer):
     creation: ClusterAction | None
     """The action that creates the rule topic, if it does not exist."""
     topic_configs: dict[str, str]
-    """The configs of that topic."""
+    """The configs of the topic. Without a `creation`, set them on the existing topic once the `moves` have finished."""
     repairs: Rows[RuleRecord]
     """The tombstones of unreadable records. Write them before taking the lease."""
     records: Rows[RuleRecord]
@@ -43,3 +43,9 @@ class PublishStep(Answer):
     """The number of findings of each severity."""
     findings: Rows[Finding]
     """The obstacles and risks."""
+    moves: Rows[ClusterAction] = ()
+    """The reassignments that replicate an existing topic outside the isolated pods, before it gets its first rule."""
+    required_configs: tuple[str, ...] = ()
+    """The names of the `topic_configs` that the rule depends on. Leave out any other that the cluster rejects."""
+    has_unreadable_records: bool | None = None
+    """Whether the topic has records that cannot be read, which `ignore_cluster_rule` replaces."""

@@ -8,14 +8,9 @@ use crate::{
             cluster::ClusterModel,
             options::{DISK_PERCENT, FLAG, Kind, options},
         },
-        request::{
-            declared::Signature,
-            inputs::{brokers_from_input, plan_from_input},
-            object::missing,
-            parts,
-        },
+        request::{declared::Signature, inputs::plan_from_input, object::missing, parts},
     },
-    error::{Error, ErrorCode},
+    error::{Error, ErrorCode, refused},
     formats::{Half, exemptions_from},
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
     placement::{Exemptions, Spread},
@@ -28,8 +23,8 @@ use crate::{
         place::run::MOST_SEEDS,
     },
     spelling::Name,
-    state::{NO_SIZES, Part},
-    value::{Field, Note, Top, Value},
+    state::{NO_SIZES, Origin, Part},
+    value::{Field, Note, Value},
 };
 
 /// The most choices of one call.
@@ -73,18 +68,6 @@ pub(crate) const SIGNATURE: Signature = Signature {
     required: &["current", "choices"],
 };
 
-/// Reads a request. Its brokers default to those in `current`, in any format that lists both.
-pub(crate) fn read<'a>(
-    base: &'a ClusterModel<'_>,
-    request: &Value,
-) -> Result<(ClusterModel<'a>, CompareOptions), Error> {
-    let (mut model, options) = base.with_request(&SIGNATURE, request)?;
-    if let Some(current) = request.at("current").filter(|_| !model.has_brokers && model.topics().is_some()) {
-        model.set_brokers(brokers_from_input(&Top::new("current", current).field(), &mut Vec::new())?)?;
-    }
-    Ok((model, options))
-}
-
 impl ClusterModel<'_> {
     /// Compares the exposure and cost of canary intervals, pod sizes and plans.
     ///
@@ -96,6 +79,10 @@ impl ClusterModel<'_> {
 
     /// Returns the typed request, without the sizes.
     fn compare_request(&self, options: CompareOptions) -> Result<CompareRequest, Error> {
+        if !self.has_brokers && self.topics().is_some() && self.scope.topics == Origin::Text {
+            let what = "this input lists no brokers; expected a snapshot or the output of kcat -L, or give the brokers too";
+            return Err(refused("current", ErrorCode::UnexpectedFormat, what, &"topics"));
+        }
         let (current, ruled) = (self.current()?.clone(), self.listed_brokers()?);
         let choices = options.choices.ok_or_else(|| missing("choices", "a list of choices"))?;
         let mut request = CompareRequest::new(ruled.cluster.clone(), current, choices);
@@ -124,7 +111,7 @@ impl CompareRequest {
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         let base = ClusterModel::default();
-        let (model, options) = read(&base, request)?;
+        let (model, options) = base.with_request(&SIGNATURE, request)?;
         Ok(Self { log_dirs: model.log_dirs().unwrap_or_default(), ..model.compare_request(options)? })
     }
 }

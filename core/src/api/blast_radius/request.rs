@@ -11,17 +11,13 @@ use crate::{
         model::{
             cluster::ClusterModel,
             options::{FLAG, Kind, Options, Reading, WHAT_IF, options},
+            read::{check_has_brokers, overrides_in},
         },
-        request::{
-            adapter::adapter,
-            broker_set::Failing,
-            declared::Signature,
-            inputs::{brokers_from_objects, state_from_objects},
-            parts,
-        },
+        request::{adapter::adapter, broker_set::Failing, declared::Signature, parts},
     },
     cluster::Cluster,
     error::{Error, ErrorCode},
+    formats::{brokers_from_data, topics_from_data},
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
@@ -181,12 +177,16 @@ adapter! {
                 }
             }
             let mut notes = Vec::new();
-            let current = state_from_objects(&object.required("current", "the current topics")?, &mut notes)?;
+            let mut current = topics_from_data(&object.required("current", "the current topics")?, &mut notes)?;
+            current.remove_probe_topic();
             let mut model = ClusterModel::of(None, Some(&current), &notes);
             if let Some(brokers) = object.get("brokers")? {
-                model.set_brokers(brokers_from_objects(&brokers)?)?;
+                (model.cluster.cluster, model.has_brokers) = (Cluster::new(brokers_from_data(&brokers)?)?, true);
             }
-            model.read_settings(&object)?;
+            let given = overrides_in(&object)?;
+            check_has_brokers(model.has_brokers, given.rules.as_ref(), &object)?;
+            (model.cluster.rules, model.cluster.rack_aware) = (given.rules.unwrap_or_default(), given.rack_aware.unwrap_or(true));
+            model.min_isr = given.min_isr;
             let arguments = Options::read(&mut Reading { object, model: &model, notes })?;
             Self::from_model(model, arguments)
         })

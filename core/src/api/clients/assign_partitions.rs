@@ -12,10 +12,9 @@ use super::{
     partitioner::{canary_in, only_canary, partitions_from},
 };
 use crate::{
-    api::model::carried::{replacement_note, settings_in},
     api::request::{
         declared::{Declared, Signature, fields},
-        inputs::state_from_input,
+        inputs::current_from,
     },
     client::{self, Assigned, Assignor, CanaryMembers, GroupTopic, Member},
     error::{Error, ErrorCode},
@@ -24,7 +23,7 @@ use crate::{
     placement::{CanarySpec, Exemptions, IsolationRules},
     planning::place::checks::{check_unique, over},
     setter::setter,
-    state::{ClusterState, Settings, TopicId},
+    state::{ClusterFacts, ClusterState, Part, Settings, TopicId, replacement_note},
     value::{Field, Note, Object, Top, Value, brief, opens_json},
 };
 
@@ -106,11 +105,12 @@ impl AssignPartitionsRequest {
     /// field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         SIGNATURE.open(request, |object| {
-            let mut notes = Vec::new();
-            let topics = topics_in(&object, &mut notes)?;
+            let mut facts = ClusterFacts::default();
+            let topics = topics_in(&object, &mut facts)?;
+            let mut notes = facts.notes.collect(&[Part::Topics]);
             let members = object.required("members", "the members of the group")?;
             let members = members_in(&members, &topics, &mut notes)?;
-            let (canary, exempt) = rule_in(&object, &mut notes)?.unwrap_or_default();
+            let (canary, exempt) = rule_in(&object, &facts, &mut notes)?.unwrap_or_default();
             Ok(Self {
                 members,
                 topics,
@@ -128,18 +128,23 @@ impl AssignPartitionsRequest {
 }
 
 /// Reads `canary`, which defaults to the rule of a cluster given as `current`.
-fn rule_in(object: &Object<'_>, notes: &mut Vec<Note>) -> Result<Option<(CanarySpec, Exemptions)>, Error> {
+fn rule_in(
+    object: &Object<'_>,
+    facts: &ClusterFacts<'_>,
+    notes: &mut Vec<Note>,
+) -> Result<Option<(CanarySpec, Exemptions)>, Error> {
     let given = canary_in(object)?;
     let Some(current) = object.get("current")? else { return Ok(given) };
-    let Some(Settings { rules, .. }) = settings_in(&current)?.filter(Settings::has_rules) else {
+    let Some(Settings { rules, .. }) = Some(&facts.snapshot.settings).filter(|it| it.has_rules()) else {
+        notes.extend(facts.rule_note().filter(|_| given.is_none()));
         return Ok(given);
     };
-    let Some((canary, exempt)) = &given else { return only_canary(&current, &rules).map(Some) };
+    let Some((canary, exempt)) = &given else { return only_canary(&current, rules).map(Some) };
     // Clients ignore the pod.
     let pod = rules.as_slice().first().map(|rule| rule.pod.clone()).unwrap_or_default();
     let rule =
         CanarySpec { pod, interval: canary.interval }.rule().map(|rule| exempting(rule, exempt.clone()));
-    notes.extend(replacement_note(&rules, &IsolationRules::new(rule.into_iter().collect())?));
+    notes.extend(replacement_note(rules, &IsolationRules::new(rule.into_iter().collect())?));
     Ok(given)
 }
 
@@ -148,12 +153,17 @@ fn texts_in(object: &Object<'_>, name: &'static str) -> Result<Vec<String>, Erro
     field.list("ids", MAX_MEMBERS)?.map(|id| id.text("an id", MAX_NAME_BYTES).map(Into::into)).collect()
 }
 
-fn topics_in(object: &Object<'_>, notes: &mut Vec<Note>) -> Result<Vec<GroupTopic>, Error> {
+/// Reads the topics. The other facts of `current` go to `facts`.
+fn topics_in(object: &Object<'_>, facts: &mut ClusterFacts<'static>) -> Result<Vec<GroupTopic>, Error> {
     let topics: Vec<GroupTopic> = match (object.get("topics")?, object.get("current")?) {
         (Some(topics), None) => {
             topics.list("topics", MAX_TOPICS)?.map(|topic| topic_from(&topic)).collect::<Result<_, _>>()?
         }
-        (None, Some(current)) => topics_of(&state_from_input(&current, notes)?),
+        (None, Some(current)) => {
+            let (state, rest) = current_from(&current)?;
+            *facts = rest;
+            topics_of(&state)
+        }
         (None, None) => return Err(object.missing("topics", "the topics with their numbers of partitions")),
         (Some(_), Some(current)) => {
             return Err(current.error(

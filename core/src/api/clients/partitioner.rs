@@ -4,7 +4,7 @@ use alloc::{borrow::ToOwned as _, vec::Vec};
 
 use crate::{
     api::{
-        model::carried::rules_in,
+        model::read::rules_in,
         request::{
             declared::{Declared, Signature, fields},
             object::requested,

@@ -1,27 +1,27 @@
 //! `read_brokers`: the cluster from the texts that a person has.
 
-use alloc::{borrow::Cow, collections::BTreeMap, string::String, vec::Vec};
+use alloc::{borrow::Cow, vec::Vec};
 
 use crate::{
     analysis::similar_labels,
-    api::model::carried::{clear_moved_pods, replacement_note},
-    api::request::object::{requested, text_or_json},
-    cluster::{Broker, BrokerId, Rack},
-    error::{Error, ErrorCode, listed, named},
-    formats::{
-        BrokersText, Note, NoteCode, is_snapshot, parse_brokers, parse_name_map, refused, server_properties,
+    api::{
+        model::read::add_labels,
+        request::object::{requested, text_or_json},
     },
+    error::Error,
+    formats::{BrokersText, Hints, Note, NoteCode, read_text},
     setter::setter,
-    value::{Value, quoted},
+    state::Part,
+    value::Value,
 };
 
 /// Request for [`read_brokers`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct BrokersRequest<'a> {
-    /// The brokers: see [`parse_brokers`].
+    /// The brokers: see [`parse_brokers`](crate::formats::parse_brokers).
     pub brokers: Cow<'a, str>,
-    /// The rack of each broker: see [`parse_name_map`].
+    /// The rack of each broker: see [`parse_name_map`](crate::formats::parse_name_map).
     pub racks: Option<Cow<'a, str>>,
     /// The pod of each broker.
     pub pods: Option<Cow<'a, str>>,
@@ -75,101 +75,17 @@ impl<'a> BrokersRequest<'a> {
 /// Returns a format error; `BROKER_ID_NOT_REGISTERED` if a map names a broker that a complete listing lacks;
 /// `INVALID_REQUEST` if a map and the broker input disagree. The pods of a snapshot are replaced instead, with a note.
 pub fn read_brokers(request: &BrokersRequest<'_>) -> Result<BrokersText, Error> {
-    let mut read = parse_brokers("brokers", &request.brokers)?;
-    let BrokersText { brokers, notes, settings } = &mut read;
-    if let Some(racks) = &request.racks {
-        apply_racks(brokers, &parse_name_map("racks", racks)?, notes)?;
+    let mut read = read_text("brokers", &request.brokers, Hints::of(Part::Brokers))?.take_facts();
+    // The result has the listed brokers only. Its notes let a later call add those that are stopped.
+    read.pending.configs.topic.clear();
+    (read.topics, read.other_notes) = (None, Vec::new());
+    for (name, map) in [("racks", &request.racks), ("pods", &request.pods)] {
+        map.iter().try_for_each(|map| add_labels(&mut read, name, map))?;
     }
-    if let Some(pods) = &request.pods {
-        let map = parse_name_map("pods", pods)?;
-        if is_snapshot(&request.brokers) {
-            notes.extend(clear_moved_pods(brokers, |id| map.get(&id)?.as_ref()));
-        }
-        apply_pods(brokers, &map, notes)?;
-        if let Some(declared) = server_properties("pods", pods)?.filter(|it| it.settings.has_rules()) {
-            let rules = &mut settings.get_or_insert_default().rules;
-            notes.extend(replacement_note(rules, &declared.settings.rules));
-            *rules = declared.settings.rules;
-        }
-    }
-    notes.extend(similar_labels(brokers).iter().map(|message| Note::new(NoteCode::SimilarLabels, message)));
+    read.pending.changed.clear();
+    read.resolve(false)?;
+    let mut read = BrokersText::from(read);
+    let similar = similar_labels(&read.brokers);
+    read.notes.extend(similar.iter().map(|message| Note::new(NoteCode::SimilarLabels, message)));
     Ok(read)
-}
-
-fn check_known(
-    source: &str,
-    map: &BTreeMap<BrokerId, Option<String>>,
-    brokers: &[Broker],
-    notes: &mut Vec<Note>,
-) -> Result<(), Error> {
-    let mut ids: Vec<BrokerId> = brokers.iter().map(|broker| broker.id).collect();
-    ids.sort_unstable();
-    let unknown: Vec<BrokerId> = map.keys().filter(|id| ids.binary_search(id).is_err()).copied().collect();
-    match unknown.first() {
-        None => Ok(()),
-        Some(_) if notes.iter().any(|note| note.code == NoteCode::FencedBrokersMissing) => {
-            let message = format_args!(
-                "{source}: ignored {}, which the cluster does not list; a stopped broker is missing from this input",
-                named(&unknown)
-            );
-            notes.push(Note::new(NoteCode::UnknownBrokers, message));
-            Ok(())
-        }
-        Some(first) => Err(refused(
-            source,
-            ErrorCode::BrokerIdNotRegistered,
-            format_args!("the cluster has no {}; it has {}", named(&unknown), listed(&ids)),
-            first,
-        )
-        .with_number("broker", *first)),
-    }
-}
-
-fn contradiction(source: &str, id: BrokerId, known: &str, given: &str) -> Error {
-    let (given, known) = (quoted(given), quoted(known));
-    let what = format_args!("broker {id} is in {given} here and in {known} in the broker input");
-    refused(source, ErrorCode::InvalidRequest, what, &given).with_number("broker", id)
-}
-
-/// Sets the racks of the brokers.
-pub(crate) fn apply_racks(
-    brokers: &mut [Broker],
-    racks: &BTreeMap<BrokerId, Option<String>>,
-    notes: &mut Vec<Note>,
-) -> Result<(), Error> {
-    check_known("racks", racks, brokers, notes)?;
-    for broker in &mut *brokers {
-        // A rack map speaks of all brokers: one that it leaves out has no rack.
-        let rack = racks.get(&broker.id).cloned().flatten();
-        broker.rack = match (&broker.rack, rack) {
-            (Rack::Named(known), Some(rack)) if *known != rack => {
-                return Err(contradiction("racks", broker.id, known, &rack));
-            }
-            (Rack::Named(known), _) => Rack::Named(known.clone()),
-            (_, Some(rack)) => Rack::Named(rack),
-            (Rack::Unknown, None) if broker.fenced => Rack::Unknown,
-            (_, None) => Rack::None,
-        };
-    }
-    notes.retain(|note| note.code != NoteCode::RacksUnknown);
-    Ok(())
-}
-
-/// Sets the pods of the brokers.
-pub(crate) fn apply_pods(
-    brokers: &mut [Broker],
-    pods: &BTreeMap<BrokerId, Option<String>>,
-    notes: &mut Vec<Note>,
-) -> Result<(), Error> {
-    check_known("pods", pods, brokers, notes)?;
-    for broker in brokers {
-        match (&broker.pod, pods.get(&broker.id).cloned().flatten()) {
-            (Some(known), Some(pod)) if *known != pod => {
-                return Err(contradiction("pods", broker.id, known, &pod));
-            }
-            (_, Some(pod)) => broker.pod = Some(pod),
-            (_, None) => {}
-        }
-    }
-    Ok(())
 }

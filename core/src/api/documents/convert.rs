@@ -15,13 +15,17 @@ use crate::{
     cluster::BrokerId,
     error::Error,
     formats::{
-        BrokerSetEntry, Content, Document, Format, GenerateOutput, Half, Proposal, names_from, read_document,
+        BrokerSetEntry, Content, Document, Format, GenerateOutput, Half, Hints, Input, Proposal, names_from,
+        read_text,
     },
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES},
     setter::setter,
     spelling::Name,
-    state::{BrokerList, DiskCapacity, Group, LogDirs, Plan, Settings, TopicFilter, TopicState},
-    value::{Note, Object, Value},
+    state::{
+        BrokerList, BrokerThrottle, Configs, DiskCapacity, Group, LogDirs, Origin, Plan, Quorum, Settings,
+        Snapshot, TopicFilter, TopicState, Unknown,
+    },
+    value::{Note, NoteCode, Object, Value},
 };
 
 const PARSE_FIELDS: &[Declared] = fields! {
@@ -102,14 +106,27 @@ impl<'a> ParseRequest<'a> {
 /// ```
 ///
 /// # Errors
-/// Returns the errors of [`read_document`].
+/// Returns the errors of [`read_document`](crate::formats::read_document).
 pub fn parse(request: &ParseRequest<'_>) -> Result<Document, Error> {
-    let mut document = read_document("text", request.text, request.format, request.half)?;
+    parsed(request).map(|parsed| parsed.document)
+}
+
+/// A document, with the facts of its input that [`Content`] cannot hold.
+pub(crate) struct Parsed {
+    document: Document,
+    rest: Input,
+}
+
+/// Like [`parse`], but loses no fact, so that the result can stand for its input.
+pub(crate) fn parsed(request: &ParseRequest<'_>) -> Result<Parsed, Error> {
+    let mut rest =
+        read_text("text", request.text, Hints { format: request.format, half: request.half, part: None })?;
+    let mut document = rest.take_document();
     if request.topics != TopicFilter::ALL {
         let field = if request.topics.topics.is_some() { "topics" } else { "internalTopics" };
         document.content = document.content.of_topics(&Name(field).to_string(), &request.topics)?;
     }
-    Ok(document)
+    Ok(Parsed { document, rest })
 }
 
 const CONVERT_FIELDS: &[Declared] = fields! {
@@ -164,7 +181,7 @@ impl<'a> ConvertRequest<'a> {
 /// Converts an input to another format.
 ///
 /// # Errors
-/// Returns the errors of [`read_document`], [`Content::of_topics`] and [`Content::write`].
+/// Returns the errors of [`read_document`](crate::formats::read_document), [`Content::of_topics`] and [`Content::write`].
 pub fn convert(request: &ConvertRequest<'_>) -> Result<String, Error> {
     let mut content = parse(&request.from)?.content;
     if let Some(topic) = request.topic {
@@ -187,7 +204,26 @@ impl Serialize for Document {
     }
 }
 
+impl Serialize for Parsed {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        let (facts, mut data) = (&self.rest.facts, DocumentData::from(&self.document));
+        if !matches!(self.document.content, Content::Snapshot(_)) {
+            data.add_details(&facts.snapshot);
+            // The note of a tool's output already says that stopped brokers are missing.
+            data.unknown.take_if(|_| {
+                self.document.notes.iter().any(|note| note.code == NoteCode::FencedBrokersMissing)
+            });
+        }
+        data.what = self.rest.what;
+        data.configs = Some(&facts.pending.configs).filter(|configs| !configs.is_empty());
+        data.may_be_filtered =
+            (self.document.format == Format::Snapshot && facts.scope.topics == Origin::Text).then_some(true);
+        data.serialize(serializer)
+    }
+}
+
 crate::schema::schema_as!(Document => DocumentData<'static>);
+crate::schema::schema_as!(Parsed => DocumentData<'static>);
 
 /// The parsed content of an input. Only the fields that its format provides are set.
 #[derive(Default, Serialize)]
@@ -246,6 +282,51 @@ struct DocumentData<'a> {
     /// The rules and settings in a snapshot or in `server.properties`.
     #[serde(skip_serializing_if = "Option::is_none")]
     settings: Option<&'a Settings>,
+    /// The cluster id.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    cluster_id: Option<&'a str>,
+    /// The Kafka release of the brokers.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    kafka_version: Option<&'a str>,
+    /// The controller quorum.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    quorum: Option<&'a Quorum>,
+    /// The brokers' replication throttles.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    throttles: Option<&'a [BrokerThrottle]>,
+    /// The facts that the source could not show.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    unknown: Option<&'a [Unknown]>,
+    /// The configs of topics and brokers that this input does not list.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    configs: Option<&'a Configs>,
+    /// Set if the format is `snapshot`, but the topics come from a tool's output and so may not be all.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    may_be_filtered: Option<bool>,
+}
+
+impl<'a> DocumentData<'a> {
+    fn add_details(&mut self, snapshot: &'a Snapshot) {
+        // Lists every field, so that a new one does not compile until it is considered here.
+        let Snapshot {
+            cluster_id,
+            kafka_version,
+            groups,
+            unknown,
+            quorum,
+            disks,
+            throttles,
+            settings,
+            brokers: _,
+            topics: _,
+            log_dirs: _,
+        } = snapshot;
+        (self.cluster_id, self.kafka_version) = (cluster_id.as_deref(), kafka_version.as_deref());
+        (self.settings, self.groups, self.quorum) = (settings.if_any(), groups.as_deref(), quorum.as_ref());
+        self.disks = Some(disks.as_slice()).filter(|disks| !disks.is_empty());
+        self.throttles = Some(throttles.as_slice()).filter(|throttles| !throttles.is_empty());
+        self.unknown = Some(unknown.as_slice()).filter(|unknown| !unknown.is_empty());
+    }
 }
 
 impl<'a> From<&'a Document> for DocumentData<'a> {
@@ -263,11 +344,7 @@ impl<'a> From<&'a Document> for DocumentData<'a> {
             ..Self::default()
         };
         match content {
-            Content::Snapshot(snapshot) => {
-                data.settings = snapshot.settings.if_any();
-                data.groups = snapshot.groups.as_deref();
-                data.disks = Some(snapshot.disks.as_slice()).filter(|disks| !disks.is_empty());
-            }
+            Content::Snapshot(snapshot) => data.add_details(snapshot),
             Content::Brokers(_) | Content::Cluster(..) | Content::State(_) | Content::LogDirs(_) => {}
             Content::Plan(plan) => data.plan = Some(plan),
             Content::Plans(GenerateOutput { current, proposed }) => {

@@ -1,31 +1,34 @@
 //! `snapshot`: what Kafka's clients say of a cluster, as one document that every report takes.
 
-use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
+use alloc::{collections::BTreeMap, format, string::String, sync::Arc, vec::Vec};
 
 use super::declared_pods::read_declared_pods;
 use crate::{
     analysis::{KafkaVersion, sizes_after},
-    api::execute::lease::log_from,
-    api::model::carried::settings_in,
-    api::request::{
-        declared::{Declared, Signature, fields},
-        inputs::plan_from_input,
+    api::{
+        model::read::{add_input, add_parts},
+        request::{
+            declared::{Declared, Signature, fields},
+            inputs::{check_not_withheld, log_from, plan_from_input},
+        },
     },
     cluster::BrokerId,
     error::{Error, count_of, listed},
-    execute::adopt_published,
     formats::{
-        DiskReader, brokers_from, described_quorum_from, disks_from, facts_json, groups_from, names_from,
-        read_snapshot, snapshot_json, state_from, throttles_from, topic_name, unknown_from,
+        Format, Hints, Record, add_configs, described_quorum_from, disks_from, facts_json, names_from,
+        read_input, snapshot_json, throttles_from, topic_configs_from, topic_name, unknown_from,
     },
-    limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_TOPICS},
+    limits::{MAX_NAME_BYTES, MAX_PARTITIONS},
     setter::setter,
-    state::{ClusterFacts, ClusterState, Fact, Plan, Snapshot, TopicState, Unknown, add_stopped_brokers},
+    state::{
+        ClusterFacts, ClusterState, Fact, Origin, Part, Plan, Published, Rank, Snapshot, Subject, TopicState,
+        Unknown,
+    },
     value::{Object, Value},
 };
 
 const FIELDS: &[Declared] = fields! {
-    /// A snapshot to rewrite, in place of the facts below.
+    /// A snapshot to rewrite. The facts below take precedence over it.
     snapshot: "text",
     /// Whether to replace the names of topics, groups and log directories.
     redact: "flag",
@@ -93,143 +96,132 @@ impl SnapshotRequest {
 
     setter!(const fn with_redact, redact: bool);
 
-    /// Reads a request from plain data: `redact`, and either a `snapshot` as text or the facts as clients return them.
+    /// Reads a request from plain data: `redact`, a `snapshot` as text, and facts as clients return them.
     /// The npm package's `SnapshotRequest` documents each field.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` with the field path, or an error from parsing the snapshot.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        let (facts, redact) = facts_from(request)?;
+        let (facts, _, redact) = facts_from(request)?;
         Ok(Self { read: facts.into_snapshot(), redact })
     }
 }
 
-fn facts_from(request: &Value) -> Result<(ClusterFacts, bool), Error> {
+/// The fields that each stand for a part.
+const PARTS: [(&str, &[Subject]); 4] = [
+    ("topics", &[Subject::Part(Part::Topics), Subject::Settings]),
+    ("brokers", &[Subject::Part(Part::Brokers), Subject::Settings]),
+    ("logDirs", &[Subject::Part(Part::LogDirs)]),
+    ("groups", &[Subject::Part(Part::Groups)]),
+];
+
+/// Returns the facts, how much to record about their inputs, and whether to redact them.
+fn facts_from(request: &Value) -> Result<(ClusterFacts<'static>, Record, bool), Error> {
     SIGNATURE.open(request, |object| {
-        let mut facts = match object.get("snapshot")? {
-            Some(field) => read_snapshot(&field.path(), field.text("a snapshot", MAX_TEXT_BYTES)?)?,
-            None => read_from(&object)?.into(),
+        let (mut facts, redact) = (ClusterFacts::default(), object.flag_or("redact", false)?);
+        if let Some(field) = object.get("snapshot")? {
+            let hints = Hints { format: Some(Format::Snapshot), ..Hints::default() };
+            add_input(&mut facts, read_input(&field, hints)?.take_facts(), "snapshot", 0)?;
+        }
+        let only_rewrites = ["snapshot", "redact", "duringPlan", "afterPlan"];
+        let mut has_more = false;
+        for field in FIELDS.iter().filter(|field| !only_rewrites.contains(&field.name)) {
+            has_more |= object.has(field.name)?;
+        }
+        let record = match facts.scope.is_recorded {
+            false => Record::Least,
+            true if has_more || redact => Record::Kinds,
+            true => Record::Notes,
         };
+        if has_more {
+            add_described(&mut facts, &object)?;
+        }
         for (name, completes) in [("duringPlan", false), ("afterPlan", true)] {
             if let Some(field) = object.get(name)? {
+                check_not_withheld(&field)?;
                 project(&mut facts, &plan_from_input(&field, None, &mut Vec::new())?, completes);
             }
         }
-        Ok((facts, object.flag_or("redact", false)?))
+        Ok((facts, record, redact))
     })
 }
 
 /// Runs [`snapshot()`] on plain data, without building the public form of the log directories.
 pub(crate) fn snapshot_from_value(request: &Value) -> Result<String, Error> {
-    let (mut facts, redact) = facts_from(request)?;
+    let (mut facts, record, redact) = facts_from(request)?;
     if redact {
         facts.redact();
     }
-    Ok(facts_json(&facts))
+    Ok(facts_json(&facts, record))
 }
 
 /// Moves the cluster to the start or the end of a plan. Partitions that only the plan names are added.
-fn project(ClusterFacts { snapshot, sizes, .. }: &mut ClusterFacts, plan: &Plan, completes: bool) {
-    let state = snapshot.topics.get_or_insert_default();
+fn project(
+    ClusterFacts { snapshot, topics, sizes, .. }: &mut ClusterFacts<'_>,
+    plan: &Plan,
+    completes: bool,
+) {
+    let state = topics.get_or_insert_default().to_mut();
     state.add_missing(ClusterState::from_plan(plan));
     if let Some(sizes) = sizes.as_mut().filter(|_| completes) {
-        *sizes = sizes_after(state, plan, sizes, &mut snapshot.disks);
+        *sizes = Arc::new(sizes_after(state, plan, sizes, &mut snapshot.disks));
     }
     *state = if completes { state.after(plan) } else { state.during(plan) };
 }
 
-/// What clients say, in one order whoever says it.
-fn read_from(object: &Object<'_>) -> Result<Snapshot, Error> {
-    let mut read = Snapshot {
+/// Adds what clients have described, and sorts it so that every client gives the same snapshot.
+fn add_described(facts: &mut ClusterFacts<'_>, object: &Object<'_>) -> Result<(), Error> {
+    add_parts(facts, object, &PARTS)?;
+    if facts.scope.topics == Origin::Data || !facts.has(Part::Topics) {
+        facts.scope.topics = Origin::Snapshot;
+    }
+    // No broker may have answered.
+    facts.sizes.take_if(|sizes| sizes.brokers.is_empty());
+    if let Some(dirs) = object.get("emptyLogDirs")? {
+        let mut read = read_input(&dirs, Hints::of(Part::LogDirs))?.take_facts();
+        (read.sizes, read.listing, read.snapshot.disks) = (None, None, Vec::new());
+        facts.merge(read, Rank::Argument(&[]))?;
+    }
+    facts.merge(details_in(object)?, Rank::Input { field: "clusterId", name: "the request" })?;
+    if let Some(field) = object.get("unknown")? {
+        let unknown = unknown_from(&field)?;
+        // The caller knows better why stopped brokers are missing.
+        facts.snapshot.unknown.retain(|known| {
+            known.what != Fact::FencedBrokers || unknown.iter().all(|it| it.what != known.what)
+        });
+        facts.add_unknown(unknown);
+    }
+    facts.pending.declared_rule = read_declared_pods(object, &mut facts.snapshot)?;
+    facts.resolve(false)?;
+    facts.sort();
+    let Some(state) = &mut facts.topics else { return Ok(()) };
+    add_reassignments(state.to_mut(), object)?;
+    let unknown = left_out(state.to_mut(), object)?;
+    facts.add_unknown(unknown);
+    Ok(())
+}
+
+/// Reads the fields that list no broker or topic.
+fn details_in(object: &Object<'_>) -> Result<ClusterFacts<'static>, Error> {
+    let reported = object.optional_wide("metadataVersion")?.and_then(KafkaVersion::of_metadata_version);
+    let inferred =
+        object.optional_text("kafkaVersion", "a release", MAX_NAME_BYTES)?.and_then(KafkaVersion::parse);
+    let mut facts = ClusterFacts::from(Snapshot {
         cluster_id: object.optional_text("clusterId", "the cluster's id", MAX_NAME_BYTES)?.map(Into::into),
-        unknown: object.get("unknown")?.map_or(Ok(Vec::new()), |field| unknown_from(&field))?,
+        kafka_version: reported.or(inferred).map(|version| format!("{version}")),
         quorum: object.get("quorum")?.map(|field| described_quorum_from(&field)).transpose()?,
         disks: object.get("disks")?.map_or(Ok(Vec::new()), |field| disks_from(&field))?,
         throttles: object.get("throttles")?.map_or(Ok(Vec::new()), |field| throttles_from(&field))?,
         ..Snapshot::default()
-    };
-    let reported = object.optional_wide("metadataVersion")?.and_then(KafkaVersion::of_metadata_version);
-    let inferred =
-        object.optional_text("kafkaVersion", "a release", MAX_NAME_BYTES)?.and_then(KafkaVersion::parse);
-    read.kafka_version = reported.or(inferred).map(|version| format!("{version}"));
-    let mut cordoned = Vec::new();
-    if let Some(dirs) = object.get("emptyLogDirs")? {
-        cordoned = DiskReader::read_log_dirs(&dirs, &mut Vec::new())?.1;
-    }
-    if let Some(dirs) = object.get("logDirs")? {
-        let (mut log_dirs, all_cordoned) = DiskReader::read_log_dirs(&dirs, &mut Vec::new())?;
-        log_dirs.sort();
-        // No broker may have answered.
-        read.log_dirs = Some(log_dirs).filter(|log_dirs| !log_dirs.brokers.is_empty());
-        cordoned = all_cordoned;
-    }
-    if let Some(brokers) = object.get("brokers")? {
-        read.settings = settings_in(&brokers)?.unwrap_or_default();
-        let mut brokers = brokers_from(&brokers)?;
-        brokers.sort_by_key(|broker| broker.id);
-        for broker in &mut brokers {
-            broker.cordoned |= cordoned.contains(&broker.id);
-        }
-        read.brokers = Some(brokers);
-    }
-    let declared = read_declared_pods(object, &mut read)?;
-    if let Some(topics) = object.get("topics")? {
-        // What a client says of errors is told below, by what is missing for them.
-        let mut state = state_from(&topics, &mut Vec::new())?;
-        state.topics.sort_by(|left, right| left.name.cmp(&right.name));
-        add_configs(&mut state, object)?;
-        add_reassignments(&mut state, object)?;
-        read.unknown.extend(left_out(&mut state, object)?);
-        if let Some(brokers) = &mut read.brokers
-            && read.unknown.iter().any(|unknown| unknown.what == Fact::FencedBrokers)
-        {
-            add_stopped_brokers(brokers, &state);
-        }
-        read.topics = Some(state);
-    }
-    if let Some(groups) = object.get("groups")? {
-        let mut groups = groups_from(&groups)?;
-        groups.sort_by(|left, right| left.id.cmp(&right.id));
-        // Two brokers may list a group while its coordinator changes.
-        groups.dedup_by(|left, right| left.id == right.id);
-        for group in &mut groups {
-            group.topics.sort_unstable();
-            group.topics.dedup();
-        }
-        read.groups = Some(groups);
+    });
+    if let Some(configs) = object.get("configs")? {
+        add_configs(&mut facts, topic_configs_from(&configs)?);
     }
     let log = object.get("ruleLog")?.as_ref().map(log_from).transpose()?;
     let problem = object.optional_text("ruleProblem", "a reason", MAX_NAME_BYTES)?;
-    adopt_published(&mut read, problem.map(|it| Err(it.into())).or(log.map(Ok)), declared);
-    read.unknown.sort_by(|left, right| (left.what, &left.why).cmp(&(right.what, &right.why)));
-    Ok(read)
-}
-
-/// The field `configs`: `{"orders": {"min.insync.replicas": "2"}}`, or an object with the value as `value`.
-fn add_configs(state: &mut ClusterState, object: &Object<'_>) -> Result<(), Error> {
-    let Some(configs) = object.get("configs")? else { return Ok(()) };
-    let mut by_topic = BTreeMap::new();
-    for (topic, configs) in configs.entries("configs by topic {name: {config: value}}", MAX_TOPICS)? {
-        let mut of_topic = Vec::new();
-        for (name, config) in configs.entries("configs {name: value}", MAX_NAME_BYTES)? {
-            let value = match config.value() {
-                Value::Map(_) => config.open_object("a config")?.get("value")?,
-                Value::Null => None,
-                _ => Some(config),
-            };
-            if let Some(value) = value {
-                of_topic.push((String::from(name), value.text("the config's value", MAX_TEXT_BYTES)?.into()));
-            }
-        }
-        of_topic.retain(|(_, value): &(String, String)| !value.is_empty());
-        of_topic.sort_unstable();
-        by_topic.insert(topic, of_topic);
-    }
-    for topic in &mut state.topics {
-        // Who may not see a topic's configs gets none of them, and every topic has some.
-        topic.configs = by_topic.remove(topic.name.as_str()).filter(|configs| !configs.is_empty());
-    }
-    Ok(())
+    facts.pending.rule_topic =
+        problem.map(|it| Published::unknown(it.into())).or(log.map(|log| log.published()));
+    Ok(facts)
 }
 
 /// The field `reassignments`: `[{topic, partition, adding, removing}]`.
@@ -265,7 +257,7 @@ fn left_out(state: &mut ClusterState, object: &Object<'_>) -> Result<Vec<Unknown
         state.topics.iter().filter(|topic| !is_shown(topic)).map(|topic| topic.name.clone()).collect();
     state.topics.retain(is_shown);
     let topics = &state.topics;
-    let mut missing: Vec<(Fact, Vec<String>)> = vec![(Fact::Topics, empty)];
+    let mut missing: Vec<(Fact, Vec<String>)> = [(Fact::Topics, empty)].into();
     if let Some(names) = object.get("topicNames")? {
         let is_there = |name: &String| topics.binary_search_by(|topic| topic.name.cmp(name)).is_ok();
         let mut hidden = names_from(&names)?;

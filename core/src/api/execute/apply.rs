@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use super::inputs::{OBSERVATION, OVERRIDE, RUN, cluster_from, now_from, rules_from, saved_plan_from};
+use super::inputs::{OBSERVATION, OVERRIDE, RUN, cluster_from, now_from, saved_plan_from};
 use crate::{
     api::request::{
         declared::{Declared, Signature, fields},
@@ -59,14 +59,15 @@ impl ApplyRequest {
             let journal = object.optional_text("journal", "a journal", MAX_TEXT_BYTES)?;
             let throttle =
                 object.get("throttle")?.map(|field| positive(&field, "bytes per second")).transpose()?;
+            let (cluster, rules) = cluster_from(&object)?;
             Ok(Self {
-                cluster: cluster_from(&object)?,
+                cluster,
                 now: now_from(&object)?,
                 plan: object.get("plan")?.as_ref().map(saved_plan_from).transpose()?,
                 journal: journal.map(ApplyJournal::from_text).transpose()?,
                 first: object.flag_or("first", false)?,
                 failures: failures_from(&object)?,
-                rules: rules_from(&object)?,
+                rules,
                 cancel: object.flag_or("cancel", false)?,
                 throttle: throttle.map(Into::into),
                 max_moves_per_broker: number("maxMovesPerBroker", i32::MAX)?,

@@ -3,7 +3,7 @@
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
-    inputs::{OBSERVATION, OVERRIDE, RUN, cluster_from, now_from, rules_from},
+    inputs::{OBSERVATION, OVERRIDE, RUN, cluster_from, now_from},
     offsets::{self, memory_from, readings_from},
     probe::{samples_from, thresholds_from},
 };
@@ -91,14 +91,15 @@ impl DeployRequest {
             let number = |name| object.optional_number(name, i32::MAX, ErrorCode::InvalidRequest);
             let journal = object.optional_text("journal", "a journal", MAX_TEXT_BYTES)?;
             let pod = |field: Field<'_>| field.text("a pod's name", MAX_NAME_BYTES).map(String::from);
+            let (cluster, rules) = cluster_from(&object)?;
             Ok(Self {
-                cluster: cluster_from(&object)?,
+                cluster,
                 now: now_from(&object)?,
                 build: object.text("build", "a name for the build", MAX_TEXT_BYTES)?.into(),
                 journal: journal.map(DeployJournal::from_text).transpose()?,
                 first: object.flag_or("first", false)?,
                 commands: list_from(object.get("commands")?, "commands", command_from)?,
-                rules: rules_from(&object)?,
+                rules,
                 pod_order: list_from(object.get("podOrder")?, "pods", pod)?,
                 at_once: number("atOnce")?,
                 margin: object.optional_id("margin")?.map_or(0, i32::unsigned_abs),

@@ -1,14 +1,16 @@
-//! Reads the request of `leaseStep`, and the rule topic in any request.
+//! Reads the request of `leaseStep`.
 
 use alloc::string::String;
 
-use super::inputs::time_from;
 use crate::{
-    api::request::declared::{Declared, Signature, fields},
+    api::request::{
+        declared::{Declared, Signature, fields},
+        inputs::{log_from, time_from},
+    },
     error::Error,
-    execute::{LeaseRequest, RuleLog},
-    limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
-    value::{Field, Value},
+    execute::LeaseRequest,
+    limits::MAX_NAME_BYTES,
+    value::Value,
 };
 
 const FIELDS: &[Declared] = fields! {
@@ -66,19 +68,4 @@ impl LeaseRequest {
             })
         })
     }
-}
-
-/// Reads `{records: [{offset, key, value}], end}`.
-pub(crate) fn log_from(field: &Field<'_>) -> Result<RuleLog, Error> {
-    let object = field.object("the rule topic", &["records", "end"])?;
-    let mut log = RuleLog::new(time_from(&object.required("end", "the end offset")?, "an offset")?);
-    for record in object.required("records", "a list of records")?.list("records", MAX_TOPICS)? {
-        let record = record.object("a record", &["offset", "key", "value"])?;
-        log.add(
-            time_from(&record.required("offset", "the record's offset")?, "an offset")?,
-            record.optional_text("key", "the record's key", MAX_TEXT_BYTES)?.unwrap_or_default(),
-            record.optional_text("value", "the record's value", MAX_TEXT_BYTES)?,
-        );
-    }
-    Ok(log)
 }

@@ -2,9 +2,11 @@
 
 use alloc::vec::Vec;
 
-use super::inputs::time_from;
 use crate::{
-    api::request::declared::{Declared, fields},
+    api::request::{
+        declared::{Declared, fields},
+        inputs::time_from,
+    },
     error::Error,
     execute::{GroupOffsets, OffsetReading, PartitionOffsets, ProbeMemory, TopicOffsets},
     limits::{MAX_MEMBERS, MAX_NAME_BYTES, MAX_PARTITIONS, MAX_READINGS, MAX_TEXT_BYTES, MAX_TOPICS},

@@ -3,13 +3,13 @@
 use alloc::vec::Vec;
 
 use super::{
-    inputs::{OBSERVATION, cluster_from, now_from, rules_from, time_from},
+    inputs::{OBSERVATION, cluster_from, now_from},
     offsets::{self, memory_from, readings_from},
 };
 use crate::{
     api::request::{
         declared::{Declared, Signature, fields},
-        inputs::ids_from_input,
+        inputs::{ids_from_input, time_from},
         parts,
     },
     error::{Error, ErrorCode},
@@ -124,12 +124,13 @@ impl ProbeRequest {
         STEP.open(request, |object| {
             let now = now_from(&object)?;
             let baseline = object.optional_text("baseline", "a stored baseline", MAX_TEXT_BYTES)?;
+            let (cluster, rules) = cluster_from(&object)?;
             Ok(Self {
-                cluster: cluster_from(&object)?,
+                cluster,
                 now,
                 started: object.get("started")?.map_or(Ok(now), |field| time_from(&field, "seconds"))?,
                 samples: samples_from(&object)?,
-                rules: rules_from(&object)?,
+                rules,
                 canaries: object.get("canaries")?.as_ref().map(ids_from_input).transpose()?,
                 duration_seconds: object.optional_id("durationSeconds")?.map(i32::unsigned_abs),
                 thresholds: thresholds_from(&object)?,

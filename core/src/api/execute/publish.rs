@@ -3,25 +3,25 @@
 use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
 use serde::Serialize;
 
-use super::lease::log_from;
 use crate::{
     analysis::{Counts, Finding, FindingCode, Severity, Verdict, ignored_rules},
     api::{
-        PlaceRequest, TopicRequest,
         model::cluster::ClusterModel,
-        place,
         request::{
             declared::{Declared, Signature, fields},
+            inputs::log_from,
             parts,
         },
     },
     cluster::{Broker, BrokerId},
     error::{Error, ErrorCode, named},
-    execute::{ActionKind, ClusterAction, RuleLog, RuleRecord, StepStatus, rule_record, unfit_topic},
+    execute::{
+        ActionKind, ClusterAction, Layout, REQUIRED_CONFIGS, RuleLog, RuleRecord, StepStatus, rule_record,
+    },
     formats::refused,
     limits::{MAX_NAME_BYTES, MAX_RECORD_BYTES},
     placement::RULE_TOPIC,
-    state::{Published, RuleSource, ids_where, pod_members, rules_text, same_rules},
+    state::{Published, RuleSource, ids_where, pod_members, rules_text, same_rules, unfit_topic},
     value::{Object, Value, brief, cut, quoted},
 };
 
@@ -61,7 +61,7 @@ pub(crate) struct PublishStep {
     pub revision: String,
     /// The action that creates the rule topic, if it does not exist.
     pub creation: Option<ClusterAction>,
-    /// The configs of that topic.
+    /// The configs of the topic. Without a `creation`, set them on the existing topic once the `moves` have finished.
     pub topic_configs: BTreeMap<&'static str, String>,
     /// The tombstones of unreadable records. Write them before taking the lease.
     pub repairs: Vec<RuleRecord>,
@@ -73,11 +73,21 @@ pub(crate) struct PublishStep {
     pub counts: Counts,
     /// The obstacles and risks.
     pub findings: Vec<Finding>,
+    /// The reassignments that replicate an existing topic outside the isolated pods, before it gets its first rule.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub moves: Vec<ClusterAction>,
+    /// The names of the `topicConfigs` that the rule depends on. Leave out any other that the cluster rejects.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub required_configs: Vec<&'static str>,
+    /// Whether the topic has records that cannot be read, which `ignoreClusterRule` replaces.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    #[cfg_attr(feature = "schema", schemars(extend("const" = true)))]
+    pub has_unreadable_records: bool,
 }
 
 /// Returns the step for a request as plain data.
 pub(crate) fn publish_step(cluster: &ClusterModel<'_>, request: &Value) -> Result<PublishStep, Error> {
-    SIGNATURE.open(request, |object| cluster.borrowed().read(&object)?.publish(&object))
+    SIGNATURE.open(request, |object| cluster.borrowed().with_arguments(&object)?.publish(&object))
 }
 
 impl ClusterModel<'_> {
@@ -93,22 +103,29 @@ impl ClusterModel<'_> {
             (new.rules, new.pods) = (self.cluster.rules.clone(), pod_members(self.brokers()));
             findings = self.risks()?;
         }
+        let revision = log.as_ref().unwrap_or(&RuleLog::default()).revision();
+        let holds_rule = log.as_ref().is_some_and(RuleLog::has_rule_record);
+        if holds_rule && !withdraws {
+            findings.extend(self.topic_risks());
+        }
         let mut reject = |code, message: String| findings.push(Finding::new(code, Severity::Error, message));
         let stored = log.as_ref().map_or(Ok(None), RuleLog::publication);
         if let (Err(problem), false) = (&stored, object.flag_or("ignoreClusterRule", false)?) {
             reject(FindingCode::RuleUnknown, format!("the cluster's rule is unknown: {problem}"));
         }
-        let revision = log.as_ref().unwrap_or(&RuleLog::default()).revision();
         let old = stored.clone().ok().flatten();
         if text("revision")?.is_some_and(|confirmed| confirmed != revision) {
             let by = old.as_ref().and_then(|it| it.by.as_deref()).unwrap_or("someone else");
             reject(FindingCode::PlanStale, format!("{by} has published meanwhile; review the change again"));
         }
-        let step = PublishStep { revision, ..PublishStep::default() };
+        let step =
+            PublishStep { revision, has_unreadable_records: stored.is_err(), ..PublishStep::default() };
         let mut changes = changes(old.as_ref().unwrap_or(&Published::default()), &new);
         changes.extend(stored.err().map(|problem| format!("discard what cannot be read: {problem}")));
-        let (counts, is_unchanged) =
-            (Counts::ordered(&mut findings), changes.is_empty() && log.is_some() == old.is_some());
+        let (counts, is_unchanged) = (
+            Counts::ordered(&mut findings),
+            changes.is_empty() && log.as_ref().is_none_or(RuleLog::is_unused) == old.is_none(),
+        );
         let step = PublishStep { verdict: counts.verdict(), counts, findings, ..step };
         if step.counts.error > 0 {
             return Ok(PublishStep {
@@ -127,9 +144,7 @@ impl ClusterModel<'_> {
                 format_args!("the pods and rules take {size} bytes, but the limit is {MAX_RECORD_BYTES}");
             return Err(refused("rules", ErrorCode::LimitExceeded, what, &size));
         }
-        let replicas = log.is_none().then(|| self.rule_topic_replicas()).transpose()?;
-        changes.extend(replicas.iter().map(|ids| format!("create topic {RULE_TOPIC} on {}", named(ids))));
-        Ok(PublishStep {
+        let mut step = PublishStep {
             status: StepStatus::Confirm,
             message: if withdraws {
                 "withdraw the rule".into()
@@ -137,15 +152,20 @@ impl ClusterModel<'_> {
                 format!("publish {}", rules_text(&new.rules))
             },
             changes,
-            topic_configs: replicas.as_ref().map(|ids| topic_configs(ids.len())).unwrap_or_default(),
-            creation: replicas.map(|ids| ClusterAction {
-                assignment: vec![ids],
-                ..ClusterAction::on(ActionKind::CreateTopic, RULE_TOPIC, 0)
-            }),
             repairs: log.as_ref().map(RuleLog::repairs).unwrap_or_default(),
             records: vec![record],
             ..step
-        })
+        };
+        if !holds_rule {
+            self.prepare_topic(&mut step, log.is_some())?;
+        }
+        if !step.topic_configs.is_empty() {
+            step.required_configs = REQUIRED_CONFIGS.into();
+            step.changes.extend(
+                step.creation.is_none().then(|| format!("make topic {RULE_TOPIC} a compacted topic")),
+            );
+        }
+        Ok(step)
     }
 
     /// Returns what speaks against publishing this cluster's pods and rules.
@@ -177,9 +197,6 @@ impl ClusterModel<'_> {
             let message = format!("{difference}; the broker configs set those, so change them there");
             add(FindingCode::RuleConflict, Severity::Error, message);
         }
-        if let Some(problem) = self.topic(RULE_TOPIC).and_then(unfit_topic) {
-            add(FindingCode::RuleUnknown, Severity::Error, problem);
-        }
         Ok(findings)
     }
 
@@ -188,22 +205,55 @@ impl ClusterModel<'_> {
             && broker.pod.as_ref().is_some_and(|pod| self.rules().iter().all(|it| it.pod != *pod))
     }
 
-    /// Chooses up to three brokers outside the isolated pods. It takes two if no topic has more, so that the rule
-    /// topic does not block a drain that the others allow.
-    fn rule_topic_replicas(&self) -> Result<Vec<BrokerId>, Error> {
-        let stable: Vec<Broker> = self.brokers().iter().filter(|it| self.is_stable(it)).cloned().collect();
-        let partitions = self
-            .topics()
-            .iter()
-            .flat_map(|state| &state.topics)
-            .flat_map(|it| &it.partitions)
-            .collect::<Vec<_>>();
-        let highest = partitions.iter().map(|now| now.target().len()).max().unwrap_or(3);
-        let factor = i16::try_from(highest.clamp(2, 3).min(stable.len())).unwrap_or(1);
-        let mut request = PlaceRequest::new(stable, vec![TopicRequest::new(RULE_TOPIC, 1, factor)], 0);
-        request.rack_aware = request.brokers.iter().all(|broker| broker.rack.name().is_some());
-        let plan = place(&request)?.to_plan();
-        Ok(plan.entries.into_iter().flat_map(|entry| entry.replicas).collect())
+    /// Adds what creates the rule topic, or what makes one fit that holds no rule yet.
+    fn prepare_topic(&self, step: &mut PublishStep, exists: bool) -> Result<(), Error> {
+        let topic = self.topic(RULE_TOPIC).filter(|_| exists);
+        // A move to a stopped broker would not finish.
+        let is_candidate = |broker: &&Broker| self.is_stable(broker) && !(exists && broker.fenced);
+        let stable: Vec<Broker> = self.brokers().iter().filter(is_candidate).cloned().collect();
+        if exists && (topic.is_none() || stable.is_empty()) {
+            if topic.and_then(unfit_topic).is_some() {
+                step.topic_configs = [("cleanup.policy", "compact".into())].into();
+            }
+            return Ok(());
+        }
+        let layout = Layout::new(stable, self.topics())?;
+        let ids = named(&layout.replicas);
+        let Some(topic) = topic else {
+            let action = ClusterAction::on(ActionKind::CreateTopic, RULE_TOPIC, 0);
+            step.creation = Some(ClusterAction { assignment: vec![layout.replicas.clone()], ..action });
+            step.topic_configs = layout.configs();
+            step.changes.push(format!("create topic {RULE_TOPIC} on {ids}"));
+            return Ok(());
+        };
+        step.moves = layout.moves(topic);
+        step.changes.extend(
+            (!step.moves.is_empty())
+                .then(|| format!("move topic {RULE_TOPIC}, which holds no rule yet, to {ids}")),
+        );
+        if !step.moves.is_empty() || unfit_topic(topic).is_some() {
+            step.topic_configs = layout.configs();
+        }
+        Ok(())
+    }
+
+    /// Returns the findings about a rule topic that is in use.
+    fn topic_risks(&self) -> Vec<Finding> {
+        let Some(topic) = self.topic(RULE_TOPIC) else { return Vec::new() };
+        let unfit = unfit_topic(topic)
+            .map(|problem| Finding::new(FindingCode::RuleUnknown, Severity::Error, problem));
+        let is_single = topic.partitions.first().is_some_and(|now| now.replicas.len() == 1);
+        let message = format_args!(
+            "topic {RULE_TOPIC} has one replica, so one broker can block every run; raise its replication factor"
+        );
+        let has_room = self.brokers().iter().filter(|broker| self.is_stable(broker)).nth(1).is_some();
+        unfit
+            .into_iter()
+            .chain(
+                (is_single && has_room)
+                    .then(|| Finding::new(FindingCode::SingleReplica, Severity::Warning, message)),
+            )
+            .collect()
     }
 }
 
@@ -229,23 +279,4 @@ fn changes(old: &Published, new: &Published) -> Vec<String> {
         });
     }
     changes
-}
-
-/// Returns configs that keep the topic small, and writable while one of its brokers restarts.
-fn topic_configs(factor: usize) -> BTreeMap<&'static str, String> {
-    let fixed = [
-        ("cleanup.policy", "compact"),
-        ("compression.type", "uncompressed"),
-        ("delete.retention.ms", "3600000"),
-        ("message.timestamp.type", "LogAppendTime"),
-        ("min.cleanable.dirty.ratio", "0.1"),
-        ("min.compaction.lag.ms", "0"),
-        ("segment.ms", "600000"),
-        ("unclean.leader.election.enable", "false"),
-    ];
-    let mut configs: BTreeMap<_, _> =
-        fixed.into_iter().map(|(name, value)| (name, String::from(value))).collect();
-    configs.insert("max.message.bytes", format!("{}", 2 * MAX_RECORD_BYTES));
-    configs.insert("min.insync.replicas", format!("{}", factor.saturating_sub(1).max(1)));
-    configs
 }

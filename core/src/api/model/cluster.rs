@@ -1,7 +1,6 @@
 //! Everything that is known about a cluster.
 
-use alloc::{borrow::Cow, vec::Vec};
-use core::ptr;
+use alloc::{borrow::Cow, sync::Arc, vec::Vec};
 
 use crate::{
     analysis::{DiskLimits, KafkaVersion},
@@ -13,13 +12,11 @@ use crate::{
     planning::ruled_cluster::RuledCluster,
     spelling::Name,
     state::{
-        ClusterState, Disks, Group, LogDirs, NO_SIZES, PROBE_TOPIC, Part, PartNotes, Published, Settings,
-        Sizes, Snapshot, TopicState,
+        ClusterState, Group, Listing, LogDirs, NO_SIZES, Origin, PROBE_TOPIC, Part, PartNotes, Published,
+        Scope, Settings, Sizes, Snapshot, TopicState, lists_unread_rule,
     },
-    value::{Note, NoteCode},
+    value::Note,
 };
-
-pub(crate) use crate::state::Origin;
 
 /// Everything that is known about a cluster: brokers, pods, rules, topics, sizes, disks, groups, quorum and release.
 ///
@@ -54,27 +51,20 @@ pub struct ClusterModel<'a> {
     /// The brokers and rules. It has no brokers if they are unknown.
     pub(crate) cluster: RuledCluster,
     pub(crate) has_brokers: bool,
-    /// Whether the pods came from a snapshot, or with a rule. Other pods may then replace them.
-    pub(super) has_saved_pods: bool,
     /// What the cluster itself declares, which the pods and rules in use may differ from.
     pub(crate) published: Option<Published>,
     pub(super) topics: Option<Cow<'a, ClusterState>>,
     /// The indexes of the topics in the order of their names, or empty.
-    pub(super) by_name: Cow<'a, [usize]>,
+    pub(super) by_name: Arc<[usize]>,
     /// The topic of a running probe, which only the search for strays sees.
     pub(super) probe_topic: Option<TopicState>,
-    pub(crate) topics_origin: Origin,
-    pub(super) sizes: Option<Cow<'a, Sizes>>,
-    /// Whether the log directories were an input of their own.
-    pub(crate) sizes_are_explicit: bool,
-    /// A listing of the brokers' disks, which shows more than Kafka's API does.
-    pub(crate) listing: Option<Cow<'a, Disks>>,
-    /// The input of `listing`, which a copy of the cluster reads again.
-    pub(super) listing_json: Option<Cow<'a, str>>,
+    pub(super) sizes: Option<Arc<Sizes>>,
+    pub(crate) listing: Option<Arc<Listing>>,
     /// The cluster id, groups, quorum, capacities, throttles and unknown facts.
-    pub(crate) details: Cow<'a, Snapshot>,
+    pub(crate) details: Arc<Snapshot>,
     pub(super) kafka_version: Option<KafkaVersion>,
     pub(crate) min_isr: Option<u32>,
+    pub(crate) scope: Scope,
     pub(crate) notes: PartNotes,
     /// Notes that every result lists, such as those about a plan.
     pub(crate) other_notes: Vec<Note>,
@@ -85,19 +75,16 @@ impl Default for ClusterModel<'_> {
         Self {
             cluster: RuledCluster::new(Cluster::default()),
             has_brokers: false,
-            has_saved_pods: false,
             published: None,
             topics: None,
-            by_name: Cow::default(),
-            listing_json: None,
+            by_name: Arc::default(),
             probe_topic: None,
-            topics_origin: Origin::Data,
             sizes: None,
-            sizes_are_explicit: false,
             listing: None,
-            details: Cow::Owned(Snapshot::default()),
+            details: Arc::default(),
             kafka_version: None,
             min_isr: None,
+            scope: Scope::default(),
             notes: PartNotes::default(),
             other_notes: Vec::new(),
         }
@@ -179,41 +166,6 @@ impl<'a> ClusterModel<'a> {
         }
     }
 
-    /// Sorts the names of the topics, for a model that is kept.
-    pub(crate) fn indexed(mut self) -> Self {
-        let topics = self.topics().map_or(&[][..], |state| &state.topics);
-        let mut by_name: Vec<usize> = (0..topics.len()).collect();
-        by_name.sort_unstable_by_key(|at| topics.get(*at).map(|topic| &topic.name));
-        self.by_name = by_name.into();
-        self
-    }
-
-    /// Returns a copy that owns its data.
-    pub(super) fn owned(&self) -> ClusterModel<'static> {
-        let copy = self.borrowed();
-        ClusterModel {
-            topics: copy.topics.map(|it| Cow::Owned(it.into_owned())),
-            by_name: copy.by_name.into_owned().into(),
-            sizes: self
-                .sizes()
-                .map(|_| self.read_sizes().cloned().map_or(Cow::Borrowed(&NO_SIZES), Cow::Owned)),
-            listing: copy.listing.map(|it| Cow::Owned(it.into_owned())),
-            listing_json: copy.listing_json.map(|it| it.into_owned().into()),
-            details: Cow::Owned(copy.details.into_owned()),
-            cluster: copy.cluster,
-            published: copy.published,
-            probe_topic: copy.probe_topic,
-            notes: copy.notes,
-            other_notes: copy.other_notes,
-            has_brokers: self.has_brokers,
-            has_saved_pods: self.has_saved_pods,
-            topics_origin: self.topics_origin,
-            sizes_are_explicit: self.sizes_are_explicit,
-            kafka_version: self.kafka_version,
-            min_isr: self.min_isr,
-        }
-    }
-
     /// Borrows the facts of a typed request.
     pub(crate) fn of(
         cluster: Option<&RuledCluster>,
@@ -222,46 +174,54 @@ impl<'a> ClusterModel<'a> {
     ) -> Self {
         let mut model =
             Self { has_brokers: cluster.is_some(), other_notes: notes.to_vec(), ..Self::default() };
+        (model.scope.topics, model.scope.lists_rule_topic) = (Origin::Data, lists_unread_rule(topics, notes));
         if let Some(cluster) = cluster {
             model.cluster = cluster.clone();
         }
         if let Some(topics) = topics {
-            model.set_topics(Cow::Borrowed(topics), Origin::Data);
+            model.set_topics(Cow::Borrowed(topics));
         }
         model
     }
 
     /// Adds the sizes and capacities of a typed request.
     pub(crate) fn with_storage(mut self, log_dirs: Option<&LogDirs>, disks: &DiskLimits) -> Self {
-        self.sizes = log_dirs.map(|dirs| Cow::Owned(dirs.into()));
-        self.details.to_mut().disks.clone_from(&disks.capacities);
+        self.sizes = log_dirs.map(|dirs| Arc::new(dirs.into()));
+        Arc::make_mut(&mut self.details).disks.clone_from(&disks.capacities);
         self
     }
 
-    /// Returns a copy that shares the large parts, so that a request can replace some facts.
-    pub(crate) fn borrowed(&self) -> ClusterModel<'_> {
+    /// Returns a copy with other topics, which shares the large parts.
+    pub(super) fn with_topics<'t>(&self, topics: Option<Cow<'t, ClusterState>>) -> ClusterModel<'t> {
         ClusterModel {
             cluster: self.cluster.clone(),
             published: self.published.clone(),
-            topics: self.topics.as_deref().map(Cow::Borrowed),
-            by_name: Cow::Borrowed(&self.by_name),
-            listing_json: self.listing_json.as_deref().map(Cow::Borrowed),
+            topics,
+            by_name: self.by_name.clone(),
             probe_topic: self.probe_topic.clone(),
-            sizes: self.sizes.as_deref().map(Cow::Borrowed),
-            listing: self.listing.as_deref().map(Cow::Borrowed),
-            details: Cow::Borrowed(&*self.details),
+            sizes: self.sizes.clone(),
+            listing: self.listing.clone(),
+            details: self.details.clone(),
             notes: self.notes.clone(),
             other_notes: self.other_notes.clone(),
-            ..*self
+            has_brokers: self.has_brokers,
+            kafka_version: self.kafka_version,
+            min_isr: self.min_isr,
+            scope: self.scope,
         }
     }
 
-    pub(super) fn set_topics(&mut self, mut topics: Cow<'a, ClusterState>, origin: Origin) {
+    /// Returns a copy that borrows the topics, so that a request can replace some facts.
+    pub(crate) fn borrowed(&self) -> ClusterModel<'_> {
+        self.with_topics(self.topics.as_deref().map(Cow::Borrowed))
+    }
+
+    pub(super) fn set_topics(&mut self, mut topics: Cow<'a, ClusterState>) {
         self.probe_topic = topics.topic(PROBE_TOPIC).cloned();
         if self.probe_topic.is_some() {
             topics.to_mut().remove_probe_topic();
         }
-        (self.topics, self.topics_origin, self.by_name) = (Some(topics), origin, Cow::default());
+        (self.topics, self.by_name) = (Some(topics), Arc::default());
     }
 
     pub(crate) fn topics_with_probe(&self) -> Option<Cow<'_, ClusterState>> {
@@ -314,7 +274,7 @@ impl<'a> ClusterModel<'a> {
 
     /// Returns the error for a part that a call needs.
     pub(crate) fn missing(&self, field: &'static str, part: Part, what: &str) -> Error {
-        if self.topics_origin == Origin::Snapshot && (part != Part::Brokers || self.topics.is_none()) {
+        if self.scope.topics == Origin::Snapshot && (part != Part::Brokers || self.topics.is_none()) {
             missing_part(field, &self.details, part)
         } else {
             missing(field, what)
@@ -323,12 +283,12 @@ impl<'a> ClusterModel<'a> {
 
     /// Returns the replica sizes. They are empty, not `None`, if the input is a snapshot without any.
     pub(crate) fn sizes(&self) -> Option<&Sizes> {
-        self.sizes.as_deref()
+        self.read_sizes().or(self.scope.explicit_sizes.map(|_| &NO_SIZES))
     }
 
     /// Returns the replica sizes if they were read from the cluster.
     pub(crate) fn read_sizes(&self) -> Option<&Sizes> {
-        self.sizes().filter(|sizes| !ptr::eq(*sizes, &raw const NO_SIZES))
+        self.sizes.as_deref()
     }
 
     /// Returns the replica sizes for a typed request.
@@ -338,7 +298,7 @@ impl<'a> ClusterModel<'a> {
 
     /// Rejects a limit on bytes if no sizes are given.
     pub(crate) fn check_byte_limit(&self, max_bytes: Option<u64>) -> Result<(), Error> {
-        if max_bytes.is_none() || self.sizes.is_some() {
+        if max_bytes.is_none() || self.sizes().is_some() {
             return Ok(());
         }
         Err(missing(
@@ -358,10 +318,8 @@ impl<'a> ClusterModel<'a> {
     /// Returns the notes for a result that uses these parts.
     pub(crate) fn notes_on(&self, parts: &[Part]) -> Vec<Note> {
         let mut notes = [self.notes.collect(parts), self.other_notes.clone()].concat();
-        if let Some(note) =
-            self.published.as_ref().and_then(|it| it.note(self.brokers(), &self.cluster.rules))
-        {
-            notes.retain(|other| other.code != NoteCode::RuleReplaced || note.code != other.code);
+        if let Some(note) = self.settings().rule_note(self.brokers(), self.scope.lists_rule_topic) {
+            notes.retain(|other| other.code != note.code);
             notes.push(note);
         }
         notes

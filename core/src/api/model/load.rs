@@ -1,39 +1,32 @@
 //! Loads a cluster from inputs in any format.
 
-use alloc::{borrow::Cow, collections::BTreeMap, format, string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 use serde::Serialize;
 
 use super::{
-    carried::{moved_pods_note, replacement_note},
     cluster::ClusterModel,
-    merger::{MAX_INPUTS, MergedInput, Merger},
+    read::{MAX_INPUTS, add_arguments, add_input, add_labels, check_rules, read_any},
 };
 use crate::{
     analysis::similar_labels,
-    api::{
-        PlaceRequest,
-        documents::brokers::{apply_pods, apply_racks},
-        request::{
-            declared::{Declared, Signature, fields},
-            object::text_or_json,
-            parts,
-        },
+    api::request::{
+        declared::{Declared, Signature, fields},
+        object::text_or_json,
+        parts,
     },
-    cluster::{Broker, BrokerId},
+    cluster::Broker,
     error::{Error, ErrorCode},
-    formats::{SettingsFile, Supplement, parse_name_map, refused, server_properties},
+    formats::{Hints, Input, read_text, refused},
     limits::MAX_NAME_BYTES,
     placement::CanarySpec,
     planning::place::checks::checked_rules,
-    state::{ClusterFacts, Origin, Part, Settings, Sizes, Snapshot, as_brokers},
-    value::{Field, Note, NoteCode, Value, brief},
+    state::{ClusterFacts, Part, Scope, Settings, Sizes, Snapshot, as_brokers, lists_unread_rule},
+    value::{Field, Note, NoteCode, Value},
 };
 
-type Pods = BTreeMap<BrokerId, Option<String>>;
-
 const INPUTS: &[Declared] = fields! {
-    /// Snapshots, tool outputs in any format, `pods.json` and `podstripe.toml`, oldest first. They are merged field by
-    /// field, and the other fields of the request replace their part of the result.
+    /// Snapshots, tool outputs, results of an admin client or of `parse`, `pods.json` and `podstripe.toml`, oldest first.
+    /// They are merged field by field, and the other fields of the request take precedence.
     inputs: "inputs",
     /// The brokers' racks, by broker id or by name: `{1: "a"}` or `{"a": [1]}`, as data or text.
     racks: "labels",
@@ -94,6 +87,9 @@ pub struct ClusterSummary {
     /// The rules and settings, or `None` if all have their defaults.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub settings: Option<Settings>,
+    /// How the pods or rules in use differ from the published ones, or `None` if they agree or none are known.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub conflict: Option<String>,
 }
 
 impl ClusterModel<'static> {
@@ -103,37 +99,12 @@ impl ClusterModel<'static> {
     /// Returns a format error that names the input, or `UNEXPECTED_FORMAT` for an input that does not describe a
     /// cluster, such as a plan.
     pub fn load<'t>(inputs: impl IntoIterator<Item = &'t str>) -> Result<Self, Error> {
-        let inputs: Vec<&str> = inputs.into_iter().collect();
-        let mut merger = Merger::default();
-        for (index, text) in inputs.iter().enumerate() {
-            let (source, mut input) = (format!("inputs[{index}]"), MergedInput::default());
-            if inputs.len() == 1 {
-                merger.facts = merger.read(&source, text, &mut input)?;
-            } else {
-                input = merger.add(&source, text, index)?;
-            }
-            if input.brokers.is_none() && input.sizes.is_none() && !is_state(&input, &merger) {
-                let holds = input.what.unwrap_or_default();
-                let what =
-                    format_args!("this is {holds}; expected brokers, topics, log directories or a snapshot");
-                return Err(refused(&source, ErrorCode::UnexpectedFormat, what, &holds));
-            }
-            merger.plan = None;
-        }
-        merger.finish();
-        let origin = if merger.has_snapshot { Origin::Snapshot } else { Origin::Text };
-        let mut model = Self::from_facts(merger.facts, origin)?;
-        model.other_notes.append(&mut merger.conflicts);
-        if !model.cluster.cluster.racks_unknown() {
-            for part in Part::ALL {
-                model.notes.of(part).retain(|note| note.code != NoteCode::RacksUnknown);
-            }
-        }
-        if !merger.pods.is_empty() {
-            let pods = merger.pods.into_iter().map(|(id, pod)| (id, Some(pod))).collect();
-            model.set_pods(&pods)?;
-        }
-        Ok(model.indexed())
+        Self::default().changed(|facts| {
+            inputs.into_iter().enumerate().try_for_each(|(index, text)| {
+                let field = format!("inputs[{index}]");
+                add_state(facts, read_text(&field, text, Hints::default())?, &field, index)
+            })
+        })
     }
 
     /// Loads a cluster from plain data: `inputs`, `racks`, `pods`, and the fields that describe a cluster in any request.
@@ -142,131 +113,91 @@ impl ClusterModel<'static> {
     /// Returns `INVALID_REQUEST` or a format error, with the field path.
     pub fn from_value(request: &Value) -> Result<Self, Error> {
         SIGNATURE.open(request, |object| {
-            let list = object.get("inputs")?.map(|field| field.list("inputs", MAX_INPUTS)).transpose()?;
-            let text = |field: Field<'_>, what| {
-                text_or_json(&field.path(), what, field.value()).map(Cow::into_owned)
-            };
-            let inputs = list
-                .into_iter()
-                .flatten()
-                .map(|field| text_or_json(&field.path(), "the input", field.value()));
-            let inputs = inputs.collect::<Result<Vec<_>, _>>()?;
-            let mut model = Self::load(inputs.iter().map(AsRef::as_ref))?.read(&object)?;
-            if inputs.is_empty() && !model.has_brokers && model.topics().is_none() && model.sizes().is_none()
-            {
-                return Err(object.missing("inputs", "a snapshot, or the output of Kafka's tools"));
-            }
-            if let Some(field) =
-                object.get("logDirs")?.filter(|_| model.listing.is_some() && model.listing_json.is_none())
-            {
-                model.listing_json = Some(text(field, "a listing")?.into());
-            }
-            let expected = object.optional_text("clusterId", "the cluster's id", MAX_NAME_BYTES)?;
-            if let Some((expected, actual)) = expected.zip(model.details.cluster_id.as_deref())
-                && expected != actual
-            {
-                let (expected, actual) = (brief(expected), brief(actual));
-                let what =
-                    format_args!("the settings are for cluster {expected}, but this cluster is {actual}");
-                return Err(refused("clusterId", ErrorCode::InvalidRequest, what, &expected));
-            }
-            if let Some(racks) = object.get("racks")? {
-                model = model.with_racks(&text(racks, "a rack map")?)?;
-            }
-            if let Some(pods) = object.get("pods")? {
-                model.read_pods(&text(pods, "a pod map")?, object.has("canary")? || object.has("rules")?)?;
-            }
-            Ok(model.indexed())
+            let inputs = object.get("inputs")?.map_or(Ok(Vec::new()), |field| inputs_in(&field))?;
+            Self::default().changed(|facts| {
+                for (index, field) in inputs.iter().enumerate() {
+                    add_state(facts, read_any(field)?, &field.path(), index)?;
+                }
+                add_arguments(facts, &object)?;
+                if inputs.is_empty()
+                    && ![Part::Brokers, Part::Topics, Part::LogDirs].into_iter().any(|part| facts.has(part))
+                    && facts.scope.explicit_sizes.is_none()
+                {
+                    return Err(object.missing("inputs", "a snapshot, or the output of Kafka's tools"));
+                }
+                for (name, what) in [("racks", "a rack map"), ("pods", "a pod map")] {
+                    if let Some(field) = object.get(name)? {
+                        add_labels(facts, name, &text_or_json(name, what, field.value())?)?;
+                    }
+                }
+                if let Some(id) = object.optional_text("clusterId", "the cluster's id", MAX_NAME_BYTES)? {
+                    facts.pending.overrides.cluster_id = Some(id.into());
+                }
+                check_rules(facts, &object)
+            })
         })
-    }
-
-    pub(crate) fn from_facts(mut facts: ClusterFacts, origin: Origin) -> Result<Self, Error> {
-        let mut model = Self::default();
-        model.adopt_topics(&mut facts, origin);
-        if facts.snapshot.brokers.is_none() {
-            model.adopt_notes(&mut facts, Part::Brokers);
-        }
-        model.carry(facts.snapshot.settings.clone());
-        model.supply(facts, origin == Origin::Snapshot)?;
-        Ok(model)
     }
 }
 
-/// Returns whether the last input shows topics as they are, and not only their names or a plan for them.
-fn is_state(input: &MergedInput, merger: &Merger) -> bool {
-    matches!(input.what, Some(Supplement::WHAT | SettingsFile::WHAT))
-        || merger.has_snapshot && input.topics.is_none() && input.partitions.is_none()
-        || input.partitions.is_some() && (input.topics.is_some() || merger.has_generated())
+/// Returns the inputs. One that is a list of inputs, such as of a client's results, stands for all of them.
+pub(crate) fn inputs_in<'f>(field: &Field<'f>) -> Result<Vec<Field<'f>>, Error> {
+    let mut inputs = Vec::new();
+    for input in field.list("inputs", MAX_INPUTS)? {
+        if Input::is_several(input.value()) {
+            inputs.extend(input.list("inputs", MAX_INPUTS)?);
+        } else {
+            inputs.push(input);
+        }
+        field.check_count(inputs.len(), "inputs", MAX_INPUTS)?;
+    }
+    Ok(inputs)
+}
+
+/// Adds an input that must describe the cluster as it is.
+fn add_state(facts: &mut ClusterFacts<'_>, mut input: Input, field: &str, index: usize) -> Result<(), Error> {
+    if input.describes_cluster() {
+        return add_input(facts, input.take_facts(), field, index);
+    }
+    let what =
+        format_args!("this is {}; expected brokers, topics, log directories or a snapshot", input.what);
+    Err(refused(field, ErrorCode::UnexpectedFormat, what, &input.what))
 }
 
 impl TryFrom<Snapshot> for ClusterModel<'static> {
     type Error = Error;
 
     fn try_from(snapshot: Snapshot) -> Result<Self, Error> {
-        Self::from_facts(snapshot.into(), Origin::Snapshot).map(Self::indexed)
+        let mut read = ClusterFacts { scope: Scope::SNAPSHOT, ..snapshot.into() };
+        read.scope.lists_rule_topic = lists_unread_rule(read.topics.as_deref(), &[]);
+        Self::default().changed(|facts| add_input(facts, read, "snapshot", 0))
     }
 }
 
 impl ClusterModel<'_> {
-    /// Sets the brokers' racks from a map in any format that [`parse_name_map`] reads.
+    /// Sets the brokers' racks from a map in any format that [`parse_name_map`](crate::formats::parse_name_map) reads.
     ///
     /// # Errors
     /// Returns a format error, `BROKER_ID_NOT_REGISTERED`, or `INVALID_REQUEST` if the map contradicts the inputs.
-    pub fn with_racks(mut self, map: &str) -> Result<Self, Error> {
-        let racks = parse_name_map("racks", map)?;
-        self.label("racks", |brokers, notes| apply_racks(brokers, &racks, notes))?;
-        self.notes.of(Part::Topics).retain(|note| note.code != NoteCode::RacksUnknown);
-        Ok(self)
+    pub fn with_racks(self, map: &str) -> Result<Self, Error> {
+        self.changed(|facts| add_labels(facts, "racks", map))
     }
 
-    /// Sets the brokers' pods from a map in any format that [`parse_name_map`] reads. A rule in `server.properties`
+    /// Sets the brokers' pods from a map in any format that [`parse_name_map`](crate::formats::parse_name_map) reads. A rule in `server.properties`
     /// replaces the rules.
     ///
     /// # Errors
     /// As [`with_racks`](Self::with_racks).
-    pub fn with_pods(mut self, map: &str) -> Result<Self, Error> {
-        self.read_pods(map, false)?;
-        Ok(self)
-    }
-
-    fn read_pods(&mut self, map: &str, keeps_rules: bool) -> Result<(), Error> {
-        self.set_pods(&parse_name_map("pods", map)?)?;
-        match server_properties("pods", map)?.map(|read| read.settings) {
-            Some(settings) if keeps_rules => {
-                self.other_notes.extend(replacement_note(&settings.rules, &self.cluster.rules));
-            }
-            Some(settings) => self.carry(settings),
-            None => {}
-        }
-        Ok(())
-    }
-
-    /// Adds pods. If they contradict those of a snapshot or a rule, they replace them all.
-    fn set_pods(&mut self, pods: &Pods) -> Result<(), Error> {
-        let note = moved_pods_note(self.brokers(), |id| pods.get(&id)?.as_ref());
-        if note.is_none() || !self.has_saved_pods {
-            return self.label("pods", |brokers, notes| apply_pods(brokers, pods, notes));
-        }
-        self.other_notes.extend(note);
-        self.replace_pods("pods", pods)
-    }
-
-    pub(super) fn replace_pods(&mut self, field: &str, pods: &Pods) -> Result<(), Error> {
-        self.label(field, |brokers, notes| {
-            for broker in &mut *brokers {
-                broker.pod = None;
-            }
-            apply_pods(brokers, pods, notes)
-        })
+    pub fn with_pods(self, map: &str) -> Result<Self, Error> {
+        self.changed(|facts| add_labels(facts, "pods", map))
     }
 
     /// Replaces the isolation rules with a canary rule.
     ///
     /// # Errors
     /// Returns `INVALID_CONFIG` for a negative interval.
+    #[expect(clippy::needless_pass_by_value, reason = "the signature is released")]
     pub fn with_canary(self, canary: CanarySpec) -> Result<Self, Error> {
-        let place = PlaceRequest { canary: Some(canary), ..PlaceRequest::new(Vec::new(), Vec::new(), 0) };
-        Ok(self.with_rules(checked_rules(&place)?))
+        Ok(self.with_rules(checked_rules(Some(&canary), &[])?))
     }
 
     /// Returns what the model holds.
@@ -288,32 +219,11 @@ impl ClusterModel<'_> {
             capacities: self.details.disks.len() as u64,
             isolated_pods,
             settings: self.settings().if_any().cloned(),
+            conflict: self
+                .published
+                .as_ref()
+                .and_then(|it| it.difference(self.brokers(), &self.cluster.rules)),
             notes: self.notes_on(&Part::ALL).into_iter().chain(similar).collect(),
         }
-    }
-
-    fn label(
-        &mut self,
-        field: &str,
-        apply: impl FnOnce(&mut [Broker], &mut Vec<Note>) -> Result<(), Error>,
-    ) -> Result<(), Error> {
-        if !self.has_brokers {
-            return Err(refused(
-                field,
-                ErrorCode::InvalidRequest,
-                "no input lists the brokers",
-                &"0 brokers",
-            ));
-        }
-        // An input that lists brokers and topics together has its notes under the topics.
-        let of_brokers =
-            self.notes.of(Part::Topics).extract_if(.., |note| note.code == NoteCode::FencedBrokersMissing);
-        let of_brokers: Vec<_> = of_brokers.collect();
-        let (mut brokers, notes) = (self.brokers().to_vec(), self.notes.of(Part::Brokers));
-        if notes.iter().all(|note| note.code != NoteCode::FencedBrokersMissing) {
-            notes.extend(of_brokers);
-        }
-        apply(&mut brokers, notes)?;
-        self.set_brokers(brokers)
     }
 }

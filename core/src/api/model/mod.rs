@@ -1,18 +1,15 @@
 //! The cluster model, of which every report and planner is a method.
 //!
 //! ```text
-//! inputs in any format ── load ──┐
-//! the fields of a request ─ read ┼─> ClusterModel ── audit(&AuditOptions) ──> Audit
-//! AuditRequest ───────── borrows ┘
+//! inputs and arguments ── read ──> ClusterFacts ── merge, resolve ──> build ──> ClusterModel ── audit(&AuditOptions)
+//! AuditRequest ─────────────────────────────────── borrows ─────────────────────────┘
 //! ```
 
-pub(super) mod carried;
+mod build;
 pub(super) mod cluster;
 pub(super) mod load;
-pub(super) mod merger;
 pub(super) mod options;
 mod projection;
-mod read;
+pub(super) mod read;
 mod saved;
-mod source;
 mod unknowns;

@@ -70,7 +70,7 @@ impl ClusterModel<'_> {
         request: &Value,
     ) -> Result<(ClusterModel<'_>, O), Error> {
         signature.open(request, |object| {
-            let mut model = self.borrowed().read(&object)?;
+            let mut model = self.borrowed().with_arguments(&object)?;
             let mut reading = Reading { object, model: &model, notes: Vec::new() };
             let options = O::read(&mut reading)?;
             let mut notes = reading.notes;

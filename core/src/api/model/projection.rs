@@ -1,15 +1,15 @@
 //! Clusters that are derived from another.
 
-use alloc::{borrow::Cow, collections::BTreeSet, vec};
+use alloc::{borrow::Cow, collections::BTreeSet, sync::Arc, vec};
 
 use super::cluster::ClusterModel;
 use crate::{
     analysis::sizes_after,
     error::Error,
-    formats::{check_rows, parse_name_map, rule_from},
+    formats::{check_rows, read_labels, rule_from},
     placement::{IsolationRule, IsolationRules},
     planning::recommend::result::RecommendedChoice,
-    state::{ClusterState, NO_SIZES, Plan, PlanEntry, TopicState},
+    state::{ClusterState, Plan, PlanEntry, Snapshot, TopicState},
     value::{NoteCode, Top, Value},
 };
 
@@ -23,7 +23,7 @@ impl ClusterModel<'_> {
     pub fn after(&self, plan: &Plan) -> Result<ClusterModel<'static>, Error> {
         check_rows("plan", plan)?;
         let none = ClusterState::default();
-        let (current, mut details) = (self.topics().unwrap_or(&none), self.details.clone().into_owned());
+        let (current, mut details) = (self.topics().unwrap_or(&none), Snapshot::clone(&self.details));
         let mut topics = current.after(plan);
         topics.add_missing(ClusterState::from_plan(plan));
         let planned: BTreeSet<_> = plan.entries.iter().map(PlanEntry::key).collect();
@@ -32,12 +32,10 @@ impl ClusterModel<'_> {
                 now.isr = Some(now.replicas.clone());
             }
         }
-        let sizes = match self.read_sizes() {
-            Some(sizes) => Some(Cow::Owned(sizes_after(current, plan, sizes, &mut details.disks))),
-            None => self.sizes().map(|_| Cow::Borrowed(&NO_SIZES)),
-        };
-        let mut model = self.without_partitions();
-        (model.topics, model.sizes, model.details) = (Some(Cow::Owned(topics)), sizes, Cow::Owned(details));
+        let mut model = self.with_topics(Some(Cow::Owned(topics)));
+        model.sizes =
+            self.read_sizes().map(|sizes| Arc::new(sizes_after(current, plan, sizes, &mut details.disks)));
+        (model.details, model.listing) = (Arc::new(details), None);
         Ok(model.indexed())
     }
 
@@ -60,30 +58,18 @@ impl ClusterModel<'_> {
     }
 
     fn with_choice(&self, pods: &str, rule: IsolationRule) -> Result<ClusterModel<'static>, Error> {
-        let mut model = self.owned().with_rules(IsolationRules::new(vec![rule])?);
+        let mut model = self.with_topics(self.topics().cloned().map(Cow::Owned));
         model.other_notes.retain(|note| note.code != NoteCode::RuleReplaced);
-        model.replace_pods("choice", &parse_name_map("pods", pods)?)?;
-        Ok(model)
+        let model = model.changed(|facts| facts.replace_pods("choice", &read_labels("pods", pods)?.0))?;
+        Ok(model.with_rules(IsolationRules::new(vec![rule])?))
     }
 
     /// Returns a small cluster on which a placement of these topics has the same result.
     #[must_use]
     pub fn for_placing<'n>(&self, names: impl IntoIterator<Item = &'n str>) -> ClusterModel<'static> {
         let topics = names.into_iter().filter_map(|name| self.topic(name).cloned()).collect();
-        ClusterModel { topics: Some(Cow::Owned(ClusterState { topics })), ..self.without_partitions() }
-    }
-
-    fn without_partitions(&self) -> ClusterModel<'static> {
-        let (by_name, details) = (Cow::default(), Cow::default());
-        ClusterModel {
-            topics: None,
-            by_name,
-            sizes: None,
-            listing: None,
-            listing_json: None,
-            details,
-            ..self.borrowed()
-        }
-        .owned()
+        let details = Arc::new(Snapshot { unknown: self.details.unknown.clone(), ..Snapshot::default() });
+        let model = self.with_topics(Some(Cow::Owned(ClusterState { topics })));
+        ClusterModel { by_name: Arc::default(), sizes: None, listing: None, details, ..model }
     }
 }

@@ -6,30 +6,29 @@ use super::flat::FlatPlacement;
 use crate::{
     api::{
         model::{
-            carried::settings_in,
             cluster::ClusterModel,
             options::{COUNT, FLAG, Kind, NATURAL, options},
         },
         request::{
             declared::{Declared, Signature, fields},
-            inputs::{brokers_from_input, state_from_input},
             object::missing,
             parts,
             place::{BROKER_ORDERS, ON_ERROR, partitions_in, topic_from},
         },
     },
     cluster::{Broker, BrokerOrder},
-    error::{Error, ErrorCode, listed, plural},
-    formats::{is_snapshot, refused, topic_name},
+    error::{Error, ErrorCode, listed, named, plural},
+    formats::{is_cluster, refused, topic_name},
     limits::MAX_TOPICS,
     placement::Spread,
     planning::place::{
         request::{Algorithm, OnError, Partitions, PlaceRequest, TopicRequest},
         result::Placement,
         run::place,
+        warning::{LaterCode, PlacementWarning},
     },
-    state::{ClusterState, TopicState},
-    value::{Field, Note, NoteCode, Object, Top, Value, quoted},
+    state::{Fact, TopicState, ids_where, is_stopped_in_unknown_rack},
+    value::{Field, Note, NoteCode, Top, Value, quoted},
 };
 
 options! {
@@ -169,28 +168,26 @@ impl ClusterModel<'_> {
     ) -> Result<(PlaceRequest, Vec<Note>), Error> {
         let top = Top::new("", request);
         let object = top.field().open_object(signature.what)?;
-        let mut has_cluster = self.has_brokers
-            || self.topics().is_some()
-            || object.has("current")? && !object.has("brokers")?;
-        for name in ["brokers", "current", "canary", "rules"] {
-            let settings =
-                object.get(name)?.filter(|_| !has_cluster).as_ref().map(settings_in).transpose()?.flatten();
-            has_cluster |=
-                settings.is_some_and(|it| it.if_any().is_some() || matches!(name, "canary" | "rules"));
+        let is_plain = |name| request.at(name).is_none_or(|value| !is_cluster(value));
+        let has_only_brokers = match object.get("brokers")?.as_ref().map(Field::value) {
+            Some(brokers @ Value::Map(_)) => {
+                brokers.entries().iter().all(|(key, _)| key.parse::<i64>().is_ok())
+            }
+            brokers => !matches!(brokers, Some(Value::Text(_))),
+        };
+        let is_empty = !self.has_brokers && self.topics().is_none() && !object.has("current")?;
+        if is_empty && has_only_brokers && is_plain("canary") && is_plain("rules") {
+            // The reader of `podstripe/place`, so that both report the same errors.
+            let further = signature
+                .fields()
+                .map(|field| field.name)
+                .filter(|name| !PlaceRequest::known(&[]).contains(name));
+            top.field().object(signature.what, &PlaceRequest::known(&further.collect::<Vec<_>>()))?;
+            return Ok((PlaceRequest::read_whole(&object)?, Vec::new()));
         }
-        if has_cluster {
-            let (model, options) = self.with_request(signature, request)?;
-            object.required("topics", "a list of topics")?;
-            return model.fitted(model.place_request(options)?);
-        }
-        // The reader of `podstripe/place`, so that both report the same errors.
-        let further = signature
-            .fields()
-            .map(|field| field.name)
-            .filter(|name| !PlaceRequest::known(&[]).contains(name));
-        top.field().object(signature.what, &PlaceRequest::known(&further.collect::<Vec<_>>()))?;
-        let request = PlaceRequest::read_whole(&object, any_brokers)?;
-        ClusterModel::of(None, current_in(&object)?.as_ref(), &[]).indexed().fitted(request)
+        let (model, options) = self.with_request(signature, request)?;
+        object.required("topics", "a list of topics")?;
+        model.fitted(model.place_request(options)?)
     }
 
     pub(super) fn place_request(&self, options: PlaceOptions) -> Result<PlaceRequest, Error> {
@@ -225,6 +222,9 @@ impl ClusterModel<'_> {
         let mut notes = self.notes_on(&[]);
         notes.retain(|note| matches!(note.code, NoteCode::RuleReplaced | NoteCode::RuleUnknown));
         notes.extend(exists_note(existing));
+        if self.details.lacks(Fact::FencedBrokers) {
+            notes.extend(omit_stopped(&mut request));
+        }
         Ok((request, notes))
     }
 }
@@ -242,7 +242,38 @@ pub(crate) fn exists_note<'t>(topics: impl IntoIterator<Item = &'t str>) -> Opti
 }
 
 fn placed((request, notes): (PlaceRequest, Vec<Note>)) -> Result<Placement, Error> {
-    Ok(Placement { notes, ..place(&request)? })
+    let mut placement = place(&request)?;
+    placement.warnings.splice(..0, warnings_in(&notes));
+    Ok(Placement { notes, ..placement })
+}
+
+/// Returns the notes about the cluster that make a placement unsafe, as warnings.
+pub(super) fn warnings_in(notes: &[Note]) -> impl Iterator<Item = PlacementWarning> {
+    let unknown = notes.iter().filter(|note| note.code == NoteCode::RuleUnknown);
+    unknown.map(|note| PlacementWarning::later(LaterCode::RULE_UNKNOWN, note.message.clone()))
+}
+
+/// Leaves out the stopped brokers in unknown racks, unless their pod needs them. The placer would treat them as one more
+/// rack, and favour them as followers.
+fn omit_stopped(request: &mut PlaceRequest) -> Option<Note> {
+    let brokers = &request.brokers;
+    let factor =
+        request.topics.iter().map(|topic| usize::try_from(topic.replication_factor).unwrap_or(0)).max()?;
+    let is_spare = |stopped: &Broker| {
+        let is_peer = |it: &&Broker| {
+            it.is_usable()
+                && !is_stopped_in_unknown_rack(it)
+                && (stopped.pod.is_none() || it.pod == stopped.pod)
+        };
+        is_stopped_in_unknown_rack(stopped)
+            && brokers.iter().filter(is_peer).nth(factor.saturating_sub(1)).is_some()
+    };
+    let has_racks = request.rack_aware && brokers.iter().any(|broker| broker.rack.name().is_some());
+    let omitted = ids_where(brokers, |broker| has_racks && is_spare(broker));
+    request.brokers.retain(|broker| omitted.binary_search(&broker.id).is_err());
+    let message =
+        format_args!("{}: stopped in an unknown rack, so no replica is placed there", named(&omitted));
+    (!omitted.is_empty()).then(|| Note::new(NoteCode::FencedBrokersMissing, message))
 }
 
 fn partition_count(topic: &TopicState) -> Result<i32, Error> {
@@ -250,25 +281,4 @@ fn partition_count(topic: &TopicState) -> Result<i32, Error> {
         let what = format_args!("only some partitions of topic {} are listed, so its partition count is unknown; load a complete listing", topic.name);
         refused("current", ErrorCode::InvalidRequest, what, &topic.name)
     })
-}
-
-/// Reads brokers in any form. A placement reports their problems itself, so the notes are dropped.
-fn any_brokers(field: &Field<'_>) -> Result<Vec<Broker>, Error> {
-    match field.value() {
-        // Placing on no broker is an error of its own.
-        Value::Map(entries) if entries.is_empty() => Ok(Vec::new()),
-        _ => brokers_from_input(field, &mut Vec::new()),
-    }
-}
-
-fn current_in(object: &Object<'_>) -> Result<Option<ClusterState>, Error> {
-    let is_whole = |value: &Value| {
-        matches!(value, Value::Text(text) if is_snapshot(text)) || value.at("podstripeSnapshot").is_some()
-    };
-    let current = object.get("current")?;
-    match current.or(object.get("brokers")?) {
-        // A snapshot without readable topics is still enough to place on.
-        Some(field) if is_whole(field.value()) => Ok(state_from_input(&field, &mut Vec::new()).ok()),
-        _ => current.map(|field| state_from_input(&field, &mut Vec::new())).transpose(),
-    }
 }

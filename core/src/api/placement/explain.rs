@@ -1,6 +1,8 @@
 //! Reads an explain request.
 
-use super::existing::PlaceOptions;
+use alloc::vec::Vec;
+
+use super::existing::{PlaceOptions, warnings_in};
 use crate::{
     api::{
         model::cluster::ClusterModel,
@@ -15,7 +17,7 @@ use crate::{
         result::Explanation,
         run::{ExplainRequest, explain},
     },
-    value::{Top, Value},
+    value::{Note, Top, Value},
 };
 
 const RESONANCE: &[Declared] = fields! {
@@ -45,13 +47,19 @@ impl ClusterModel<'_> {
     /// Returns the errors of [`place`](Self::place) and [`explain`](explain()).
     pub fn explain(&self, options: &PlaceOptions) -> Result<Explanation, Error> {
         let (request, notes) = self.fitted(self.place_request(options.clone())?)?;
-        Ok(Explanation { notes, ..explain(&ExplainRequest::new(request))? })
+        explained(&ExplainRequest::new(request), notes)
     }
 
     pub(crate) fn explain_value(&self, request: &Value) -> Result<Explanation, Error> {
         let (place, notes) = self.read_placement(&SIGNATURE, request)?;
-        Ok(Explanation { notes, ..explain(&ExplainRequest::new(place).with_resonance_of(request)?)? })
+        explained(&ExplainRequest::new(place).with_resonance_of(request)?, notes)
     }
+}
+
+fn explained(request: &ExplainRequest, notes: Vec<Note>) -> Result<Explanation, Error> {
+    let mut explanation = explain(request)?;
+    explanation.warnings.splice(..0, warnings_in(&notes));
+    Ok(Explanation { notes, ..explanation })
 }
 
 impl ExplainRequest {

@@ -127,7 +127,7 @@ impl ClusterModel<'_> {
     fn generate_request(&self, options: &GenerateOptions) -> Result<GenerateRequest, Error> {
         let (cluster, mut current) = (self.listed_brokers()?, self.current()?.clone());
         // Kafka's tool prints "any" unless it is asked for directories, and `apply` does not move between them.
-        if let Some(sizes) = self.sizes().filter(|_| self.sizes_are_explicit) {
+        if let Some(sizes) = self.sizes().filter(|_| self.scope.explicit_sizes == Some(true)) {
             sizes.show_in(&mut current);
         }
         let seed = options.seed.ok_or_else(|| missing("seed", "a 64-bit integer"))?;

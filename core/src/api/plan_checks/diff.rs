@@ -5,10 +5,10 @@ use alloc::{collections::BTreeMap, format, vec::Vec};
 use crate::{
     analysis::{self, Diff, KafkaVersion, unfinishable, with_advice},
     api::{
-        model::{carried::settings_in, cluster::ClusterModel},
+        model::cluster::ClusterModel,
         request::{
             declared::{Declared, Signature, fields},
-            inputs::{StateOrPlan, half_from, state_or_plan_from},
+            inputs::{StateOrPlan, assignment_from, half_from},
         },
     },
     cluster::Broker,
@@ -92,19 +92,23 @@ impl DiffRequest {
     pub(crate) fn read(base: &ClusterModel<'_>, request: &Value) -> Result<Self, Error> {
         SIGNATURE.open(request, |object| {
             let mut notes = Vec::new();
-            let (before, settings) = if base.topics().is_some() && !object.has("before")? {
-                notes = base.notes.collect(&[Part::Topics]);
+            let mut read = |name, what, half| {
+                let field = object.required(name, what)?;
+                let (assignment, facts) = assignment_from(&field, half)?;
+                notes.extend(facts.notes.collect(&[Part::Topics]));
+                Ok::<_, Error>((assignment, facts.scope.is_snapshot().then_some(facts.snapshot.settings)))
+            };
+            let is_own = base.topics().is_some() && !object.has("before")?;
+            let (before, settings) = if is_own {
                 (StateOrPlan::State(base.current()?.clone()), Some(base.settings()))
             } else {
-                let before = object.required("before", "an assignment")?;
-                (state_or_plan_from(&before, Some(Half::Current), &mut notes)?, settings_in(&before)?)
+                read("before", "an assignment", Some(Half::Current))?
             };
-            let half = half_from(&object)?;
-            let field = object.required("after", "an assignment or a plan")?;
-            let after = state_or_plan_from(&field, half, &mut notes)?;
-            let model = ClusterModel::default().read(&object)?;
+            let (after, later) = read("after", "an assignment or a plan", half_from(&object)?)?;
+            notes.splice(..0, base.notes.collect(&[Part::Topics]).into_iter().filter(|_| is_own));
+            let model = ClusterModel::default().with_arguments(&object)?;
             notes.extend(model.notes_on(&[Part::Brokers]));
-            notes.extend(settings.zip(settings_in(&field)?).and_then(|(old, new)| rules_note(&old, &new)));
+            notes.extend(settings.zip(later).and_then(|(old, new)| rules_note(&old, &new)));
             Ok(Self {
                 before,
                 after,

@@ -17,10 +17,10 @@ use crate::{
             options::{DISK_PERCENT, FLAG, options},
         },
         placement::existing::exists_note,
-        request::{adapter::adapter, declared::Signature, inputs::parsed_note, parts},
+        request::{adapter::adapter, declared::Signature, parts},
     },
     error::Error,
-    formats::{Format, SAVED_PLAN, nothing, read_document},
+    formats::{Format, SAVED_PLAN, notes_of_result, nothing, read_document},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
     state::{ClusterState, LogDirs, Part, Plan, TopicState},
@@ -63,7 +63,9 @@ pub(crate) fn read<'a>(
 ) -> Result<(ClusterModel<'a>, (Plan, ValidateOptions)), Error> {
     let (mut model, (plan, mut options)): (_, (_, ValidateOptions)) =
         base.with_request(&SIGNATURE, request)?;
-    options.creates = options.creates.or(request.at("plan").map(is_placement));
+    options.creates = options
+        .creates
+        .or(request.at("plan").map(|plan| model.scope.has_implied_topics || is_placement(plan)));
     if request.at("plan").is_some_and(has_text_before_json) {
         let message = "the plan file has a comment, a byte order mark or other text before its JSON, so \
                        kafka-reassign-partitions rejects it; save only the JSON, as UTF-8";
@@ -256,7 +258,7 @@ fn has_text_before_json(plan: &Value) -> bool {
         }
         parsed => {
             parsed.text_at("format") == Some(Format::Reassignment.name())
-                && parsed_note(parsed, NoteCode::LinesSkipped).is_some()
+                && !notes_of_result(parsed, &[NoteCode::LinesSkipped]).is_empty()
         }
     }
 }

@@ -1,6 +1,6 @@
 //! Generates the typed requests, which adapt a struct of facts and options to a method of [`ClusterModel`].
 
-use alloc::vec::Vec;
+use alloc::{sync::Arc, vec::Vec};
 
 use crate::{
     analysis::{DiskLimits, KafkaVersion},
@@ -34,7 +34,7 @@ impl<'a> Facts<'a> {
             ClusterModel::of(self.cluster.or(unruled.as_ref()), self.current, notes.unwrap_or(&[]))
                 .with_min_insync_replicas(self.min_isr.copied())
                 .with_storage(self.log_dirs, self.disks.unwrap_or(&DiskLimits::default()));
-        let details = model.details.to_mut();
+        let details = Arc::make_mut(&mut model.details);
         (details.groups, details.quorum) = (self.groups.cloned(), self.quorum.cloned());
         match self.kafka_version {
             Some(version) => model.with_kafka_version(*version),

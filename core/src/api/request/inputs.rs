@@ -1,21 +1,21 @@
-//! Reads brokers, topics and plans, as text in any format or as plain data.
+//! Reads topics and plans, as text in any format or as plain data.
 //!
 //! An input that holds something else is rejected with an error that says what it holds.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{borrow::Cow, string::String, vec::Vec};
 use core::num::NonZeroU64;
 
 use crate::{
-    analysis::{Group, KafkaVersion},
-    cluster::{Broker, BrokerId},
+    analysis::KafkaVersion,
+    cluster::BrokerId,
     error::{Error, ErrorCode},
+    execute::RuleLog,
     formats::{
-        Content, Document, Format, Half, Note, NoteCode, brokers_from, groups_from, is_snapshot,
-        missing_part, parse_broker_list, parse_brokers, parse_topics_to_move, plan_from, read_document,
-        read_snapshot, refused, state_from, topic_name, topics_to_move_from,
+        Half, Hints, Note, parse_broker_list, parse_topics_to_move, part_of_result, plan_from, read_input,
+        reject_empty, topic_name, topics_to_move_from,
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
-    state::{ClusterState, Part, Plan, Row, Snapshot},
+    state::{ClusterFacts, ClusterState, Part, Plan, Row},
     value::{Field, Object, Value},
 };
 
@@ -42,31 +42,6 @@ pub(crate) fn half_from(object: &Object<'_>) -> Result<Option<Half>, Error> {
     object.optional_choice("half", &[("current", Half::Current), ("proposed", Half::Proposed)])
 }
 
-/// The fields that identify a result of another call when it is given as an input.
-const ANSWERS: [[&str; 2]; 4] =
-    [["format", "what"], ["current", "proposed"], ["plan", "rollback"], ["plan", "notes"]];
-
-/// Returns the first of these fields of a result of `parse`, `generate` or a planner, or `None` for any other value.
-pub(super) fn part_of_answer<'f>(
-    field: &Field<'f>,
-    what: &str,
-    parts: &[&'static str],
-) -> Result<Option<Field<'f>>, Error> {
-    let Value::Map(_) = field.value() else { return Ok(None) };
-    let object = field.open_object(what)?;
-    let is_answer = |marks: &[&str]| marks.iter().all(|mark| object.keys().any(|key| key == *mark));
-    if !ANSWERS.iter().any(|marks| is_answer(marks)) {
-        return Ok(None);
-    }
-    for part in parts {
-        if let Some(part) = object.get(part)? {
-            return Ok(Some(part));
-        }
-    }
-    let has = object.get("what")?.and_then(|what| what.text("text", MAX_NAME_BYTES).ok()).unwrap_or("a plan");
-    Err(field.error(ErrorCode::UnexpectedFormat, format_args!("the input contains {has}; expected {what}")))
-}
-
 /// Rejects a planner's result that has no plan because its goal is unreachable. It must not pass for "nothing to do".
 pub(crate) fn check_not_withheld(result: &Field<'_>) -> Result<(), Error> {
     let has_items = |list: Option<&Value>| matches!(list, Some(Value::List(items)) if !items.is_empty());
@@ -81,46 +56,18 @@ pub(crate) fn check_not_withheld(result: &Field<'_>) -> Result<(), Error> {
     Ok(())
 }
 
-/// Returns a note from a result of `parse` that is used as an input.
-pub(crate) fn parsed_note(parsed: &Value, code: NoteCode) -> Option<Note> {
-    let Value::List(notes) = parsed.at("notes")? else { return None };
-    let note = notes.iter().find(|note| note.text_at("code") == Some(code.name()))?;
-    Some(Note::new(code, note.text_at("message")?))
+/// Reads the current topics, or a plan that stands for them, with the other facts of the input.
+pub(crate) fn current_from(field: &Field<'_>) -> Result<(ClusterState, ClusterFacts<'static>), Error> {
+    let mut facts = read_input(field, Hints::of(Part::Topics))?.take_facts();
+    Ok((take_topics(&mut facts), facts))
 }
 
-/// Rejects `{}`, which is what remains of many objects after they are copied or sent.
-fn reject_empty(field: &Field<'_>, what: &str) -> Result<(), Error> {
-    if !matches!(field.value(), Value::Map(entries) if entries.is_empty()) {
-        return Ok(());
-    }
-    let what = format_args!("expected {what}, got an object without fields; for none, pass an empty list");
-    Err(field.error(ErrorCode::InvalidRequest, what))
-}
-
-/// Reads brokers.
-pub(crate) fn brokers_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Vec<Broker>, Error> {
-    let Value::Text(_) = field.value() else { return brokers_from_objects(field) };
-    let mut read = parse_brokers(&field.path(), field.text("the text", MAX_TEXT_BYTES)?)?;
-    notes.append(&mut read.notes);
-    Ok(read.brokers)
-}
-
-/// Like [`brokers_from_input`], but does not accept text.
-pub(crate) fn brokers_from_objects(field: &Field<'_>) -> Result<Vec<Broker>, Error> {
-    reject_empty(field, "brokers")?;
-    brokers_from(&part_of_answer(field, "brokers", &["brokers"])?.unwrap_or(*field))
-}
-
-/// Reads the current topics, or a plan that stands for them.
-pub(crate) fn state_from_input(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
-    let (mut state, _) = cluster_from_input(field, notes)?;
+/// Takes the topics, without that of a running probe.
+fn take_topics(facts: &mut ClusterFacts<'_>) -> ClusterState {
+    facts.remove_unlisted_topics();
+    let mut state = facts.topics.take().map(Cow::into_owned).unwrap_or_default();
     state.remove_probe_topic();
-    Ok(state)
-}
-
-/// Like [`state_from_input`], but does not accept text.
-pub(crate) fn state_from_objects(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<ClusterState, Error> {
-    into_state(field, without_probe(state_or_plan_from_objects(field, Some(Half::Current), notes)?))
+    state
 }
 
 /// Reads a plan, or topics that stand for one.
@@ -129,70 +76,37 @@ pub(crate) fn plan_from_input(
     half: Option<Half>,
     notes: &mut Vec<Note>,
 ) -> Result<Plan, Error> {
-    Ok(match state_or_plan_from(field, half, notes)? {
+    let (read, facts) = assignment_from(field, half)?;
+    notes.extend(facts.notes.collect(&[Part::Topics]));
+    Ok(match read {
         StateOrPlan::Plan(plan) => plan,
         StateOrPlan::State(state) => state.to_plan(),
     })
 }
 
-/// Reads topics or a plan, without the topic of a running probe.
-pub(crate) fn state_or_plan_from(
+/// Reads topics or a plan, with the other facts of the input. The notes about either are those of the topics.
+pub(crate) fn assignment_from(
     field: &Field<'_>,
     half: Option<Half>,
-    notes: &mut Vec<Note>,
-) -> Result<StateOrPlan, Error> {
-    assignment_from(field, half, notes).map(|(read, _)| without_probe(read))
-}
-
-/// Reads topics, and the other parts of an input that describes a whole cluster. Keeps the topic of a running probe.
-pub(crate) fn cluster_from_input(
-    field: &Field<'_>,
-    notes: &mut Vec<Note>,
-) -> Result<(ClusterState, Option<Snapshot>), Error> {
-    let (read, rest) = assignment_from(field, Some(Half::Current), notes)?;
-    Ok((into_state(field, read)?, rest))
-}
-
-fn into_state(field: &Field<'_>, read: StateOrPlan) -> Result<ClusterState, Error> {
-    let state = match read {
-        StateOrPlan::State(state) => state,
-        StateOrPlan::Plan(plan) => ClusterState::from_plan(&plan),
-    };
-    // Formats that list partitions, such as plans, do not count topics while they are read.
-    field.check_count(state.topics.len(), "topics", MAX_TOPICS)?;
-    Ok(state)
-}
-
-fn assignment_from(
-    field: &Field<'_>,
-    half: Option<Half>,
-    notes: &mut Vec<Note>,
-) -> Result<(StateOrPlan, Option<Snapshot>), Error> {
-    let Value::Text(_) = field.value() else {
-        return Ok((state_or_plan_from_objects(field, half, notes)?, None));
-    };
-    let (path, text) = (field.path(), field.text("the text", MAX_TEXT_BYTES)?);
-    if is_snapshot(text) {
-        let mut facts = read_snapshot(&path, text)?;
-        notes.append(facts.notes.of(Part::Topics));
-        let state = facts.snapshot.topics.take();
-        return Ok((
-            StateOrPlan::State(state.ok_or_else(|| missing_part(&path, &facts.snapshot, Part::Topics))?),
-            None,
-        ));
+) -> Result<(StateOrPlan, ClusterFacts<'static>), Error> {
+    let mut hints = Hints { half, ..Hints::default() };
+    if !matches!(field.value(), Value::Text(_)) {
+        reject_empty(field, "topics or a plan")?;
+        let parts: &[&str] = match half {
+            Some(Half::Current) => &["topics", "current", "plan"],
+            _ => &["proposed", "plan", "topics"],
+        };
+        let part = part_of_result(field, "an assignment", parts).unwrap_or(*field);
+        if part.value().at("partitions").is_some_and(|rows| !rows.is_null()) {
+            let mut facts = ClusterFacts::default();
+            return Ok((StateOrPlan::Plan(plan_from(&part, facts.notes.of(Part::Topics))?), facts));
+        }
+        hints.part = Some(Part::Topics);
     }
-    let document = read_document(&path, text, None, half)?;
-    if document.format == Format::Brokers && matches!(document.content, Content::Snapshot(_)) {
-        let what = format_args!("this is {}; expected topics or a plan", document.what());
-        return Err(refused(&path, ErrorCode::UnexpectedFormat, what, &document.what()));
-    }
-    let Document { mut content, notes: mut found, .. } = document;
-    notes.append(&mut found);
-    Ok(match (content.take_topics(), content) {
-        (Some(state), Content::Snapshot(rest)) => (StateOrPlan::State(state), Some(*rest)),
-        (Some(state), _) => (StateOrPlan::State(state), None),
-        (None, content) => (StateOrPlan::Plan(content.plan(&path, None)?.into_owned()), None),
-    })
+    let (path, mut input) = (field.path(), read_input(field, hints)?);
+    let plan = input.take_plan(&path)?;
+    let mut facts = input.take_facts();
+    Ok((plan.map_or_else(|| StateOrPlan::State(take_topics(&mut facts)), StateOrPlan::Plan), facts))
 }
 
 /// Reads a plan. Unlike [`plan_from_input`], this accepts the empty plan of a planner that has nothing to do.
@@ -201,41 +115,12 @@ pub(crate) fn plan_or_nothing(
     half: Option<Half>,
     notes: &mut Vec<Note>,
 ) -> Result<Plan, Error> {
+    check_not_withheld(field)?;
     let plan = field.value().at("plan").unwrap_or(field.value());
     if half.is_none() && matches!(plan.at("partitions"), Some(Value::List(rows)) if rows.is_empty()) {
         return Ok(Plan::default());
     }
     plan_from_input(field, half, notes)
-}
-
-fn without_probe(mut read: StateOrPlan) -> StateOrPlan {
-    if let StateOrPlan::State(state) = &mut read {
-        state.remove_probe_topic();
-    }
-    read
-}
-
-fn state_or_plan_from_objects(
-    field: &Field<'_>,
-    half: Option<Half>,
-    notes: &mut Vec<Note>,
-) -> Result<StateOrPlan, Error> {
-    reject_empty(field, "topics or a plan")?;
-    notes.extend(parsed_note(field.value(), NoteCode::PartialView));
-    let parts: &[&str] = match half {
-        Some(Half::Current) => &["topics", "current", "plan"],
-        _ => &["proposed", "plan", "topics"],
-    };
-    let field = part_of_answer(field, "an assignment", parts)?.unwrap_or(*field);
-    let is_plan = match field.value() {
-        Value::Map(_) => field.open_object("an assignment")?.get("partitions")?.is_some(),
-        _ => false,
-    };
-    if is_plan {
-        plan_from(&field, notes).map(StateOrPlan::Plan)
-    } else {
-        state_from(&field, notes).map(StateOrPlan::State)
-    }
 }
 
 /// Reads topic names: a list, or a topics-to-move file.
@@ -261,11 +146,6 @@ pub(crate) fn ids_from_input(field: &Field<'_>) -> Result<Vec<BrokerId>, Error> 
     field.ids_in_any_order("broker ids", MAX_BROKERS)
 }
 
-/// Reads groups: `[{id, topics, type, clientRack}]`.
-pub(crate) fn groups_from_input(field: &Field<'_>) -> Result<Vec<Group>, Error> {
-    groups_from(&part_of_answer(field, "groups", &["groups"])?.unwrap_or(*field))
-}
-
 /// Reads a Kafka release, such as `"4.2"`.
 pub(crate) fn version_from_text(field: &Field<'_>) -> Result<KafkaVersion, Error> {
     let version = KafkaVersion::parse(field.text("a Kafka release", MAX_NAME_BYTES)?);
@@ -276,4 +156,24 @@ pub(crate) fn version_from_text(field: &Field<'_>) -> Result<KafkaVersion, Error
 pub(crate) fn positive(field: &Field<'_>, what: &str) -> Result<NonZeroU64, Error> {
     let number = u64::try_from(field.wide_integer()?).ok().and_then(NonZeroU64::new);
     number.ok_or_else(|| field.expected(format_args!("{what}, at least 1")))
+}
+
+/// Reads a point in time.
+pub(crate) fn time_from(field: &Field<'_>, unit: &str) -> Result<u64, Error> {
+    field.wide_integer()?.try_into().map_err(|_| field.expected(format_args!("{unit}, at least 0")))
+}
+
+/// Reads `{records: [{offset, key, value}], end}`.
+pub(crate) fn log_from(field: &Field<'_>) -> Result<RuleLog, Error> {
+    let object = field.object("the rule topic", &["records", "end"])?;
+    let mut log = RuleLog::new(time_from(&object.required("end", "the end offset")?, "an offset")?);
+    for record in object.required("records", "a list of records")?.list("records", MAX_TOPICS)? {
+        let record = record.object("a record", &["offset", "key", "value"])?;
+        log.add(
+            time_from(&record.required("offset", "the record's offset")?, "an offset")?,
+            record.optional_text("key", "the record's key", MAX_TEXT_BYTES)?.unwrap_or_default(),
+            record.optional_text("value", "the record's value", MAX_TEXT_BYTES)?,
+        );
+    }
+    Ok(log)
 }

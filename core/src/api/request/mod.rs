@@ -4,7 +4,6 @@ pub(super) mod adapter;
 pub(super) mod broker_set;
 pub(super) mod declared;
 pub(super) mod inputs;
-pub(super) mod log_dirs;
 pub(super) mod object;
 pub(super) mod parts;
 pub(super) mod place;

@@ -3,7 +3,7 @@
 use super::declared::{Declared, fields};
 
 pub(crate) const BROKERS: &[Declared] = fields! {
-    /// The brokers, as objects or as text in any format. Defaults to those of a snapshot given as `current`.
+    /// The brokers, as objects or as text in any format. Defaults to those that `current` lists.
     brokers: "brokers",
 };
 
@@ -13,7 +13,7 @@ pub(crate) const BROKER_OBJECTS: &[Declared] = fields! {
 };
 
 pub(crate) const CURRENT: &[Declared] = fields! {
-    /// The current topics. A snapshot also supplies every other fact that the request does not give.
+    /// The current topics. Any other fact in this input applies too, unless the request gives it.
     current: "current",
 };
 

@@ -8,7 +8,7 @@ use crate::{
     error::{Error, ErrorCode},
     formats::{brokers_from, canary_from, exempting, rule_from},
     limits::{MAX_NAME_BYTES, MAX_RULES, MAX_TOPICS},
-    placement::{Exemptions, Spread},
+    placement::{CanarySpec, Exemptions, IsolationRule, Spread},
     planning::place::request::{Algorithm, OnError, Partitions, PlaceRequest, TopicRequest},
     spelling::Name,
     value::{Field, Object, Top, Value},
@@ -38,17 +38,13 @@ impl PlaceRequest {
     /// # Errors
     /// Returns `INVALID_REQUEST` and others, with the field path; see [`crate::value`].
     pub fn from_value(value: &Value) -> Result<Self, Error> {
-        Self::read(value, plain_brokers)
-    }
-
-    pub(crate) fn read(value: &Value, brokers: BrokersReader) -> Result<Self, Error> {
         let top = Top::new("", value);
         let object = Self::open(&top.field())?;
         if let Some(current) = object.get("current")? {
             let what = format_args!("supported only by place in the full library");
             return Err(current.error(ErrorCode::InvalidRequest, what));
         }
-        Self::read_whole(&object, brokers)
+        Self::read_whole(&object)
     }
 
     /// Checks that a place request has only known fields.
@@ -57,8 +53,8 @@ impl PlaceRequest {
     }
 
     /// Reads every field except `current`.
-    pub(crate) fn read_whole(object: &Object<'_>, brokers: BrokersReader) -> Result<Self, Error> {
-        let mut request = Self::from_object(object, brokers)?;
+    pub(crate) fn read_whole(object: &Object<'_>) -> Result<Self, Error> {
+        let mut request = Self::from_object(object)?;
         let best_of = object.optional_number("bestOf", i32::MAX, ErrorCode::InvalidRequest)?;
         request.best_of = best_of.unwrap_or(request.best_of);
         Ok(request)
@@ -70,8 +66,8 @@ impl PlaceRequest {
     }
 
     /// Reads a request from an object that may have more.
-    pub(crate) fn from_object(object: &Object<'_>, brokers: BrokersReader) -> Result<Self, Error> {
-        let brokers = brokers(&object.required("brokers", "a list of brokers")?)?;
+    pub(crate) fn from_object(object: &Object<'_>) -> Result<Self, Error> {
+        let brokers = plain_brokers(&object.required("brokers", "a list of brokers")?)?;
         let mut topics = Vec::new();
         for topic in object.required("topics", "a list of topics")?.list("topics", MAX_TOPICS)? {
             topics.push(topic_from(&topic)?);
@@ -86,7 +82,8 @@ impl PlaceRequest {
     pub(crate) fn read_options(&mut self, object: &Object<'_>) -> Result<(), Error> {
         let request = self;
         request.seed = object.wide("seed", "a 64-bit integer")?;
-        request.read_rules(object)?;
+        (request.canary, request.rules) = rules_from(object)?;
+        request.rack_aware = object.flag_or("rackAware", request.rack_aware)?;
         request.algorithm =
             object.optional_choice("algorithm", &Algorithm::NAMES)?.unwrap_or(request.algorithm);
         request.spread = object.optional_choice("spread", &Spread::NAMES)?.unwrap_or(request.spread);
@@ -95,27 +92,6 @@ impl PlaceRequest {
         request.require_racks = object.flag_or("requireRacks", request.require_racks)?;
         let index = object.optional_id("fixedStartIndex")?.map(i32::unsigned_abs);
         request.fixed_start_index = index.or(request.fixed_start_index);
-        Ok(())
-    }
-
-    /// Reads the fields named in [`RULES`].
-    pub(crate) fn read_rules(&mut self, object: &Object<'_>) -> Result<(), Error> {
-        if let Some(canary) = object.get("canary")? {
-            let (canary, exempt) = canary_from(&canary)?;
-            // A `CanarySpec` cannot hold exemptions, so such a canary becomes the first rule.
-            match canary.rule().filter(|_| exempt != Exemptions::NONE) {
-                Some(rule) => self.rules.push(exempting(rule, exempt)),
-                None => self.canary = Some(canary),
-            }
-        }
-        if let Some(rules) = object.get("rules")? {
-            for rule in rules.list("rules", MAX_RULES)? {
-                if let Some(rule) = rule_from(&rule)? {
-                    self.rules.push(rule);
-                }
-            }
-        }
-        self.rack_aware = object.flag_or("rackAware", self.rack_aware)?;
         Ok(())
     }
 
@@ -134,8 +110,26 @@ impl<'de> Deserialize<'de> for PlaceRequest {
     }
 }
 
-/// What reads the field `brokers`.
-type BrokersReader = fn(&Field<'_>) -> Result<Vec<Broker>, Error>;
+/// Reads `canary` and `rules`.
+pub(crate) fn rules_from(object: &Object<'_>) -> Result<(Option<CanarySpec>, Vec<IsolationRule>), Error> {
+    let (mut spec, mut rules) = (None, Vec::new());
+    if let Some(canary) = object.get("canary")? {
+        let (canary, exempt) = canary_from(&canary)?;
+        // A `CanarySpec` cannot hold exemptions, so such a canary becomes the first rule.
+        match canary.rule().filter(|_| exempt != Exemptions::NONE) {
+            Some(rule) => rules.push(exempting(rule, exempt)),
+            None => spec = Some(canary),
+        }
+    }
+    if let Some(list) = object.get("rules")? {
+        for rule in list.list("rules", MAX_RULES)? {
+            if let Some(rule) = rule_from(&rule)? {
+                rules.push(rule);
+            }
+        }
+    }
+    Ok((spec, rules))
+}
 
 /// Reads brokers as objects. Rejects a cluster, whose rules would be ignored.
 pub(crate) fn plain_brokers(field: &Field<'_>) -> Result<Vec<Broker>, Error> {

@@ -6,7 +6,7 @@ use crate::{
     analysis::{self, Completeness, Strays},
     api::{
         model::{
-            cluster::{ClusterModel, Origin},
+            cluster::ClusterModel,
             options::{FLAG, options},
         },
         request::{declared::Signature, object::missing, parts},
@@ -15,7 +15,7 @@ use crate::{
     formats::missing_part,
     setter::setter,
     spelling::Name,
-    state::{ClusterState, Disks, Part},
+    state::{ClusterState, Disks, Origin, Part},
     value::{Field, Note, NoteCode, Value, quoted},
 };
 
@@ -63,7 +63,7 @@ impl ClusterModel<'_> {
         let current = self.topics_with_probe().map(Cow::into_owned).unwrap_or_default();
         let mut request = FindStraysRequest::new(current, Disks::default())
             .with_allow_empty_metadata(options.allow_empty_metadata)
-            .with_completeness(match (options.contains_all_replicas, self.topics_origin) {
+            .with_completeness(match (options.contains_all_replicas, self.scope.topics) {
                 (Some(has_all), _) => stated(has_all),
                 (None, Origin::Snapshot) => stated(self.details.has_all_topics()),
                 (None, Origin::Text) => Completeness::Unstated,
@@ -72,7 +72,7 @@ impl ClusterModel<'_> {
         request.check_metadata()?;
         request.notes = self.notes_on(&[Part::Topics, Part::LogDirs]);
         request.disks = match (&self.listing, self.read_sizes()) {
-            (Some(listing), _) => listing.clone().into_owned(),
+            (Some(listing), _) => listing.disks.clone(),
             (None, Some(sizes)) => {
                 request.notes.push(Note::new(NoteCode::RenamedLogsNotShown, RENAMED_LOGS_NOT_SHOWN));
                 sizes.to_log_dirs().into()
@@ -92,7 +92,7 @@ impl ClusterModel<'_> {
 /// use podstripe::{
 ///     analysis::StrayReason,
 ///     api::{FindStraysRequest, find_strays},
-///     state::{ClusterState, LogDirs, PartitionState, ReplicaSize, TopicState},
+///     state::{Origin, ClusterState, LogDirs, PartitionState, ReplicaSize, TopicState},
 /// };
 ///
 /// let partition = PartitionState { replicas: vec![1, 2], ..PartitionState::default() };

@@ -63,7 +63,7 @@ pub fn deploy_step(request: &DeployRequest) -> Result<DeployStep, Error> {
     let overruled = resumed.map(|it| it.labelled(request.rules.as_ref())).transpose()?.zip(resumed);
     let overruled = overruled
         .and_then(|(ruled, it)| it.overruled(&ruled, false))
-        .filter(|_| !request.ignore_cluster_rule);
+        .filter(|finding| finding.severity == Severity::Error && !request.ignore_cluster_rule);
     if let Some(finding) = other_cluster.or(other_build).or(overruled) {
         return Ok(DeployStep::checked(String::new(), [finding].into()));
     }

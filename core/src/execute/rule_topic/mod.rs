@@ -3,6 +3,7 @@
 //! The topic has one partition and is compacted, so no decision may depend on a record that a later one with the same
 //! key has replaced.
 
+pub(super) mod layout;
 pub(super) mod lease;
 mod lease_record;
 pub(super) mod log;

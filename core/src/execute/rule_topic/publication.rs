@@ -9,13 +9,9 @@ use super::{
 };
 use crate::{
     cluster::BrokerId,
-    error::named,
     formats::publication_in,
     placement::{IsolationRules, RULE_TOPIC},
-    state::{
-        DeclaredRule, PodMembers, Published, RuleSource, Snapshot, TopicState, as_rules, pod_members,
-        same_rules,
-    },
+    state::{PodMembers, Published, as_rules},
     value::ToJson as _,
 };
 
@@ -58,6 +54,28 @@ impl RuleLog {
         Ok(published.map(|published| Published { drained, ..published }))
     }
 
+    /// Returns the published pods and rules, which may be unknown. A topic that never had a record declares none.
+    pub(crate) fn published(&self) -> Published {
+        match self.publication() {
+            Ok(Some(published)) => published,
+            Ok(None) if self.is_unused() => Published::default(),
+            Ok(None) => {
+                Published::unknown(format!("topic {RULE_TOPIC} holds no rule; publish one, or withdraw it"))
+            }
+            Err(problem) => Published::unknown(problem),
+        }
+    }
+
+    /// Returns whether the topic never had a record, such as one that a consumer has created by looking for it.
+    pub(crate) fn is_unused(&self) -> bool {
+        self.end == 0 && self.stored().next().is_none()
+    }
+
+    /// Returns whether a rule has been published or withdrawn, even if that record cannot be read.
+    pub(crate) fn has_rule_record(&self) -> bool {
+        self.stored().any(|it| it.key == RULE)
+    }
+
     /// Returns a text that changes with every publication.
     pub(crate) fn revision(&self) -> String {
         self.stored().find(|it| it.key == RULE).map_or("none".into(), |it| format!("{}", it.offset))
@@ -90,50 +108,4 @@ pub(crate) fn rule_record(published: &Published) -> RuleRecord {
 pub(crate) fn drained_record(broker: BrokerId, is_drained: bool) -> RuleRecord {
     let value = is_drained.then(|| format!("{{\"podstripeDrained\":{VERSION}}}"));
     RuleRecord { key: format!("{DRAINED}{broker}"), value }
-}
-
-/// Gives a snapshot the pods and rules that the cluster declares.
-///
-/// `topic` is the rule topic or why it cannot be read, if it exists.
-pub(crate) fn adopt_published(
-    snapshot: &mut Snapshot,
-    topic: Option<Result<RuleLog, String>>,
-    declared: DeclaredRule,
-) {
-    let by_brokers = declared == DeclaredRule::Declared;
-    let missing = || format!("topic {RULE_TOPIC} holds no rule; publish one, or withdraw it");
-    let unfit = snapshot.topics.as_ref().and_then(|state| unfit_topic(state.topic(RULE_TOPIC)?));
-    let stored = topic.map(|log| unfit.map_or(log, Err)?.publication()?.ok_or_else(missing));
-    let stored = match declared {
-        DeclaredRule::Conflict(problem) => Some(Published::unknown(problem)),
-        _ => stored.map(|read| read.unwrap_or_else(Published::unknown)),
-    };
-    let (brokers, rules) =
-        (snapshot.brokers.as_deref_mut().unwrap_or_default(), &mut snapshot.settings.rules);
-    let Some(mut published) = stored.or_else(|| by_brokers.then(Published::default)) else { return };
-    let moved = published.contradicted_by(brokers);
-    if !moved.is_empty() {
-        let problem =
-            format!("topic {RULE_TOPIC} and the brokers disagree about the pod of {}", named(&moved));
-        published = Published::unknown(problem);
-    } else if by_brokers && published.has_rules() && !same_rules(&published.rules, rules) {
-        published =
-            Published::unknown(format!("topic {RULE_TOPIC} and the broker configs have different rules"));
-    }
-    published.complete(brokers);
-    if by_brokers {
-        (published.source, published.rules) = (RuleSource::Brokers, rules.clone());
-        published.pods = pod_members(brokers);
-    } else if published.has_rules() {
-        *rules = published.rules.clone();
-    }
-    snapshot.settings.published = Some(published);
-}
-
-/// Returns why a rule would not be safe in this topic, if it would not.
-pub(crate) fn unfit_topic(topic: &TopicState) -> Option<String> {
-    let policy = topic.config("cleanup.policy").filter(|policy| policy.contains("delete"));
-    policy.map(|_| {
-        format!("retention can delete the records of topic {RULE_TOPIC}; set its cleanup.policy to compact")
-    })
 }

@@ -7,7 +7,7 @@ use alloc::{
     string::String,
     vec::Vec,
 };
-use core::{fmt::Display, mem};
+use core::fmt::Display;
 
 use crate::{
     cluster::{Broker, BrokerId},
@@ -90,15 +90,6 @@ impl Content {
         match self {
             Self::State(state) | Self::Cluster(_, state) => Some(state),
             Self::Snapshot(snapshot) => snapshot.topics.as_ref(),
-            _ => None,
-        }
-    }
-
-    /// Takes the topics as they stand out of it.
-    pub(crate) fn take_topics(&mut self) -> Option<ClusterState> {
-        match self {
-            Self::State(state) | Self::Cluster(_, state) => Some(mem::take(state)),
-            Self::Snapshot(snapshot) => snapshot.topics.take(),
             _ => None,
         }
     }
@@ -217,7 +208,9 @@ impl Content {
             (Format::Brokers, _) => BrokerList(self.brokers().ok_or_else(cannot)?).to_json(),
             (Format::BrokerList, _) => broker_list_text(&self.broker_ids()?),
             (Format::BrokerSets, Self::BrokerSets(sets)) => broker_sets_json(sets),
-            (Format::BrokerSets, _) => broker_sets_json(&sets_of(self.brokers().ok_or_else(cannot)?)),
+            (Format::BrokerSets, _) => broker_sets_json(&sets_of(
+                self.brokers().ok_or_else(cannot)?.iter().map(|it| (it.id, &it.pod)),
+            )),
             (Format::TopicsToMove, _) => topics_to_move_json(&self.topics()?),
             (Format::LogDirs, _) => log_dirs_text(self.log_dirs().ok_or_else(cannot)?),
             (Format::Proposals, Self::Proposals(proposals)) => proposals_json(proposals),
@@ -319,11 +312,13 @@ fn write_rows(format: Format, rows: &[Row<'_>], topic: Option<&str>) -> Result<S
 }
 
 /// Brokers by pod, as sets.
-fn sets_of(brokers: &[Broker]) -> Vec<BrokerSetEntry> {
+pub(super) fn sets_of<'p>(
+    brokers: impl Iterator<Item = (BrokerId, &'p Option<String>)>,
+) -> Vec<BrokerSetEntry> {
     let mut pods: BTreeMap<&str, Vec<BrokerId>> = BTreeMap::new();
-    for broker in brokers {
-        if let Some(pod) = &broker.pod {
-            pods.entry(pod).or_default().push(broker.id);
+    for (id, pod) in brokers {
+        if let Some(pod) = pod {
+            pods.entry(pod).or_default().push(id);
         }
     }
     pods.into_iter().map(|(pod, brokers)| BrokerSetEntry { id: pod.into(), brokers, doc: None }).collect()

@@ -1,25 +1,34 @@
-//! Readers of a text that may be of several kinds: any document, several texts in one, brokers however they are listed,
-//! names of brokers.
+//! Reads an input of any kind as facts, and writes snapshots.
 
 mod brokers;
 mod content;
+mod data;
 mod document;
+mod input;
 mod name_map;
+mod results;
 mod several;
 mod snapshot;
 mod snapshot_parts;
 mod snapshot_source;
 mod snapshot_writer;
 mod supplement;
+mod texts;
+mod values;
 
-pub use brokers::{BrokersText, parse_brokers};
 pub use content::Content;
-pub use document::{Document, read_document};
-pub(crate) use name_map::is_name_map;
+pub use document::{BrokersText, Document, parse_brokers, read_document};
+pub(crate) use input::{Hints, Input};
 pub use name_map::parse_name_map;
-pub(crate) use snapshot::{is_snapshot, missing_part, read_snapshot, snapshot_settings, unknown_from};
+pub(crate) use name_map::read_labels;
+pub(crate) use results::{
+    brokers_from_data, notes_of_result, part_of_result, reject_empty, topics_from_data,
+};
+pub(crate) use snapshot::{missing_part, unknown_from};
 #[cfg(feature = "schema")]
 pub(crate) use snapshot_writer::SnapshotData;
-pub(crate) use snapshot_writer::facts_json;
 pub use snapshot_writer::snapshot_json;
-pub(crate) use supplement::{Configs, Supplement, quorum_in};
+pub(crate) use snapshot_writer::{Record, facts_json};
+pub(crate) use supplement::read_quorum;
+pub(crate) use texts::read_text;
+pub(crate) use values::{is_cluster, read_input};

@@ -9,25 +9,26 @@
 //! The last is Cruise Control's `brokerSets.json`. A CSV inventory, Strimzi's node pools, `server.properties` files and a
 //! snapshot are read too.
 
-use alloc::{borrow::ToOwned as _, collections::BTreeMap, string::String, vec::Vec};
+use alloc::{borrow::ToOwned as _, collections::BTreeMap, string::String};
 
-use super::snapshot::{is_snapshot, snapshot_brokers};
+use super::snapshot::{is_snapshot, missing_part, read_snapshot};
 use crate::{
     cluster::{Broker, BrokerId},
     error::{Error, ErrorCode},
     formats::{
-        cruise_control::broker_sets::broker_sets_from,
+        cruise_control::broker_sets::{BrokerSetEntry, broker_sets_from},
         inventory::parse_inventory,
         node_pools::{node_pools_from, parse_node_pool_table},
         records::{broker_id_key, name_from},
-        server_properties,
+        server_properties::server_properties,
         text::{
-            Format, invalid, is_file_name, is_yaml, kind_of_json, kind_of_text,
+            invalid, is_file_name, is_yaml, kind_of_json, kind_of_text,
             table::{POD, RACK, Table},
             unexpected,
         },
     },
     limits::{MAX_BROKERS, MAX_JSON_BYTES},
+    state::{ClusterFacts, Labels, Part},
     value::{Field, Top, Value, checked_text, quoted},
 };
 
@@ -38,19 +39,38 @@ use crate::{
 /// Returns `PARSE_ERROR` for invalid JSON; `INVALID_REQUEST` for an invalid field, and for a broker that is given two
 /// names.
 pub fn parse_name_map(source: &str, text: &str) -> Result<BTreeMap<BrokerId, Option<String>>, Error> {
+    Ok(read_labels(source, text)?.0.names)
+}
+
+/// Like [`parse_name_map`], and also returns the other facts in an input that lists brokers.
+pub(crate) fn read_labels(source: &str, text: &str) -> Result<(Labels, ClusterFacts<'static>), Error> {
+    let facts = if is_snapshot(text) {
+        Some(read_snapshot(source, text)?)
+    } else {
+        let plain = checked_text(source, text, MAX_JSON_BYTES)?;
+        let in_table = || Table::find(plain).map(|table| facts_in_table(source, table)).transpose();
+        server_properties(source, plain)?.map_or_else(in_table, |facts| Ok(Some(facts)))?
+    };
+    let Some(facts) = facts else { return Ok((labels_in(source, text)?, ClusterFacts::default())) };
+    let brokers = facts
+        .snapshot
+        .brokers
+        .as_ref()
+        .ok_or_else(|| missing_part(source, &facts.snapshot, Part::Brokers))?;
+    let name = |it: &Broker| if source == "racks" { it.rack.name().map(Into::into) } else { it.pod.clone() };
+    Ok((
+        Labels { names: brokers.iter().map(|broker| (broker.id, name(broker))).collect(), is_by_id: false },
+        facts,
+    ))
+}
+
+/// Reads a format that has nothing but the names.
+pub(super) fn labels_in(source: &str, text: &str) -> Result<Labels, Error> {
     let expected = "a map from broker id to name, from name to broker ids, or a brokerSets file";
-    if is_snapshot(text) {
-        return Ok(names_of(source, snapshot_brokers(source, text, &mut Vec::new(), &mut None)?));
-    }
     let plain = checked_text(source, text, MAX_JSON_BYTES)?;
-    if let Some(read) = server_properties(source, plain)? {
-        return Ok(names_of(source, read.brokers));
-    }
-    if let Some(table) = Table::find(plain) {
-        return names_in_table(source, table);
-    }
+    let by_name = |names| Labels { names, is_by_id: false };
     if let Some(pods) = parse_node_pool_table(source, plain)? {
-        return Ok(pods);
+        return Ok(by_name(pods));
     }
     let value = Value::from_json(source, text).map_err(|error| {
         if is_file_name(plain) || is_yaml(plain) {
@@ -68,14 +88,10 @@ pub fn parse_name_map(source: &str, text: &str) -> Result<BTreeMap<BrokerId, Opt
     let field = top.field();
     let Value::Map(entries) = &value else { return Err(field.expected(format_args!("{expected}"))) };
     if entries.iter().any(|(key, _)| key == "brokerSets") {
-        let sets = broker_sets_from(&field)?;
-        return Ok(sets
-            .iter()
-            .flat_map(|set| set.brokers.iter().map(|id| (*id, Some(set.id.clone()))))
-            .collect());
+        return Ok(labels_of(&broker_sets_from(&field)?));
     }
     if value.text_at("kind").is_some() {
-        return node_pools_from(&field);
+        return node_pools_from(&field).map(by_name);
     }
     if let Some(kind) = kind_of_json(&value) {
         return Err(unexpected(source, kind, expected));
@@ -98,11 +114,17 @@ pub fn parse_name_map(source: &str, text: &str) -> Result<BTreeMap<BrokerId, Opt
             add(broker_id_key(&entry, key)?, name, entry)?;
         }
     }
-    Ok(names)
+    Ok(Labels { names, is_by_id: entries.iter().all(|(_, entry)| !matches!(entry, Value::List(_))) })
 }
 
-/// Returns whether a text is a JSON map from names to broker ids, or the reverse, and has no other format.
-pub(crate) fn is_name_map(text: &str) -> bool {
+/// Returns broker sets as pods.
+pub(super) fn labels_of(sets: &[BrokerSetEntry]) -> Labels {
+    let names = sets.iter().flat_map(|set| set.brokers.iter().map(|id| (*id, Some(set.id.clone()))));
+    Labels { names: names.collect(), is_by_id: false }
+}
+
+/// Returns whether a text is a JSON map from names to broker ids, or the reverse.
+pub(super) fn is_name_map(text: &str) -> bool {
     /// Longer inputs are not parsed just to find out.
     const MAX_BYTES: usize = 1 << 20;
     // One id is enough, so that the reader names what is wrong with the others.
@@ -116,7 +138,6 @@ pub(crate) fn is_name_map(text: &str) -> bool {
         _ => false,
     };
     text.len() <= MAX_BYTES
-        && Format::of(text).is_none()
         && Value::from_json("", text)
             .is_ok_and(|map| !map.entries().is_empty() && map.entries().iter().all(is_entry))
 }
@@ -132,16 +153,10 @@ fn column_of(source: &str) -> (&'static str, &'static [&'static str]) {
     if source == "racks" { ("rack", RACK) } else { ("pod", POD) }
 }
 
-fn names_in_table(source: &str, table: Table<'_>) -> Result<BTreeMap<BrokerId, Option<String>>, Error> {
+fn facts_in_table(source: &str, table: Table<'_>) -> Result<ClusterFacts<'static>, Error> {
     let (column, names) = column_of(source);
     if table.columns(names).is_empty() {
         return Err(invalid(source, format_args!("the table has no {column} column"), &column));
     }
-    Ok(names_of(source, parse_inventory(source, table, &mut Vec::new())?))
-}
-
-fn names_of(source: &str, brokers: Vec<Broker>) -> BTreeMap<BrokerId, Option<String>> {
-    let name =
-        |broker: Broker| if source == "racks" { broker.rack.name().map(Into::into) } else { broker.pod };
-    brokers.into_iter().map(|broker| (broker.id, name(broker))).collect()
+    parse_inventory(source, table)
 }

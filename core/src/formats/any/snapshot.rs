@@ -17,37 +17,43 @@
 //!
 //! Version 3 adds `settings` and `source`, and is likewise written only with one of them.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{format, string::String, sync::Arc, vec::Vec};
 
 use super::{
     snapshot_parts::{SnapshotParts, VERSION},
-    snapshot_source::source_from,
+    snapshot_source::add_source,
 };
 use crate::{
-    cluster::Broker,
     error::{Error, ErrorCode, listed},
     formats::{
         records::{brokers_from, disks_from, groups_from, quorum_from, settings_from, throttles_from},
         text::{Format, refused, state_notes},
     },
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
-    state::{
-        ClusterFacts, ClusterState, Fact, Part, PartNotes, Settings, Snapshot, Unknown, add_stopped_brokers,
-    },
+    state::{ClusterFacts, Fact, Part, PartNotes, Scope, Snapshot, Unknown, add_stopped_brokers},
     value::{Field, Note, NoteCode, opens_json},
 };
 
 /// Returns whether a text is a snapshot and nothing else.
-pub(crate) fn is_snapshot(text: &str) -> bool {
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
-    // Detection reads the whole text, which the first key makes unnecessary.
-    let first_key = text.trim_start().strip_prefix('{').and_then(|rest| rest.trim_start().strip_prefix('"'));
-    first_key.is_some_and(|key| key.starts_with(VERSION))
-        || (opens_json(text) && Format::of(text) == Some(Format::Snapshot))
+pub(super) fn is_snapshot(text: &str) -> bool {
+    opens_snapshot(text)
+        || opens_json(text.trim_start_matches('\u{feff}')) && Format::of(text) == Some(Format::Snapshot)
+}
+
+/// Returns whether a text starts as a snapshot does. Unlike detection, this does not read all of it.
+pub(super) fn opens_snapshot(text: &str) -> bool {
+    after_first_key(text, VERSION).is_some()
+}
+
+/// Returns the text from the first value of a JSON object on, if its first key is this one.
+pub(super) fn after_first_key<'t>(text: &'t str, key: &str) -> Option<&'t str> {
+    let inside = text.trim_start_matches('\u{feff}').trim_start().strip_prefix('{')?.trim_start();
+    let rest = inside.strip_prefix('"')?.strip_prefix(key)?.strip_prefix('"')?;
+    Some(rest.trim_start().trim_start_matches(':').trim_start())
 }
 
 /// Reads a snapshot. `source` names it in errors.
-pub(crate) fn read_snapshot(source: &str, text: &str) -> Result<ClusterFacts, Error> {
+pub(super) fn read_snapshot(source: &str, text: &str) -> Result<ClusterFacts<'static>, Error> {
     let mut parts = SnapshotParts::read(source, text)?;
     let mut notes = PartNotes::default();
     let text_of = |name, what| parts.part(name, |field| field.text(what, MAX_NAME_BYTES).map(String::from));
@@ -60,46 +66,45 @@ pub(crate) fn read_snapshot(source: &str, text: &str) -> Result<ClusterFacts, Er
         throttles: parts.part("throttles", throttles_from)?.unwrap_or_default(),
         settings: parts.part("settings", settings_from)?.unwrap_or_default(),
         topics: parts.topics(notes.of(Part::Topics))?,
-        ..unknown_in(&parts)?
+        unknown: parts.part("unknown", unknown_from)?.unwrap_or_default(),
+        brokers: parts.part("brokers", brokers_from)?,
+        log_dirs: None,
     };
-    snapshot.brokers = brokers(&parts, &snapshot, snapshot.topics.as_ref(), notes.of(Part::Brokers))?;
-    if let Some(state) = &snapshot.topics {
-        state_notes(state, notes.of(Part::Topics));
-        note_unread(&snapshot, Part::Topics, notes.of(Part::Topics));
-        notes
-            .of(Part::Topics)
-            .extend(partial_view(&snapshot).map(|why| Note::new(NoteCode::PartialView, why)));
+    if snapshot.lacks(Fact::FencedBrokers)
+        && let (Some(brokers), Some(state), "1") = (&mut snapshot.brokers, &snapshot.topics, parts.version())
+    {
+        add_stopped_brokers(brokers, state, &[]);
     }
     let (sizes, capacities) = parts.sizes(notes.of(Part::LogDirs))?.unzip();
     if snapshot.disks.is_empty() {
         snapshot.disks = capacities.unwrap_or_default();
     }
-    for part in [Part::LogDirs, Part::Groups] {
-        note_unread(&snapshot, part, notes.of(part));
+    note_gaps(&snapshot, &mut notes);
+    let scope = Scope { hides_cordoned: snapshot.lacks(Fact::CordonedBrokers), ..Scope::SNAPSHOT };
+    let mut facts = ClusterFacts { sizes: sizes.map(Arc::new), notes, scope, ..snapshot.into() };
+    parts.part("source", |field| add_source(field, &mut facts))?;
+    Ok(facts)
+}
+
+/// Adds the notes about what is unusual in a snapshot, or missing from it.
+fn note_gaps(snapshot: &Snapshot, notes: &mut PartNotes) {
+    if snapshot.brokers.is_some() {
+        note_unread(snapshot, Part::Brokers, notes.of(Part::Brokers));
+        if snapshot.lacks(Fact::FencedBrokers) {
+            let message =
+                "a stopped broker is known only from the replicas that it holds, and its rack is unknown";
+            notes.of(Part::Brokers).push(Note::new(NoteCode::FencedBrokersMissing, message));
+        }
     }
-    let loaded = parts.part("source", source_from)?;
-    let notes = loaded.as_ref().and_then(|loaded| loaded.notes.clone()).unwrap_or(notes);
-    Ok(ClusterFacts { snapshot, sizes, notes, source: loaded })
-}
-
-/// Reads only the settings of a snapshot.
-pub(crate) fn snapshot_settings(source: &str, text: &str) -> Result<Settings, Error> {
-    Ok(SnapshotParts::split(source, text)?.part("settings", settings_from)?.unwrap_or_default())
-}
-
-/// Reads only the brokers and the settings of a snapshot.
-pub(super) fn snapshot_brokers(
-    source: &str,
-    text: &str,
-    notes: &mut Vec<Note>,
-    settings: &mut Option<Settings>,
-) -> Result<Vec<Broker>, Error> {
-    let mut parts = SnapshotParts::split(source, text)?;
-    *settings = parts.part("settings", settings_from)?;
-    let snapshot = unknown_in(&parts)?;
-    let state = if omits_stopped_brokers(&parts, &snapshot) { parts.topics(&mut Vec::new())? } else { None };
-    brokers(&parts, &snapshot, state.as_ref(), notes)?
-        .ok_or_else(|| missing_part(source, &snapshot, Part::Brokers))
+    if let Some(state) = &snapshot.topics {
+        let notes = notes.of(Part::Topics);
+        state_notes(state, notes);
+        note_unread(snapshot, Part::Topics, notes);
+        notes.extend(partial_view(snapshot).map(|why| Note::new(NoteCode::PartialView, why)));
+    }
+    for part in [Part::LogDirs, Part::Groups] {
+        note_unread(snapshot, part, notes.of(part));
+    }
 }
 
 /// Returns the error for a part that a call needs and that a snapshot lacks.
@@ -108,33 +113,6 @@ pub(crate) fn missing_part(source: &str, snapshot: &Snapshot, part: Part) -> Err
     let reason = snapshot.unknown.iter().find(|unknown| unknown.what.part() == part);
     let reason = reason.map(|unknown| format!(": {}", unknown.why)).unwrap_or_default();
     refused(source, ErrorCode::UnexpectedFormat, format_args!("the snapshot has no {name}{reason}"), &name)
-}
-
-fn unknown_in(parts: &SnapshotParts<'_>) -> Result<Snapshot, Error> {
-    Ok(Snapshot { unknown: parts.part("unknown", unknown_from)?.unwrap_or_default(), ..Snapshot::default() })
-}
-
-fn omits_stopped_brokers(parts: &SnapshotParts<'_>, snapshot: &Snapshot) -> bool {
-    snapshot.lacks(Fact::FencedBrokers) && parts.version() == "1"
-}
-
-fn brokers(
-    parts: &SnapshotParts<'_>,
-    snapshot: &Snapshot,
-    state: Option<&ClusterState>,
-    notes: &mut Vec<Note>,
-) -> Result<Option<Vec<Broker>>, Error> {
-    let Some(mut brokers) = parts.part("brokers", brokers_from)? else { return Ok(None) };
-    note_unread(snapshot, Part::Brokers, notes);
-    if snapshot.lacks(Fact::FencedBrokers) {
-        let message =
-            "a stopped broker is known only from the replicas that it holds, and its rack is unknown";
-        notes.push(Note::new(NoteCode::FencedBrokersMissing, message));
-    }
-    if let Some(state) = state.filter(|_| omits_stopped_brokers(parts, snapshot)) {
-        add_stopped_brokers(&mut brokers, state);
-    }
-    Ok(Some(brokers))
 }
 
 /// Adds a note for each fact of a part that could not be read.
@@ -150,7 +128,11 @@ fn note_unread(snapshot: &Snapshot, part: Part, notes: &mut Vec<Note>) {
 
 /// Returns the reason why a report on the topics may be incomplete.
 fn partial_view(snapshot: &Snapshot) -> Option<&'static str> {
-    if !snapshot.has_all_topics() {
+    if snapshot.lacks(Fact::Topics) && !snapshot.lacks(Fact::HiddenTopics) {
+        Some(
+            "the partitions of some topics could not be read, and those were not checked; read the cluster again",
+        )
+    } else if !snapshot.has_all_topics() {
         Some(
             "topics may be hidden from the user who read the cluster, and those were not checked; grant that user the \
              Describe permission on all topics",

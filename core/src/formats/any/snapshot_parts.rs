@@ -1,18 +1,13 @@
 //! Splits a snapshot into its parts, and chooses the reader of the two large ones.
 
-use alloc::{borrow::Cow, format, vec::Vec};
+use alloc::{borrow::Cow, format, string::String, vec::Vec};
 use core::fmt;
-use serde::{
-    Deserialize, Deserializer as _,
-    de::{MapAccess, Visitor},
-};
-use serde_json::value::RawValue;
 
 use crate::{
     error::{Error, ErrorCode},
     formats::{
         log_dirs::sizes_from,
-        records::{CompactLogDirs, CompactTopics, capacities_from, state_from},
+        records::{Compact, capacities_from, state_from},
         text::refused,
     },
     limits::{MAX_JSON_BYTES, MAX_TEXT_BYTES},
@@ -42,23 +37,28 @@ const KNOWN: [&str; 13] = [
 pub(super) struct SnapshotParts<'t> {
     source: &'t str,
     texts: Vec<(Cow<'t, str>, &'t str)>,
-    topics: Option<CompactTopics>,
-    log_dirs: Option<CompactLogDirs>,
+    topics: Option<ClusterState>,
+    log_dirs: Option<(Sizes, Vec<DiskCapacity>)>,
 }
 
 impl<'t> SnapshotParts<'t> {
     /// Reads the large parts in the same pass, if they have the usual form.
     pub(super) fn read(source: &'t str, text: &'t str) -> Result<Self, Error> {
-        let mut json = serde_json::Deserializer::from_str(checked_text(source, text, MAX_TEXT_BYTES)?);
-        match json.deserialize_map(Self { source, ..Self::default() }) {
-            Ok(parts) if json.end().is_ok() => parts.checked(),
-            _ => Self::split(source, text),
+        let text = checked_text(source, text, MAX_TEXT_BYTES)?;
+        match Self::in_one_pass(source, text) {
+            Some(parts) => parts.checked(),
+            None => Self { source, texts: json_parts(source, text)?, ..Self::default() }.checked(),
         }
     }
 
-    /// Leaves all parts as text.
-    pub(super) fn split(source: &'t str, text: &'t str) -> Result<Self, Error> {
-        Self { source, texts: json_parts(source, text)?, ..Self::default() }.checked()
+    fn in_one_pass(source: &'t str, text: &'t str) -> Option<Self> {
+        let mut read = Compact::default();
+        let parts = podstripe_snapshot::read_snapshot(text, &mut read).ok()?;
+        let has = |name| parts.iter().any(|(key, _)| key == name);
+        let topics = has("topics").then(|| read.take_topics()).transpose().ok()?;
+        let log_dirs = has("logDirs").then(|| read.take_sizes()).transpose().ok()?;
+        let texts = parts.into_iter().map(|(key, text)| (key, text.unwrap_or("null"))).collect();
+        Some(Self { source, texts, topics, log_dirs })
     }
 
     /// Rejects another version, an unknown key and a repeated one.
@@ -100,13 +100,14 @@ impl<'t> SnapshotParts<'t> {
     }
 
     /// Reads a part with its compact reader, or else with the general one if the part is small enough for that.
-    fn large_part<T: Deserialize<'t>>(
+    fn large_part<T>(
         &self,
         name: &str,
+        compact: fn(&str) -> Result<T, String>,
         read: impl FnOnce(&Field<'_>) -> Result<T, Error>,
     ) -> Result<Option<T>, Error> {
         let Some(text) = self.text_of(name) else { return Ok(None) };
-        match serde_json::from_str(text) {
+        match compact(text) {
             Ok(part) => Ok(Some(part)),
             Err(_) if text.len() <= MAX_JSON_BYTES => self.part(name, read),
             Err(cause) => {
@@ -120,11 +121,10 @@ impl<'t> SnapshotParts<'t> {
 
     /// Takes the topics.
     pub(super) fn topics(&mut self, notes: &mut Vec<Note>) -> Result<Option<ClusterState>, Error> {
-        let topics = match self.topics.take() {
-            None => self.large_part("topics", |field| state_from(field, notes).map(CompactTopics))?,
-            topics => topics,
-        };
-        Ok(topics.map(|topics| topics.0))
+        match self.topics.take() {
+            None => self.large_part("topics", Compact::read_topics, |field| state_from(field, notes)),
+            topics => Ok(topics),
+        }
     }
 
     /// Takes the log directories, and the capacities that are listed with them.
@@ -132,33 +132,10 @@ impl<'t> SnapshotParts<'t> {
         &mut self,
         notes: &mut Vec<Note>,
     ) -> Result<Option<(Sizes, Vec<DiskCapacity>)>, Error> {
-        let log_dirs = match self.log_dirs.take() {
-            None => self.large_part("logDirs", |field| {
-                Ok(CompactLogDirs { sizes: sizes_from(field, notes)?, capacities: capacities_from(field)? })
-            })?,
-            log_dirs => log_dirs,
-        };
-        Ok(log_dirs.map(|read| (read.sizes, read.capacities)))
-    }
-}
-
-impl<'t> Visitor<'t> for SnapshotParts<'t> {
-    type Value = Self;
-
-    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str("an object")
-    }
-
-    fn visit_map<A: MapAccess<'t>>(mut self, mut map: A) -> Result<Self, A::Error> {
-        while let Some(key) = map.next_key::<Cow<'t, str>>()? {
-            let mut text = "null";
-            match &*key {
-                "topics" => self.topics = map.next_value()?,
-                "logDirs" => self.log_dirs = map.next_value()?,
-                _ => text = map.next_value::<&RawValue>()?.get(),
-            }
-            self.texts.push((key, text));
+        let general = |field: &Field<'_>| Ok((sizes_from(field, notes)?, capacities_from(field)?));
+        match self.log_dirs.take() {
+            None => self.large_part("logDirs", Compact::read_log_dirs, general),
+            log_dirs => Ok(log_dirs),
         }
-        Ok(self)
     }
 }

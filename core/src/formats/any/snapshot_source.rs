@@ -4,15 +4,17 @@ use alloc::vec::Vec;
 
 use crate::{
     error::Error,
+    formats::records::log_dirs_from,
     limits::{MAX_TEXT_BYTES, MAX_TOPICS},
-    state::{Origin, Part, PartNotes, Source},
-    value::{Field, Note, NoteCode, Object},
+    state::{ClusterFacts, Origin, Part, PartNotes},
+    value::{Field, Note, NoteCode, Object, Top, Value},
 };
 
 const ORIGINS: [(&str, Origin); 3] =
     [("snapshot", Origin::Snapshot), ("text", Origin::Text), ("data", Origin::Data)];
 
-pub(super) fn source_from(field: &Field<'_>) -> Result<Source, Error> {
+/// Restores the scope and the notes of a snapshot's original inputs.
+pub(super) fn add_source(field: &Field<'_>, facts: &mut ClusterFacts<'_>) -> Result<(), Error> {
     let object = field.object("a source", &["topics", "explicitSizes", "listing", "notes", "otherNotes"])?;
     let by_part = |field: Field<'_>| {
         let (object, mut notes) =
@@ -22,13 +24,19 @@ pub(super) fn source_from(field: &Field<'_>) -> Result<Source, Error> {
         }
         Ok::<_, Error>(notes)
     };
-    Ok(Source {
-        topics: object.required("topics", "the kind of input")?.choice(&ORIGINS)?,
-        explicit_sizes: object.get("explicitSizes")?.map(|flag| flag.flag()).transpose()?,
-        listing: object.optional_text("listing", "a listing", MAX_TEXT_BYTES)?.map(Into::into),
-        notes: object.get("notes")?.map(by_part).transpose()?,
-        other_notes: notes_in(&object, "otherNotes")?,
-    })
+    facts.scope.is_recorded = true;
+    facts.scope.topics = object.required("topics", "the kind of input")?.choice(&ORIGINS)?;
+    facts.scope.explicit_sizes = object.get("explicitSizes")?.map(|flag| flag.flag()).transpose()?;
+    if let Some(json) = object.optional_text("listing", "a listing", MAX_TEXT_BYTES)? {
+        let listing = Value::from_json("source.listing", json)?;
+        facts.listing =
+            log_dirs_from(&Top::of_text("source.listing", &listing).field(), &mut Vec::new())?.listing;
+    }
+    if let Some(notes) = object.get("notes")? {
+        facts.notes = by_part(notes)?;
+    }
+    facts.other_notes = notes_in(&object, "otherNotes")?;
+    Ok(())
 }
 
 fn notes_in(object: &Object<'_>, name: &'static str) -> Result<Vec<Note>, Error> {

@@ -6,8 +6,8 @@ use serde::Serialize;
 use crate::{
     formats::records::ToolLogDirs,
     state::{
-        BrokerList, BrokerThrottle, ClusterFacts, DiskCapacity, Group, Quorum, Settings, Sizes, Snapshot,
-        Source, TopicState, Unknown,
+        BrokerList, BrokerThrottle, ClusterFacts, ClusterState, DiskCapacity, Group, Origin, Part, Quorum,
+        Settings, Sizes, Snapshot, Source, TopicState, Unknown, is_internal, lists_unread_rule,
     },
 };
 
@@ -65,15 +65,50 @@ crate::schema::named_schema!(struct SourceSchema, "SnapshotSource", {
 /// Returns a snapshot as one line of JSON.
 #[must_use]
 pub fn snapshot_json(snapshot: &Snapshot) -> String {
-    write(snapshot, snapshot.log_dirs.as_ref().map(Sizes::from).as_ref(), None)
+    write(snapshot, snapshot.topics.as_ref(), snapshot.log_dirs.as_ref().map(Sizes::from).as_ref(), None)
+}
+
+/// How much a snapshot records about the inputs of its cluster.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Record {
+    /// Nothing, unless the snapshot would then be misread. Older releases can read the result.
+    Least,
+    /// Their kinds.
+    Kinds,
+    /// Their kinds, and the notes about them.
+    Notes,
 }
 
 /// Returns the facts as a snapshot.
-pub(crate) fn facts_json(facts: &ClusterFacts) -> String {
-    write(&facts.snapshot, facts.sizes.as_ref(), facts.source.as_ref())
+pub(crate) fn facts_json(facts: &ClusterFacts<'_>, record: Record) -> String {
+    let ClusterFacts { snapshot, scope, .. } = facts;
+    let topics = facts.topics.as_deref();
+    // The logs of all topics that a filtered listing omits would be strays.
+    let may_be_filtered = scope.topics == Origin::Text
+        && facts.sizes.is_some()
+        && topics.is_some_and(|state| !state.topics.iter().any(|topic| is_internal(&topic.name)));
+    let unread_rule = facts.rule_note().filter(|_| snapshot.settings.published.is_none());
+    let loses_rule_topic = unread_rule.is_some() && !lists_unread_rule(topics, &[]);
+    let source = (record != Record::Least || may_be_filtered || loses_rule_topic).then(|| {
+        let has_notes =
+            record == Record::Notes || record == Record::Least && !facts.notes_on(&Part::ALL).is_empty();
+        Source {
+            topics: scope.topics,
+            explicit_sizes: scope.explicit_sizes.or(facts.sizes.as_ref().map(|_| false)),
+            listing: facts.listing.as_ref().map(|listing| listing.json.clone()),
+            notes: has_notes.then(|| facts.notes.clone()),
+            other_notes: facts.other_notes.iter().filter(|_| has_notes).cloned().chain(unread_rule).collect(),
+        }
+    });
+    write(snapshot, topics, facts.sizes.as_deref(), source.as_ref())
 }
 
-fn write(snapshot: &Snapshot, sizes: Option<&Sizes>, source: Option<&Source>) -> String {
+fn write(
+    snapshot: &Snapshot,
+    topics: Option<&ClusterState>,
+    sizes: Option<&Sizes>,
+    source: Option<&Source>,
+) -> String {
     let Snapshot { quorum, disks, throttles, unknown, .. } = snapshot;
     let settings = snapshot.settings.if_any();
     let older = if quorum.is_none() && disks.is_empty() && throttles.is_empty() { 1 } else { 2 };
@@ -84,7 +119,7 @@ fn write(snapshot: &Snapshot, sizes: Option<&Sizes>, source: Option<&Source>) ->
         cluster_id: snapshot.cluster_id.as_deref(),
         kafka_version: snapshot.kafka_version.as_deref(),
         brokers: snapshot.brokers.as_deref().map(BrokerList),
-        topics: snapshot.topics.as_ref().map(|state| state.topics.as_slice()),
+        topics: topics.map(|state| state.topics.as_slice()),
         log_dirs: sizes.map(ToolLogDirs::new),
         groups: snapshot.groups.as_deref(),
         quorum: quorum.as_ref(),

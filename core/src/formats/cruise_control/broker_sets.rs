@@ -51,7 +51,11 @@ pub(crate) const WANTED: Wanted<'_> =
 
 pub(crate) fn broker_sets_from(field: &Field<'_>) -> Result<Vec<BrokerSetEntry>, Error> {
     let root = field.object("a brokerSets file", &["brokerSets"])?;
-    let list = root.required("brokerSets", "a list of sets")?;
+    sets_from(&root.required("brokerSets", "a list of sets")?)
+}
+
+/// Reads the list of sets.
+pub(crate) fn sets_from(list: &Field<'_>) -> Result<Vec<BrokerSetEntry>, Error> {
     let mut sets = Vec::new();
     let mut seen = BTreeSet::new();
     // A broker of two sets is an error, after those of single fields.

@@ -10,7 +10,7 @@ use crate::{
     cluster::{Broker, BrokerId, Rack},
     error::{Error, ErrorCode},
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
-    state::unknown_broker,
+    state::{ClusterFacts, unknown_broker},
     value::{Field, Value},
 };
 
@@ -26,6 +26,14 @@ use crate::{
 /// # Errors
 /// `INVALID_REQUEST` and `LIMIT_EXCEEDED`, naming the field.
 pub(crate) fn brokers_from(field: &Field<'_>) -> Result<Vec<Broker>, Error> {
+    let broker = |(key, record): (Option<&str>, Field<'_>)| {
+        let key = key.map(|key| broker_id_key(&record, key)).transpose()?;
+        broker_from(&record, key)
+    };
+    records_in(field)?.into_iter().map(broker).collect()
+}
+
+fn records_in<'f>(field: &Field<'f>) -> Result<Vec<(Option<&'f str>, Field<'f>)>, Error> {
     let mut records = *field;
     if let Value::Map(_) = field.value()
         // Once: a description within a description is no client's.
@@ -33,11 +41,20 @@ pub(crate) fn brokers_from(field: &Field<'_>) -> Result<Vec<Broker>, Error> {
     {
         records = brokers;
     }
-    let broker = |(key, record): (Option<&str>, Field<'_>)| {
-        let key = key.map(|key| broker_id_key(&record, key)).transpose()?;
-        broker_from(&record, key)
-    };
-    members(&records, "brokers", MAX_BROKERS)?.into_iter().map(broker).collect()
+    members(&records, "brokers", MAX_BROKERS)
+}
+
+/// Records what these brokers cannot show. Records with an address and no state are those of Kafka's metadata.
+pub(crate) fn note_broker_fields(field: &Field<'_>, facts: &mut ClusterFacts<'_>) -> Result<(), Error> {
+    let records = records_in(field)?;
+    let has = |record: &Field<'_>, name: &str| record.value().at(name).is_some_and(|value| !value.is_null());
+    let shows = |names: &[&str]| records.iter().any(|(_, record)| names.iter().any(|name| has(record, name)));
+    (facts.scope.hides_fenced, facts.scope.hides_cordoned) = (!shows(FENCED), !shows(&["cordoned"]));
+    let has_addresses = records.iter().all(|(_, record)| has(record, "host") && has(record, "port"));
+    if facts.scope.hides_fenced && has_addresses && !records.is_empty() {
+        facts.lists_live_brokers("a client's metadata does not list them");
+    }
+    Ok(())
 }
 
 /// A broker id that is the key of a map.

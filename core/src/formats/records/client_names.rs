@@ -24,7 +24,7 @@ pub(crate) const REMOVING: Names = &["removing", "removingReplicas"];
 pub(crate) const ERROR: Names = &["partitionErrorCode", "errorCode", "error", "partitionError"];
 pub(crate) const PARTITION_COUNT: Names = &["partitionCount", "partitionsCount"];
 
-/// The fields of a broker, then what holds brokers.
+/// The fields of a broker, then those of a cluster.
 const ALL_OF_BROKERS: Names = &[
     "id",
     "nodeId",
@@ -41,6 +41,7 @@ const ALL_OF_BROKERS: Names = &[
     "idString",
     "brokers",
     "nodes",
+    "clusterId",
 ];
 
 /// Returns the attributes that a binding looks up on a client object that is not a list or map. Python uses
@@ -52,7 +53,7 @@ const ALL_OF_BROKERS: Names = &[
 #[must_use]
 pub const fn attribute_names() -> [&'static [&'static str]; 4] {
     [
-        &["topics", "brokers"],
+        &["topics", "brokers", "clusterId"],
         &["partitions", "name", "topic", "topicId", "error"],
         &["replicas", "id", "partition", "leader", "isr", "isrs", "error"],
         ALL_OF_BROKERS,

@@ -13,7 +13,12 @@
 //! The last alone shows topic ids (of `partition.metadata`; null says that there is none) and what a broker renamed
 //! already: no API of Kafka does.
 
-use alloc::{collections::BTreeSet, format, sync::Arc, vec::Vec};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    sync::Arc,
+    vec::Vec,
+};
 
 use crate::{
     cluster::BrokerId,
@@ -21,10 +26,10 @@ use crate::{
     formats::topic_name,
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TOPICS},
     state::{
-        DiskLog, Disks, FailedLogDir, IdOnDisk, LogDir, LogDirs, MovedState, ReplicaSize, SharedName,
-        TopicId, UnscannedDir,
+        CORDONED_LOG_DIRS, ClusterFacts, DiskCapacity, DiskLog, Disks, IdOnDisk, Listing, Log, MovedState,
+        SharedName, SizesBuilder, TopicId, UnscannedDir,
     },
-    value::{Field, Note, NoteCode, Object, Value, quoted},
+    value::{Field, Note, NoteCode, Object, ToJson as _, Value, quoted},
 };
 
 /// What a file system keeps at its top; no log.
@@ -49,7 +54,7 @@ const SUFFIXES: [(&str, Option<MovedState>); 3] =
 
 /// Reads log directories that are plain data.
 #[derive(Default)]
-pub(crate) struct DiskReader<'a> {
+struct DiskReader<'a> {
     disks: Disks,
     /// All directories.
     dirs: Vec<(BrokerId, &'a str)>,
@@ -57,6 +62,7 @@ pub(crate) struct DiskReader<'a> {
     lags: Vec<i64>,
     /// The brokers that have a directory which is not cordoned, or of which that is not known.
     open: BTreeSet<BrokerId>,
+    capacities: Vec<DiskCapacity>,
     topic: SharedName,
     notes: Vec<Note>,
 }
@@ -69,50 +75,37 @@ struct Place<'a> {
     topic: Option<&'a str>,
 }
 
+/// Reads the sizes, the capacities and which brokers are cordoned. Logs that a broker renamed are not replicas.
+pub(crate) fn log_dirs_from(
+    field: &Field<'_>,
+    notes: &mut Vec<Note>,
+) -> Result<ClusterFacts<'static>, Error> {
+    let mut reader = DiskReader::default();
+    reader.brokers(field)?;
+    let DiskReader { disks, mut dirs, lags, open, capacities, notes: mut found, .. } = reader;
+    notes.append(&mut found);
+    let mut facts = ClusterFacts::default();
+    for (broker, _) in dirs.iter().filter(|(broker, _)| !open.contains(broker)) {
+        facts.pending.configs.set(format!("{broker}"), CORDONED_LOG_DIRS, "*");
+    }
+    dirs.sort_unstable();
+    let errors: BTreeMap<_, _> =
+        disks.unscanned.iter().map(|dir| ((dir.broker, &*dir.log_dir), &*dir.error)).collect();
+    let mut sizes = SizesBuilder::default();
+    disks.brokers.iter().for_each(|broker| sizes.add_broker(*broker));
+    let indexes: Vec<u32> =
+        dirs.iter().map(|dir| sizes.add_dir(dir.0, dir.1, errors.get(dir).copied())).collect();
+    for (log, offset_lag) in disks.logs.iter().zip(lags).filter(|(log, _)| log.moved.is_none()) {
+        let dir = dirs.binary_search(&(log.broker, &log.log_dir)).ok().and_then(|at| indexes.get(at));
+        let dir = dir.copied().unwrap_or_default();
+        sizes.add_log(&log.topic, Log::new(log.partition, dir, log.size, offset_lag, log.is_future));
+    }
+    (facts.sizes, facts.snapshot.disks) = (Some(Arc::new(sizes.finish())), capacities);
+    facts.listing = Some(Arc::new(Listing { disks, json: field.value().to_json() }));
+    Ok(facts)
+}
+
 impl<'a> DiskReader<'a> {
-    /// Reads all brokers.
-    pub(crate) fn read(field: &Field<'a>, notes: &mut Vec<Note>) -> Result<Disks, Error> {
-        let mut reader = Self::default();
-        reader.brokers(field)?;
-        notes.append(&mut reader.notes);
-        Ok(reader.disks)
-    }
-
-    /// Reads all brokers as what `kafka-log-dirs` shows of them, and those of which every directory is cordoned.
-    /// Logs that a broker renamed are no replicas.
-    pub(crate) fn read_log_dirs(
-        field: &Field<'a>,
-        notes: &mut Vec<Note>,
-    ) -> Result<(LogDirs, Vec<BrokerId>), Error> {
-        let mut reader = Self::default();
-        reader.brokers(field)?;
-        notes.append(&mut reader.notes);
-        let Self { disks: Disks { brokers, unscanned, logs }, mut dirs, lags, open, .. } = reader;
-        let mut cordoned: Vec<BrokerId> = dirs.iter().map(|(broker, _)| *broker).collect();
-        cordoned.retain(|broker| !open.contains(broker));
-        cordoned.dedup();
-        dirs.sort_unstable();
-        let failed = unscanned.into_iter().map(|dir| FailedLogDir {
-            broker: dir.broker,
-            log_dir: dir.log_dir.as_ref().into(),
-            error: dir.error.as_ref().into(),
-        });
-        let replicas = logs.into_iter().zip(lags).filter(|(log, _)| log.moved.is_none());
-        let sizes = replicas.map(|(log, offset_lag)| ReplicaSize {
-            topic: log.topic.as_ref().into(),
-            partition: log.partition,
-            broker: log.broker,
-            log_dir: log.log_dir.as_ref().into(),
-            size: log.size,
-            offset_lag,
-            is_future: log.is_future,
-        });
-        let dirs = dirs.into_iter().map(|(broker, log_dir)| LogDir { broker, log_dir: log_dir.into() });
-        let read =
-            LogDirs { brokers, dirs: dirs.collect(), failed: failed.collect(), sizes: sizes.collect() };
-        Ok((read, cordoned))
-    }
-
     fn brokers(&mut self, field: &Field<'a>) -> Result<(), Error> {
         let list = match field.value() {
             Value::Map(_) => {
@@ -156,6 +149,8 @@ impl<'a> DiskReader<'a> {
         if !dir.flag_or("isCordoned", false)? {
             self.open.insert(broker);
         }
+        let (total, usable) = (dir.optional_wide("totalBytes")?, dir.optional_wide("usableBytes")?);
+        self.capacities.extend(DiskCapacity::reported(broker, path, total, usable));
         let error = dir.optional_text("error", "the error", MAX_NAME_BYTES)?;
         let mut code = 0;
         if let Some(field) = dir.get("errorCode")? {

@@ -14,12 +14,14 @@
 mod brokers;
 mod client_names;
 mod compact;
+mod configs;
 mod disk_logs;
 mod fields;
 mod groups;
 mod ignored;
 mod members;
 mod operations;
+mod parsed_log_dirs;
 mod placed_rows;
 mod plan;
 mod published;
@@ -31,10 +33,13 @@ mod tool_log_dirs;
 mod topics;
 
 pub(crate) use brokers::brokers_from;
-pub(super) use brokers::{broker_id_key, name_from};
+pub(super) use brokers::{broker_id_key, name_from, note_broker_fields};
 pub use client_names::attribute_names;
-pub(super) use compact::{CompactLogDirs, CompactTopics};
-pub(crate) use disk_logs::{DiskReader, topic_id_from};
+pub(super) use compact::Compact;
+pub(crate) use configs::{add_configs, topic_configs_from};
+pub(super) use configs::{client_configs_from, set_broker_config};
+pub(super) use disk_logs::log_dirs_from;
+pub(crate) use disk_logs::topic_id_from;
 pub(crate) use fields::topic_name;
 pub(super) use fields::{
     broker_ids_from, leader_from, partition_twice, some_broker_ids, topic_partition, versioned,
@@ -45,13 +50,15 @@ pub(super) use members::id_in_key;
 pub(crate) use operations::{
     capacities_from, described_quorum_from, disks_from, quorum_from, throttles_from,
 };
+pub(super) use parsed_log_dirs::parsed_log_dirs_from;
 pub(crate) use placed_rows::placed_rows;
 pub use plan::reassignment_json;
 pub(crate) use plan::write_reassignment;
 pub(crate) use plan::{SAVED_PLAN, plan_from};
 pub(crate) use published::publication_in;
 pub(crate) use rows::{check_rows, check_whole, nothing, one_topic, rows_of_topic};
-pub(crate) use rules::{canary_from, exempting, exemptions_from, rule_from};
+pub(super) use rules::shown;
+pub(crate) use rules::{canary_from, canary_rules, exempting, exemptions_from, rule_from};
 pub(crate) use settings::settings_from;
 pub(super) use tool_log_dirs::ToolLogDirs;
 pub(crate) use topics::state_from;

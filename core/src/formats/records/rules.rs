@@ -1,14 +1,15 @@
 //! Reads isolation rules.
 
-use alloc::{borrow::ToOwned as _, vec::Vec};
+use alloc::{borrow::ToOwned as _, format, string::String, vec::Vec};
 use core::ops::Range;
 
 use super::fields::topic_name;
 use crate::{
     error::{Error, ErrorCode},
+    formats::text::properties::{CANARY_INTERVAL, CANARY_POD, trimmed},
     limits::{MAX_NAME_BYTES, MAX_RULE_ITEMS, MAX_RULES, MAX_TOPICS},
     placement::{CanarySpec, DEFAULT_CANARY_POD, Exemptions, IsolationRule, IsolationRules, Matcher},
-    value::{Field, Object, Value},
+    value::{Field, Object, Value, quoted},
 };
 
 /// Reads the field `rules`.
@@ -103,4 +104,24 @@ fn range_from(field: &Field<'_>) -> Result<Range<u32>, Error> {
         }
         _ => Err(field.expected(format_args!("{wanted}"))),
     }
+}
+
+/// Returns the rules for the values of `canary.pod.name` and `canary.partition.interval`, or the reason why they are
+/// invalid.
+pub(crate) fn canary_rules(pod: Option<&str>, interval: &str) -> Result<IsolationRules, String> {
+    let Some(interval) = trimmed(interval).parse().ok().filter(|interval| *interval >= 0) else {
+        return Err(format!("expected {CANARY_INTERVAL} from 0 to 2147483647, got {}", shown(interval)));
+    };
+    let pod = trimmed(pod.unwrap_or(DEFAULT_CANARY_POD));
+    if pod.is_empty() && interval > 0 {
+        return Err(format!("{CANARY_POD} is blank; expected the name of a pod"));
+    }
+    let rule = CanarySpec { pod: pod.into(), interval }.rule();
+    IsolationRules::new(rule.into_iter().collect()).map_err(|error| format!("{}", Error::from(error)))
+}
+
+/// Quotes the first word of a value. The rest may be another property that was joined to it by mistake.
+pub(crate) fn shown(value: &str) -> String {
+    let word = value.split([' ', '\t', '=', ':']).next().unwrap_or_default();
+    format!("{}{}", quoted(word), if word.len() < value.len() { " and more" } else { "" })
 }

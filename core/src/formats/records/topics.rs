@@ -208,6 +208,11 @@ struct Reader {
 
 impl Reader {
     fn topic(&mut self, field: &Field<'_>, key: Option<&str>) -> Result<TopicState, Error> {
+        // @platformatic/kafka lists an internal topic without describing it.
+        if let Some(name) = key.filter(|_| field.value().is_null()) {
+            check_name(field, name)?;
+            return Ok(TopicState { partial: true, ..TopicState::named(name) });
+        }
         let object = field.open_object("a topic with its partitions")?;
         let name = match (key, present(object.first_of(self.names.topic)?)) {
             (None, None) => return Err(object.missing(first(self.names.topic), "the topic's name")),
@@ -226,7 +231,8 @@ impl Reader {
             Some(id) if matches!(id.value(), Value::Text(_)) => {
                 Some(id.text("the topic's id", MAX_NAME_BYTES)?)
             }
-            _ => None,
+            // @platformatic/kafka's name for it.
+            _ => field.value().text_at("id").filter(|id| TopicId::parse(id).is_some()),
         };
         // Before what else is asked of the replication factor: it says how to cut the replicas.
         let placed = if self.names.strict || object.has("partitions")? { None } else { placed(&object)? };
@@ -285,6 +291,11 @@ impl Reader {
             }
             topic.partitions.push(self.partition(&object, id, &shape)?);
         }
+        // Any error but UNKNOWN_TOPIC_OR_PARTITION means that the topic may exist.
+        let is_failure =
+            |code: Field<'_>| matches!(code.value(), Value::Int(code) if *code != 0 && *code != 3);
+        topic.partial |=
+            topic.partitions.is_empty() && in_turn(&object, client_names::ERROR)?.is_some_and(is_failure);
         topic.partitions.sort_by_key(|partition| partition.partition);
         let mut same_id = topic.partitions.chunk_by(|left, right| left.partition == right.partition);
         if let Some([PartitionState { partition, .. }, ..]) = same_id.find(|same| same.len() > 1) {

@@ -2,15 +2,11 @@
 
 use core::fmt::Display;
 
+pub(crate) use crate::error::refused;
 use crate::{
     error::{Error, ErrorCode},
     value::{Quoted, quoted},
 };
-
-/// The error about a text, or about a field of it: `what` completes the sentence "`field`: ...".
-pub(crate) fn refused(field: &str, code: ErrorCode, what: impl Display, value: &dyn Display) -> Error {
-    Error::new(code, format_args!("{field}: {what}")).with_field(field).with_value(value)
-}
 
 /// The error about a field that has a wrong value.
 pub(crate) fn invalid(field: &str, what: impl Display, value: &dyn Display) -> Error {

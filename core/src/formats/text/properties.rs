@@ -3,13 +3,12 @@
 use alloc::{borrow::Cow, format, string::String, vec::Vec};
 
 use super::line::Line;
+pub(crate) use crate::state::{BROKER_POD, BROKER_RACK};
 use crate::value::opens_json;
 
 pub(crate) const NODE_ID: &str = "node.id";
 pub(crate) const BROKER_ID: &str = "broker.id";
 pub(crate) const PROCESS_ROLES: &str = "process.roles";
-pub(crate) const BROKER_RACK: &str = "broker.rack";
-pub(crate) const BROKER_POD: &str = "broker.pod";
 pub(crate) const CANARY_POD: &str = "canary.pod.name";
 pub(crate) const CANARY_INTERVAL: &str = "canary.partition.interval";
 

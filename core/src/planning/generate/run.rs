@@ -99,7 +99,7 @@ pub(crate) fn generate_on(
         (request.place.brokers.clone(), request.topics.as_ref().map(|_| request.current.clone()));
     let mut generated = propose(&mut request)?;
     let cluster = RuledCluster::new(Cluster::new(brokers)?)
-        .with_rules(checked_rules(&request.place)?)
+        .with_rules(checked_rules(request.place.canary.as_ref(), &request.place.rules)?)
         .with_rack_aware(request.place.rack_aware);
     (generated.causes, generated.findings) = cluster.judged(|judge| {
         let (rows, current) = (generated.planned(), whole.as_ref().unwrap_or(&generated.current));

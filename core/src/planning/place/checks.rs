@@ -81,9 +81,12 @@ pub(crate) fn check_stopped_racks(cluster: &Cluster) -> Result<(), Error> {
 }
 
 /// The rules of the call, the canary rule first.
-pub(crate) fn checked_rules(request: &PlaceRequest) -> Result<IsolationRules, Error> {
-    over("rules", request.rules.len() as u64, MAX_RULES as u64, "rules")?;
-    let canary: Option<IsolationRule> = match &request.canary {
+pub(crate) fn checked_rules(
+    canary: Option<&CanarySpec>,
+    rules: &[IsolationRule],
+) -> Result<IsolationRules, Error> {
+    over("rules", rules.len() as u64, MAX_RULES as u64, "rules")?;
+    let canary: Option<IsolationRule> = match canary {
         Some(CanarySpec { interval, .. }) if *interval < 0 => {
             return Err(Error::new(
                 ErrorCode::InvalidConfig,
@@ -92,9 +95,9 @@ pub(crate) fn checked_rules(request: &PlaceRequest) -> Result<IsolationRules, Er
             .with_field("canary.interval")
             .with_value(&interval));
         }
-        canary => canary.as_ref().and_then(CanarySpec::rule),
+        canary => canary.and_then(CanarySpec::rule),
     };
-    let rules: Vec<IsolationRule> = canary.into_iter().chain(request.rules.iter().cloned()).collect();
+    let rules: Vec<IsolationRule> = canary.into_iter().chain(rules.iter().cloned()).collect();
     IsolationRules::new(rules).map_err(|error| Error::from(error).with_field("rules"))
 }
 

@@ -146,7 +146,7 @@ pub(crate) fn place_as(
 impl Ready {
     pub(crate) fn new(program: Program, request: &PlaceRequest) -> Result<Self, Error> {
         check_topics(request)?;
-        let rules = checked_rules(request)?;
+        let rules = checked_rules(request.canary.as_ref(), &request.rules)?;
         let cluster = Cluster::new(request.brokers.clone())?;
         if request.require_racks && request.rack_aware {
             check_racks(&cluster)?;

@@ -49,8 +49,13 @@ codes! {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct PlacementWarning {
-    /// The machine-readable code.
+    /// The machine-readable code. A warning without a variant of its own has the closest one; see [`name`](Self::name).
+    #[serde(skip)]
     pub code: WarningCode,
+    /// The machine-readable code.
+    #[serde(rename = "code")]
+    #[cfg_attr(feature = "schema", schemars(with = "WarningName"))]
+    name: &'static str,
     /// A human-readable description.
     pub message: String,
     /// The affected pod, or `None` if the warning is not specific to one.
@@ -64,10 +69,56 @@ pub struct PlacementWarning {
     pub brokers: Vec<BrokerId>,
 }
 
+/// A code that was added after [`WarningCode`] was released, which cannot get a new variant.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct LaterCode {
+    name: &'static str,
+    closest: WarningCode,
+    #[cfg(feature = "schema")]
+    what: &'static str,
+}
+
+impl LaterCode {
+    pub(crate) const RULE_UNKNOWN: Self = Self {
+        name: "RULE_UNKNOWN",
+        closest: WarningCode::RuleIgnored,
+        #[cfg(feature = "schema")]
+        what: "The cluster may have a published rule that was not read, so the placement may break it.",
+    };
+    #[cfg(feature = "schema")]
+    const ALL: [Self; 1] = [Self::RULE_UNKNOWN];
+}
+
+crate::schema::named_schema!(struct WarningName, "WarningCode", {
+    "description": "A stable code to match on. See docs/codes.md.",
+    "oneOf": WarningCode::ALL.iter()
+        .map(|code| (code.name(), code.what()))
+        .chain(LaterCode::ALL.map(|code| (code.name, code.what)))
+        .map(|(name, what)| serde_json::json!({"const": name, "description": what}))
+        .collect::<serde_json::Value>(),
+});
+
 impl PlacementWarning {
+    /// Returns the code as it appears in results. It is more precise than `code` for `RULE_UNKNOWN`.
+    #[must_use]
+    pub const fn name(&self) -> &'static str {
+        self.name
+    }
+
+    pub(crate) fn later(code: LaterCode, message: impl Into<String>) -> Self {
+        Self { name: code.name, ..Self::new(code.closest, message) }
+    }
+
     /// One that is about nothing else.
     pub(crate) fn new(code: WarningCode, message: impl Into<String>) -> Self {
-        Self { code, message: message.into(), pod: None, topics: Vec::new(), brokers: Vec::new() }
+        Self {
+            code,
+            name: code.name(),
+            message: message.into(),
+            pod: None,
+            topics: Vec::new(),
+            brokers: Vec::new(),
+        }
     }
 
     /// One about these brokers, if there are any.

@@ -67,7 +67,7 @@ fn rule_lines(rules: &[IsolationRule]) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::{formats::server_properties, placement::Matcher};
+    use crate::{formats::parse_brokers, placement::Matcher};
 
     fn written(pod: &str, rules: &[IsolationRule]) -> String {
         let brokers = [Broker { pod: Some(pod.into()), ..Broker::new(4) }, Broker::new(5)];
@@ -85,10 +85,10 @@ mod tests {
             let rules = [rule(pod, Matcher::interval(7))];
             let text = written(pod, &rules);
             assert!(text.is_ascii() && !text.contains("cannot"), "{text}");
-            let read = server_properties("text", &text).unwrap().unwrap();
+            let read = parse_brokers("text", &text).unwrap();
             let pods: Vec<_> = read.brokers.iter().map(|it| (it.id, it.pod.as_deref())).collect();
             assert_eq!(pods, [(4, Some(pod)), (5, None)]);
-            assert_eq!(read.settings.rules.as_slice(), rules);
+            assert_eq!(read.settings.unwrap_or_default().rules.as_slice(), rules);
         }
     }
 
@@ -104,7 +104,7 @@ mod tests {
         for what in ["partition ranges", "this pod name", "the pod name", "exemptions", "several rules"] {
             assert!(text.contains(&format!("# KIP-1095 cannot express {what}")), "{what}");
         }
-        let read = server_properties("text", &text).unwrap().unwrap();
-        assert_eq!(read.settings.rules.as_slice(), [rule("c", Matcher::interval(7))]);
+        let read = parse_brokers("text", &text).unwrap();
+        assert_eq!(read.settings.unwrap_or_default().rules.as_slice(), [rule("c", Matcher::interval(7))]);
     }
 }

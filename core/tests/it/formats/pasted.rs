@@ -84,7 +84,7 @@ fn json_is_read_from_between_other_lines() {
             let shown = format!("{}\n{text}\n{}\n", around[0], around[1]);
             let read = parse(&ParseRequest::new(&shown)).unwrap();
             assert_eq!(read.content, plain.content, "{shown}");
-            assert_eq!(read.notes[0].message, "2 lines skipped, not part of the output");
+            assert!(read.notes.iter().any(|note| note.message == "2 lines skipped, not part of the output"));
         }
     }
     let brokers = parse_brokers("brokers", "```json\n[{\"id\": 1}]\n```").unwrap();

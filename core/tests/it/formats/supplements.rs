@@ -120,10 +120,8 @@ fn parts_that_are_not_used_are_named() {
         codes(&format!("Feature: metadata.version\n{endpoints}{TOPICS}")).contains(&NoteCode::LinesSkipped)
     );
     assert!(!codes(&format!("$ kafka-cluster.sh\n{endpoints}{TOPICS}")).contains(&NoteCode::LinesSkipped));
-    for other in [STATUS, TOPICS] {
-        let read = parse_brokers("brokers", &format!("{endpoints}{other}")).unwrap();
-        assert_eq!(read.notes.last().unwrap().code, NoteCode::SeveralOutputs);
-    }
+    let read = parse_brokers("brokers", &format!("{endpoints}{TOPICS}{}", example("kcat.txt"))).unwrap();
+    assert!(read.notes.last().unwrap().message.starts_with("only the brokers of this input were read"));
 }
 
 #[test]

@@ -183,37 +183,54 @@ class ClusterOptions:
             run.names |= dict.fromkeys(["inputs[0]", *(FIELDS[part] for part in missing)], self.source.name)
         current = run.read("current", "--current", self.current, read_input)
         has_snapshot = snapshot is not None or bool(missing and current and is_snapshot("--current", current))
-        if not has_snapshot and (absent := [FIELDS[part] for part in needs if part in missing]):
-            raise run.missing(f"option '--{absent[0].replace('_', '-')}', --bootstrap-server or --snapshot")
+        absent = [] if has_snapshot else [part for part in needs if part in missing]
+        if absent and current is None and self.brokers is None:
+            raise _missing(run, absent[0])
 
-        labels = {"brokers": self.brokers, "racks": self.racks, "pods": self.pods}
-        if self.brokers is None and not has_snapshot:
-            if flag := next(filter(is_typed, ("--racks", "--pods")), None):
-                raise CommandError(f"{flag} needs --brokers")
-            labels, rules = {}, self.rules.without_settings().arguments(run)
-        paths = {name: path for name, path in labels.items() if path is not None}
-        parts = {name: run.read_unnamed(f"--{name}", path, read_input) for name, path in paths.items()}
-        parts["log_dirs"] = run.read("log_dirs", "--log-dirs", self.log_dirs, read_input)
-        parts["groups"] = run.read("groups", "--groups", self.groups, read_json)
-        keywords |= self.rules.arguments(run) if rules is None else rules
+        keywords["log_dirs"] = run.read("log_dirs", "--log-dirs", self.log_dirs, read_input)
+        keywords["groups"] = run.read("groups", "--groups", self.groups, read_json)
         keywords |= {"min_insync_replicas": self.min_insync_replicas, "kafka_version": self.kafka_version}
         keywords["cluster_id"] = self.source.cluster_id
         if self.topics:
             texts = {"plan": plan, "current": snapshot if current is None else current}
             texts = self.topics.filtered({name: text for name, text in texts.items() if text is not None})
             plan, current = texts.get("plan"), texts.get("current")
+        keywords["current"] = current
         inputs = [] if snapshot is None else [snapshot]
         if snapshot is None and current is None and self.brokers is None:
             inputs = [EMPTY_SNAPSHOT]
+        # Labels and the rule of the settings apply only if some file lists the brokers.
+        cluster = None if has_snapshot or self.brokers is not None else load(*inputs, **keywords)
+        if cluster is None or cluster.brokers:
+            given = self.rules.arguments(run) if rules is None else rules
+            cluster = self._load_labelled(run, inputs, {**keywords, **given})
+        elif "brokers" not in absent:
+            if flag := next(filter(is_typed, ("--racks", "--pods")), None):
+                raise CommandError(f"{flag} needs --brokers")
+            if given := self.rules.without_settings().arguments(run):
+                cluster = load(*inputs, **keywords, **given)
+        summary = cluster.summary
+        found = {"brokers": summary.brokers, "topics": summary.topics is not None, "log_dirs": summary.sizes}
+        if part := next((part for part in absent if not found.get(part)), None):
+            raise _missing(run, part)
+        # A result has the other notes about the parts that it uses.
+        run.notes = [note for note in cluster.notes if note.code == "SIMILAR_LABELS"]
+        return cluster, plan
+
+    def _load_labelled(self, run: Run, inputs: Sequence[str | Path], keywords: Mapping[str, Any]) -> Cluster:
+        """Loads the inputs with the files of brokers, racks and pods."""
+        labels = {"brokers": self.brokers, "racks": self.racks, "pods": self.pods}
+        paths = {name: path for name, path in labels.items() if path is not None}
+        parts: dict[str, Any] = {name: run.read_unnamed(f"--{name}", path, read_input) for name, path in paths.items()}
         while True:
             try:
-                cluster = load(*inputs, current=current, **parts, **keywords)
-                break
+                return load(*inputs, **parts, **keywords)
             except PlacementError as error:
                 # Piped YAML has no file extension, but the core recognises it.
                 if error.value != "YAML" or error.field not in paths or not isinstance(parts[error.field], str):
                     raise
                 parts[error.field] = yaml_as_json(parts[error.field], name_of(paths.pop(error.field)))
-        # A result has the other notes about the parts that it uses.
-        run.notes = [note for note in cluster.notes if note.code == "SIMILAR_LABELS"]
-        return cluster, plan
+
+
+def _missing(run: Run, part: Part) -> Exception:
+    return run.missing(f"option '--{FIELDS[part].replace('_', '-')}', --bootstrap-server or --snapshot")

@@ -21,15 +21,17 @@ def check_rules(warnings: Iterable[PlacementWarning | Cause | Finding | Note]) -
 
 def write_remarks(page: Page, warnings: Iterable[PlacementWarning], notes: Iterable[Note]) -> None:
     """Write them at the end of a report."""
-    for warning in warnings:
-        page.paragraph(f"warning {warning.code}: {warning.message}", Tone.WARNING)
-    for note in notes:
-        page.paragraph(f"note {note.code}: {note.message}", Tone.QUIET)
+    for kind, line in _remarks(warnings, notes):
+        page.paragraph(f"{kind} {line}", Tone.WARNING if kind == "warning" else Tone.QUIET)
 
 
 def say_remarks(warnings: Iterable[PlacementWarning], notes: Iterable[Note]) -> None:
     """Write them to standard error, because standard output is for a program."""
-    for warning in warnings:
-        say(f"warning {warning.code}: {warning.message}")
-    for note in notes:
-        say(f"note {note.code}: {note.message}")
+    for kind, line in _remarks(warnings, notes):
+        say(f"{kind} {line}")
+
+
+def _remarks(warnings: Iterable[PlacementWarning], notes: Iterable[Note]) -> list[tuple[str, str]]:
+    """Returns the kind and text of each. A note that is also a warning is listed once."""
+    warned, noted = ([f"{it.code}: {it.message}" for it in remarks] for remarks in (warnings, notes))
+    return [("warning", line) for line in warned] + [("note", line) for line in noted if line not in warned]

@@ -20,6 +20,13 @@ def write_document(page: Page, document: Document) -> None:
     page.lines([(Span(printable(document.what), Tone.TITLE),)])
     for rule in document.settings.rules if document.settings else ():
         page.paragraph(printable(_rule_line(rule)))
+    if document.cluster_id is not None and document.brokers is None:
+        page.paragraph(f"cluster {printable(document.cluster_id)}")
+    if document.quorum is not None and document.brokers is None:
+        page.paragraph(f"voters {ids(document.quorum.voters)}")
+    if document.configs is not None:
+        counts = counted("topic", len(document.configs.topic)), counted("broker", len(document.configs.broker))
+        page.paragraph(f"configs of {counts[0]} and {counts[1]} that this input does not list")
     if document.brokers is not None:
         _write_brokers(page, document.brokers)
         if document.topics is not None:

@@ -11,62 +11,13 @@ use alloc::{
 };
 use core::mem;
 
-use super::{ClusterState, Fact, Leader, LogDirs, PartitionState, Snapshot, TopicState};
-use crate::cluster::{Broker, BrokerId, Rack};
-
-impl Snapshot {
-    /// Adds a later description. Returns the names of the brokers, topics and partitions on which the two disagree.
-    pub(super) fn merge(&mut self, later: Self) -> Vec<String> {
-        // Lists every field, so that a new one does not compile until it is considered here.
-        let Self {
-            cluster_id,
-            kafka_version,
-            brokers,
-            topics,
-            // `ClusterFacts` holds them.
-            log_dirs: _,
-            groups,
-            unknown,
-            quorum,
-            disks,
-            throttles,
-            settings,
-        } = later;
-        let mut conflicts = Vec::from_iter(self.settings.merge(settings).then(|| "the rules".into()));
-        update(&mut self.cluster_id, cluster_id);
-        update(&mut self.kafka_version, kafka_version);
-        if self
-            .quorum
-            .as_ref()
-            .zip(quorum.as_ref())
-            .is_some_and(|(known, later)| known.voters != later.voters)
-        {
-            conflicts.push("the voters of the quorum".into());
-        }
-        update(&mut self.quorum, quorum);
-        if let Some(brokers) = brokers {
-            let merge = |known: &mut Broker, later| merge_broker(known, later, &mut conflicts);
-            merge_by(self.brokers.get_or_insert_default(), brokers, |broker| broker.id, merge);
-        }
-        if let Some(state) = topics {
-            self.topics.get_or_insert_default().merge(state, &mut conflicts);
-        }
-        if let Some(groups) = groups {
-            merge_by(self.groups.get_or_insert_default(), groups, |group| group.id.clone(), replace);
-        }
-        merge_by(&mut self.disks, disks, |disk| (disk.broker, disk.log_dir.clone()), replace);
-        merge_by(&mut self.throttles, throttles, |throttle| throttle.broker, replace);
-        merge_by(&mut self.unknown, unknown, |unknown| (unknown.what, unknown.why.clone()), replace);
-        if self.topics.as_ref().is_some_and(|state| state.topics.iter().all(|topic| topic.configs.is_some()))
-        {
-            self.unknown.retain(|unknown| unknown.what != Fact::Configs);
-        }
-        conflicts
-    }
-}
+use crate::{
+    cluster::{Broker, BrokerId, Rack},
+    state::{ClusterState, Leader, LogDirs, PartitionState, TopicState},
+};
 
 impl ClusterState {
-    fn merge(&mut self, mut later: Self, conflicts: &mut Vec<String>) {
+    pub(super) fn merge(&mut self, mut later: Self, conflicts: &mut Vec<String>) {
         for configs in later.topics.iter_mut().filter_map(|topic| topic.configs.as_mut()) {
             configs.sort_unstable();
         }
@@ -92,7 +43,7 @@ fn listed_count(topic: &TopicState) -> Option<i32> {
 }
 
 /// Merges the items that share a key, and sorts the result by key.
-fn merge_by<T, K: Ord>(
+pub(super) fn merge_by<T, K: Ord>(
     known: &mut Vec<T>,
     later: Vec<T>,
     key: impl Fn(&T) -> K,
@@ -108,7 +59,7 @@ fn merge_by<T, K: Ord>(
     known.extend(items.into_values());
 }
 
-fn replace<T>(known: &mut T, later: T) {
+pub(super) fn replace<T>(known: &mut T, later: T) {
     *known = later;
 }
 
@@ -133,7 +84,7 @@ fn update_set(known: &mut Option<Vec<BrokerId>>, later: Option<Vec<BrokerId>>) -
     }
 }
 
-fn merge_broker(known: &mut Broker, later: Broker, conflicts: &mut Vec<String>) {
+pub(super) fn merge_broker(known: &mut Broker, later: Broker, conflicts: &mut Vec<String>) {
     let Broker { id, rack, pod, fenced, in_controlled_shutdown, cordoned } = later;
     let mut differs = update(&mut known.pod, pod);
     if rack != Rack::Unknown {
@@ -237,7 +188,7 @@ fn merge_partition(known: &mut PartitionState, later: PartitionState) -> bool {
 
 impl LogDirs {
     /// `kafka-log-dirs` can be limited to some brokers and topics. A later listing replaces only what it covers.
-    pub(super) fn merged(mut self, later: Self) -> Self {
+    pub(crate) fn merged(mut self, later: Self) -> Self {
         let Self { brokers, dirs, failed, sizes } = later;
         let responded: BTreeSet<BrokerId> = brokers.iter().copied().collect();
         let topics: BTreeSet<&str> = sizes.iter().map(|size| size.topic.as_str()).collect();
