@@ -96,7 +96,7 @@ def test_other_settings_are_a_what_if_in_reports_and_an_error_in_runs(given):
     ("facts", "words"),
     [
         ({"ruleProblem": "it has no leader"}, "it has no leader"),
-        ({"ruleLog": {"records": [], "end": 0}}, "holds no rule"),
+        ({"ruleLog": {"records": [], "end": 7}}, "holds no rule"),
         ({"ruleLog": log_with("rule", None)}, "holds no rule"),
         ({"ruleLog": log_with("rule", '{"podstripeRule": 2}')}, "needs a newer podstripe"),
         ({"ruleLog": log_with("rule", '{"podstripeRule": 1, "\\u001b[2J": 1}')}, "offset 10"),
@@ -212,3 +212,11 @@ def test_enforce_moves_no_replica_to_a_broker_without_a_pod(enforced):
         enforced.create(name, [1, 4])
     enforced.once(pods={"stable": [1, 2], "canary": [4, 5, 6]})
     assert {tuple(enforced.replicas(name)[0]) for name in "abcdef"} == {(1, 2)}
+
+
+def test_enforce_does_not_call_a_cluster_compliant_whose_isolation_is_not_proven(enforced):
+    enforced.rule_log = None
+    enforced.create("orders", *[[1, 2]] * 9, [4, 5])
+    event = enforced.once(pods={"canary": [4, 5, 6]})
+    assert (event.status, event.violations, event.findings[0].code) == ("incomplete", 0, "PODLESS_BROKER")
+    assert enforced.once().status == "compliant"

@@ -147,6 +147,8 @@ def _rule_log(consumer: Any) -> RuleLog:
                 raise KafkaException(error)
     finally:
         consumer.unassign()
+    # Retention may have deleted every record, which differs from never having had one.
+    log.end = max(log.end, end)
     return log
 
 

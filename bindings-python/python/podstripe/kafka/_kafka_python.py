@@ -10,6 +10,7 @@ from typing import Any
 from kafka.admin import ConfigResource, ConfigResourceType, ConfigSourceType
 from kafka.errors import (
     AuthorizationError,
+    ClusterAuthorizationFailedError,
     NotControllerError,
     RetriableError,
     TopicAuthorizationFailedError,
@@ -31,7 +32,7 @@ from ._requests import (
     words_of,
 )
 from ._rule_log import DENIED, TOPIC as RULE_TOPIC, problem
-from ._rule_topic import FAILURES, RuleTopic, cause_of
+from ._rule_topic import FAILURES, RuleTopic, Unanswered, cause_of, is_denied
 
 THROTTLES = {
     "leader.replication.throttled.rate": "leaderRate",
@@ -254,7 +255,7 @@ class KafkaPython(Reader):
                 described = topic.find(self._live())
             return {} if described is None else {"ruleLog": topic.read(described)}
         except FAILURES as error:
-            self.should_retry |= self.is_transient(error)
+            self.should_retry |= self.is_transient(error) or isinstance(error, Unanswered)
             return problem(cause_of(error))
 
     def log_dirs(self) -> dict[str, Any]:
@@ -263,25 +264,22 @@ class KafkaPython(Reader):
 
     def _log_dirs(self, topics: list[Any] | None) -> dict[str, Any]:
         brokers = self._directories("logDirs", topics)
-        found = [(broker["broker"], directory) for broker in brokers for directory in broker["log_dirs"]]
-        self._topics_on_disk = {topic["name"] for _, directory in found for topic in directory["topics"]}
-        disks = [
-            {"broker": broker, **{name: directory[name] for name in ("log_dir", "total_bytes", "usable_bytes")}}
-            for broker, directory in found
-            # Brokers before Kafka 3.3 report no capacity, and a failed directory reports -1.
-            if min(directory.get("total_bytes", -1), directory.get("usable_bytes", -1)) >= 0
-        ]
-        return {"logDirs": brokers, "disks": disks}
+        found = (directory for broker in brokers for directory in broker["log_dirs"])
+        self._topics_on_disk = {topic["name"] for directory in found for topic in directory["topics"]}
+        return {"logDirs": brokers}
 
     def empty_log_dirs(self) -> dict[str, Any]:
         return {"emptyLogDirs": self._directories("cordonedBrokers", [])}
 
     def _directories(self, what: str, topics: list[Any] | None) -> list[dict[str, Any]]:
         requests = {broker: DescribeLogDirsRequest(topics=topics) for broker in self._live()}
-        return [
-            {"broker": broker, "log_dirs": [directory.to_dict() for directory in response.results]}
-            for broker, response in self._responses(what, requests)
-        ]
+        listed = []
+        for broker, response in self._responses(what, requests):
+            if is_denied(response):
+                self.lacks(what, f"broker {broker}: {words_of(ClusterAuthorizationFailedError())}")
+            else:
+                listed.append({"broker": broker, "log_dirs": [directory.to_dict() for directory in response.results]})
+        return listed
 
     def _live(self) -> list[int]:
         return [broker["broker_id"] for broker in self._cluster["brokers"] if not broker.get("is_fenced")]

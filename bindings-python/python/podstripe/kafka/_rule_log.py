@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from typing import Any
 
 TOPIC = "__podstripe_rule"
@@ -23,6 +24,11 @@ class Unreadable(Exception):
 def problem(cause: str) -> dict[str, Any]:
     """Returns the fields of a snapshot whose rule is unknown."""
     return {"ruleProblem": f"cannot read topic {TOPIC}: {cause[:300]}"}
+
+
+def is_in_use(facts: Mapping[str, Any]) -> bool:
+    """Returns whether the rule topic has had a record, or may have. `facts` are a snapshot's fields for it."""
+    return "ruleProblem" in facts or ("ruleLog" in facts and facts["ruleLog"]["end"] > 0)
 
 
 class RuleLog:

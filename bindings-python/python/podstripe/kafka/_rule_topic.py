@@ -29,6 +29,17 @@ STALE_SECONDS = 60
 """After this time without a read, the topic is read from its start, because compaction may have removed tombstones."""
 FETCH_BYTES = 1 << 20
 EARLIEST = -2
+LAST_FETCH_FROM_LEADER = 10
+"""From version 11, a leader may name a follower in place of returning records. A follower could lag behind a lease."""
+
+
+class Unanswered(Unreadable):
+    """It is unknown whether the topic exists, but a retry may tell."""
+
+
+def is_denied(log_dirs: Any) -> bool:
+    """Returns whether a broker has rejected DescribeLogDirs. Before Kafka 3.2 it then only lists no directory."""
+    return bool(log_dirs.error_code or not log_dirs.results)
 
 
 class RuleTopic:
@@ -49,13 +60,19 @@ class RuleTopic:
             return None
         except errors.TopicAuthorizationFailedError:
             wanted = [DescribeLogDirsRequest.DescribableLogDirTopic(topic=TOPIC, partitions=[0])]
-            responses = ask_brokers(self._admin, {id: DescribeLogDirsRequest(topics=wanted) for id in brokers}).values()
-            answers = [it for it in responses if not isinstance(it, Exception) and not it.error_code]
+            responses = ask_brokers(self._admin, {id: DescribeLogDirsRequest(topics=wanted) for id in brokers})
+            silent = {id: it for id, it in responses.items() if isinstance(it, Exception)}
+            answers = [it for id, it in responses.items() if id not in silent]
             logs = (topic for it in answers for directory in it.results for topic in directory.topics)
             if any(topic.name == TOPIC and topic.partitions for topic in logs):
                 raise
-            if len(answers) < len(responses):
+            if any(map(is_denied, answers)):
                 raise Unreadable(HIDDEN) from None
+            if silent:
+                broker = min(silent)
+                raise Unanswered(
+                    f"broker {broker} may hold it, and did not respond: {words_of(silent[broker])}"
+                ) from None
             return None
 
     def read(self, described: Mapping[str, Any] | None = None) -> dict[str, Any]:
@@ -133,7 +150,7 @@ class RuleTopic:
             min_bytes=0,
             topics=[topic(topic=TOPIC, partitions=[wanted])],
             forgotten_topics_data=[],
-            max_version=LAST_VERSION_BY_NAME,
+            max_version=LAST_FETCH_FROM_LEADER,
         )
         response = self._send(request, broker)
         check(response.error_code)

@@ -34,5 +34,5 @@ class PublishLog:
         for finding in step.findings:
             tone = Tone.BAD if finding.severity == "error" else Tone.WARNING
             self._page.paragraph(f"{finding.severity} {finding.code}: {finding.message}", tone)
-            if finding.code == "RULE_UNKNOWN" and "offset" in finding.message:
+            if finding.code == "RULE_UNKNOWN" and step.has_unreadable_records:
                 self._page.paragraph(f"{finding.code}: pass --ignore-cluster-rule to replace that record", Tone.QUIET)

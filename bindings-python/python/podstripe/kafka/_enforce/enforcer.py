@@ -70,7 +70,9 @@ class Enforcer:
             return EnforceEvent(
                 "waiting", f"the previous run is not cleaned up: {cleanup.message}", 0, cleanup.findings
             )
-        findings = (*(_throttles_left(cleanup) if cleanup else ()), *survey.podless)
+        findings = (*survey.doubts, *(_throttles_left(cleanup) if cleanup else ()), *survey.podless)
+        if survey.doubts:
+            return EnforceEvent("incomplete", f"isolation is not proven: {survey.doubts[0].message}", 0, findings)
         return EnforceEvent("compliant", "every partition follows the rules", 0, findings)
 
     def clean_up(self, *, gives_way: bool = False) -> ApplyStep | None:

@@ -9,10 +9,10 @@ from typing import Any
 
 from ... import Cluster, Finding, Published, Reassigned, load, parse
 from .._execute.error import ExecutionError, LeaseError
-from .._reader import PROBE_TOPIC
 
 VOID_RULE = ("RULE_IGNORED", "VACUOUS_ISOLATION")
 UNHEALTHY = ("OFFLINE_BROKER", "UNKNOWN_BROKER", "OFFLINE_PARTITION", "UNDER_MIN_ISR", "UNDER_REPLICATED")
+DOUBTS = ("PODLESS_BROKER", "UNKNOWN_BROKER")
 VIOLATIONS = ("CANARY_OUTSIDE_POD", "ORDINARY_INSIDE_POD")
 
 
@@ -55,15 +55,17 @@ class Survey:
         self.cluster = load(snapshot, **policy.inventory, **policy.rules)
         settings = self.cluster.summary.settings
         self.published = settings.published if settings else None
-        for note in self.cluster.notes if self.published and not policy.ignore_cluster_rule else ():
-            if note.code in ("RULE_REPLACED", "RULE_UNKNOWN"):
-                raise LeaseError(note.message.removeprefix("this is a what-if: "), "ignore_cluster_rule")
+        if self.published and not policy.ignore_cluster_rule:
+            if self.published.problem is not None:
+                raise LeaseError(f"the cluster's rule is unknown: {self.published.problem}", "ignore_cluster_rule")
+            if self.cluster.summary.conflict is not None:
+                raise LeaseError(self.cluster.summary.conflict, "ignore_cluster_rule")
         drained = self.published.drained if self.published else ()
         self.avoided = [it.id for it in self.cluster.brokers if it.pod is None or it.id in drained]
         """The brokers that get no replica, because they have no pod or were drained."""
         self.rules = {"brokers": self.cluster.brokers, **policy.rules}
         """The arguments that give a call the brokers and rules."""
-        self.topic_ids = {it.name: it.topic_id for it in parse(snapshot).topics or () if it.name != PROBE_TOPIC}
+        self.topic_ids = {it.name: it.topic_id for it in self.cluster.topics or ()}
         """The topics that audits and plans cover."""
         self._audit = self.cluster.audit(allow_empty=True, skip_remedies=True)
         if void := with_codes(self._audit.findings, *VOID_RULE):
@@ -79,6 +81,8 @@ class Survey:
         self.violations = scoped.isolation.violations if included else 0
         """Number of partitions that break the rules, without the excluded topics."""
         self.misplaced = with_codes(scoped.findings, *VIOLATIONS) if included else ()
+        self.doubts = with_codes(scoped.findings, *DOUBTS) if included and scoped.isolation.holds is None else ()
+        """Why a cluster without violations is still not known to be isolated."""
         self.partial_view = with_codes(self._audit.findings, "PARTIAL_VIEW")
         self.podless = with_codes(self._audit.findings, "PODLESS_BROKER")
         self.unhealthy = with_codes(self._audit.findings, *UNHEALTHY)

@@ -19,7 +19,7 @@ Rejections = Iterator[tuple["ClusterAction", Exception]]
 Sender = Callable[[Any, Sequence["ClusterAction"]], Rejections]
 
 
-def set_configs(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:
+def set_configs(admin: Any, actions: Sequence[ClusterAction], *, validate_only: bool = False) -> Rejections:
     """Alters configs incrementally. The client's own call returns errors as text, without their codes."""
     by_broker: dict[int | None, dict[str, list[ClusterAction]]] = {}
     for action in actions:
@@ -29,7 +29,7 @@ def set_configs(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:
         kind = ConfigResourceType.TOPIC if broker is None else ConfigResourceType.BROKER
         request = IncrementalAlterConfigsRequest(
             resources=[(kind, name, list(map(_entry, changes))) for name, changes in resources.items()],
-            validate_only=False,
+            validate_only=validate_only,
         )
         for response in send(admin, request, broker).responses:
             if response.error_code:

@@ -92,7 +92,7 @@ def apply(
         if dry_run:
             return step
         if step.status == "confirm":
-            lease.describe(step.message)
+            lease.describe(_task(step))
             if step.plan is not None:
                 cluster.require_alter()
             if confirm is not None and not confirm(step):
@@ -121,6 +121,12 @@ def apply(
                 step = decide(first=True)
             else:
                 step = decide(step.next_topics, failures=failures)
+
+
+def _task(step: ApplyStep) -> str:
+    """Returns what a run does, for other runs to display."""
+    count = step.progress.partitions if step.plan else sum(len(action.assignment) for action in step.creations)
+    return f"{'reassign' if step.plan else 'create'} {count} partition{'s' * (count != 1)}" if count else "clean up"
 
 
 def _needs_lease(step: ApplyStep) -> bool:

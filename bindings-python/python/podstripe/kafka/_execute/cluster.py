@@ -16,6 +16,7 @@ from .._internals import forget_controller, prepare
 from .._kafka_python import is_transient
 from .._reader import within
 from .._requests import words_of
+from .._rule_log import is_in_use
 from . import actions
 from .error import ExecutionError
 from .observer import Observer
@@ -89,8 +90,8 @@ class Cluster:
 
     @property
     def has_rule_topic(self) -> bool:
-        """Whether the rule topic exists, or may exist."""
-        return bool(self.rule_facts)
+        """Whether the rule topic is in use, or may be."""
+        return is_in_use(self.rule_facts)
 
     def forget_rule(self) -> None:
         """Makes the next snapshot read the rule topic again."""

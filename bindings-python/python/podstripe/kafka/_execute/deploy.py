@@ -168,7 +168,6 @@ class _Driver:
         ):
             step = self.decide(first=True)
         if step.status == "confirm" and not step.awaits_promotion:
-            self.lease.describe(step.message)
             if confirm is not None and not confirm(step):
                 return step
             self.journal.store(step.journal)

@@ -17,7 +17,7 @@ from kafka.errors import AuthorizationError
 
 from ..._calls import lease_step
 from .._reader import within
-from .._rule_log import TOPIC
+from .._rule_log import TOPIC, is_in_use
 from .._rule_topic import FAILURES, RuleTopic, cause_of
 from .cluster import Cluster
 from .error import LeaseError
@@ -53,6 +53,7 @@ class Lease:
     """The lease of one run. Until `take` or `offer` finds the rule topic, it allows everything.
 
     `journal` returns the id of the run's journal. With `is_optional`, the run goes on if the topic cannot be used.
+    Only a run that `publishes` writes the topic's first record. After any other, the rule would seem to be lost.
     """
 
     def __init__(
@@ -64,12 +65,14 @@ class Lease:
         take_over: bool = False,
         gives_way: bool = False,
         is_optional: bool = False,
+        publishes: bool = False,
     ) -> None:
         for name, value in {"take_over": take_over, "gives_way": gives_way}.items():
             if not isinstance(value, bool):
                 raise TypeError(f"{name}: expected True or False, got {value!r}")
-        self._what, self._journal, self._warn = what, journal, warn
+        self._command, self._what, self._journal, self._warn = what, what, journal, warn
         self._take_over, self._gives_way, self._is_optional = take_over, gives_way, is_optional
+        self._publishes = publishes
         self._run, self._identity = secrets.token_hex(8), ("", "")
         self._journal_id: str | None = None
         self._topic: RuleTopic | None = None
@@ -83,7 +86,7 @@ class Lease:
 
     def take(self, cluster: Cluster) -> bool:
         """Takes the lease if the cluster has one, and returns whether it did so now. Read the cluster again then."""
-        if self._topic is not None or not cluster.has_rule_topic:
+        if self._topic is not None or not (self._publishes or cluster.has_rule_topic):
             return False
         self._bind(cluster)
         if not self._acquire(cluster.timeout, self._warn):
@@ -108,9 +111,9 @@ class Lease:
             self._bind(cluster)
             Thread(target=attempt, daemon=True).start()
 
-    def describe(self, plan: str) -> None:
+    def describe(self, task: str) -> None:
         """Tells other runs what this one does."""
-        self._what = f"{self._what.split()[0]} ({plan.split(';')[0].split(',')[0]})"
+        self._what = f"{self._command} ({task})"
 
     @property
     def is_lost(self) -> bool:
@@ -163,6 +166,9 @@ class Lease:
         told = None
         while not self._closed.is_set():
             try:
+                if self._is_unused():
+                    self._topic = None
+                    return False
                 step = self._settle()
             except FAILURES as error:
                 if isinstance(error, AuthorizationError) or time.monotonic() - answered > timeout:
@@ -180,6 +186,11 @@ class Lease:
                     tell(told := step.message)
             self._closed.wait(POLL_SECONDS)
         return False
+
+    def _is_unused(self) -> bool:
+        assert self._topic is not None
+        with self._lock:
+            return not self._publishes and self._state is None and not is_in_use({"ruleLog": self._topic.read()})
 
     def _give_up(self, cause: str) -> bool:
         reason = f"cannot use the lease in topic {TOPIC}: {cause}"

@@ -15,7 +15,7 @@ from .._internals import addresses_of, forget_failed_logins, refresh_brokers
 from .._kafka_python import KafkaPython
 from .._reader import PROBE_TOPIC
 from .._requests import replicas_on
-from .._rule_log import TOPIC as RULE_TOPIC
+from .._rule_log import TOPIC as RULE_TOPIC, is_in_use
 
 _Visibility = tuple[set[str], set[str], list[dict[str, str]]]
 """The visible topics, the hidden ones, and the notes that there may be others."""
@@ -72,7 +72,7 @@ class Observer(KafkaPython):
     def snapshot(self, *, sizes: bool, rule: dict[str, Any] | None = None, reads_rule: bool = True) -> str:
         """Reads sizes last, so that they include every copy that the topics show as finished.
 
-        `rule` is the `rule_facts` of an earlier observer. They are read again only if the topic has appeared since.
+        `rule` is the `rule_facts` of an earlier observer. They are read again only until the topic is in use.
         """
         _refresh(self.admin)
         request = self.brokers()
@@ -81,8 +81,7 @@ class Observer(KafkaPython):
         request |= self.topics()
         self._topics = request["topics"]
         if reads_rule:
-            is_current = rule is not None and (bool(rule) or not self.has_topic(RULE_TOPIC))
-            self.rule_facts = rule or {} if is_current else self.rule(request)
+            self.rule_facts = self._latest_rule(rule, request)
         if not sizes and self._cordons is None:
             self._cordons = self.empty_log_dirs()
         if self._only:
@@ -91,6 +90,13 @@ class Observer(KafkaPython):
         request |= self._log_dirs(self._wanted_logs()) if sizes else self._cordons or {}
         text: str = _native.call("snapshot", {**request, **self.rule_facts, "unknown": self.unknown})
         return text
+
+    def _latest_rule(self, earlier: dict[str, Any] | None, request: dict[str, Any]) -> dict[str, Any]:
+        if earlier is not None and (is_in_use(earlier) or not self.has_topic(RULE_TOPIC)):
+            return earlier
+        read = self.rule(request)
+        # An unused topic may have its only replica on the broker that a deployment restarts.
+        return earlier if earlier and "ruleProblem" in read else read
 
     def is_disputed(self, names: Collection[str]) -> bool:
         """Returns whether a broker lists other replicas for these topics than the snapshot does."""

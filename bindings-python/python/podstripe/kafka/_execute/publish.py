@@ -10,16 +10,15 @@ from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
-from kafka.errors import AuthorizationError, TopicAlreadyExistsError
+from kafka.errors import AuthorizationError
 
 from ..._calls import load, publish_step
-from .._requests import words_of
 from .._rule_log import TOPIC
 from .._rule_topic import FAILURES, RuleTopic, cause_of
-from .actions import create_topics
 from .cluster import Cluster
 from .error import ExecutionError
 from .lease import POLL_SECONDS, Lease, identity
+from .preparation import Preparation
 
 if TYPE_CHECKING:
     from ... import PublishStep
@@ -46,7 +45,8 @@ def publish(
     """Stores pods and rules in the cluster through a kafka-python `KafkaAdminClient`, so that every client finds them.
 
     `pods`, `canary`, `rules` and `cluster_id` are as for `podstripe.load`. What is not given stays as it is published.
-    With `withdraw`, the cluster has no rule afterwards. The first call creates the topic `__podstripe_rule`.
+    With `withdraw`, the cluster has no rule afterwards. The first call creates the topic `__podstripe_rule`, or
+    replicates and compacts one that holds no rule yet.
 
     Returns the last step, whose `status` is `"done"` on success, and `"rejected"` if someone else has published
     meanwhile. `confirm` receives the change and may decline it. With `dry_run`, that step is returned. `take_over` and
@@ -57,20 +57,31 @@ def publish(
     if withdraw and any(given is not None for given in (pods, canary, rules)):
         raise TypeError("withdraw cannot be used together with pods, canary or rules")
     cluster, topic, (by, at) = Cluster(admin, timeout), RuleTopic(admin), identity()
-    lease = Lease("publish", lambda: None, warn, take_over=take_over)
-    wanted = load(cluster.observe(sizes=False), pods=pods, canary=canary, rules=rules, cluster_id=cluster_id)
-    if problem := cluster.rule_facts.get("ruleProblem"):
-        raise ExecutionError(problem)
-    decide = partial(publish_step, wanted, withdraw=withdraw, ignore_cluster_rule=ignore_cluster_rule, by=by, at=at)
+    lease = Lease("publish", lambda: None, warn, take_over=take_over, publishes=True)
+
+    def observe() -> Callable[..., PublishStep]:
+        wanted = load(cluster.observe(sizes=False), pods=pods, canary=canary, rules=rules, cluster_id=cluster_id)
+        if problem := cluster.rule_facts.get("ruleProblem"):
+            raise ExecutionError(problem)
+        return partial(publish_step, wanted, withdraw=withdraw, ignore_cluster_rule=ignore_cluster_rule, by=by, at=at)
+
+    decide = observe()
     step = decide(log=cluster.rule_facts.get("ruleLog"))
     if step.status != "confirm":
         return step
-    # A topic that is created and then stays empty would block every change.
     _retrying(cluster, topic.require_access)
-    _create(cluster, step, validate_only=True)
+    preparation = Preparation(cluster, step, warn)
+    preparation.check()
     if dry_run or (confirm is not None and not confirm(step)):
         return step
-    _create(cluster, step, validate_only=False)
+    if not preparation.run():
+        # A consumer may have created the topic, with the cluster's defaults.
+        log = _retrying(cluster, topic.read)
+        cluster.forget_rule()
+        decide = observe()
+        preparation = Preparation(cluster, decide(log=log, revision=step.revision), warn)
+        preparation.check()
+        preparation.run()
 
     def repair() -> None:
         topic.read()
@@ -88,24 +99,11 @@ def publish(
         return None
 
     _retrying(cluster, repair)
-    cluster.rule_facts = {"ruleLog": _retrying(cluster, topic.read)}
     with closing(lease):
         lease.take(cluster)
         while (last := _retrying(cluster, write)) is None:
             continue
         return last
-
-
-def _create(cluster: Cluster, step: PublishStep, *, validate_only: bool) -> None:
-    if (action := step.creation) is None:
-        return
-    permission = f"Create on topic {TOPIC}"
-    create = partial(create_topics, actions=[action], configs=step.topic_configs, validate_only=validate_only)
-    for _, error in cluster.ask(lambda admin: list(create(admin)), permission):
-        if isinstance(error, AuthorizationError):
-            raise ExecutionError(f"permission denied: this user needs {permission}") from error
-        if not isinstance(error, TopicAlreadyExistsError):
-            raise ExecutionError(f"Kafka would not create topic {TOPIC}: {words_of(error)}") from error
 
 
 def _retrying(cluster: Cluster, job: Callable[[], Result]) -> Result:
