@@ -115,9 +115,9 @@ test-python: $(VENV)/test.group python
 test-js: js
 	tests/js/run
 
-# The command, the cluster object and the older functions agree, in Python and JavaScript.
+# The command, the cluster object and the older functions agree, and no input loses a fact, in Python and JavaScript.
 test-parity: $(VENV)/test.group python js
-	$(BIN)/pytest -q -m "not slow" tests/parity
+	$(BIN)/pytest -q -m "not slow" tests/parity tests/matrix
 
 DIR ?= tests/vectors
 test-vectors: python js $(BUILT)/conformance

@@ -7,6 +7,13 @@ const { canaryPartitioner, createPartitioner } = await import(
   pathToFileURL(createRequire(built).resolve("podstripe-node")).href
 );
 
+// @platformatic/kafka is made for Node 22. This is all that it misses in Node 20.
+Promise.withResolvers ??= () => {
+  const made = {};
+  made.promise = new Promise((resolve, reject) => Object.assign(made, { resolve, reject }));
+  return made;
+};
+
 /** Returns `{ send(messages), close() }`. Without a `rule`, the client uses its default partitioner. */
 export async function openProducer(client, bootstrap, topics, rule) {
   if (client === "kafkajs") {
@@ -19,12 +26,6 @@ export async function openProducer(client, bootstrap, topics, rule) {
       close: () => producer.disconnect(),
     };
   }
-  // It is made for Node 22. This is all that it misses in Node 20.
-  Promise.withResolvers ??= () => {
-    const made = {};
-    made.promise = new Promise((resolve, reject) => Object.assign(made, { resolve, reject }));
-    return made;
-  };
   const { Producer, stringSerializers } = await import("@platformatic/kafka");
   const producer = new Producer({
     clientId: "live",
