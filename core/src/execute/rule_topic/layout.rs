@@ -6,6 +6,7 @@ use crate::{
     cluster::{Broker, BrokerId},
     error::Error,
     execute::action::ClusterAction,
+    limits::MAX_RECORD_BYTES,
     placement::RULE_TOPIC,
     planning::place::{
         request::{PlaceRequest, TopicRequest},
@@ -62,7 +63,11 @@ impl Layout {
         let configs = [
             ("cleanup.policy", "compact"),
             ("compression.type", "uncompressed"),
+            ("delete.retention.ms", "3600000"),
+            ("max.message.bytes", &format!("{}", 2 * MAX_RECORD_BYTES)),
             ("message.timestamp.type", "LogAppendTime"),
+            ("min.cleanable.dirty.ratio", "0.1"),
+            ("min.compaction.lag.ms", "0"),
             (MIN_ISR, &min_isr),
             ("segment.ms", "600000"),
             ("unclean.leader.election.enable", "false"),
