@@ -189,3 +189,9 @@ def test_topics_that_came_with_the_brokers_do_not_reject_a_plan_for_a_new_topic(
     plan = place(BROKERS, NEW, seed=1).to_reassignment_json()
     assert validate(plan, brokers=metadata()).counts["error"] == 0
     assert validate(plan, current=metadata()).counts["error"] > 0
+
+
+@pytest.mark.parametrize("part", ["brokers", "topics"])
+def test_a_part_of_the_wrong_type_is_not_an_empty_cluster(part):
+    with pytest.raises(PlacementError, match=rf"inputs\[0\]\.{part}: expected"):
+        load({part: "x"})

@@ -35,7 +35,9 @@ def companions(source, argument=None):
 def forms(source):
     """Returns the forms that the source can take."""
     if not isinstance(source.content, str):
-        return {"": SOURCE}
+        text = json.dumps(source.content)
+        # `$map` and `$undefined` stand for values that JSON cannot hold.
+        return {"": SOURCE} | ({} if '"$' in text else {"as JSON, ": text})
     found = {"": SOURCE, "parsed, ": call("parse", SOURCE), "parsed as JSON, ": call("parseToText", SOURCE)}
     return found | ({"decoded, ": call("decode", SOURCE)} if is_json(source.content) else {})
 

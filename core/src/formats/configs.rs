@@ -15,6 +15,9 @@ use crate::{
     state::{Configs, MIN_ISR},
 };
 
+/// The first words of headings.
+const SCOPES: [&str; 3] = ["Dynamic", "All", "Default"];
+
 #[derive(Debug)]
 enum Entity {
     Topic(String),
@@ -46,6 +49,9 @@ impl ConfigsReader {
             self.entity = Some(entity);
             return Ok(true);
         }
+        if line.text.split_once(" configs for ").is_some_and(|(scope, _)| SCOPES.contains(&scope)) {
+            return Err(line.expected("a heading of kafka-configs that ends with \"are:\"", line.text));
+        }
         let entry = line
             .text
             .split_once(" sensitive=")
@@ -71,7 +77,7 @@ impl ConfigsReader {
 
 fn heading(line: &str) -> Option<Entity> {
     let (scope, rest) = line.strip_suffix(" are:")?.split_once(" configs for ")?;
-    ["Dynamic", "All", "Default"].contains(&scope).then(|| match rest.split_once(' ') {
+    SCOPES.contains(&scope).then(|| match rest.split_once(' ') {
         Some(("topic", name)) => Entity::Topic(name.into()),
         Some(("broker", id)) => Entity::Broker(id.into()),
         Some(("brokers", _)) => Entity::Broker(String::new()),

@@ -25,7 +25,9 @@ const { Admin } = await import("@platformatic/kafka");
 const admin = new Admin({ clientId: "live", bootstrapBrokers: brokers });
 const topics = await admin.listTopics({ includeInternals: true });
 results["platformatic-metadata"] = await admin.metadata({ topics, autocreateTopics: false });
-results["platformatic-describeLogDirs"] = await admin.describeLogDirs({ topics: [{ name: topic, partitions: [0, 1] }] });
+results["platformatic-describeLogDirs"] = await admin.describeLogDirs({
+  topics: [{ name: topic, partitions: [0, 1] }],
+});
 results["platformatic-describeConfigs"] = await admin.describeConfigs({
   resources: [{ resourceType: TOPIC, resourceName: topic, configurationKeys: names }],
 });

@@ -8,13 +8,13 @@ use crate::{
     api::{
         model::{
             load::inputs_in,
-            read::{add_input, read_any},
+            read::{add_input, read_any, read_any_text},
         },
         request::declared::{Declared, Signature, fields},
     },
     cluster::BrokerId,
     error::Error,
-    formats::{Content, GenerateOutput, Hints, Record, facts_json, read_text},
+    formats::{Content, GenerateOutput, Record, facts_json},
     limits::MAX_TEXT_BYTES,
     state::{ClusterFacts, Part, PartNotes, Plan, Sizes, unknown_broker},
     value::{Field, Note, Value},
@@ -109,7 +109,7 @@ fn add(
     index: usize,
 ) -> Result<MergedInput, Error> {
     let mut input = match field.value() {
-        Value::Text(text) => read_text("text", text, Hints::default())?,
+        Value::Text(text) => read_any_text("text", text)?,
         _ => read_any(field)?,
     };
     let mut read = input.take_facts();

@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use super::{
     cluster::ClusterModel,
-    read::{MAX_INPUTS, add_arguments, add_input, add_labels, check_rules, read_any},
+    read::{MAX_INPUTS, add_arguments, add_input, add_labels, check_rules, read_any, read_any_text},
 };
 use crate::{
     analysis::similar_labels,
@@ -16,7 +16,7 @@ use crate::{
     },
     cluster::Broker,
     error::{Error, ErrorCode},
-    formats::{Hints, Input, read_text, refused},
+    formats::{Input, refused},
     limits::MAX_NAME_BYTES,
     placement::CanarySpec,
     planning::place::checks::checked_rules,
@@ -102,7 +102,7 @@ impl ClusterModel<'static> {
         Self::default().changed(|facts| {
             inputs.into_iter().enumerate().try_for_each(|(index, text)| {
                 let field = format!("inputs[{index}]");
-                add_state(facts, read_text(&field, text, Hints::default())?, &field, index)
+                add_state(facts, read_any_text(&field, text)?, &field, index)
             })
         })
     }

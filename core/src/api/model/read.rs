@@ -9,11 +9,11 @@ use crate::{
         place::rules_from,
     },
     error::{Error, ErrorCode},
-    formats::{Format, Hints, Input, is_cluster, read_input, read_labels, read_quorum, refused},
+    formats::{Format, Hints, Input, is_cluster, read_input, read_labels, read_quorum, read_text, refused},
     placement::IsolationRules,
     planning::place::checks::checked_rules,
     state::{ClusterFacts, Origin, Overrides, Part, Quorum, Rank, Subject},
-    value::{Field, Object, Value, quoted},
+    value::{Field, Object, Top, Value, opens_json, quoted},
 };
 
 /// The maximum number of inputs.
@@ -34,9 +34,24 @@ const OVERRIDES: [&str; 4] = ["canary", "rules", "rackAware", "minInsyncReplicas
 
 /// Reads an input of any kind, including the records of the rule topic.
 pub(crate) fn read_any(field: &Field<'_>) -> Result<Input, Error> {
-    if field.value().at("records").and(field.value().at("end")).is_none() {
-        return read_input(field, Hints::default());
+    match field.value() {
+        Value::Text(text) => read_any_text(&field.path(), text),
+        value if value.at("records").and(value.at("end")).is_some() => read_log(field),
+        _ => read_input(field, Hints::default()),
     }
+}
+
+/// Like [`read_any`], for a text that `source` names.
+pub(crate) fn read_any_text(source: &str, text: &str) -> Result<Input, Error> {
+    let json = text.trim_start_matches('\u{feff}');
+    // No other format begins with one of these fields.
+    if opens_json(json) && matches!(json.split('"').nth(1), Some("records" | "end")) {
+        return read_log(&Top::of_text(source, &Value::from_json(source, json)?).field());
+    }
+    read_text(source, text, Hints::default())
+}
+
+fn read_log(field: &Field<'_>) -> Result<Input, Error> {
     let mut facts = ClusterFacts::default();
     facts.pending.rule_topic = Some(log_from(field)?.published());
     Ok(Input::whole(Format::Snapshot, "the records of the rule topic", facts))
@@ -130,6 +145,9 @@ fn read_argument(
         }
         _ if is_cluster(value) => facts = read_input(field, Hints::default())?.take_facts(),
         (Some(Subject::Quorum), Value::Map(_)) => facts = quorum_in(field)?,
+        (Some(Subject::Quorum), Value::Text(text)) if text.trim_start().starts_with('{') => {
+            facts = quorum_in(field)?
+        }
         (Some(Subject::Quorum), Value::Text(text)) if text.trim().contains(['\n', ':']) => {
             facts = read_quorum(&field.path(), text)?;
         }

@@ -92,7 +92,7 @@ impl ClusterModel<'_> {
 /// use podstripe::{
 ///     analysis::StrayReason,
 ///     api::{FindStraysRequest, find_strays},
-///     state::{Origin, ClusterState, LogDirs, PartitionState, ReplicaSize, TopicState},
+///     state::{ClusterState, LogDirs, PartitionState, ReplicaSize, TopicState},
 /// };
 ///
 /// let partition = PartitionState { replicas: vec![1, 2], ..PartitionState::default() };

@@ -248,7 +248,10 @@ const LASTING_NOTES: [NoteCode; 3] =
 fn read_object(field: &Field<'_>, shape: Shape, hints: Hints) -> Result<Input, Error> {
     let (object, value) = (field.open_object("a cluster")?, field.value());
     let (mut facts, mut notes) = (ClusterFacts::default(), notes_of_result(value, &LASTING_NOTES));
-    let is_listed = |name: &&str| matches!(value.at(name), Some(Value::List(_) | Value::Map(_)));
+    let is_list = |name: &&str| matches!(value.at(name), Some(Value::List(_) | Value::Map(_)));
+    // A result may have a count beside a list. Without any list, the part's reader reports the wrong type.
+    let has_list = shape == Shape::Parsed || ["brokers", "nodes", "topics"].iter().any(is_list);
+    let is_listed = |name: &&str| is_list(name) || !has_list && has(value, &[name]);
     for part in Part::ALL {
         let is_possible = shape == Shape::Parsed || matches!(part, Part::Brokers | Part::Topics);
         if hints.part != Some(part) && !(is_possible && fields_of(part).iter().any(is_listed)) {

@@ -11,7 +11,7 @@ const MOST_LEVELS: usize = 9;
 pub(crate) fn as_printed(text: &str) -> Cow<'_, str> {
     let text = unquoted(text);
     // In JSON such a space may belong to a name.
-    if !text.contains('{') && text.contains('\u{a0}') {
+    if text.contains('\u{a0}') && !(text.contains('{') && text.contains('"')) {
         return Cow::Owned(text.replace('\u{a0}', " "));
     }
     text

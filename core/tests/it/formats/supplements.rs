@@ -166,3 +166,11 @@ fn an_escape_in_the_version_key_changes_nothing() {
     assert!(summary(&text).sizes > 0);
     assert_eq!(summary(&text.replace("podstripeSnapshot", r"podstripe\u0053napshot")), summary(&text));
 }
+
+#[test]
+fn a_damaged_heading_is_an_error_instead_of_giving_its_configs_to_another_topic() {
+    let text = "Dynamic configs for topic a are:\nDynamic configs for topic b are: (cut)\n  \
+                min.insync.replicas=3 sensitive=false synonyms={}\n";
+    let error = ClusterModel::load([text]).unwrap_err();
+    assert!(error.message().contains("line 2: expected a heading of kafka-configs"), "{error}");
+}

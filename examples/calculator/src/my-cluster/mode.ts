@@ -187,7 +187,10 @@ export class ClusterMode implements Mode {
       partialTopics > 0 &&
         `The input may omit partitions of ${counted(partialTopics, "topic")}, and the results cover only those listed. ` +
           "Add the unfiltered output of kafka-topics --describe in step 1.",
-      ...notes.map(({ code, message }) => `${code === "INPUTS_CONFLICT" || code === "RULE_REPLACED" ? "Conflict" : "Note"}: ${message}.`),
+      ...notes.map(
+        ({ code, message }) =>
+          `${code === "INPUTS_CONFLICT" || code === "RULE_REPLACED" ? "Conflict" : "Note"}: ${message}.`,
+      ),
       unknownBrokers.length > 0 && `Selected for the canary pod, but not in the cluster: ${unknownBrokers.join(", ")}.`,
       unknownTopics.length > 0 && `Exempt, but not in the cluster: ${unknownTopics.join(", ")}.`,
     ].map((words) => (words ? html`<p class="warned" role="note">${words}</p>` : nothing));
