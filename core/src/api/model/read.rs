@@ -146,7 +146,7 @@ fn read_argument(
         _ if is_cluster(value) => facts = read_input(field, Hints::default())?.take_facts(),
         (Some(Subject::Quorum), Value::Map(_)) => facts = quorum_in(field)?,
         (Some(Subject::Quorum), Value::Text(text)) if text.trim_start().starts_with('{') => {
-            facts = quorum_in(field)?
+            facts = quorum_in(field)?;
         }
         (Some(Subject::Quorum), Value::Text(text)) if text.trim().contains(['\n', ':']) => {
             facts = read_quorum(&field.path(), text)?;
