@@ -111,7 +111,32 @@ export interface Topic {
   replicationFactor: number;
   /** The id of the first new partition: the current partition count. */
   startPartition?: number | null;
+  /** The configs of a new topic. A list is joined by commas. */
+  configs?: Readonly<Record<string, string | number | bigint | boolean | readonly string[]>> | null;
+  /** The expected size of one copy of the whole topic. */
+  expectedBytes?: Wide | null;
 }
+
+/**
+ * A topic whose replication factor comes from the cluster or from `defaultReplicationFactor`.
+ * @group Start here
+ */
+export interface TopicWithDefaults extends Omit<Topic, "replicationFactor"> {
+  replicationFactor?: number | null;
+}
+
+/**
+ * Topics as they should be: the text of a file in YAML or JSON, or a decoded Strimzi resource, list of resources, topicctl
+ * config or `{topics}`.
+ * @group Start here
+ */
+export type TopicsFile = string | { kind: string } | { meta: object } | { topics: readonly object[] };
+
+/**
+ * The topics to place.
+ * @group Start here
+ */
+export type NewTopics = readonly (Topic | TopicWithDefaults | TopicsFile)[] | TopicsFile;
 
 /**
  * Topics that stay entirely out of a rule's pod.
@@ -278,10 +303,10 @@ export interface Cluster {
   /** Returns the cluster with the pods, rule and exemptions of a choice of `recommend`. No replica moves. */
   adopt(choice: RecommendedChoice): Cluster;
   /** Places topics under the cluster's rules. */
-  place(topics: readonly Topic[], options?: Omit<OptionsOf<PlaceRequest>, "topics">): Placement;
+  place(topics: NewTopics, options?: Omit<OptionsOf<PlaceRequest>, "topics">): Placement;
   /** Places more partitions of an existing topic: `partitions` of them, or up to `totalPartitions`. */
   addPartitions(topic: string, partitions?: number | null, options?: AddPartitionsOptions): Placement;
-  explain(topics: readonly Topic[], options?: Omit<OptionsOf<ExplainRequest>, "topics">): Explanation;
+  explain(topics: NewTopics, options?: Omit<OptionsOf<ExplainRequest>, "topics">): Explanation;
   /** Compares this cluster with another, or with a plan. A note says if their rules differ. */
   diff(after: CurrentLike, options?: OptionsOf<DiffOptions>): Diff;
   audit(options?: OptionsOf<AuditRequest>): Audit;

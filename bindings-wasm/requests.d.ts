@@ -54,6 +54,14 @@ export interface AddPartitionsOptions {
   requireRacks?: boolean | null;
   /** The start index of the classic algorithm, in place of a random one. */
   fixedStartIndex?: number | null;
+  /** Whether to choose brokers by the cluster's load, in place of Kafka's placer. `explain` does not support it. */
+  balance?: boolean | null;
+  /** The only brokers that may get replicas. The rules still apply. */
+  brokerIds?: readonly number[] | string | null;
+  /** The brokers that get no replica. The rules still apply. */
+  excludeBrokers?: readonly number[] | string | null;
+  /** The disk use in percent above which `balance` avoids a broker, and any placement warns. Defaults to 90. */
+  maxDiskPercent?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
   /** Further isolation rules. */
@@ -79,7 +87,7 @@ export interface ApplyStepRequest {
   kafkaVersion?: string | null;
   /** In a driver's first call: a saved plan, a result of `place`, or any other plan. */
   plan?: string | object | null;
-  /** The actions of the previous step that Kafka rejected. */
+  /** The actions of the previous step that Kafka rejected, or with a new plan, the creations that it would reject. */
   failures?: readonly ActionFailure[] | null;
   /** The replication throttle in bytes per second. */
   throttle?: Wide | null;
@@ -459,7 +467,11 @@ export interface ExplainRequest {
     | Readonly<Record<string, Partial<Broker>>>
     | readonly DescribedBroker[]
     | DescribedCluster;
-  /** The topics, which are placed in order from one random stream. One that exists and has `totalPartitions` grows. */
+  /**
+   * The topics, which are placed in order from one random stream. One that exists and has `totalPartitions` grows.
+   * The text of a topics file stands for its topics as they should be: missing ones are created, and shorter ones
+   * grow.
+   */
   topics: readonly Topic[];
   /** The seed, which the result includes. Python and JavaScript draw one by default. */
   seed?: Seed | null;
@@ -475,6 +487,16 @@ export interface ExplainRequest {
   requireRacks?: boolean | null;
   /** The start index of the classic algorithm, in place of a random one. */
   fixedStartIndex?: number | null;
+  /** Whether to choose brokers by the cluster's load, in place of Kafka's placer. `explain` does not support it. */
+  balance?: boolean | null;
+  /** The only brokers that may get replicas. The rules still apply. */
+  brokerIds?: readonly number[] | string | null;
+  /** The brokers that get no replica. The rules still apply. */
+  excludeBrokers?: readonly number[] | string | null;
+  /** The number of partitions of a new topic whose file gives none. */
+  defaultPartitions?: number | null;
+  /** The replication factor of a new topic that gives none. */
+  defaultReplicationFactor?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
   /** Further isolation rules. */
@@ -740,7 +762,11 @@ export interface PlaceRequest {
     | Readonly<Record<string, Partial<Broker>>>
     | readonly DescribedBroker[]
     | DescribedCluster;
-  /** The topics, which are placed in order from one random stream. One that exists and has `totalPartitions` grows. */
+  /**
+   * The topics, which are placed in order from one random stream. One that exists and has `totalPartitions` grows.
+   * The text of a topics file stands for its topics as they should be: missing ones are created, and shorter ones
+   * grow.
+   */
   topics: readonly Topic[];
   /** The seed, which the result includes. Python and JavaScript draw one by default. */
   seed?: Seed | null;
@@ -758,6 +784,18 @@ export interface PlaceRequest {
   requireRacks?: boolean | null;
   /** The start index of the classic algorithm, in place of a random one. */
   fixedStartIndex?: number | null;
+  /** Whether to choose brokers by the cluster's load, in place of Kafka's placer. `explain` does not support it. */
+  balance?: boolean | null;
+  /** The only brokers that may get replicas. The rules still apply. */
+  brokerIds?: readonly number[] | string | null;
+  /** The brokers that get no replica. The rules still apply. */
+  excludeBrokers?: readonly number[] | string | null;
+  /** The disk use in percent above which `balance` avoids a broker, and any placement warns. Defaults to 90. */
+  maxDiskPercent?: number | null;
+  /** The number of partitions of a new topic whose file gives none. */
+  defaultPartitions?: number | null;
+  /** The replication factor of a new topic that gives none. */
+  defaultReplicationFactor?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
   /** Further isolation rules. */

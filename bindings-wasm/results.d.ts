@@ -97,9 +97,10 @@ export type NoteCode =
   | "TOPIC_EXISTS"
   | "RULE_REPLACED"
   | "RULES_DIFFER"
-  | "RULE_UNKNOWN";
+  | "RULE_UNKNOWN"
+  | "CONFIGS_UNKNOWN";
 /** A Kafka placement algorithm. */
-export type Algorithm = "striped" | "classic";
+export type Algorithm = "striped" | "classic" | "balanced";
 /** How partitions are passed to the placer: `"controller"` restarts it for each consecutive run, as Kafka does, and `"grouped"` places all partitions of a broker set together. */
 export type Spread = "controller" | "grouped";
 /** A stable code to match on. See docs/codes.md. */
@@ -120,7 +121,16 @@ export type WarningCode =
   | "OBSERVERS_LOST"
   | "TOPIC_MARKED_FOR_DELETION"
   | "PODS_WITHOUT_RULE"
-  | "RULE_UNKNOWN";
+  | "RULE_UNKNOWN"
+  | "CREATION_REJECTED"
+  | "CANNOT_TAKE_WRITES"
+  | "REQUEST_TOO_LARGE"
+  | "DISK_FULL"
+  | "DISK_NEARLY_FULL"
+  | "RACKS_NARROW"
+  | "KEYS_MOVE"
+  | "TOPIC_DIFFERS"
+  | "TOPIC_MISSING";
 /** A format that `parse` reads. */
 export type ReadableFormat =
   | "snapshot"
@@ -155,8 +165,10 @@ export type FindingCode =
   | "CANARY_NOT_DEPLOYED"
   | "CANARY_OUTSIDE_POD"
   | "CANCEL_FIRST"
+  | "CANNOT_TAKE_WRITES"
   | "CONFLICTING_POD_RULES"
   | "COORDINATORS_OUTSIDE_POD"
+  | "CREATION_REJECTED"
   | "DIRECTORIES_IGNORED"
   | "DIRECTORIES_UNKNOWN"
   | "DIRECTORY_MOVE"
@@ -232,6 +244,7 @@ export type FindingCode =
   | "REPLICATION_FACTOR"
   | "REPLICATION_FACTOR_CHANGE"
   | "REPLICA_SKEW"
+  | "REQUEST_TOO_LARGE"
   | "RESTART_BLOCKED"
   | "RESTART_NEEDS_DOWNTIME"
   | "RULE_CONFLICT"
@@ -656,6 +669,10 @@ export interface Placement {
   warnings: PlacementWarning[];
   /** Notes about the input. Omitted if there are none. */
   notes?: Note[];
+  /** With `balance`, the load of the whole cluster before and after. */
+  balance?: PlacementBalance;
+  /** With a topics file, its topics that the cluster already has. */
+  existing?: ExistingTopic[];
 }
 /** The brokers that may host a group of partitions. */
 export interface EligibleSet {
@@ -678,6 +695,14 @@ export interface PlacedTopic {
   specs: Spec[];
   /** The share of the topic that each isolated pod can affect. */
   exposure: Exposure[];
+  /** The configs to create the topic with. */
+  configs?: Record<string, string>;
+  /** The expected size of each new replica in bytes, if the topic states its size. */
+  partitionBytes?: string;
+  /** `partitionBytes` as a number, or `null` beyond 2^53 - 1. */
+  partitionBytesNumber?: SafeInteger;
+  /** The replicas of the partitions that a growing topic already has, if the cluster shows them. */
+  existingReplicas?: number[][];
   error?: undefined;
 }
 /** Consecutive partitions that were placed together over one set of brokers. */
@@ -787,6 +812,60 @@ export interface PlacementWarning {
   topics?: string[];
   /** The affected brokers. */
   brokers?: number[];
+}
+/** The load of the whole cluster before and after a balanced placement, which is not the one that Kafka would choose. */
+export interface PlacementBalance {
+  /** The replicas and preferred leaders of each broker before the placement, sorted by id. */
+  before: BrokerLoad[];
+  /** The same after the placement. */
+  after: BrokerLoad[];
+  /** The disk use of each broker that reported its log directories. It grows only by the bytes that topics expect. */
+  disks: BrokerDisk[];
+}
+/** The data and disk use of one broker, before and after a plan. */
+export interface BrokerDisk {
+  /** The broker id. */
+  broker: number;
+  /** The size of its replicas before the plan, in bytes. */
+  bytesBefore: string;
+  /** `bytesBefore` as a number, or `null` beyond 2^53 - 1. */
+  bytesBeforeNumber: SafeInteger;
+  /** The size of its replicas after the plan, in bytes, or `null` if it receives a replica of unknown size. */
+  bytesAfter: string | null;
+  /** `bytesAfter` as a number, or `null` beyond 2^53 - 1. */
+  bytesAfterNumber: SafeInteger;
+  /** The size of its volumes in bytes, or `null` if unknown. */
+  capacity: string | null;
+  /** `capacity` as a number, or `null` beyond 2^53 - 1. */
+  capacityNumber: SafeInteger;
+  /** The disk use before the plan in percent, including other files, or `null` if unknown. */
+  percentBefore: string | null;
+  /** `percentBefore` as a number. */
+  percentBeforeNumber: Percentage | null;
+  /** The highest possible disk use while the plan runs, in percent, or `null` if unknown. */
+  percentPeak: string | null;
+  /** `percentPeak` as a number. */
+  percentPeakNumber: Percentage | null;
+  /** The disk use after the plan in percent, or `null` if unknown. */
+  percentAfter: string | null;
+  /** `percentAfter` as a number. */
+  percentAfterNumber: Percentage | null;
+}
+/** A topic of a topics file that the cluster already has. */
+export interface ExistingTopic {
+  /** The topic name. */
+  name: string;
+  /** The differences from the file that the placement does not remove. */
+  differences: TopicDifference[];
+}
+/** A setting in which a topic differs from its file. */
+export interface TopicDifference {
+  /** `"partitions"`, `"replicationFactor"`, or the name of a config. */
+  name: string;
+  /** The value in the cluster. */
+  current: string;
+  /** The value in the file. */
+  desired: string;
 }
 /** The brokers parsed from an input. */
 export interface BrokersText {
@@ -1152,35 +1231,6 @@ export interface NotChecked {
   what: string;
   /** The input that the check requires. */
   needs: string;
-}
-/** The data and disk use of one broker, before and after a plan. */
-export interface BrokerDisk {
-  /** The broker id. */
-  broker: number;
-  /** The size of its replicas before the plan, in bytes. */
-  bytesBefore: string;
-  /** `bytesBefore` as a number, or `null` beyond 2^53 - 1. */
-  bytesBeforeNumber: SafeInteger;
-  /** The size of its replicas after the plan, in bytes, or `null` if it receives a replica of unknown size. */
-  bytesAfter: string | null;
-  /** `bytesAfter` as a number, or `null` beyond 2^53 - 1. */
-  bytesAfterNumber: SafeInteger;
-  /** The size of its volumes in bytes, or `null` if unknown. */
-  capacity: string | null;
-  /** `capacity` as a number, or `null` beyond 2^53 - 1. */
-  capacityNumber: SafeInteger;
-  /** The disk use before the plan in percent, including other files, or `null` if unknown. */
-  percentBefore: string | null;
-  /** `percentBefore` as a number. */
-  percentBeforeNumber: Percentage | null;
-  /** The highest possible disk use while the plan runs, in percent, or `null` if unknown. */
-  percentPeak: string | null;
-  /** `percentPeak` as a number. */
-  percentPeakNumber: Percentage | null;
-  /** The disk use after the plan in percent, or `null` if unknown. */
-  percentAfter: string | null;
-  /** `percentAfter` as a number. */
-  percentAfterNumber: Percentage | null;
 }
 /** The balance that part of a rebalance achieves. */
 export interface BalanceStep {
@@ -2614,7 +2664,7 @@ export interface ApplyStep {
   notChecked: NotChecked[];
   /** Before a run, the data and disk use of each broker that reported its log directories. */
   disks: BrokerDisk[];
-  /** With the status `confirm`, the first actions that will create topics or partitions, for Kafka to validate. */
+  /** With the status `confirm`, the first action for each topic that is created or grows, for Kafka to validate. */
   creations?: ClusterAction[];
   /** If not empty, the next snapshot needs only these topics and those that are being reassigned. */
   nextTopics?: string[];
@@ -2643,6 +2693,8 @@ export interface ClusterAction {
   value?: string;
   /** The broker's host name, if it is known. */
   host?: string;
+  /** The configs of a new topic. */
+  configs?: Record<string, string>;
 }
 /** The progress of a run. */
 export interface ApplyProgress {

@@ -50,4 +50,7 @@ mod _native {
     /// The maximum size of a JSON input.
     #[pymodule_export]
     const MAX_JSON_BYTES: usize = podstripe::limits::MAX_JSON_BYTES;
+    /// The maximum size of a topics file.
+    #[pymodule_export]
+    const MAX_TOPIC_FILE_BYTES: usize = podstripe::limits::MAX_TOPIC_FILE_BYTES;
 }

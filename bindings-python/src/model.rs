@@ -11,7 +11,7 @@ use crate::{
 
 /// A cluster that has been parsed. It never changes, so threads may share it.
 #[pyclass(frozen, module = "podstripe._native")]
-pub(crate) struct Model(ClusterModel<'static>);
+pub(crate) struct Model(Arc<ClusterModel<'static>>);
 
 #[pymethods]
 impl Model {
@@ -19,7 +19,7 @@ impl Model {
     #[new]
     fn new(py: Python<'_>, request: &Bound<'_, PyAny>) -> PyResult<Self> {
         let request = value_of(request)?;
-        guarded(py, move || ClusterModel::from_value(&request)).map(Self)
+        guarded(py, move || ClusterModel::from_value(&request)).map(|model| Self(model.into()))
     }
 
     /// Calls a core function by name, with this cluster's facts as the defaults of its request.
@@ -37,7 +37,7 @@ impl Model {
     /// Returns the cluster that `after` or `adopt` derives.
     fn derive(&self, py: Python<'_>, name: &str, argument: &Bound<'_, PyAny>) -> PyResult<Self> {
         let argument = value_of(argument)?;
-        guarded(py, move || self.0.derive(name, &argument)).map(Self)
+        guarded(py, move || self.0.derive(name, &argument)).map(|model| Self(model.into()))
     }
 
     /// Runs `place` or `addPartitions`.
@@ -45,8 +45,11 @@ impl Model {
         let request = value_of(request)?;
         guarded(py, move || {
             let answer = self.0.place_value(&name, &request)?;
-            let cluster = self.0.for_placing(answer.topics.iter().map(|topic| topic.name.as_str()));
-            Ok(Placement::new(Arc::new(Placed { method: Some((cluster, name)), request, answer })))
+            Ok(Placement::new(Arc::new(Placed {
+                method: Some((Arc::clone(&self.0), name)),
+                request,
+                answer,
+            })))
         })
     }
 

@@ -69,10 +69,22 @@ impl Placement {
         self.answer().seed
     }
 
-    /// The placement algorithm: "striped" or "classic".
+    /// The placement algorithm: "striped", "classic", or "balanced", which is not one of Kafka's.
     #[getter]
     fn algorithm(&self) -> &'static str {
-        self.answer().algorithm.name()
+        self.answer().algorithm_name()
+    }
+
+    /// With `balance`, the load of the whole cluster before and after.
+    #[getter]
+    fn balance<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
+        object_of(py, || &self.answer().balance)
+    }
+
+    /// With a topics file, its topics that the cluster already has.
+    #[getter]
+    fn existing<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
+        object_of(py, || &self.answer().existing)
     }
 
     /// How partitions were grouped: "controller" by consecutive run, or "grouped" by set of eligible brokers.
@@ -179,6 +191,8 @@ impl Placement {
     /// For `"confluent-kafka"` and `"aiokafka"`, `"create_topics"` returns a list of `NewTopic` arguments, and
     /// `"create_partitions"` returns `NewPartitions` arguments (a list, or by topic for `"aiokafka"`). `"kafka-python"`
     /// supports `"create_topics"`, `"create_partitions"` and `"alter_partition_reassignments"`.
+    ///
+    /// For a topics file, `"create_topics"` has only the new topics, and `"create_partitions"` only those that grow.
     fn to_client_call<'py>(&self, py: Python<'py>, client: &str, call: &str) -> PyResult<Bound<'py, PyAny>> {
         let text = guarded(py, || self.answer().to_client_call(client, call))?;
         py.import("podstripe._clients")?.getattr("shaped")?.call1((text,))
@@ -202,7 +216,13 @@ impl Placement {
                 PyTuple::new(py, [request])?,
             ));
         };
-        let arguments = PyTuple::new(py, [&cluster.to_exact_json(), name, &request])?;
+        let snapshot = guarded(py, || {
+            // Unless the load matters, a small part of the cluster gives the same result.
+            let part = cluster.for_placing(self.answer().topics.iter().map(|topic| topic.name.as_str()));
+            let is_same = part.place_value(name, &self.placed.request).is_ok_and(|it| it == *self.answer());
+            Ok(if is_same { &part } else { cluster }.to_exact_json())
+        })?;
+        let arguments = PyTuple::new(py, [&snapshot, name, &request])?;
         Ok((py.import("podstripe._place")?.getattr("place_again")?, arguments))
     }
 
@@ -261,6 +281,24 @@ impl TopicPlacement {
     #[getter]
     fn replication_factor(&self) -> PyResult<i16> {
         Ok(self.topic()?.1.replication_factor)
+    }
+
+    /// The configs to create the topic with.
+    #[getter]
+    fn configs<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyDict>> {
+        self.topic()?.1.configs.iter().map(|(name, value)| (name, value)).into_py_dict(py)
+    }
+
+    /// The expected size of each new replica in bytes, or `None` if the topic does not state its size.
+    #[getter]
+    fn partition_bytes(&self) -> PyResult<Option<u64>> {
+        Ok(self.topic()?.1.partition_bytes)
+    }
+
+    /// The replicas of the partitions that a growing topic already has, if the cluster shows them.
+    #[getter]
+    fn existing_replicas(&self) -> PyResult<Vec<Vec<i32>>> {
+        Ok(self.topic()?.1.existing_replicas.clone())
     }
 
     /// The replicas of each new partition, leader first.

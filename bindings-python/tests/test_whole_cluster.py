@@ -66,7 +66,7 @@ def test_partitions_that_exist_or_leave_a_gap_are_reported():
     assert notes(CLUSTER.place([Topic("orders", 8, 3)])) == ["TOPIC_EXISTS"]
     assert notes(CLUSTER.place([Topic("orders", 2, 3, start_partition=5)])) == ["TOPIC_EXISTS"]
     gap = CLUSTER.validate(CLUSTER.place([Topic("orders", 2, 3, start_partition=7)]))
-    assert [it.partition for it in gap.findings if it.code == "UNKNOWN_PARTITION"] == [7, 8]
+    assert [it.partition for it in gap.findings if it.code == "UNKNOWN_PARTITION"] == [7]
 
 
 @pytest.mark.parametrize(

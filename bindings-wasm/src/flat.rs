@@ -4,7 +4,7 @@ use js_sys::{Array, Int32Array, JsString};
 use podstripe::{api, value::Value};
 use wasm_bindgen::prelude::*;
 
-use crate::{read, thrown, to_js};
+use crate::{read, thrown};
 
 /// Places topics. Returns the head, then each topic's replicas and specs, which are `undefined` if the topic failed.
 ///
@@ -18,7 +18,11 @@ pub fn place_flat(arguments: &JsString, texts: Vec<JsString>) -> Result<Array, J
     let answer = api::ClusterModel::default().place_flat(request).map_err(thrown)?;
     #[cfg(not(feature = "whole"))]
     let answer = api::place_flat(request).map_err(thrown)?;
-    let parts = Array::of(&[to_js(&answer)?]);
+    #[cfg(feature = "whole")]
+    let head = crate::to_js(&answer)?;
+    #[cfg(not(feature = "whole"))]
+    let head = js_sys::JSON::parse(&answer.to_subset_json())?;
+    let parts = Array::of(&[head]);
     for topic in answer.into_topics() {
         // Topics that failed have no lists.
         let place = u32::try_from(topic.place).unwrap_or(u32::MAX).saturating_mul(2);

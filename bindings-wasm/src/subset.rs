@@ -15,7 +15,7 @@ pub(crate) fn call(name: &str, arguments: &[Value]) -> Result<Reply, Error> {
         #[cfg(feature = "place")]
         "place" => api::PlaceRequest::from_value(argument(0))
             .and_then(|it| api::place(&it))
-            .map(|placed| placed.to_json()),
+            .map(|placed| placed.to_subset_json()),
         #[cfg(feature = "place")]
         "toReassignmentJson" => api::reassignment_json(argument(0)),
         #[cfg(feature = "place")]

@@ -45,3 +45,12 @@ pub const MAX_UTF16_TEXT: usize = 0x1fff_ffe8;
 pub const MAX_RECORD_BYTES: usize = 256 << 10;
 /// The maximum number of readings of offsets in one call.
 pub const MAX_READINGS: usize = 100_000;
+
+/// The maximum size of a file of topics to create, in bytes.
+pub const MAX_TOPIC_FILE_BYTES: usize = 16 << 20;
+/// The maximum number of configs of a topic to create.
+pub const MAX_TOPIC_CONFIGS: usize = 1_000;
+/// The maximum size of a config's value, in bytes. It is that of a string in Kafka's protocol.
+pub const MAX_CONFIG_BYTES: usize = 32_767;
+/// The most topics, configs and partitions that Kafka's controller creates for one request.
+pub(crate) const MAX_REQUEST_RECORDS: usize = 10_000;

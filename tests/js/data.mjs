@@ -20,8 +20,12 @@ export const data = (engine, ...types) => ({
   types: ["bindings-wasm/index.d.ts", ...types].map(read).join("\n"),
 });
 
-/** The same for `podstripe/place`. */
-export const placerData = () => ({ ...data("wasm"), types: read("bindings-wasm/js/place/index.d.ts") });
+/** The same for `podstripe/place`, which cannot balance. */
+export function placerData() {
+  const full = data("wasm");
+  const answers = full.answers.filter((row) => !row.arguments[0]?.balance);
+  return { ...full, answers, types: read("bindings-wasm/js/place/index.d.ts") };
+}
 
 /** Calls with requests of which a getter throws: where it is met at once, and behind what JSON has no word for. */
 export function throwing(api, times) {

@@ -32,3 +32,20 @@ test("100,000 getters that throw leave memory and tables as they were", async ()
   throwing(api, 100_000);
   assert.deepEqual([memory.buffer.byteLength, table.length], before);
 });
+
+test("it rejects what only the full library supports, and exports that library's results", async () => {
+  const topic = { name: "t", partitions: 1, replicationFactor: 1 };
+  for (const fields of [
+    { balance: true },
+    { excludeBrokers: [1] },
+    { topics: [{ ...topic, configs: { "retention.ms": 1 } }] },
+    { topics: "- {name: t}" },
+  ]) {
+    assert.throws(() => api.place({ ...kip(), ...fields }), /only by place in the full library/);
+  }
+  assert.equal(api.placeJson({ ...kip(), balance: false }), api.placeJson(kip()));
+  const whole = await import(packageFile("podstripe/node.js"));
+  const placed = whole.placeFlat({ ...kip(), topics: [{ ...topic, configs: { "retention.ms": 1 } }], balance: true });
+  const { topics } = api.toClientCall(placed, "kafkajs", "createTopics");
+  assert.deepEqual(topics[0].configEntries, [{ name: "retention.ms", value: "1" }]);
+});

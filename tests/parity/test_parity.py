@@ -132,7 +132,12 @@ def test_all_routes_agree(folder, javascript, call):
     results = in_python(folder, call) | by_command(folder, call) | javascript[0][call] | javascript[1][call]
     expected = comparable(call, results["Python, object, snapshot"])
     for route, result in results.items():
-        assert comparable(call, result) == expected, route
+        if call == "place" and route.endswith("function, files"):
+            # The function takes disks only as part of a snapshot.
+            others = [it for it in expected["warnings"] if it["code"] != "DISK_NEARLY_FULL"]
+            assert comparable(call, result) == expected | {"warnings": others}, route
+        else:
+            assert comparable(call, result) == expected, route
 
 
 def test_the_clusters_exercise_disks_and_health(folder):

@@ -18,6 +18,15 @@ from pathlib import Path
 from schemas import MARK, ROOT, Core, Schema, literals, map_values, run, target, variants, walk, without
 
 PACKAGE = "bindings-python/python/podstripe"
+OF_PLACEMENT = (
+    "Exposure",
+    "PlacementWarning",
+    "BrokerLoad",
+    "BrokerDisk",
+    "PlacementBalance",
+    "ExistingTopic",
+    "TopicDifference",
+)
 # A class keeps the arguments of the oldest of these releases that has it.
 RELEASED: dict[str, list[str]] = {
     name: facts
@@ -90,10 +99,10 @@ def files(core: Core) -> dict[str, str]:
 
 def homes_of(core: Core) -> dict[str, str]:
     """Assigns each type to the module of the only result that uses it, or to `common`."""
-    # `Placement` is a native class, which uses three of the generated ones.
+    # `Placement` is a native class, which uses some of the generated ones.
     roots = [name for name in dict.fromkeys(map(target, core.calls.values())) if name not in ("", "Placement")]
     roots.append("ClusterSummary")
-    users = defaultdict(list, {name: ["common"] for name in ("Exposure", "PlacementWarning", "BrokerLoad")})
+    users = defaultdict(list, {name: ["common"] for name in OF_PLACEMENT})
     for root in roots:
         for name in core.reachable(root):
             users[name].append(snake_case(root))

@@ -32,7 +32,7 @@ if TYPE_CHECKING:
     from ._native import Placement
     from ._types import Exemptions, PartitionLog
     from .typing import (Algorithm, BrokerOrder, BrokersLike, CanaryLike, CurrentLike, GroupsLike, Half, IdsLike,
-        LogDirsLike, NamesLike, PlanLike, RulesLike, Spread, TextLike, TopicsLike)
+        LogDirsLike, NamesLike, NewTopicsLike, PlanLike, RulesLike, Spread, TextLike, TopicsLike)
 """
 
 

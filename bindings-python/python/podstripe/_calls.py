@@ -59,6 +59,7 @@ if TYPE_CHECKING:
         IdsLike,
         LogDirsLike,
         NamesLike,
+        NewTopicsLike,
         PlanLike,
         RulesLike,
         Spread,
@@ -125,7 +126,7 @@ def load(
 
 def place(
     brokers: BrokersLike,
-    topics: TopicsLike,
+    topics: NewTopicsLike,
     *,
     seed: int | None = None,
     best_of: int | None = None,
@@ -135,6 +136,12 @@ def place(
     errors: Literal["fail", "report"] | None = None,
     require_racks: bool | None = None,
     fixed_start_index: int | None = None,
+    balance: bool | None = None,
+    broker_ids: IdsLike | None = None,
+    exclude_brokers: IdsLike | None = None,
+    max_disk_percent: int | None = None,
+    default_partitions: int | None = None,
+    default_replication_factor: int | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -149,7 +156,8 @@ def place(
         brokers: The brokers: a list, a map by id, or a Kafka client's description. A cluster also supplies its rules
             and topics.
         topics: The topics, which are placed in order from one random stream. One that exists and has `total_partitions`
-            grows.
+            grows. The text of a topics file stands for its topics as they should be: missing ones are created, and
+            shorter ones grow.
         seed: The seed, which the result includes. Python and JavaScript draw one by default.
         best_of: The number of consecutive seeds to try. The most balanced placement is returned with its seed.
         algorithm: "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
@@ -159,6 +167,14 @@ def place(
         errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
         require_racks: Whether unknown racks are an error.
         fixed_start_index: The start index of the classic algorithm, in place of a random one.
+        balance: Whether to choose brokers by the cluster's load, in place of Kafka's placer. `explain` does not support
+            it.
+        broker_ids: The only brokers that may get replicas. The rules still apply.
+        exclude_brokers: The brokers that get no replica. The rules still apply.
+        max_disk_percent: The disk use in percent above which `balance` avoids a broker, and any placement warns.
+            Defaults to 90.
+        default_partitions: The number of partitions of a new topic whose file gives none.
+        default_replication_factor: The replication factor of a new topic that gives none.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -1189,7 +1205,7 @@ def blast_radius(
 
 def explain(
     brokers: BrokersLike,
-    topics: TopicsLike,
+    topics: NewTopicsLike,
     *,
     seed: int | None = None,
     algorithm: Algorithm | None = None,
@@ -1198,6 +1214,11 @@ def explain(
     errors: Literal["fail", "report"] | None = None,
     require_racks: bool | None = None,
     fixed_start_index: int | None = None,
+    balance: bool | None = None,
+    broker_ids: IdsLike | None = None,
+    exclude_brokers: IdsLike | None = None,
+    default_partitions: int | None = None,
+    default_replication_factor: int | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -1210,7 +1231,8 @@ def explain(
         brokers: The brokers: a list, a map by id, or a Kafka client's description. A cluster also supplies its rules
             and topics.
         topics: The topics, which are placed in order from one random stream. One that exists and has `total_partitions`
-            grows.
+            grows. The text of a topics file stands for its topics as they should be: missing ones are created, and
+            shorter ones grow.
         seed: The seed, which the result includes. Python and JavaScript draw one by default.
         algorithm: "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
         spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
@@ -1219,6 +1241,12 @@ def explain(
         errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
         require_racks: Whether unknown racks are an error.
         fixed_start_index: The start index of the classic algorithm, in place of a random one.
+        balance: Whether to choose brokers by the cluster's load, in place of Kafka's placer. `explain` does not support
+            it.
+        broker_ids: The only brokers that may get replicas. The rules still apply.
+        exclude_brokers: The brokers that get no replica. The rules still apply.
+        default_partitions: The number of partitions of a new topic whose file gives none.
+        default_replication_factor: The replication factor of a new topic that gives none.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -1402,7 +1430,8 @@ def apply_step(
         cancel: Whether to cancel the run.
         kafka_version: The controller's release, if that differs from the snapshot's.
         plan: In a driver's first call: a saved plan, a result of `place`, or any other plan.
-        failures: The actions of the previous step that Kafka rejected.
+        failures: The actions of the previous step that Kafka rejected, or with a new plan, the creations that it would
+            reject.
         throttle: The replication throttle in bytes per second.
         max_moves_per_broker: The most replicas that a broker sends, and receives, at a time. Defaults to 5, or more if
             they are small.

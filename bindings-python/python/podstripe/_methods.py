@@ -48,6 +48,7 @@ if TYPE_CHECKING:
         Half,
         IdsLike,
         NamesLike,
+        NewTopicsLike,
         PlanLike,
         RulesLike,
         Spread,
@@ -72,6 +73,10 @@ class Methods(Loaded):
         errors: Literal["fail", "report"] | None = None,
         require_racks: bool | None = None,
         fixed_start_index: int | None = None,
+        balance: bool | None = None,
+        broker_ids: IdsLike | None = None,
+        exclude_brokers: IdsLike | None = None,
+        max_disk_percent: int | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
@@ -91,6 +96,12 @@ class Methods(Loaded):
             errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
             require_racks: Whether unknown racks are an error.
             fixed_start_index: The start index of the classic algorithm, in place of a random one.
+            balance: Whether to choose brokers by the cluster's load, in place of Kafka's placer. `explain` does not
+                support it.
+            broker_ids: The only brokers that may get replicas. The rules still apply.
+            exclude_brokers: The brokers that get no replica. The rules still apply.
+            max_disk_percent: The disk use in percent above which `balance` avoids a broker, and any placement warns.
+                Defaults to 90.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -101,7 +112,7 @@ class Methods(Loaded):
 
     def place(
         self,
-        topics: TopicsLike,
+        topics: NewTopicsLike,
         *,
         seed: int | None = None,
         best_of: int | None = None,
@@ -111,6 +122,12 @@ class Methods(Loaded):
         errors: Literal["fail", "report"] | None = None,
         require_racks: bool | None = None,
         fixed_start_index: int | None = None,
+        balance: bool | None = None,
+        broker_ids: IdsLike | None = None,
+        exclude_brokers: IdsLike | None = None,
+        max_disk_percent: int | None = None,
+        default_partitions: int | None = None,
+        default_replication_factor: int | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
@@ -122,7 +139,8 @@ class Methods(Loaded):
 
         Args:
             topics: The topics, which are placed in order from one random stream. One that exists and has
-                `total_partitions` grows.
+                `total_partitions` grows. The text of a topics file stands for its topics as they should be: missing
+                ones are created, and shorter ones grow.
             seed: The seed, which the result includes. Python and JavaScript draw one by default.
             best_of: The number of consecutive seeds to try. The most balanced placement is returned with its seed.
             algorithm: "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
@@ -132,6 +150,14 @@ class Methods(Loaded):
             errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
             require_racks: Whether unknown racks are an error.
             fixed_start_index: The start index of the classic algorithm, in place of a random one.
+            balance: Whether to choose brokers by the cluster's load, in place of Kafka's placer. `explain` does not
+                support it.
+            broker_ids: The only brokers that may get replicas. The rules still apply.
+            exclude_brokers: The brokers that get no replica. The rules still apply.
+            max_disk_percent: The disk use in percent above which `balance` avoids a broker, and any placement warns.
+                Defaults to 90.
+            default_partitions: The number of partitions of a new topic whose file gives none.
+            default_replication_factor: The replication factor of a new topic that gives none.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -912,7 +938,7 @@ class Methods(Loaded):
 
     def explain(
         self,
-        topics: TopicsLike,
+        topics: NewTopicsLike,
         *,
         seed: int | None = None,
         algorithm: Algorithm | None = None,
@@ -921,6 +947,11 @@ class Methods(Loaded):
         errors: Literal["fail", "report"] | None = None,
         require_racks: bool | None = None,
         fixed_start_index: int | None = None,
+        balance: bool | None = None,
+        broker_ids: IdsLike | None = None,
+        exclude_brokers: IdsLike | None = None,
+        default_partitions: int | None = None,
+        default_replication_factor: int | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
@@ -930,7 +961,8 @@ class Methods(Loaded):
 
         Args:
             topics: The topics, which are placed in order from one random stream. One that exists and has
-                `total_partitions` grows.
+                `total_partitions` grows. The text of a topics file stands for its topics as they should be: missing
+                ones are created, and shorter ones grow.
             seed: The seed, which the result includes. Python and JavaScript draw one by default.
             algorithm: "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
             spread: Whether each run of partitions is placed alone, as the controller does, or each pod's partitions
@@ -939,6 +971,12 @@ class Methods(Loaded):
             errors: With "report", a topic that cannot be placed is returned as an error and placement continues.
             require_racks: Whether unknown racks are an error.
             fixed_start_index: The start index of the classic algorithm, in place of a random one.
+            balance: Whether to choose brokers by the cluster's load, in place of Kafka's placer. `explain` does not
+                support it.
+            broker_ids: The only brokers that may get replicas. The rules still apply.
+            exclude_brokers: The brokers that get no replica. The rules still apply.
+            default_partitions: The number of partitions of a new topic whose file gives none.
+            default_replication_factor: The replication factor of a new topic that gives none.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.

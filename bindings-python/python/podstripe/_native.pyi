@@ -4,13 +4,14 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, final, overload
 
 from ._errors import PlacementError
-from ._results.common import BrokerLoad, Exposure, Note, PlacementWarning
+from ._results.common import BrokerLoad, ExistingTopic, Exposure, Note, PlacementBalance, PlacementWarning
 from ._types import Spec
 
 __all__ = [
     "MAX_JSON_BYTES",
     "MAX_SETTINGS_BYTES",
     "MAX_TEXT_BYTES",
+    "MAX_TOPIC_FILE_BYTES",
     "SETTINGS",
     "VERSION",
     "AnswerJson",
@@ -32,6 +33,7 @@ SETTINGS: list[str]
 MAX_SETTINGS_BYTES: int
 MAX_JSON_BYTES: int
 MAX_TEXT_BYTES: int
+MAX_TOPIC_FILE_BYTES: int
 VERSION: str
 
 def call(name: str, *arguments: object) -> Any: ...
@@ -81,6 +83,10 @@ class Placement:
     def notes(self) -> tuple[Note, ...]: ...
     @property
     def load(self) -> tuple[BrokerLoad, ...]: ...
+    @property
+    def balance(self) -> PlacementBalance | None: ...
+    @property
+    def existing(self) -> tuple[ExistingTopic, ...] | None: ...
     def to_json(self) -> str: ...
     def write_reassignment_json(self, write: Callable[[str], object]) -> None:
         """Passes the same plan to `write` in pieces, so that it need not fit in memory."""
@@ -99,6 +105,12 @@ class TopicPlacement:
     def partitions(self) -> int: ...
     @property
     def replication_factor(self) -> int: ...
+    @property
+    def configs(self) -> dict[str, str]: ...
+    @property
+    def partition_bytes(self) -> int | None: ...
+    @property
+    def existing_replicas(self) -> list[list[int]]: ...
     @property
     def replicas(self) -> list[list[int]]: ...
     @property

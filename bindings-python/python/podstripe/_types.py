@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import enum
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, Final, Literal
 
 from ._ids import IdsLike
@@ -41,13 +41,17 @@ class Broker:
 @dataclass(frozen=True, slots=True)
 class Topic:
     """A topic to place. To add partitions, set `start_partition` to the current count, and either `partitions` to the
-    number to add or `total_partitions` to the final count."""
+    number to add or `total_partitions` to the final count. A cluster supplies that start and the replication factor.
+
+    `configs` apply to a new topic. `expected_bytes` is the size of one copy of the whole topic."""
 
     name: str
     partitions: int | None = None
     replication_factor: int | None = None
     start_partition: int | None = None
     total_partitions: int | None = None
+    configs: Mapping[str, str | int | float | bool | Sequence[str]] | None = field(default=None, hash=False)
+    expected_bytes: int | None = None
 
 
 @dataclass(frozen=True, slots=True)

@@ -44,6 +44,7 @@ __all__ = [
     "LogDirsLike",
     "MembersLike",
     "NamesLike",
+    "NewTopicsLike",
     "NoteCode",
     "PlanLike",
     "ReadableFormat",
@@ -155,6 +156,8 @@ MembersLike: TypeAlias = TextLike | Sequence[Member | Mapping[str, Any]]
 
 TopicsLike: TypeAlias = Sequence[Topic | Mapping[str, Any]]
 """Topics to place."""
+NewTopicsLike: TypeAlias = TextLike | Mapping[str, Any] | Sequence[Topic | Mapping[str, Any] | TextLike]
+"""Topics to place, topics files, or both."""
 
 CanaryLike: TypeAlias = Canary | Mapping[str, Any] | Loaded
 """The canary rule, or a `Cluster` that has one."""

@@ -23,7 +23,11 @@ use super::{
     },
     recommend,
     reply::AsReply,
-    request::{declared::Signature, inputs::plan_or_nothing, object::text_from},
+    request::{
+        declared::Signature,
+        inputs::{details_of_input, plan_or_nothing},
+        object::text_from,
+    },
     strays,
 };
 #[cfg(feature = "schema")]
@@ -34,13 +38,14 @@ use super::{
     hashes::single,
     impact::{copy_time, follower_start},
     model::load,
-    placement::{existing, explain},
+    placement::place_options,
     plan_checks::diff,
 };
 use crate::{
     api,
     error::{Error, ErrorCode},
     formats::Half,
+    state::Plan,
     value::{ToJson as _, Top, Value},
 };
 
@@ -87,7 +92,7 @@ macro_rules! calls {
             let fields = |signature: Signature| {
                 signature.fields().map(|it| (it.name, it.kind, it.doc, signature.required.contains(&it.name))).collect()
             };
-            alloc::vec![("load", fields(load::SIGNATURE)), ("addPartitions", fields(existing::ADD_PARTITIONS)), $($(($name, fields($signature)),)?)+]
+            alloc::vec![("load", fields(load::SIGNATURE)), ("addPartitions", fields(place_options::ADD_PARTITIONS)), $($(($name, fields($signature)),)?)+]
         }
 
         /// Returns the schema of each call's result. Also adds errors, snapshots and format names to the generator's
@@ -108,7 +113,7 @@ macro_rules! calls {
 }
 
 calls! { it:
-    "place" [existing::SIGNATURE] => data(it.cluster.place_value("place", it.request())?),
+    "place" [place_options::PLACE] => data(it.cluster.place_value("place", it.request())?),
     "readBrokers" => data(api::read_brokers(&api::BrokersRequest::from_values(it.at(0), it.at(1))?)?),
     "readMetadata" => data(api::read_metadata(text_from("metadata", "the metadata", it.at(0))?)?),
     "toReassignmentJson" => text(api::reassignment_json(it.at(0))?),
@@ -138,7 +143,7 @@ calls! { it:
     "recommend" [recommend::SIGNATURE] => data(it.read(&recommend::SIGNATURE).and_then(|(it, options)| it.recommend(&options))?),
     "rollout" [rollout::SIGNATURE] => data(it.read(&rollout::SIGNATURE).and_then(|(it, options)| it.rollout(&options))?),
     "blastRadius" [radius::SIGNATURE] => data(it.read(&radius::SIGNATURE).and_then(|(it, (set, options))| it.blast_radius(Option::as_ref(&set), &options))?),
-    "explain" [explain::SIGNATURE] => data(it.cluster.explain_value(it.request())?),
+    "explain" [place_options::EXPLAIN] => data(it.cluster.explain_value(it.request())?),
     "impact" [report::SIGNATURE] => data(it.read(&report::SIGNATURE).and_then(|(it, (GivenPlan { plan, has_rows }, options))| it.estimate(&plan, has_rows, &options))?),
     "findStrays" [strays::SIGNATURE] => data(strays::read(it.cluster, it.request()).and_then(|(it, options)| it.find_strays(&options))?),
     "topicHash" [single::TOPIC] => data(api::topic_hash(&api::TopicHashRequest::from_value(it.request())?)),
@@ -229,7 +234,10 @@ impl ClusterModel<'_> {
     pub fn after_value(&self, plan: &Value) -> Result<ClusterModel<'static>, Error> {
         let top = Top::new("plan", plan);
         let half = matches!(plan, Value::Text(_)).then_some(Half::Proposed);
-        self.after(&plan_or_nothing(&top.field(), half, &mut Vec::new())?)
+        let (details, is_empty) = details_of_input(&top.field())?;
+        let plan =
+            if is_empty { Plan::default() } else { plan_or_nothing(&top.field(), half, &mut Vec::new())? };
+        self.after_with(&plan, &details)
     }
 
     /// Runs [`adopt`](Self::adopt) or else [`after`](Self::after) by name, on plain data.

@@ -89,6 +89,7 @@ pub use crate::planning::explain::run::{ExplainRequest, explain};
 pub use crate::planning::generate::request::GenerateRequest;
 pub use crate::planning::generate::run::{Generated, generate};
 pub use crate::planning::place::exposure::Exposure;
+pub use crate::planning::place::report::{Balance, ExistingTopic, TopicDifference};
 pub use crate::planning::place::request::{Algorithm, OnError, Partitions, PlaceRequest, TopicRequest};
 pub use crate::planning::place::result::{Placement, Spec};
 pub use crate::planning::place::run::{place, place_with};

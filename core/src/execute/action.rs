@@ -1,6 +1,6 @@
 //! The actions that a step asks its driver to perform, and the status of a run.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use serde::Serialize;
 
 use crate::cluster::BrokerId;
@@ -50,7 +50,7 @@ pub enum ActionKind {
     Cancel,
     /// Elect the preferred leader of `topic` and `partition`.
     Elect,
-    /// Create `topic` with `assignment`.
+    /// Create `topic` with `assignment` and `configs`.
     CreateTopic,
     /// Add `assignment` to `topic`, whose first new partition is `partition`.
     AddPartitions,
@@ -99,6 +99,9 @@ pub struct ClusterAction {
     /// The broker's host name, if it is known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub host: Option<String>,
+    /// The configs of a new topic.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub configs: BTreeMap<String, String>,
 }
 
 impl ClusterAction {
@@ -114,6 +117,7 @@ impl ClusterAction {
             name: None,
             value: None,
             host: None,
+            configs: BTreeMap::new(),
         }
     }
 

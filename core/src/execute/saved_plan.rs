@@ -1,17 +1,17 @@
 //! A plan together with the state that it was made for.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 use serde::Serialize;
 use xxhash_rust::xxh3::xxh3_64;
 
 use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
-    formats::{SAVED_PLAN, placed_rows, plan_from, topic_name},
+    formats::{SAVED_PLAN, TOPIC_CONFIGS, details_from, is_placement, placed_rows, plan_from, topic_name},
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     reassign::rollback,
-    state::{ClusterState, Plan, Row},
-    value::{Field, Object, ToJson, Value},
+    state::{ClusterState, PlacementDetails, Plan, Row},
+    value::{Field, Object, ToJson, Value, quoted},
 };
 
 /// The target of one partition.
@@ -39,6 +39,8 @@ pub(super) struct Target {
 /// {"version": 1, "podstripePlan": 1, "clusterId": "MkU3OEVBNTcwNTJENDM2Qg", "partitions": [
 ///   {"topic": "orders", "partition": 9, "replicas": [4, 5, 6], "from": [1, 5, 3], "topicId": "bxjS5OIkQJOH8Q7vbGtqxg"}]}
 /// ```
+///
+/// A plan with `topicConfigs` has version 2 in both fields, so that Kafka's tool and older releases reject it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SavedPlan {
@@ -48,12 +50,34 @@ pub struct SavedPlan {
     pub(super) cluster_id: Option<String>,
     /// Sorted by topic and partition.
     pub(super) partitions: Vec<Target>,
+    /// The configs of the topics to create.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) topic_configs: BTreeMap<String, BTreeMap<String, String>>,
 }
 
 impl SavedPlan {
     pub(super) fn of(cluster_id: Option<String>, mut partitions: Vec<Target>) -> Self {
         partitions.sort_by(|left, right| (&left.topic, left.partition).cmp(&(&right.topic, right.partition)));
-        Self { version: 1, podstripe_plan: 1, cluster_id, partitions }
+        Self { version: 1, podstripe_plan: 1, cluster_id, partitions, topic_configs: BTreeMap::new() }
+    }
+
+    /// Adds the configs of the topics that the plan creates.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` for configs of any other topic.
+    pub fn with_details(mut self, details: &PlacementDetails) -> Result<Self, Error> {
+        for (topic, configs) in details.configs() {
+            let first = self.partitions.get(self.partitions.partition_point(|it| it.topic.as_str() < topic));
+            if !first.is_some_and(|it| it.topic == topic && it.partition == 0 && it.is_new()) {
+                return Err(invalid(&format!(
+                    "it has configs for {}, but does not create that topic",
+                    quoted(topic)
+                )));
+            }
+            self.topic_configs.insert(topic.into(), configs.iter().cloned().collect());
+            (self.version, self.podstripe_plan) = (2, 2);
+        }
+        Ok(self)
     }
 
     /// Creates a plan whose starting state is unknown.
@@ -117,7 +141,9 @@ impl SavedPlan {
 
     /// Identifies the plan in a journal.
     pub(super) fn digest(&self) -> String {
-        format!("{:016x}", xxh3_64(self.partitions.to_json().as_bytes()))
+        let configs =
+            if self.topic_configs.is_empty() { String::new() } else { self.topic_configs.to_json() };
+        format!("{:016x}", xxh3_64((self.partitions.to_json() + &configs).as_bytes()))
     }
 
     /// Reads a saved plan, a plan without partitions or a result of `place`. Returns `None` for any other data.
@@ -125,15 +151,17 @@ impl SavedPlan {
         let value = field.value();
         let is_empty = matches!(value.at("partitions"), Some(Value::List(rows)) if rows.is_empty());
         if value.at(SAVED_PLAN).is_none() {
-            let is_placed = value.at("seed").is_some() && value.at("topics").is_some();
-            let placed = is_placed.then(|| Self::placed(&field.open_object("a placement")?)).transpose()?;
+            let placed =
+                || Self::placed(&field.open_object("a placement")?)?.with_details(&details_from(field)?);
+            let placed = is_placement(value).then(placed).transpose()?;
             return Ok(placed.or(is_empty.then(|| Self::of(None, Vec::new()))));
         }
-        let root = field.object("a saved plan", &["version", SAVED_PLAN, "clusterId", "partitions"])?;
-        let version = root.required(SAVED_PLAN, "the format version")?;
-        if !version.value().is_int(1) {
-            return Err(version.expected(format_args!("the number 1, the only supported version")));
+        let version = field.open_object("a saved plan")?.required(SAVED_PLAN, "the format version")?;
+        if !version.value().is_int(1) && !version.value().is_int(2) {
+            return Err(version.expected(format_args!("the number 1 or 2")));
         }
+        let root = field
+            .object("a saved plan", &["version", SAVED_PLAN, "clusterId", "partitions", TOPIC_CONFIGS])?;
         let plan = if is_empty { Plan::default() } else { plan_from(field, &mut Vec::new())? };
         let mut targets = Vec::new();
         let rows = root.required("partitions", "a list of partitions")?.list("partitions", usize::MAX)?;
@@ -150,7 +178,7 @@ impl SavedPlan {
             });
         }
         let cluster_id = root.optional_text("clusterId", "the cluster's id", MAX_NAME_BYTES)?;
-        Self::of(cluster_id.map(Into::into), targets).checked().map(Some)
+        Self::of(cluster_id.map(Into::into), targets).checked()?.with_details(&details_from(field)?).map(Some)
     }
 
     fn placed(placement: &Object<'_>) -> Result<Self, Error> {

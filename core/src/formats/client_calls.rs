@@ -11,8 +11,8 @@ use core::fmt::{self, Write as _};
 use super::text::{Joined, refused};
 use crate::{
     error::{Error, ErrorCode, listed},
-    state::Row,
-    value::{quoted, same_name},
+    state::{PlacementDetails, Row},
+    value::{json_text, quoted, same_name},
 };
 
 /// What a call does with a topic.
@@ -161,6 +161,18 @@ const SHAPES: [Shape; 13] = [
 /// # Errors
 /// Returns `INVALID_REQUEST` for a client or call that is unknown or cannot accept these rows.
 pub fn client_call(client: &str, call: &str, rows: &[Row<'_>]) -> Result<String, Error> {
+    placed_client_call(client, call, rows, &PlacementDetails::NONE, false)
+}
+
+/// Like [`client_call`], with the configs of new topics. With `selects`, a creation takes only the new topics, and a growth
+/// only the others.
+pub(crate) fn placed_client_call(
+    client: &str,
+    call: &str,
+    rows: &[Row<'_>],
+    details: &PlacementDetails,
+    selects: bool,
+) -> Result<String, Error> {
     let refuse = |field: &str, value: &str, what: fmt::Arguments<'_>| {
         Err(refused(field, ErrorCode::InvalidRequest, what, &quoted(value)))
     };
@@ -185,10 +197,22 @@ pub fn client_call(client: &str, call: &str, rows: &[Row<'_>]) -> Result<String,
         );
     };
     let mut text = String::from(shape.open);
-    for (at, topic) in rows.chunk_by(|left, right| left.topic == right.topic).enumerate() {
+    let mut shared = None;
+    for topic in rows.chunk_by(|left, right| left.topic == right.topic) {
+        let Some(first) = topic.first() else { continue };
+        if selects && shape.deed != Deed::Move && (first.partition == 0) != (shape.deed == Deed::Create) {
+            continue;
+        }
         check(shape, topic)?;
-        if at > 0 {
+        let configs = &details.of(first.topic).configs;
+        if shared.is_some() {
             text.push(',');
+        }
+        if *shared.get_or_insert(configs) != configs && client == PLATFORMATIC {
+            let what = format_args!(
+                "{client} takes one set of configs per call; place topics with other configs separately"
+            );
+            return refuse("client", client, what);
         }
         for (at, row) in topic.iter().enumerate() {
             let total = row.partition.saturating_add(i32::try_from(topic.len()).unwrap_or(i32::MAX));
@@ -200,9 +224,43 @@ pub fn client_call(client: &str, call: &str, rows: &[Row<'_>]) -> Result<String,
             fill(&mut text, shape.row, row, total);
         }
         text.push_str(shape.topic_end);
+        if client != PLATFORMATIC {
+            add_configs(&mut text, shape, configs);
+        }
     }
     text.push_str(shape.close);
+    if let Some(configs) = shared.filter(|_| client == PLATFORMATIC) {
+        add_configs(&mut text, shape, configs);
+    }
     Ok(text)
+}
+
+/// Adds configs to the object that `text` ends with.
+fn add_configs(text: &mut String, shape: &Shape, configs: &[(String, String)]) {
+    if configs.is_empty() || shape.deed != Deed::Create {
+        return;
+    }
+    let list = [r#"{"name":"#, r#","value":"#, "}", "]}"];
+    let map = ["", ":", "", "}}"];
+    let (open, [before, between, after, close]) = match shape.client {
+        KAFKAJS => (r#","configEntries":["#, list),
+        PLATFORMATIC => (r#","configs":["#, list),
+        CONFLUENT => (r#","config":{"#, map),
+        AIOKAFKA => (r#","topic_configs":{"#, map),
+        _ => (r#","configs":{"#, map),
+    };
+    text.pop();
+    for (at, (name, value)) in configs.iter().enumerate() {
+        text.extend([
+            if at == 0 { open } else { "," },
+            before,
+            &json_text(name),
+            between,
+            &json_text(value),
+            after,
+        ]);
+    }
+    text.push_str(close);
 }
 
 /// A topic that is made has all its partitions here; one that grows has what comes after those it has.

@@ -23,6 +23,7 @@
 //! | `broker_sets` | Cruise Control's `brokerSets.json` | yes | yes |
 //! | `proposals` | Cruise Control's proposals | yes | yes |
 //! | `topicctl` | topicctl's partitions, and a topic's static assignment | yes | yes |
+//! | `topic_files` | topics to create: Strimzi's resources, topicctl's configs and plain lists | yes | |
 //! | `move_commands` | what kcl, rpk and kafkactl take to move partitions | | yes |
 //! | `client_calls` | what Kafka's clients take to create, grow and move topics | | yes |
 //!
@@ -66,6 +67,7 @@ mod server_properties;
 mod settings_file;
 mod text;
 mod tool_brokers;
+mod topic_files;
 mod topicctl;
 mod topics_to_move;
 mod zookeeper;
@@ -83,6 +85,7 @@ pub(crate) use any::{
 pub use api_versions::parse_api_versions;
 pub use broker_list::{broker_list_text, parse_broker_list};
 pub use client_calls::client_call;
+pub(crate) use client_calls::placed_client_call;
 pub use cruise_control::broker_sets::{BrokerSetEntry, broker_sets_json, parse_broker_sets};
 pub use cruise_control::proposals::{Proposal, parse_proposals, proposals_json, proposals_plan};
 pub use cruise_control::state::parse_cruise_control_state;
@@ -96,10 +99,10 @@ pub use log_dirs::{log_dirs_text, parse_log_dirs};
 pub use move_commands::{kafkactl_text, kcl_text, rpk_text};
 pub use reassignment::{GenerateOutput, Half, generate_text, parse_generate, parse_reassignment};
 pub(crate) use records::{
-    SAVED_PLAN, add_configs, brokers_from, canary_from, canary_rules, check_rows, check_whole,
-    described_quorum_from, disks_from, exempting, exemptions_from, names_from, nothing, one_topic,
-    placed_rows, plan_from, publication_in, rows_of_topic, rule_from, throttles_from, topic_configs_from,
-    topic_id_from, topic_name, write_reassignment,
+    SAVED_PLAN, TOPIC_CONFIGS, add_configs, brokers_from, canary_from, canary_rules, check_rows, check_whole,
+    described_quorum_from, details_from, disks_from, exempting, exemptions_from, is_placement, names_from,
+    new_configs_from, nothing, one_topic, placed_rows, plan_from, publication_in, rows_of_topic, rule_from,
+    throttles_from, topic_configs_from, topic_id_from, topic_name, write_reassignment,
 };
 pub use records::{attribute_names, reassignment_json};
 pub use replica_assignment::{parse_replica_assignment, replica_assignment};
@@ -107,7 +110,9 @@ pub use rpk_cluster_info::parse_rpk_cluster_info;
 pub use settings_file::SettingsFile;
 pub use text::Format;
 pub(crate) use text::properties::{BROKER_POD, CANARY_INTERVAL, CANARY_POD, NODE_ID, escaped, trimmed};
-pub(crate) use text::refused;
+pub(crate) use text::{own_json, refused};
+pub use topic_files::parse_topics_files;
+pub(crate) use topic_files::{TopicFiles, expected_bytes_in};
 pub use topicctl::{parse_topicctl_partitions, parse_topicctl_topic, topicctl_json};
 pub(crate) use topics_to_move::topics_to_move_from;
 pub use topics_to_move::{parse_topics_to_move, topics_to_move_json};

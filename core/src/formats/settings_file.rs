@@ -49,6 +49,7 @@ impl SettingsFile {
         "exempt-prefix",
         "exempt-internal-topics",
         "cluster-id",
+        "balance",
     ];
     /// The maximum size of the file.
     pub const MAX_BYTES: usize = 16 << 10;
@@ -170,7 +171,7 @@ impl SettingsFile {
     /// Names the settings that have no effect on a loaded cluster. A pod map is an input of its own.
     fn skipped(&self) -> Option<Note> {
         let is_skipped = |name: &&str| {
-            matches!(*name, "bootstrap-server" | "command-config" | "brokers" | "racks")
+            matches!(*name, "bootstrap-server" | "command-config" | "brokers" | "racks" | "balance")
                 || name.starts_with("exempt-") && self.get("canary-interval").is_none()
         };
         let names: Vec<&str> = self.values.keys().copied().filter(is_skipped).collect();
@@ -188,7 +189,7 @@ fn text_of(name: &str, value: &DeValue<'_>) -> Result<String, &'static str> {
         word.map(String::from).ok_or("a list of names")
     };
     let text = match (name, value) {
-        ("exempt-internal-topics", _) => value.as_bool().ok_or("true or false")?.to_string(),
+        ("exempt-internal-topics" | "balance", _) => value.as_bool().ok_or("true or false")?.to_string(),
         ("exempt-topic" | "exempt-prefix", DeValue::Array(items)) => {
             items.iter().map(|item| word(item.get_ref())).collect::<Result<Vec<_>, _>>()?.join(",")
         }

@@ -99,13 +99,16 @@ pub fn parse_topicctl_topic(source: &str, text: &str, notes: &mut Vec<Note>) -> 
 pub(crate) const CONFIG: Wanted<'_> =
     Wanted { key: "spec", name: "a topicctl topic config, as JSON", known_lines: &[] };
 
-pub(crate) fn topic_from(field: &Field<'_>, _: &mut Vec<Note>) -> Result<Plan, Error> {
+pub(crate) fn topic_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Plan, Error> {
     let root = field.open_object("a topic config {meta, spec}")?;
     let meta = root.required("meta", "an object {name}")?;
     let name = meta.open_object("an object {name}")?.required("name", "the topic's name")?;
     let topic = topic_name(&name)?;
     let spec = root.required("spec", "an object {placement}")?;
     let spec = spec.open_object("an object {placement}")?;
+    let mut ignored = Ignored::default();
+    ignored.all_but(&spec, &["partitions", "replicationFactor", "placement"]);
+    ignored.note(notes);
     let placement = spec.required("placement", "an object {strategy, staticAssignments}")?;
     let placement = placement.open_object("an object {strategy, staticAssignments}")?;
     // Any other strategy names no brokers, and topicctl does not look at an assignment beside it.

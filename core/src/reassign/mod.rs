@@ -48,6 +48,7 @@ mod balance;
 mod batches;
 mod budget;
 mod change;
+mod creation;
 mod dense;
 mod election;
 mod fullness;
@@ -74,6 +75,7 @@ pub use batches::{
     limits::{BatchLimits, Turn},
     split::{Batch, batches},
 };
+pub(crate) use creation::{Balancer, ClusterLoad, NewPartitions};
 pub use election::{Elected, Election, election};
 pub use goal::{Goal, Limits};
 pub use rollback::{Rollback, rollback};

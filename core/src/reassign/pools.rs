@@ -16,29 +16,29 @@ use super::{
 };
 use crate::{analysis::Judge, cluster::BrokerId};
 
-/// The brokers of an eligible set that may take replicas.
+/// The brokers of an eligible set that may take replicas, ordered by a load of type `L`.
 #[derive(Clone, Debug, Default)]
-struct Pool {
+pub(super) struct Pool<L = Load> {
     /// All of them, those that have got all the replicas that a limit allows among them.
     brokers: Vec<BrokerId>,
     /// Over how many racks the eligible set spreads, with the brokers that take no replica now.
     spread: usize,
-    racks: BTreeMap<u32, BTreeSet<(Load, BrokerId)>>,
+    racks: BTreeMap<u32, BTreeSet<(L, BrokerId)>>,
     /// The first broker of each rack.
-    best: BTreeSet<(Load, BrokerId, u32)>,
+    best: BTreeSet<(L, BrokerId, u32)>,
 }
 
-impl Pool {
-    fn insert(&mut self, rack: u32, load: Load, broker: BrokerId) {
+impl<L: Copy + Ord> Pool<L> {
+    pub(super) fn insert(&mut self, rack: u32, load: L, broker: BrokerId) {
         self.change(rack, |brokers| brokers.insert((load, broker)));
     }
 
-    fn remove(&mut self, rack: u32, load: Load, broker: BrokerId) {
+    pub(super) fn remove(&mut self, rack: u32, load: L, broker: BrokerId) {
         self.change(rack, |brokers| brokers.remove(&(load, broker)));
     }
 
     /// Changes the brokers of a rack, and with them which one is its first.
-    fn change(&mut self, rack: u32, change: impl FnOnce(&mut BTreeSet<(Load, BrokerId)>) -> bool) {
+    fn change(&mut self, rack: u32, change: impl FnOnce(&mut BTreeSet<(L, BrokerId)>) -> bool) {
         let brokers = self.racks.entry(rack).or_default();
         let before = brokers.first().copied();
         change(brokers);
@@ -54,13 +54,13 @@ impl Pool {
     }
 
     /// The least loaded broker that a partition does not use yet, in the racks that it uses least.
-    fn pick(&self, used: &RackCounts, brokers: &[BrokerId]) -> Option<BrokerId> {
+    pub(super) fn pick(&self, used: &RackCounts, brokers: &[BrokerId]) -> Option<BrokerId> {
         // At most one step for each rack that the partition uses.
         if let Some((_, broker, _)) = self.best.iter().find(|(_, _, rack)| used.of(*rack) == 0) {
             return Some(*broker);
         }
         // The partition uses all racks, so there are few of them.
-        let in_rack = |(rack, members): (&u32, &BTreeSet<(Load, BrokerId)>)| {
+        let in_rack = |(rack, members): (&u32, &BTreeSet<(L, BrokerId)>)| {
             let (load, broker) = members.iter().find(|(_, broker)| !brokers.contains(broker))?;
             Some((used.of(*rack), *load, *broker))
         };

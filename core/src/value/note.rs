@@ -104,6 +104,8 @@ codes! {
         RulesDiffer = "RULES_DIFFER",
         /// The cluster may have a published rule, but it cannot be read.
         RuleUnknown = "RULE_UNKNOWN",
+        /// Configs in a topics file are not compared with those of existing topics, because no input shows them.
+        ConfigsUnknown = "CONFIGS_UNKNOWN",
     }
 }
 

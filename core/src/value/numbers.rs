@@ -47,6 +47,7 @@ pub const NUMBER_FIELDS: &[(&str, &[Sibling])] = table! {
     FullestDisk: % percent;
     MoveProgress: bytesLeft;
     PartitionMove: bytes;
+    PlacedTopic: partitionBytes;
     PlanTime: seconds;
     PodDisk: bytes capacity % percent;
     PodExposure: bytes % bytesPercent;

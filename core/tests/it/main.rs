@@ -16,6 +16,7 @@ mod codes;
 mod compare;
 mod consistency;
 mod corpus;
+mod creating;
 mod deprecated;
 mod execute;
 mod explain;

@@ -118,8 +118,13 @@ export function carried(api) {
       );
       same(cluster.rules, [canary]);
       const grown = cluster.addPartitions("orders", 4, { seed: 1 });
+      const { existingReplicas, ...added } = grown.topics[0];
       same(
-        grown,
+        existingReplicas,
+        cluster.topics[0].partitions.map(({ replicas }) => replicas),
+      );
+      same(
+        { ...grown, topics: [added] },
         api.place({
           brokers,
           topics: [{ ...topics[0], name: "orders", partitions: 4, startPartition: 8 }],

@@ -52,7 +52,7 @@ class ApplyStep(Answer):
     rollback: str | None = None
     """With the status `confirm`, the saved plan that undoes the run. Store it before the journal."""
     creations: Rows[ClusterAction] = ()
-    """With the status `confirm`, the first actions that will create topics or partitions, for Kafka to validate."""
+    """With the status `confirm`, the first action for each topic that is created or grows, for Kafka to validate."""
     next_topics: tuple[str, ...] = ()
     """If not empty, the next snapshot needs only these topics and those that are being reassigned."""
     records: Rows[RuleRecord] = ()

@@ -72,6 +72,69 @@ class BrokerLoad:
 
 
 @dataclass(frozen=True, slots=True)
+class BrokerDisk:
+    """The data and disk use of one broker, before and after a plan."""
+
+    broker: int
+    """The broker id."""
+    bytes_before: int
+    """The size of its replicas before the plan, in bytes."""
+    bytes_after: int | None
+    """The size of its replicas after the plan, in bytes, or `None` if it receives a replica of unknown size."""
+    capacity: int | None
+    """The size of its volumes in bytes, or `None` if unknown."""
+    percent_before: str | None
+    """The disk use before the plan in percent, including other files, or `None` if unknown."""
+    percent_peak: str | None
+    """The highest possible disk use while the plan runs, in percent, or `None` if unknown."""
+    percent_after: str | None
+    """The disk use after the plan in percent, or `None` if unknown."""
+    percent_before_number: float | None = field(default=NOT_SET, compare=False, repr=False)
+    """`percent_before` as a number."""
+    percent_peak_number: float | None = field(default=NOT_SET, compare=False, repr=False)
+    """`percent_peak` as a number."""
+    percent_after_number: float | None = field(default=NOT_SET, compare=False, repr=False)
+    """`percent_after` as a number."""
+
+
+@with_rows
+@dataclass(frozen=True, slots=True)
+class PlacementBalance:
+    """The load of the whole cluster before and after a balanced placement, which is not the one that Kafka would
+    choose."""
+
+    before: Rows[BrokerLoad]
+    """The replicas and preferred leaders of each broker before the placement, sorted by id."""
+    after: Rows[BrokerLoad]
+    """The same after the placement."""
+    disks: Rows[BrokerDisk]
+    """The disk use of each broker that reported its log directories. It grows only by the bytes that topics expect."""
+
+
+@with_rows
+@dataclass(frozen=True, slots=True)
+class ExistingTopic:
+    """A topic of a topics file that the cluster already has."""
+
+    name: str
+    """The topic name."""
+    differences: Rows[TopicDifference]
+    """The differences from the file that the placement does not remove."""
+
+
+@dataclass(frozen=True, slots=True)
+class TopicDifference:
+    """A setting in which a topic differs from its file."""
+
+    name: str
+    """`"partitions"`, `"replicationFactor"`, or the name of a config."""
+    current: str
+    """The value in the cluster."""
+    desired: str
+    """The value in the file."""
+
+
+@dataclass(frozen=True, slots=True)
 class Note:
     """A note about an input, such as skipped lines or missing information."""
 
@@ -308,32 +371,6 @@ class NotChecked:
 
 
 @dataclass(frozen=True, slots=True)
-class BrokerDisk:
-    """The data and disk use of one broker, before and after a plan."""
-
-    broker: int
-    """The broker id."""
-    bytes_before: int
-    """The size of its replicas before the plan, in bytes."""
-    bytes_after: int | None
-    """The size of its replicas after the plan, in bytes, or `None` if it receives a replica of unknown size."""
-    capacity: int | None
-    """The size of its volumes in bytes, or `None` if unknown."""
-    percent_before: str | None
-    """The disk use before the plan in percent, including other files, or `None` if unknown."""
-    percent_peak: str | None
-    """The highest possible disk use while the plan runs, in percent, or `None` if unknown."""
-    percent_after: str | None
-    """The disk use after the plan in percent, or `None` if unknown."""
-    percent_before_number: float | None = field(default=NOT_SET, compare=False, repr=False)
-    """`percent_before` as a number."""
-    percent_peak_number: float | None = field(default=NOT_SET, compare=False, repr=False)
-    """`percent_peak` as a number."""
-    percent_after_number: float | None = field(default=NOT_SET, compare=False, repr=False)
-    """`percent_after` as a number."""
-
-
-@dataclass(frozen=True, slots=True)
 class Share(_Fraction):
     """A part of a whole."""
 
@@ -475,6 +512,8 @@ class ClusterAction:
     """The value of the config."""
     host: str | None = None
     """The broker's host name, if it is known."""
+    configs: dict[str, str] | None = None
+    """The configs of a new topic."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -51,6 +51,7 @@ NoteCode = Literal[
     "RULE_REPLACED",
     "RULES_DIFFER",
     "RULE_UNKNOWN",
+    "CONFIGS_UNKNOWN",
 ]
 """A stable code to match on. See docs/codes.md."""
 
@@ -135,7 +136,7 @@ ErrorCode = Literal[
 ]
 """A stable code to match on. See docs/codes.md."""
 
-Algorithm = Literal["striped", "classic"]
+Algorithm = Literal["striped", "classic", "balanced"]
 """A Kafka placement algorithm."""
 
 Spread = Literal["controller", "grouped"]
@@ -160,6 +161,15 @@ WarningCode = Literal[
     "TOPIC_MARKED_FOR_DELETION",
     "PODS_WITHOUT_RULE",
     "RULE_UNKNOWN",
+    "CREATION_REJECTED",
+    "CANNOT_TAKE_WRITES",
+    "REQUEST_TOO_LARGE",
+    "DISK_FULL",
+    "DISK_NEARLY_FULL",
+    "RACKS_NARROW",
+    "KEYS_MOVE",
+    "TOPIC_DIFFERS",
+    "TOPIC_MISSING",
 ]
 """A stable code to match on. See docs/codes.md."""
 
@@ -171,8 +181,10 @@ FindingCode = Literal[
     "CANARY_NOT_DEPLOYED",
     "CANARY_OUTSIDE_POD",
     "CANCEL_FIRST",
+    "CANNOT_TAKE_WRITES",
     "CONFLICTING_POD_RULES",
     "COORDINATORS_OUTSIDE_POD",
+    "CREATION_REJECTED",
     "DIRECTORIES_IGNORED",
     "DIRECTORIES_UNKNOWN",
     "DIRECTORY_MOVE",
@@ -248,6 +260,7 @@ FindingCode = Literal[
     "REPLICATION_FACTOR",
     "REPLICATION_FACTOR_CHANGE",
     "REPLICA_SKEW",
+    "REQUEST_TOO_LARGE",
     "RESTART_BLOCKED",
     "RESTART_NEEDS_DOWNTIME",
     "RULE_CONFLICT",

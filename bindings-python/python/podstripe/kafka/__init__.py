@@ -112,6 +112,7 @@ def read(
     retry_for: float = 0,
     consumer: Any = None,
     published: bool = True,
+    all_configs: bool = False,
 ) -> Snapshot:
     """Reads a cluster through a kafka-python `KafkaAdminClient` or a confluent-kafka `AdminClient`.
 
@@ -124,6 +125,8 @@ def read(
 
     With brokers or topics, it also reads the pods and rules that the cluster has published, unless `published` is
     false. confluent-kafka needs a `consumer` for that: a `Consumer` of its own, with `enable.auto.commit` off.
+
+    Of a topic's configs, it reads those that reports use, or with `all_configs` every one, for comparing a topics file.
     """
     deadline = time.monotonic() + retry_for
 
@@ -133,6 +136,8 @@ def read(
 
     while True:
         reader, started = _reader_of(admin, consumer), time.monotonic()
+        if all_configs:
+            reader.configs = None
         try:
             snapshot = _read_once(reader, parts, progress, published)
             if not (reader.should_retry and has_time()):
@@ -144,12 +149,18 @@ def read(
 
 
 def load(
-    admin: Any, parts: Collection[Part] = PARTS, *, retry_for: float = 0, consumer: Any = None, **options: Any
+    admin: Any,
+    parts: Collection[Part] = PARTS,
+    *,
+    retry_for: float = 0,
+    consumer: Any = None,
+    all_configs: bool = False,
+    **options: Any,
 ) -> Cluster:
     """Reads a cluster as `read` does, and loads it. `options` are those of `podstripe.load`, such as `pods`."""
     from .._calls import load as load_snapshot
 
-    return load_snapshot(read(admin, parts, retry_for=retry_for, consumer=consumer), **options)
+    return load_snapshot(read(admin, parts, retry_for=retry_for, consumer=consumer, all_configs=all_configs), **options)
 
 
 def _reader_of(admin: Any, consumer: Any = None) -> Reader:

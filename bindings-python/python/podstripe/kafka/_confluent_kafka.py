@@ -10,7 +10,7 @@ from typing import Any, TypeVar
 from confluent_kafka import OFFSET_BEGINNING, KafkaError, KafkaException, TopicCollection, TopicPartition
 from confluent_kafka.admin import ConfigResource  # type: ignore[attr-defined]
 
-from ._reader import CONFIGS, PROBES, RESTRICTED, Reader
+from ._reader import PROBES, RESTRICTED, Reader
 from ._rule_log import DENIED, HIDDEN, TOPIC as RULE_TOPIC, RuleLog, Unreadable, problem
 
 Answer = TypeVar("Answer")
@@ -72,7 +72,7 @@ class ConfluentKafka(Reader):
         return {
             "topics": self._answered("topics", (described[name] for name in existing)),
             "configs": {
-                topic: {name: entries[name].value for name in CONFIGS if name in entries}
+                topic: {name: entries[name].value for name in self.configs or entries if name in entries}
                 for topic, entries in answers.items()
                 if entries is not None
             },

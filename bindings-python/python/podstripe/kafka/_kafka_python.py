@@ -22,7 +22,7 @@ from kafka.errors import (
 from kafka.protocol.admin import DescribeConfigsRequest, DescribeLogDirsRequest
 
 from ._internals import address_of, forget_controller, prepare, refresh_brokers, release_of
-from ._reader import CONFIGS, PROBE_TOPIC, PROBES, RESTRICTED, Reader
+from ._reader import PROBE_TOPIC, PROBES, RESTRICTED, Reader
 from ._requests import (
     ConsumerGroupDescribeRequest,
     ask_brokers,
@@ -175,7 +175,9 @@ class KafkaPython(Reader):
     def topics(self) -> dict[str, Any]:
         topics = self._describe_topics()
         self._add_eligible(topics)
-        wanted = [ConfigResource("TOPIC", topic["name"], dict.fromkeys(CONFIGS)) for topic in topics]
+        wanted = [
+            ConfigResource("TOPIC", topic["name"], self.configs and dict.fromkeys(self.configs)) for topic in topics
+        ]
         configs = self.ask("configs", self.admin.describe_configs, wanted, config_filter="all")
         configs = None if configs is None else configs.get("topic", {})
         names = {topic["name"] for topic in topics}

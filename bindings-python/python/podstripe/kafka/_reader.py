@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from concurrent.futures import Future
 from threading import Thread
 from typing import Any, TypeVar
@@ -50,6 +50,8 @@ class Reader(ABC):
         self.unknown: list[dict[str, str]] = []
         self.should_retry = False
         """Whether a transient error left something unknown."""
+        self.configs: Collection[str] | None = CONFIGS
+        """The topic configs to read, or `None` for all."""
 
     def ask(self, what: str | None, call: Callable[..., Answer], *arguments: Any, **options: Any) -> Answer | None:
         """The answer, or `None` with a note that `what` is unknown."""

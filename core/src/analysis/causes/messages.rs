@@ -41,6 +41,9 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::MoveBlocksWrites => {
             ("partition", "would reject writes with acks=all while they are copied")
         }
+        FindingCode::CreationRejected => ("topic", "would be rejected by Kafka"),
+        FindingCode::CannotTakeWrites => ("topic", "would reject writes with acks=all"),
+        FindingCode::RequestTooLarge => ("topic", "are too large for one request to Kafka"),
         FindingCode::MoveFailed => ("partition", "could not be changed as planned"),
         FindingCode::MoveUnsafe => ("partition", "would fall below min.insync.replicas"),
         FindingCode::ThrottleLeftBehind => ("topic", "have throttled replicas but no reassignment"),

@@ -21,10 +21,14 @@ codes! {
         CanaryOutsidePod = "CANARY_OUTSIDE_POD",
         /// A reassignment in progress must be cancelled first, or the plan will stall or lose replicas.
         CancelFirst = "CANCEL_FIRST",
+        /// New partitions would reject writes with acks=all, because too few of their replicas are in sync.
+        CannotTakeWrites = "CANNOT_TAKE_WRITES",
         /// The rules of two pods match one partition.
         ConflictingPodRules = "CONFLICTING_POD_RULES",
         /// No coordinator is in the canary pod, so that code of a new build first runs on a stable broker.
         CoordinatorsOutsidePod = "COORDINATORS_OUTSIDE_POD",
+        /// Kafka rejects the creation or growth of a topic.
+        CreationRejected = "CREATION_REJECTED",
         /// The plan names log directories, but apply lets Kafka choose the directory of each new replica.
         DirectoriesIgnored = "DIRECTORIES_IGNORED",
         /// The plan names log directories, but the current directories of the replicas are unknown.
@@ -37,7 +41,7 @@ codes! {
         DirectorySkew = "DIRECTORY_SKEW",
         /// The plan takes a broker's disk over its capacity, or over the given limit.
         DiskFull = "DISK_FULL",
-        /// The plan takes a broker's disk over 90%, and no limit is given.
+        /// The plan takes a broker's disk over 90%, or creates partitions on such a disk, and no limit is given.
         DiskNearlyFull = "DISK_NEARLY_FULL",
         /// The end state fits, but a disk could overflow if all moves run at once.
         DiskPeak = "DISK_PEAK",
@@ -175,6 +179,8 @@ codes! {
         ReplicationFactorChange = "REPLICATION_FACTOR_CHANGE",
         /// A broker has far more replicas than an even share.
         ReplicaSkew = "REPLICA_SKEW",
+        /// The new topics and partitions do not fit into one request to Kafka.
+        RequestTooLarge = "REQUEST_TOO_LARGE",
         /// Brokers cannot be restarted until other replicas are back in sync.
         RestartBlocked = "RESTART_BLOCKED",
         /// Partitions have no spare replica even when all are in sync, so waiting does not make a restart safe.
@@ -251,7 +257,6 @@ impl FindingCode {
             | Self::PodAllFenced
             | Self::PodTooSmall
             | Self::RuleIgnored
-            | Self::UnavailableBroker
             | Self::UnderMinIsr
             | Self::UnknownBroker
             | Self::UnknownPartition
@@ -259,6 +264,7 @@ impl FindingCode {
             // An error of what cannot be done; a plan that is made around it warns.
             Self::CancelFirst
             | Self::CanaryNotDeployed
+            | Self::CreationRejected
             | Self::ExposureTooHigh
             | Self::IsolationBroken
             | Self::KeptReplicaUnavailable
@@ -274,10 +280,13 @@ impl FindingCode {
             | Self::RuleUnknown
             | Self::NothingLeftInSync
             | Self::NothingToCopyFrom
+            | Self::UnavailableBroker
             | Self::TooFewBrokers => &[Error, Warning],
             Self::NoIsolatedPartition => &[Error, Warning, Info],
             Self::DirectoriesUnknown
+            | Self::MinIsrNeedsAllReplicas
             | Self::PodDependency
+            | Self::RequestTooLarge
             | Self::RacksUnknown
             | Self::ReassignmentInFlight
             | Self::ThrottleLeftBehind => &[Warning, Info],

@@ -47,6 +47,11 @@ impl NotChecked {
     /// Minimums that no topic shows.
     pub(crate) const MIN_ISR: Self =
         Self { what: "min.insync.replicas", needs: "the cluster's setting, or topics with their configs" };
+    /// What only Kafka can check about a creation.
+    pub(crate) const POLICIES: Self = Self {
+        what: "topic configs, policies and permissions",
+        needs: "Kafka's answer, which apply asks for",
+    };
     /// How many bytes are copied.
     pub(crate) const CAPACITY: Self =
         Self { what: "disk capacity", needs: "a new snapshot or live cluster of Kafka 3.3 or later" };

@@ -19,7 +19,7 @@ use crate::{
 };
 
 /// The first release that caps min ISR. Older ones reject these writes with or without a move.
-const CAPS_MIN_ISR: KafkaVersion = KafkaVersion::new(3, 7);
+pub(crate) const CAPS_MIN_ISR: KafkaVersion = KafkaVersion::new(3, 7);
 
 /// Explains why moving a partition to `target` would block the writes that it accepts now, if it would.
 pub(crate) fn blocked_writes(

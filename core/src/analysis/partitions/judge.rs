@@ -132,6 +132,11 @@ impl<'a> Judge<'a> {
         self.member(id).is_some_and(|member| !member.fenced)
     }
 
+    /// Returns whether the broker is registered, unfenced and not shutting down.
+    pub(crate) fn is_active(&self, id: BrokerId) -> bool {
+        self.broker(id).is_some_and(|broker| !broker.fenced && !broker.in_controlled_shutdown)
+    }
+
     /// Returns the voters that are not known to be stopped or behind.
     pub(crate) fn healthy_voters(&self, current: &ClusterState, quorum: &Quorum) -> Vec<BrokerId> {
         let mut down: BTreeSet<BrokerId> = quorum.lagging.iter().flatten().copied().collect();

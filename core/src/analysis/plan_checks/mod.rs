@@ -1,5 +1,6 @@
 //! Checks a reassignment plan before it runs, and compares assignments.
 
+pub(super) mod creation;
 pub(super) mod diff;
 pub(super) mod directory_moves;
 pub(super) mod review;

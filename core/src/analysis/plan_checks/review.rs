@@ -1,12 +1,18 @@
 //! The checks that `validate` runs, and with it every call that returns or evaluates a plan.
 
-use alloc::vec::Vec;
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    vec::Vec,
+};
 
-use super::validate::{PlanOptions, check_plan};
+use super::{
+    creation::{Controller, Creation, check_creations},
+    validate::{PlanOptions, check_plan},
+};
 use crate::{
     analysis::{
-        BrokerDisk, Cause, Finding, Judge, Ledger, NotChecked, Sizes, Transfer, causes, ignored_rules,
-        located, topics_of,
+        BrokerDisk, Cause, Finding, FindingCode, Judge, Ledger, NotChecked, Severity, Sizes, Transfer,
+        causes, ignored_rules, located, topics_of,
     },
     error::Error,
     state::{ClusterState, Row},
@@ -42,6 +48,38 @@ impl Review {
         }
         review.findings.append(&mut check_plan(plan, judge, current, options)?);
         Ok(review)
+    }
+
+    /// Checks the new partitions of the plan. Their findings replace those that assume a reassignment.
+    pub(crate) fn check_creations(
+        &mut self,
+        creations: &[Creation<'_>],
+        cluster: Controller<'_>,
+        ledger: &mut Ledger,
+    ) {
+        let found = check_creations(creations, cluster, ledger, &mut self.not_checked);
+        let first_new: BTreeMap<&str, i32> =
+            creations.iter().filter_map(|it| it.rows.first()).map(Row::key).collect();
+        let errors = found.iter().filter(|finding| finding.severity == Severity::Error);
+        let rejected: BTreeSet<&str> = errors.filter_map(|finding| finding.topic.as_deref()).collect();
+        self.findings.retain(|finding| {
+            let Some((topic, first)) = finding.topic.as_deref().and_then(|it| first_new.get_key_value(it))
+            else {
+                return true;
+            };
+            let is_replaced = matches!(
+                finding.code,
+                FindingCode::UnknownPartition
+                    | FindingCode::DuplicateReplica
+                    | FindingCode::UnknownBroker
+                    | FindingCode::UnavailableBroker
+            );
+            match finding.partition {
+                Some(partition) => partition < *first || !is_replaced && !rejected.contains(topic),
+                None => !rejected.contains(topic),
+            }
+        });
+        self.findings.extend(found);
     }
 
     /// Checks the disks, assuming that the whole plan starts at once.

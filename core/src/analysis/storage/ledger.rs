@@ -167,6 +167,15 @@ impl Ledger {
         }
     }
 
+    /// Reserves the space that new partitions are expected to need on a broker.
+    pub(crate) fn reserve(&mut self, broker: BrokerId, bytes: u64) {
+        let account = self.accounts.get_mut(&broker);
+        self.lacks_capacity |= account.as_ref().is_none_or(|account| account.volumes.is_none());
+        if let Some(account) = account {
+            account.now += i128::from(bytes);
+        }
+    }
+
     /// Releases the space of a transfer's old replicas.
     pub(crate) fn finish(&mut self, frees: &[(BrokerId, u64)]) {
         for (id, size) in frees {

@@ -10,17 +10,18 @@ use super::capacity::is_one_volume;
 use crate::{
     analysis::{located, topics_of},
     cluster::BrokerId,
-    state::{ClusterState, DiskCapacity, Log, Plan, Sizes},
+    state::{ClusterState, DiskCapacity, Log, PlacementDetails, Plan, Sizes},
 };
 
 /// Returns the sizes after a plan, and updates the free space in `capacities`.
 ///
 /// As in Kafka, a new replica goes to the directory with the fewest logs. It gets no log if its size is unknown or its
-/// broker did not report any directory.
+/// broker did not report any directory. A partition that is created has its expected size, or else none of its data yet.
 #[cfg_attr(hot_paths, optimize(speed))]
 pub(crate) fn sizes_after(
     current: &ClusterState,
     plan: &Plan,
+    details: &PlacementDetails,
     sizes: &Sizes,
     capacities: &mut [DiskCapacity],
 ) -> Sizes {
@@ -28,8 +29,12 @@ pub(crate) fn sizes_after(
     // Each planned partition's replicas, those among them that have no log yet, and its size.
     let mut targets: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
     for row in plan.rows() {
-        let Some((topic, now)) = located(&topics, &row) else { continue };
-        let size = sizes.of(topic).partition(now).and_then(|size| i64::try_from(size).ok());
+        let size = match located(&topics, &row) {
+            Some((topic, now)) => sizes.of(topic).partition(now),
+            None if details.is_creation => details.of(row.topic).partition_bytes.or(Some(0)),
+            None => continue,
+        };
+        let size = size.and_then(|size| i64::try_from(size).ok());
         targets
             .entry(row.topic)
             .or_default()

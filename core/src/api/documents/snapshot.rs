@@ -21,8 +21,8 @@ use crate::{
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS},
     setter::setter,
     state::{
-        ClusterFacts, ClusterState, Fact, Origin, Part, Plan, Published, Rank, Snapshot, Subject, TopicState,
-        Unknown,
+        ClusterFacts, ClusterState, Fact, Origin, Part, PlacementDetails, Plan, Published, Rank, Snapshot,
+        Subject, TopicState, Unknown,
     },
     value::{Object, Value},
 };
@@ -164,7 +164,7 @@ fn project(
     let state = topics.get_or_insert_default().to_mut();
     state.add_missing(ClusterState::from_plan(plan));
     if let Some(sizes) = sizes.as_mut().filter(|_| completes) {
-        *sizes = Arc::new(sizes_after(state, plan, sizes, &mut snapshot.disks));
+        *sizes = Arc::new(sizes_after(state, plan, &PlacementDetails::NONE, sizes, &mut snapshot.disks));
     }
     *state = if completes { state.after(plan) } else { state.during(plan) };
 }

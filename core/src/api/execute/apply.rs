@@ -18,7 +18,7 @@ use crate::{
 const FIELDS: &[Declared] = fields! {
     /// In a driver's first call: a saved plan, a result of `place`, or any other plan.
     plan: "savedPlan",
-    /// The actions of the previous step that Kafka rejected.
+    /// The actions of the previous step that Kafka rejected, or with a new plan, the creations that it would reject.
     failures: "failures",
     /// The replication throttle in bytes per second.
     throttle: "wide",

@@ -130,15 +130,18 @@ pub(crate) fn up_to(field: &Field<'_>, most: i32, outside: ErrorCode) -> Result<
 }
 
 /// Defines a struct of options as `name: Type = KIND`, with a setter for each. An option that is missing has its default.
+///
+/// The fields after `and` are not read from requests, and get no setter.
 macro_rules! options {
     ($(#[$meta:meta])* $vis:vis struct $Name:ident {
         $($(#[doc = $doc:literal])+ $field:ident: $Type:ty = $kind:expr,)+
-    }) => {
+    } $(and { $($(#[$other_doc:meta])* $other_vis:vis $other:ident: $Other:ty,)+ })?) => {
         $(#[$meta])*
         #[derive(Clone, Debug, Default)]
         #[non_exhaustive]
         $vis struct $Name {
             $($(#[doc = $doc])+ $vis $field: $Type,)+
+            $($($(#[$other_doc])* $other_vis $other: $Other,)+)?
         }
 
         impl $Name {

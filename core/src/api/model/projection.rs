@@ -1,15 +1,15 @@
 //! Clusters that are derived from another.
 
-use alloc::{borrow::Cow, collections::BTreeSet, sync::Arc, vec};
+use alloc::{borrow::Cow, collections::BTreeSet, string::ToString as _, sync::Arc, vec};
 
 use super::cluster::ClusterModel;
 use crate::{
-    analysis::sizes_after,
+    analysis::{default_min_isr, sizes_after},
     error::Error,
     formats::{check_rows, read_labels, rule_from},
     placement::{IsolationRule, IsolationRules},
     planning::recommend::result::RecommendedChoice,
-    state::{ClusterState, Plan, PlanEntry, Snapshot, TopicState},
+    state::{ClusterState, MIN_ISR, PlacementDetails, Plan, PlanEntry, Snapshot, TopicState},
     value::{NoteCode, Top, Value},
 };
 
@@ -21,20 +21,38 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns `INVALID_REQUEST` if the plan lists a broker twice for a partition.
     pub fn after(&self, plan: &Plan) -> Result<ClusterModel<'static>, Error> {
+        self.after_with(plan, &PlacementDetails::NONE)
+    }
+
+    /// Like [`after`](Self::after), for the plan and details of a placement. New topics get their configs, and new
+    /// replicas their expected size, or else 0.
+    ///
+    /// # Errors
+    /// Returns the errors of [`after`](Self::after).
+    pub fn after_with(&self, plan: &Plan, placed: &PlacementDetails) -> Result<ClusterModel<'static>, Error> {
         check_rows("plan", plan)?;
         let none = ClusterState::default();
         let (current, mut details) = (self.topics().unwrap_or(&none), Snapshot::clone(&self.details));
         let mut topics = current.after(plan);
         topics.add_missing(ClusterState::from_plan(plan));
         let planned: BTreeSet<_> = plan.entries.iter().map(PlanEntry::key).collect();
-        for TopicState { name, partitions, .. } in &mut topics.topics {
+        let inherited = default_min_isr(self.topics(), self.min_isr).filter(|_| self.min_isr.is_none());
+        for TopicState { name, partitions, configs, .. } in &mut topics.topics {
+            if placed.is_creation && self.topic(name).is_none() {
+                let mut own = placed.of(name).configs.clone();
+                let inherited = inherited.filter(|_| own.iter().all(|(name, _)| name != MIN_ISR));
+                own.extend(inherited.map(|count| (MIN_ISR.into(), count.to_string())));
+                own.sort_unstable();
+                *configs = (!own.is_empty()).then_some(own);
+            }
             for now in partitions.iter_mut().filter(|now| planned.contains(&(name.as_str(), now.partition))) {
                 now.isr = Some(now.replicas.clone());
             }
         }
         let mut model = self.with_topics(Some(Cow::Owned(topics)));
-        model.sizes =
-            self.read_sizes().map(|sizes| Arc::new(sizes_after(current, plan, sizes, &mut details.disks)));
+        model.sizes = self
+            .read_sizes()
+            .map(|sizes| Arc::new(sizes_after(current, plan, placed, sizes, &mut details.disks)));
         (model.details, model.listing) = (Arc::new(details), None);
         Ok(model.indexed())
     }
@@ -64,7 +82,7 @@ impl ClusterModel<'_> {
         Ok(model.with_rules(IsolationRules::new(vec![rule])?))
     }
 
-    /// Returns a small cluster on which a placement of these topics has the same result.
+    /// Returns a small cluster on which Kafka's placer gives these topics the same replicas.
     #[must_use]
     pub fn for_placing<'n>(&self, names: impl IntoIterator<Item = &'n str>) -> ClusterModel<'static> {
         let topics = names.into_iter().filter_map(|name| self.topic(name).cloned()).collect();

@@ -1,88 +1,35 @@
 //! Places topics on a cluster whose rules and topics are known.
 
-use alloc::vec::Vec;
+use alloc::{borrow::Cow, collections::BTreeSet, format, vec::Vec};
 
-use super::flat::FlatPlacement;
+use super::{
+    flat::FlatPlacement,
+    place_options::{ADD_PARTITIONS, PLACE, PlaceOptions},
+    prepared::{Asked, Prepared},
+    wanted::{NewTopic, growth, no_such_topic, partition_count},
+};
 use crate::{
-    api::{
-        model::{
-            cluster::ClusterModel,
-            options::{COUNT, FLAG, Kind, NATURAL, options},
-        },
-        request::{
-            declared::{Declared, Signature, fields},
-            object::missing,
-            parts,
-            place::{BROKER_ORDERS, ON_ERROR, partitions_in, topic_from},
-        },
-    },
-    cluster::{Broker, BrokerOrder},
-    error::{Error, ErrorCode, listed, named, plural},
-    formats::{is_cluster, refused, topic_name},
-    limits::MAX_TOPICS,
-    placement::Spread,
+    analysis::{Controller, Creation, Finding, FindingCode, Judge, Ledger, Severity, check_creations},
+    api::{model::cluster::ClusterModel, request::place::partitions_in},
+    error::{Error, ErrorCode, count_of},
+    formats::{refused, topic_name},
     planning::place::{
-        request::{Algorithm, OnError, Partitions, PlaceRequest, TopicRequest},
+        balanced::{Loaded, place_balanced},
+        request::{Partitions, PlaceRequest},
         result::Placement,
         run::place,
-        warning::{LaterCode, PlacementWarning},
+        warning::{LaterCode, PlacementWarning, WarningCode},
     },
-    state::{Fact, TopicState, ids_where, is_stopped_in_unknown_rack},
-    value::{Field, Note, NoteCode, Top, Value, quoted},
+    state::{ClusterState, Row, Sizes, SizesBuilder},
+    value::Value,
 };
 
-options! {
-    /// Options for [`ClusterModel::place`].
-    pub struct PlaceOptions {
-        /// The topics, which are placed in order from one random stream. One that exists and has `totalPartitions` grows.
-        topics: Vec<TopicRequest> = Kind::new("newTopics", |field, _| field.list("topics", MAX_TOPICS)?.map(|it| topic_from(&it)).collect::<Result<Vec<_>, _>>()),
-        /// The seed, which the result includes. Python and JavaScript draw one by default.
-        seed: Option<i64> = Kind::new("seed", |field, _| field.wide_integer()),
-        /// The number of consecutive seeds to try. The most balanced placement is returned with its seed.
-        best_of: Option<u32> = COUNT,
-        /// "striped", the default, matches the controller, and "classic" the tools up to Kafka 4.0.
-        algorithm: Algorithm = Kind::new("algorithm", |field, _| field.choice(&Algorithm::NAMES)),
-        /// Whether each run of partitions is placed alone, as the controller does, or each pod's partitions together.
-        spread: Spread = Kind::new("spread", |field, _| field.choice(&Spread::NAMES)),
-        /// Whether brokers are taken in the controller's order, which is the default, or as given.
-        broker_order: BrokerOrder = Kind::new("brokerOrder", |field, _| field.choice(&BROKER_ORDERS)),
-        /// With "report", a topic that cannot be placed is returned as an error and placement continues.
-        errors: OnError = Kind::new("onError", |field, _| field.choice(&ON_ERROR)),
-        /// Whether unknown racks are an error.
-        require_racks: bool = FLAG,
-        /// The start index of the classic algorithm, in place of a random one.
-        fixed_start_index: Option<u32> = NATURAL,
-    }
-}
-
-pub(crate) const SIGNATURE: Signature = Signature {
-    what: "a place request",
-    groups: &[parts::BROKER_OBJECTS, PlaceOptions::FIELDS, parts::RULES, parts::RACK_AWARE, parts::CURRENT],
-    required: &["brokers", "topics"],
-};
-
-const GROWTH: &[Declared] = fields! {
-    /// The name of an existing topic.
-    topic: "text",
-    /// The number of partitions to add.
-    partitions: "integer",
-    /// The final partition count, in place of `partitions`.
-    total_partitions: "integer",
-};
-
-/// It has the options of `place` without the first, `topics`.
-pub(crate) const ADD_PARTITIONS: Signature = Signature {
-    what: "an addPartitions request",
-    groups: &[GROWTH, PlaceOptions::FIELDS.split_at(1).1, parts::RULES, parts::RACK_AWARE],
-    required: &["topic"],
-};
-
-/// Reads a request as [`PlaceRequest::from_input`] does, and places its topics.
+/// Reads a request as plain data, and places its topics.
 ///
 /// A snapshot given as `brokers` or `current` supplies the rules and the existing topics, as for [`ClusterModel::place`].
 ///
 /// # Errors
-/// Returns the errors of [`PlaceRequest::from_input`] and [`place`](place()).
+/// Returns the errors of [`PlaceRequest::from_input`] and [`ClusterModel::place`].
 pub fn place_input(request: &Value) -> Result<Placement, Error> {
     ClusterModel::default().place_value("place", request)
 }
@@ -93,23 +40,166 @@ impl PlaceRequest {
     /// topics does not need.
     ///
     /// # Errors
-    /// Returns the errors of [`from_value`](Self::from_value), or a format error.
+    /// Returns the errors of [`from_value`](Self::from_value), or a format error. `balance` and configs are errors,
+    /// because this type cannot hold them; use [`place_input`].
     pub fn from_input(value: &Value) -> Result<Self, Error> {
-        Ok(ClusterModel::default().read_placement(&SIGNATURE, value)?.0)
+        let base = ClusterModel::default();
+        let (request, fitted) = match base.read_placement(&PLACE, value)? {
+            Asked::Plain(request) => return Ok(request),
+            Asked::OnCluster(asked) => asked.0.prepare(&asked.1)?.for_kafka(&asked.1, "this request")?,
+        };
+        match fitted.topics.iter().find(|topic| !topic.configs.is_empty()) {
+            Some(topic) => {
+                let what = "this request cannot hold configs; use place_input";
+                Err(refused("topics", ErrorCode::InvalidRequest, what, &topic.request.name))
+            }
+            None => Ok(request),
+        }
     }
 }
 
 impl ClusterModel<'_> {
-    /// Places topics under the cluster's rules. The result equals that of [`place`](place()) with the same brokers,
-    /// rules and seed, and has the note `TOPIC_EXISTS` for partitions that the cluster already has.
+    /// Places topics under the cluster's rules, and warns about what Kafka would reject.
+    ///
+    /// Without `balance`, the replicas equal those of [`place`](place()) with the same brokers, rules and seed. The
+    /// result has the note `TOPIC_EXISTS` for partitions that the cluster already has.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` without brokers or a seed, and the errors of [`place`](place()).
     pub fn place(&self, options: &PlaceOptions) -> Result<Placement, Error> {
-        placed(self.fitted(self.place_request(options.clone())?)?)
+        let Prepared { request, fitted, unplaceable } = self.prepare(options)?;
+        let placed =
+            if options.balance { self.balanced(&request, &fitted.topics, options) } else { place(&request) };
+        // The index of a topic in the request is not that in its file.
+        let mut placement = placed.map_err(|it| {
+            if options.is_desired_state() && it.topic().is_some() { it.with_field("topics") } else { it }
+        })?;
+        for (index, error) in unplaceable {
+            placement.topics.get_mut(index).into_iter().for_each(|topic| topic.outcome = Err(error.clone()));
+        }
+        for (answer, topic) in placement.topics.iter_mut().zip(fitted.topics) {
+            let Ok(placed) = &mut answer.outcome else { continue };
+            let start = placed.assignment.start() as usize;
+            let existing = self
+                .topic(&answer.name)
+                .filter(|it| it.shows_all_partitions() && it.partitions.len() == start);
+            let existing = existing.iter().flat_map(|topic| &topic.partitions);
+            placed.existing_replicas = existing.map(|now| now.target().into_owned()).collect();
+            (placed.partition_bytes, placed.configs) = (partition_bytes(&topic), topic.configs);
+        }
+        placement.existing = options.is_desired_state().then_some(fitted.comparison.existing);
+        placement.notes = fitted.notes;
+        // The selection may have left out the only pod that has a rule.
+        placement.warnings.retain(|it| it.code != WarningCode::PodsWithoutRule || self.rules().is_empty());
+        placement.warnings.splice(..0, fitted.warnings);
+        self.check_placement(&mut placement, options)?;
+        Ok(placement)
     }
 
-    /// Places more partitions of an existing topic, with its replication factor. `options.topics` is ignored.
+    fn balanced(
+        &self,
+        request: &PlaceRequest,
+        topics: &[NewTopic],
+        options: &PlaceOptions,
+    ) -> Result<Placement, Error> {
+        let none = ClusterState::default();
+        let (current, sizes) = (self.topics().unwrap_or(&none), &*self.sizes_or_directories());
+        let known: Vec<_> =
+            topics.iter().map(|it| (self.topic(&it.request.name), partition_bytes(it))).collect();
+        self.cluster.judged(|judge| {
+            let ledger = Ledger::new(current, sizes, &self.disk_limits(options.max_disk_percent));
+            let (rules, drained) = (&self.cluster.rules, self.drained());
+            place_balanced(
+                request,
+                &known,
+                &options.selection(),
+                Loaded { judge, rules, current, sizes, ledger, drained },
+            )
+        })
+    }
+
+    /// Returns the sizes, or else the directories whose capacity and free space are known.
+    fn sizes_or_directories(&self) -> Cow<'_, Sizes> {
+        self.read_sizes().map_or_else(
+            || {
+                let mut builder = SizesBuilder::default();
+                for disk in &self.details.disks {
+                    builder.add_dir(disk.broker, &disk.log_dir, None);
+                }
+                Cow::Owned(builder.finish())
+            },
+            Cow::Borrowed,
+        )
+    }
+
+    fn drained(&self) -> &[i32] {
+        self.published.as_ref().map_or(&[], |published| &published.drained)
+    }
+
+    /// Adds warnings about what Kafka would reject, and about full disks, drained brokers and lost racks.
+    fn check_placement(&self, placement: &mut Placement, options: &PlaceOptions) -> Result<(), Error> {
+        let is_chosen = options.balance || !options.selection().is_all();
+        let details = placement.details();
+        if self.topics().is_none()
+            && self.sizes().is_none()
+            && self.min_isr.is_none()
+            && !is_chosen
+            && details.configs().next().is_none()
+        {
+            return Ok(());
+        }
+        // What moves have yet to copy takes a pass over all partitions, which only `balance` makes anyway.
+        let moving = self.topics().filter(|_| options.balance);
+        let (none, sizes) = (ClusterState::default(), &*self.sizes_or_directories());
+        let mut ledger =
+            Ledger::new(moving.unwrap_or(&none), sizes, &self.disk_limits(options.max_disk_percent));
+        let rows = placement.rows();
+        let creations = rows.chunk_by(|left, right| left.topic == right.topic).filter_map(|rows| {
+            let first = rows.first()?;
+            let existing = self.topic(first.topic);
+            // The note `TOPIC_EXISTS` covers partitions that exist.
+            let exists = existing
+                .and_then(|it| it.partitions.last())
+                .is_some_and(|it| it.partition >= first.partition);
+            (!exists).then(|| Creation { rows, existing, details: details.of(first.topic) })
+        });
+        let creations: Vec<Creation<'_>> = creations.collect();
+        let mut warnings = self.cluster.judged(|judge| {
+            let findings =
+                check_creations(&creations, self.controller(Some(judge)), &mut ledger, &mut Vec::new());
+            // Each placer reports the stopped brokers that it uses.
+            let is_new =
+                |it: &&Finding| it.code != FindingCode::UnavailableBroker || it.severity == Severity::Error;
+            let warnings = findings.iter().filter(is_new).filter_map(PlacementWarning::of_finding);
+            Ok(warnings.chain(is_chosen.then(|| narrow(judge, &rows)).flatten()).collect::<Vec<_>>())
+        })?;
+        let used: BTreeSet<i32> = rows
+            .iter()
+            .flat_map(|row| row.replicas)
+            .copied()
+            .filter(|id| self.drained().contains(id))
+            .collect();
+        warnings.extend(PlacementWarning::about_brokers(
+            WarningCode::UnavailableBrokersListed,
+            used.into_iter().collect(),
+            "drained, but assigned replicas",
+        ));
+        placement.warnings.append(&mut warnings);
+        placement
+            .balance
+            .iter_mut()
+            .filter(|_| self.read_sizes().is_some())
+            .for_each(|balance| balance.disks = ledger.rows());
+        Ok(())
+    }
+
+    /// Returns what the checks of a creation need to know.
+    pub(crate) fn controller<'c>(&'c self, judge: Option<&'c Judge<'c>>) -> Controller<'c> {
+        let version = self.known_version().map(|_| self.kafka_version());
+        Controller { judge, current: self.topics(), min_isr: self.min_isr, version }
+    }
+
+    /// Places more partitions of an existing topic, with its replication factor. The topics of `options` are ignored.
     ///
     /// # Errors
     /// Returns `UNKNOWN_TOPIC_OR_PARTITION`; `INVALID_REQUEST` if the inputs do not show the topic's partition count;
@@ -121,20 +211,8 @@ impl ClusterModel<'_> {
         options: &PlaceOptions,
     ) -> Result<Placement, Error> {
         self.current()?;
-        let Some(state) = self.topic(topic) else {
-            let what = format_args!("the cluster has no topic {}; create it with place", quoted(topic));
-            return Err(refused("topic", ErrorCode::UnknownTopicOrPartition, what, &quoted(topic)));
-        };
-        // The controller takes the factor of partition 0. During a reassignment, only its target counts here.
-        let factor = state.partitions.first().map_or(0, |first| first.target().len());
-        let replication_factor = i16::try_from(factor).unwrap_or(i16::MAX);
-        let topic = TopicRequest {
-            name: topic.into(),
-            partitions,
-            replication_factor,
-            start_partition: partition_count(state)?,
-        };
-        self.place(&options.clone().topics([topic]))
+        let state = self.topic(topic).ok_or_else(|| no_such_topic("topic", topic))?;
+        self.place(&options.clone().desired([]).topics([growth(state, partitions, partition_count(state)?)]))
     }
 
     /// Runs `place` or `addPartitions` on plain data.
@@ -143,9 +221,12 @@ impl ClusterModel<'_> {
     /// Returns their errors, with the field path.
     pub fn place_value(&self, name: &str, request: &Value) -> Result<Placement, Error> {
         if name != "addPartitions" {
-            return placed(self.read_placement(&SIGNATURE, request)?);
+            return match self.read_placement(&PLACE, request)? {
+                Asked::Plain(request) => place(&request),
+                Asked::OnCluster(asked) => asked.0.place(&asked.1),
+            };
         }
-        let (model, options) = self.with_request(&ADD_PARTITIONS, request)?;
+        let (model, options) = self.read_options(&ADD_PARTITIONS, request)?;
         ADD_PARTITIONS.open(request, |object| {
             let topic = topic_name(&object.required("topic", "the name of an existing topic")?)?;
             model.add_partitions(topic, partitions_in(&object)?, &options)
@@ -159,126 +240,27 @@ impl ClusterModel<'_> {
     pub fn place_flat(&self, request: &Value) -> Result<FlatPlacement, Error> {
         self.place_value("place", request).map(FlatPlacement)
     }
-
-    /// Reads the request of `place` or `explain`, and returns it with the notes about the cluster.
-    pub(super) fn read_placement(
-        &self,
-        signature: &Signature,
-        request: &Value,
-    ) -> Result<(PlaceRequest, Vec<Note>), Error> {
-        let top = Top::new("", request);
-        let object = top.field().open_object(signature.what)?;
-        let is_plain = |name| request.at(name).is_none_or(|value| !is_cluster(value));
-        let has_only_brokers = match object.get("brokers")?.as_ref().map(Field::value) {
-            Some(brokers @ Value::Map(_)) => {
-                brokers.entries().iter().all(|(key, _)| key.parse::<i64>().is_ok())
-            }
-            brokers => !matches!(brokers, Some(Value::Text(_))),
-        };
-        let is_empty = !self.has_brokers && self.topics().is_none() && !object.has("current")?;
-        if is_empty && has_only_brokers && is_plain("canary") && is_plain("rules") {
-            // The reader of `podstripe/place`, so that both report the same errors.
-            let further = signature
-                .fields()
-                .map(|field| field.name)
-                .filter(|name| !PlaceRequest::known(&[]).contains(name));
-            top.field().object(signature.what, &PlaceRequest::known(&further.collect::<Vec<_>>()))?;
-            return Ok((PlaceRequest::read_whole(&object)?, Vec::new()));
-        }
-        let (model, options) = self.with_request(signature, request)?;
-        object.required("topics", "a list of topics")?;
-        model.fitted(model.place_request(options)?)
-    }
-
-    pub(super) fn place_request(&self, options: PlaceOptions) -> Result<PlaceRequest, Error> {
-        Ok(PlaceRequest {
-            rack_aware: self.listed_brokers()?.rack_aware,
-            brokers: self.brokers().to_vec(),
-            canary: None,
-            rules: self.rules().to_vec(),
-            seed: options.seed.ok_or_else(|| missing("seed", "a 64-bit integer"))?,
-            best_of: options.best_of.unwrap_or(1),
-            topics: options.topics,
-            algorithm: options.algorithm,
-            spread: options.spread,
-            broker_order: options.broker_order,
-            errors: options.errors,
-            require_racks: options.require_racks,
-            fixed_start_index: options.fixed_start_index,
-        })
-    }
-
-    /// Starts each topic that grows at its current partition count, and notes those whose partitions exist already.
-    pub(super) fn fitted(&self, mut request: PlaceRequest) -> Result<(PlaceRequest, Vec<Note>), Error> {
-        let mut existing = Vec::new();
-        for topic in &mut request.topics {
-            let Some(state) = self.topic(&topic.name) else { continue };
-            if topic.start_partition == 0 && matches!(topic.partitions, Partitions::Total(_)) {
-                topic.start_partition = partition_count(state)?;
-            } else if topic.start_partition <= state.partitions.last().map_or(0, |last| last.partition) {
-                existing.push(state.name.as_str());
-            }
-        }
-        let mut notes = self.notes_on(&[]);
-        notes.retain(|note| matches!(note.code, NoteCode::RuleReplaced | NoteCode::RuleUnknown));
-        notes.extend(exists_note(existing));
-        if self.details.lacks(Fact::FencedBrokers) {
-            notes.extend(omit_stopped(&mut request));
-        }
-        Ok((request, notes))
-    }
 }
 
-/// Returns the note about topics in which a placement names partitions that exist.
-pub(crate) fn exists_note<'t>(topics: impl IntoIterator<Item = &'t str>) -> Option<Note> {
-    let topics = Vec::from_iter(topics);
-    let message = format_args!(
-        "topic{} {}: already in the cluster, so creation fails, and executing this placement as a plan moves existing \
-         data; to add partitions, give the total number of partitions",
-        plural(topics.len()),
-        listed(&topics)
-    );
-    (!topics.is_empty()).then(|| Note::new(NoteCode::TopicExists, message))
-}
-
-fn placed((request, notes): (PlaceRequest, Vec<Note>)) -> Result<Placement, Error> {
-    let mut placement = place(&request)?;
-    placement.warnings.splice(..0, warnings_in(&notes));
-    Ok(Placement { notes, ..placement })
-}
-
-/// Returns the notes about the cluster that make a placement unsafe, as warnings.
-pub(super) fn warnings_in(notes: &[Note]) -> impl Iterator<Item = PlacementWarning> {
-    let unknown = notes.iter().filter(|note| note.code == NoteCode::RuleUnknown);
-    unknown.map(|note| PlacementWarning::later(LaterCode::RULE_UNKNOWN, note.message.clone()))
-}
-
-/// Leaves out the stopped brokers in unknown racks, unless their pod needs them. The placer would treat them as one more
-/// rack, and favour them as followers.
-fn omit_stopped(request: &mut PlaceRequest) -> Option<Note> {
-    let brokers = &request.brokers;
-    let factor =
-        request.topics.iter().map(|topic| usize::try_from(topic.replication_factor).unwrap_or(0)).max()?;
-    let is_spare = |stopped: &Broker| {
-        let is_peer = |it: &&Broker| {
-            it.is_usable()
-                && !is_stopped_in_unknown_rack(it)
-                && (stopped.pod.is_none() || it.pod == stopped.pod)
-        };
-        is_stopped_in_unknown_rack(stopped)
-            && brokers.iter().filter(is_peer).nth(factor.saturating_sub(1)).is_some()
+/// Returns a partition's share of the bytes that its topic expects.
+fn partition_bytes(topic: &NewTopic) -> Option<u64> {
+    let total = match topic.request.partitions {
+        Partitions::New(count) => count.saturating_add(topic.request.start_partition),
+        Partitions::Total(total) => total,
     };
-    let has_racks = request.rack_aware && brokers.iter().any(|broker| broker.rack.name().is_some());
-    let omitted = ids_where(brokers, |broker| has_racks && is_spare(broker));
-    request.brokers.retain(|broker| omitted.binary_search(&broker.id).is_err());
-    let message =
-        format_args!("{}: stopped in an unknown rack, so no replica is placed there", named(&omitted));
-    (!omitted.is_empty()).then(|| Note::new(NoteCode::FencedBrokersMissing, message))
+    Some(topic.expected_bytes?.div_ceil(total.max(1).unsigned_abs().into()))
 }
 
-fn partition_count(topic: &TopicState) -> Result<i32, Error> {
-    topic.known_partition_count().ok_or_else(|| {
-        let what = format_args!("only some partitions of topic {} are listed, so its partition count is unknown; load a complete listing", topic.name);
-        refused("current", ErrorCode::InvalidRequest, what, &topic.name)
-    })
+/// Warns about partitions that would span more racks if all brokers could be used.
+fn narrow(judge: &Judge<'_>, rows: &[Row<'_>]) -> Option<PlacementWarning> {
+    let is_narrow = |row: &&Row<'_>| {
+        let set = judge.set_for(row.topic, row.partition).unwrap_or(0);
+        judge.narrow(set, row.replicas).or_else(|| judge.crowded(set, row.replicas)).is_some()
+    };
+    let count = rows.iter().filter(is_narrow).count();
+    let message = format!(
+        "the brokers that are excluded, stopping or cordoned leave too few racks for {}, so replicas share a rack",
+        count_of("partition", count)
+    );
+    (count > 0).then(|| PlacementWarning::later(LaterCode::RACKS_NARROW, message))
 }

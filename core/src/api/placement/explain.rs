@@ -1,65 +1,49 @@
 //! Reads an explain request.
 
-use alloc::vec::Vec;
-
-use super::existing::{PlaceOptions, warnings_in};
+use super::{
+    place_options::{EXPLAIN, PlaceOptions},
+    prepared::Asked,
+    wanted::Fitted,
+};
 use crate::{
-    api::{
-        model::cluster::ClusterModel,
-        request::{
-            declared::{Declared, Signature, fields},
-            parts,
-        },
-    },
+    api::model::cluster::ClusterModel,
     error::{Error, ErrorCode},
     limits::MAX_SEEDS,
     planning::explain::{
         result::Explanation,
         run::{ExplainRequest, explain},
     },
-    value::{Note, Top, Value},
-};
-
-const RESONANCE: &[Declared] = fields! {
-    /// `seeds` is the number of seeds to sample for the leader distribution, or 0 for none. Defaults to 100.
-    resonance: "resonance",
-};
-
-/// It has the options of `place` without the third, `bestOf`.
-pub(crate) const SIGNATURE: Signature = Signature {
-    what: "an explain request",
-    groups: &[
-        parts::BROKER_OBJECTS,
-        PlaceOptions::FIELDS.split_at(2).0,
-        PlaceOptions::FIELDS.split_at(3).1,
-        parts::RULES,
-        parts::RACK_AWARE,
-        RESONANCE,
-        parts::CURRENT,
-    ],
-    required: &["brokers", "topics"],
+    value::{Top, Value},
 };
 
 impl ClusterModel<'_> {
     /// Places topics as [`place`](Self::place) does with one seed, and explains each replica.
     ///
     /// # Errors
-    /// Returns the errors of [`place`](Self::place) and [`explain`](explain()).
+    /// Returns `INVALID_REQUEST` for `balance`, and the errors of [`place`](Self::place) and [`explain`](explain()).
     pub fn explain(&self, options: &PlaceOptions) -> Result<Explanation, Error> {
-        let (request, notes) = self.fitted(self.place_request(options.clone())?)?;
-        explained(&ExplainRequest::new(request), notes)
+        let (request, fitted) = self.prepare(options)?.for_kafka(options, "explain")?;
+        explained(&ExplainRequest::new(request), fitted)
     }
 
     pub(crate) fn explain_value(&self, request: &Value) -> Result<Explanation, Error> {
-        let (place, notes) = self.read_placement(&SIGNATURE, request)?;
-        explained(&ExplainRequest::new(place).with_resonance_of(request)?, notes)
+        let (request, fitted) = self.read_explain(request)?;
+        explained(&request, fitted)
+    }
+
+    fn read_explain(&self, request: &Value) -> Result<(ExplainRequest, Fitted), Error> {
+        let (place, fitted) = match self.read_placement(&EXPLAIN, request)? {
+            Asked::Plain(request) => (request, Fitted::default()),
+            Asked::OnCluster(asked) => asked.0.prepare(&asked.1)?.for_kafka(&asked.1, "explain")?,
+        };
+        Ok((ExplainRequest::new(place).with_resonance_of(request)?, fitted))
     }
 }
 
-fn explained(request: &ExplainRequest, notes: Vec<Note>) -> Result<Explanation, Error> {
+fn explained(request: &ExplainRequest, fitted: Fitted) -> Result<Explanation, Error> {
     let mut explanation = explain(request)?;
-    explanation.warnings.splice(..0, warnings_in(&notes));
-    Ok(Explanation { notes, ..explanation })
+    explanation.warnings.splice(..0, fitted.warnings);
+    Ok(Explanation { notes: fitted.notes, ..explanation })
 }
 
 impl ExplainRequest {
@@ -69,12 +53,12 @@ impl ExplainRequest {
     /// # Errors
     /// Returns the errors of [`PlaceRequest::from_input`](crate::api::PlaceRequest::from_input).
     pub fn from_value(request: &Value) -> Result<Self, Error> {
-        Self::new(ClusterModel::default().read_placement(&SIGNATURE, request)?.0).with_resonance_of(request)
+        Ok(ClusterModel::default().read_explain(request)?.0)
     }
 
     fn with_resonance_of(mut self, request: &Value) -> Result<Self, Error> {
         let top = Top::new("", request);
-        if let Some(resonance) = top.field().open_object(SIGNATURE.what)?.get("resonance")?
+        if let Some(resonance) = top.field().open_object(EXPLAIN.what)?.get("resonance")?
             && let Some(count) = resonance.object("a resonance object", &["seeds"])?.get("seeds")?
         {
             self.seeds =

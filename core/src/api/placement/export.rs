@@ -8,8 +8,11 @@ use alloc::{string::String, vec::Vec};
 use crate::{
     api::request::inputs::check_not_withheld,
     error::Error,
-    formats::{self, check_rows, check_whole, placed_rows, plan_from, rows_of_topic, topic_name},
+    formats::{
+        self, check_rows, details_from, placed_client_call, placed_rows, plan_from, rows_of_topic, topic_name,
+    },
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
+    planning::place::result::whole_assignment,
     state::Plan,
     value::{ToJson as _, Top, Value},
 };
@@ -45,9 +48,9 @@ pub fn replica_assignment(placement: &Value, topic: &Value) -> Result<String, Er
         _ => Some(top.field().text("the topic's name", MAX_NAME_BYTES)?),
     };
     let plan = planned(placement)?;
-    let rows = rows_of_topic(&plan.rows(), topic)?;
-    check_whole("placement", &rows)?;
-    Ok(formats::replica_assignment(rows))
+    let (rows, details) =
+        (rows_of_topic(&plan.rows(), topic)?, details_from(&Top::new("placement", placement).field())?);
+    whole_assignment(&rows, &details.of(rows.first().map_or("", |row| row.topic)).existing_replicas)
 }
 
 /// Returns the argument of a client's call: see [`formats::client_call`].
@@ -59,7 +62,8 @@ pub fn client_call(placement: &Value, client: &Value, call: &Value) -> Result<St
     let client = client.field().text("the client's name", MAX_NAME_BYTES)?;
     let call = call.field().text("the call's name", MAX_NAME_BYTES)?;
     let plan = planned(placement)?;
-    formats::client_call(client, call, &plan.rows())
+    let details = details_from(&Top::new("placement", placement).field())?;
+    placed_client_call(client, call, &plan.rows(), &details, placement.at("existing").is_some())
 }
 
 /// Reads a placement, a plan, or a planner's result. The rows of one topic are adjacent, in the order of the source.

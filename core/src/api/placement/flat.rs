@@ -1,6 +1,6 @@
 //! A placement whose long lists travel beside its data: for millions of partitions.
 
-use alloc::vec::Vec;
+use alloc::{string::String, vec::Vec};
 use serde::{Serialize, Serializer};
 
 use crate::{
@@ -8,7 +8,7 @@ use crate::{
     error::Error,
     placement::PlacementSpec,
     planning::place::json::{Lists, PlacementData},
-    value::Value,
+    value::{ToJson as _, Value},
 };
 
 /// A placement split into a serializable summary and two flat lists per topic.
@@ -52,6 +52,13 @@ pub fn place_flat(request: &Value) -> Result<FlatPlacement, Error> {
 }
 
 impl FlatPlacement {
+    /// Like [`Placement::to_subset_json`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn to_subset_json(&self) -> String {
+        PlacementData::<false>::new(&self.0, Lists::Beside).to_json()
+    }
+
     /// Returns the lists of the placed topics, in request order. Only the specs are copied.
     #[must_use]
     pub fn into_topics(self) -> Vec<FlatTopic> {
@@ -74,6 +81,6 @@ fn row(spec: &PlacementSpec) -> [i32; 3] {
 
 impl Serialize for FlatPlacement {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        PlacementData::new(&self.0, Lists::Beside).serialize(serializer)
+        PlacementData::<true>::new(&self.0, Lists::Beside).serialize(serializer)
     }
 }

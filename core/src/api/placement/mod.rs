@@ -5,3 +5,6 @@ pub(super) mod explain;
 pub(super) mod export;
 pub(super) mod flat;
 pub(super) mod generate;
+pub(super) mod place_options;
+mod prepared;
+pub(super) mod wanted;

@@ -1,29 +1,26 @@
 //! `validate`: a plan against a cluster, its rules and the topics as they stand.
 
-use alloc::{
-    collections::{BTreeMap, BTreeSet},
-    vec::Vec,
-};
+use alloc::vec::Vec;
 use serde::Serialize;
 
 use crate::{
     analysis::{
-        BrokerDisk, BrokerLoad, Cause, Counts, DiskLimits, Finding, FindingCode, InputFindings, Judge,
+        BrokerDisk, BrokerLoad, Cause, Counts, Creation, DiskLimits, Finding, InputFindings, Judge,
         KafkaVersion, Ledger, NotChecked, PlanOptions, Review, Verdict,
     },
     api::{
         model::{
             cluster::ClusterModel,
-            options::{DISK_PERCENT, FLAG, options},
+            options::{DISK_PERCENT, FLAG, Options, Reading, options},
         },
-        placement::existing::exists_note,
-        request::{adapter::adapter, declared::Signature, parts},
+        placement::wanted::exists_note,
+        request::{adapter::adapter, declared::Signature, inputs::details_of_input, parts},
     },
     error::Error,
-    formats::{Format, SAVED_PLAN, notes_of_result, nothing, read_document},
+    formats::{Format, notes_of_result, nothing, read_document},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, LogDirs, Part, Plan, TopicState},
+    state::{ClusterState, LogDirs, Part, PlacementDetails, Plan, Row, TopicState, sort_rows},
     value::{Note, NoteCode, Value},
 };
 
@@ -35,6 +32,27 @@ options! {
     max_disk_percent: Option<u32> = DISK_PERCENT,
     /// Whether the plan creates the partitions that do not exist yet. Defaults to true for a result of `place`.
     creates: Option<bool> = FLAG,
+    } and {
+        /// The details of the placement that the plan comes from. They imply `creates`.
+        pub details: PlacementDetails,
+    }
+}
+
+impl ValidateOptions {
+    /// Sets [`details`](field@Self::details).
+    #[must_use]
+    pub fn details(self, details: PlacementDetails) -> Self {
+        Self { details, ..self }
+    }
+}
+
+/// A plan with its details. Only a placement may be empty, because it has nothing left to create.
+struct Detailed(Plan, PlacementDetails);
+
+impl Options for Detailed {
+    fn read(reading: &mut Reading<'_>) -> Result<Self, Error> {
+        let (details, is_empty) = details_of_input(&reading.object.required("plan", "a plan")?)?;
+        Ok(Self(if is_empty { Plan::default() } else { Plan::read(reading)? }, details))
     }
 }
 
@@ -61,11 +79,10 @@ pub(crate) fn read<'a>(
     base: &'a ClusterModel<'_>,
     request: &Value,
 ) -> Result<(ClusterModel<'a>, (Plan, ValidateOptions)), Error> {
-    let (mut model, (plan, mut options)): (_, (_, ValidateOptions)) =
+    let (mut model, (Detailed(plan, details), mut options)): (_, (_, ValidateOptions)) =
         base.with_request(&SIGNATURE, request)?;
-    options.creates = options
-        .creates
-        .or(request.at("plan").map(|plan| model.scope.has_implied_topics || is_placement(plan)));
+    options.creates = options.creates.or(Some(model.scope.has_implied_topics || details.is_creation));
+    options.details = details;
     if request.at("plan").is_some_and(has_text_before_json) {
         let message = "the plan file has a comment, a byte order mark or other text before its JSON, so \
                        kafka-reassign-partitions rejects it; save only the JSON, as UTF-8";
@@ -80,16 +97,22 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns `INVALID_REQUEST` for an empty plan; `CONFLICTING_POD_RULES`.
     pub fn validate(&self, plan: &Plan, options: &ValidateOptions) -> Result<Validation, Error> {
-        let mut existing = BTreeSet::new();
-        let mut validation = self.review(plan, |review, _| {
-            if options.creates == Some(true) {
-                existing = self.accept_new_partitions(plan, &mut review.findings);
-            }
-            if let Some((current, sizes)) = self.topics().zip(self.sizes()) {
-                let ledger = Ledger::new(current, sizes, &self.disk_limits(options.max_disk_percent));
-                review.check_disks(&plan.rows(), current, sizes, ledger);
-            } else {
-                review.not_checked.push(NotChecked::DISKS);
+        let creates = options.creates.unwrap_or(options.details.is_creation);
+        if plan.entries.is_empty() && creates && options.details.is_creation {
+            return Ok(Validation { notes: self.notes_on(&PARTS), ..Validation::default() });
+        }
+        let mut rows = if creates { plan.rows() } else { Vec::new() };
+        sort_rows(&mut rows);
+        let (creations, existing) = self.creations_in(&rows, &options.details);
+        let mut validation = self.review(plan, |review, judge| {
+            let known = self.topics().zip(self.sizes());
+            let limits = self.disk_limits(options.max_disk_percent);
+            let mut ledger =
+                known.map(|(current, sizes)| Ledger::new(current, sizes, &limits)).unwrap_or_default();
+            review.check_creations(&creations, self.controller(judge), &mut ledger);
+            match known {
+                Some((current, sizes)) => review.check_disks(&plan.rows(), current, sizes, ledger),
+                None => review.not_checked.push(NotChecked::DISKS),
             }
             Ok(())
         })?;
@@ -97,35 +120,35 @@ impl ClusterModel<'_> {
         Ok(validation)
     }
 
-    /// Drops the findings about new partitions that directly follow those of their topic. Returns the topics in which
-    /// the plan would move a partition that exists.
-    fn accept_new_partitions<'p>(&self, plan: &'p Plan, findings: &mut Vec<Finding>) -> BTreeSet<&'p str> {
-        let planned: BTreeMap<_, _> = plan.entries.iter().map(|it| (it.key(), &it.replicas)).collect();
-        let (mut counts, mut existing) = (BTreeMap::new(), BTreeSet::new());
-        for ((topic, partition), replicas) in planned {
-            let (first, end) = counts.entry(topic).or_insert_with(|| {
-                // Nothing can be added to a topic of unknown length.
-                let count =
-                    self.topic(topic).map_or(Some(0), TopicState::known_partition_count).unwrap_or(i32::MAX);
-                (count, count)
-            });
-            if partition < *first {
-                let rows = self.topic(topic).map_or(&[][..], |state| &state.partitions);
-                let now = rows
-                    .binary_search_by_key(&partition, |row| row.partition)
-                    .ok()
-                    .and_then(|at| rows.get(at));
-                existing.extend(now.is_none_or(|now| now.replicas != *replicas).then_some(topic));
-            } else if partition == *end {
-                *end = end.saturating_add(1);
-            }
+    /// Returns the new partitions among sorted rows, and the topics in which they would move a partition that exists.
+    fn creations_in<'p>(
+        &'p self,
+        rows: &'p [Row<'p>],
+        details: &'p PlacementDetails,
+    ) -> (Vec<Creation<'p>>, Vec<&'p str>) {
+        let (mut creations, mut moved) = (Vec::new(), Vec::new());
+        for rows in rows.chunk_by(|left, right| left.topic == right.topic) {
+            let Some(Row { topic, .. }) = rows.first() else { continue };
+            let existing = self.topic(topic);
+            // Nothing can be added to a topic of unknown length.
+            let count = existing.map_or(Some(0), TopicState::known_partition_count);
+            let (old, new) =
+                rows.split_at(rows.partition_point(|row| count.is_none_or(|count| row.partition < count)));
+            let differs = |row: &Row<'_>| {
+                let partitions = existing.map_or(&[][..], |state| &state.partitions);
+                let at = partitions.binary_search_by_key(&row.partition, |now| now.partition);
+                at.ok().and_then(|at| partitions.get(at)).is_none_or(|now| now.replicas != row.replicas)
+            };
+            let is_taken = old.iter().any(differs);
+            moved.extend(is_taken.then_some(*topic));
+            let rows = if is_taken && details.is_creation && count.is_some() { rows } else { new };
+            creations.extend((!rows.is_empty()).then(|| Creation {
+                rows,
+                existing,
+                details: details.of(topic),
+            }));
         }
-        findings.retain(|it| {
-            let new = it.topic.as_deref().and_then(|topic| counts.get(topic)).zip(it.partition);
-            it.code != FindingCode::UnknownPartition
-                || !new.is_some_and(|((first, end), id)| (*first..*end).contains(&id))
-        });
-        existing
+        (creations, moved)
     }
 
     /// Checks a plan, and leaves its disks to `check_disks`.
@@ -191,6 +214,8 @@ adapter! {
         pub plan: Plan => plan,
         /// Whether the plan creates the partitions that do not exist yet.
         pub creates: bool = false => options.creates == Some(true),
+        /// The details of the placement that the plan comes from.
+        pub details: PlacementDetails = PlacementDetails::NONE => options.details,
     }
 
     /// Creates a request to check a plan on its own.
@@ -243,8 +268,11 @@ pub struct Validation {
 /// # Errors
 /// Returns `INVALID_REQUEST` for a plan without partitions; `CONFLICTING_POD_RULES`.
 pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
-    let options =
-        ValidateOptions { max_disk_percent: request.disks.max_percent, creates: Some(request.creates) };
+    let options = ValidateOptions {
+        max_disk_percent: request.disks.max_percent,
+        creates: Some(request.creates),
+        details: request.details.clone(),
+    };
     request.facts().model().validate(&request.plan, &options)
 }
 
@@ -260,20 +288,5 @@ fn has_text_before_json(plan: &Value) -> bool {
             parsed.text_at("format") == Some(Format::Reassignment.name())
                 && !notes_of_result(parsed, &[NoteCode::LinesSkipped]).is_empty()
         }
-    }
-}
-
-/// Returns whether the input is a result of `place`, or the plan that was saved from one.
-fn is_placement(plan: &Value) -> bool {
-    match (plan, plan.at("partitions")) {
-        (Value::Text(text), _) => {
-            (text.contains("\"startPartition\"") || text.contains(SAVED_PLAN))
-                && Value::from_json("plan", text)
-                    .is_ok_and(|value| !matches!(value, Value::Text(_)) && is_placement(&value))
-        }
-        (_, Some(Value::List(rows))) => {
-            rows.iter().all(|row| row.at("from") == Some(&Value::List(Vec::new())))
-        }
-        _ => plan.at("seed").is_some() && plan.at("topics").is_some(),
     }
 }

@@ -11,12 +11,12 @@ use crate::{
     error::{Error, ErrorCode},
     execute::RuleLog,
     formats::{
-        Half, Hints, Note, parse_broker_list, parse_topics_to_move, part_of_result, plan_from, read_input,
-        reject_empty, topic_name, topics_to_move_from,
+        Half, Hints, Note, SAVED_PLAN, details_from, own_json, parse_broker_list, parse_topics_to_move,
+        part_of_result, plan_from, read_input, reject_empty, topic_name, topics_to_move_from,
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
-    state::{ClusterFacts, ClusterState, Part, Plan, Row},
-    value::{Field, Object, Value},
+    state::{ClusterFacts, ClusterState, Part, PlacementDetails, Plan, Row},
+    value::{Field, Object, Top, Value},
 };
 
 /// A current or planned assignment.
@@ -121,6 +121,23 @@ pub(crate) fn plan_or_nothing(
         return Ok(Plan::default());
     }
     plan_from_input(field, half, notes)
+}
+
+/// Reads the details of a placement or saved plan, and returns whether it is one that has nothing to create.
+pub(crate) fn details_of_input(field: &Field<'_>) -> Result<(PlacementDetails, bool), Error> {
+    let read = |field: &Field<'_>| {
+        let details = details_from(field)?;
+        let rows = field.value().at("partitions").or(field.value().at("topics"));
+        let is_empty = details.is_creation && matches!(rows, Some(Value::List(rows)) if rows.is_empty());
+        Ok((details, is_empty))
+    };
+    match field.value() {
+        Value::Text(text) if text.contains("\"seed\"") || text.contains(SAVED_PLAN) => {
+            let path = field.path();
+            read(&Top::of_text(&path, &own_json(&path, text).unwrap_or(Value::Null)).field())
+        }
+        _ => read(field),
+    }
 }
 
 /// Reads topic names: a list, or a topics-to-move file.

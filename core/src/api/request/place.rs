@@ -6,7 +6,7 @@ use serde::de::{Deserialize, Deserializer, Error as _};
 use crate::{
     cluster::{Broker, BrokerOrder},
     error::{Error, ErrorCode},
-    formats::{brokers_from, canary_from, exempting, rule_from},
+    formats::{TopicFiles, brokers_from, canary_from, exempting, rule_from},
     limits::{MAX_NAME_BYTES, MAX_RULES, MAX_TOPICS},
     placement::{CanarySpec, Exemptions, IsolationRule, Spread},
     planning::place::request::{Algorithm, OnError, Partitions, PlaceRequest, TopicRequest},
@@ -27,6 +27,27 @@ const OPTIONS: [&str; 9] = [
     "fixedStartIndex",
 ];
 
+/// The options, and the fields of a topic, that only the full library supports.
+pub(crate) const FULL_OPTIONS: [&str; 6] = [
+    "balance",
+    "brokerIds",
+    "excludeBrokers",
+    "maxDiskPercent",
+    "defaultPartitions",
+    "defaultReplicationFactor",
+];
+pub(crate) const FULL_TOPIC_FIELDS: [&str; 2] = ["configs", "expectedBytes"];
+
+pub(crate) const TOPIC_FIELDS: [&str; 7] = [
+    "name",
+    "partitions",
+    "totalPartitions",
+    "replicationFactor",
+    "startPartition",
+    "configs",
+    "expectedBytes",
+];
+
 pub(crate) const BROKER_ORDERS: [(&str, BrokerOrder); 2] =
     [("controller", BrokerOrder::Controller), ("given", BrokerOrder::Given)];
 
@@ -40,16 +61,15 @@ impl PlaceRequest {
     pub fn from_value(value: &Value) -> Result<Self, Error> {
         let top = Top::new("", value);
         let object = Self::open(&top.field())?;
-        if let Some(current) = object.get("current")? {
-            let what = format_args!("supported only by place in the full library");
-            return Err(current.error(ErrorCode::InvalidRequest, what));
-        }
+        reject_full(&object, &["current"])?;
+        reject_full(&object, &FULL_OPTIONS)?;
         Self::read_whole(&object)
     }
 
     /// Checks that a place request has only known fields.
     pub(crate) fn open<'a>(field: &Field<'a>) -> Result<Object<'a>, Error> {
-        field.object("a place request", &Self::known(&["bestOf", "current"]))
+        field
+            .object("a place request", &Self::known(&[&["bestOf"], &FULL_OPTIONS[..], &["current"]].concat()))
     }
 
     /// Reads every field except `current`.
@@ -69,7 +89,10 @@ impl PlaceRequest {
     pub(crate) fn from_object(object: &Object<'_>) -> Result<Self, Error> {
         let brokers = plain_brokers(&object.required("brokers", "a list of brokers")?)?;
         let mut topics = Vec::new();
-        for topic in object.required("topics", "a list of topics")?.list("topics", MAX_TOPICS)? {
+        let list = object.required("topics", "a list of topics")?;
+        reject_file(&list)?;
+        for topic in list.list("topics", MAX_TOPICS)? {
+            reject_file(&topic)?;
             topics.push(topic_from(&topic)?);
         }
         let mut request = Self::new(brokers, topics, 0);
@@ -142,18 +165,44 @@ pub(crate) fn plain_brokers(field: &Field<'_>) -> Result<Vec<Broker>, Error> {
     brokers_from(field)
 }
 
-pub(crate) fn topic_from(field: &Field<'_>) -> Result<TopicRequest, Error> {
-    let known = ["name", "partitions", "totalPartitions", "replicationFactor", "startPartition"];
-    let object = field.object("a topic", &known)?;
-    let name = object.text("name", "the topic's name", MAX_NAME_BYTES)?;
-    let partitions = partitions_in(&object)?;
-    let factor = object.required("replicationFactor", "an integer from 1 to 32767")?;
+/// Rejects these fields, unless they are `false`.
+fn reject_full(object: &Object<'_>, names: &[&'static str]) -> Result<(), Error> {
+    for name in names {
+        if let Some(field) = object.get(name)?.filter(|it| !matches!(it.value(), Value::Bool(false))) {
+            return Err(field.error(
+                ErrorCode::InvalidRequest,
+                format_args!("supported only by place in the full library"),
+            ));
+        }
+    }
+    Ok(())
+}
+
+fn reject_file(field: &Field<'_>) -> Result<(), Error> {
+    if !TopicFiles::is_file(field.value()) {
+        return Ok(());
+    }
+    Err(field.error(
+        ErrorCode::InvalidRequest,
+        format_args!("a file is supported only by place in the full library"),
+    ))
+}
+
+fn topic_from(field: &Field<'_>) -> Result<TopicRequest, Error> {
+    let object = field.object("a topic", &TOPIC_FIELDS)?;
+    reject_full(&object, &FULL_TOPIC_FIELDS)?;
     Ok(TopicRequest {
-        name: name.to_owned(),
-        partitions,
-        replication_factor: factor.count(i16::MAX.into(), ErrorCode::InvalidReplicationFactor)?,
+        name: object.text("name", "the topic's name", MAX_NAME_BYTES)?.to_owned(),
+        partitions: partitions_in(&object)?,
+        replication_factor: factor_in(&object)?,
         start_partition: object.optional_id("startPartition")?.unwrap_or(0),
     })
+}
+
+/// Reads `replicationFactor`.
+pub(crate) fn factor_in(object: &Object<'_>) -> Result<i16, Error> {
+    let factor = object.required("replicationFactor", "an integer from 1 to 32767")?;
+    factor.count(i16::MAX.into(), ErrorCode::InvalidReplicationFactor)
 }
 
 /// Reads `partitions` or `totalPartitions`.

@@ -4,10 +4,10 @@ use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{
     adopt::adopt,
-    create::creations,
+    create::{first_creations, review_creations, summary_of_creations},
     directories::check_directories,
     drained::drain_records,
-    journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun, VERSION},
+    journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun, version_for},
     leftovers::leftovers,
     outcome::progress,
     pace::Pace,
@@ -20,7 +20,7 @@ use super::{
 use crate::{
     analysis::{
         DiskLimits, Finding, FindingCode, Judge, Ledger, NotChecked, PlanOptions, Reassignment, Review,
-        Severity, Sizes, check_plan,
+        Severity, Sizes,
     },
     cluster::BrokerId,
     error::{Error, count_of, named},
@@ -87,8 +87,7 @@ pub(super) fn begin(
                 "the size of a partition is unknown, so its move would wait; check that its brokers respond";
             review.findings.push(Finding::new(FindingCode::PartialView, Severity::Warning, message));
         }
-        let new_rows: Vec<Row<'_>> = new.iter().map(|target| target.row()).collect();
-        review.findings.extend(check_plan(&new_rows, Some(judge), None, options)?);
+        review_creations(&mut review, &new, plan, request, observed, judge, &sizes)?;
         // The window keeps every disk under the limit.
         review.findings.retain(|finding| finding.code != FindingCode::DiskPeak);
         if adopted > 0 {
@@ -115,7 +114,7 @@ pub(super) fn begin(
         plan: (!rows.is_empty()).then(|| Plan::of(&rows)),
         rollback: (!rows.is_empty()).then(|| reversed(&targets, run.cluster_id.clone()).to_json()),
         records: ruled.judged(|judge| drain_records(observed, &moved, judge))?,
-        creations: creations(&mut survey(&mut run.topics.clone(), observed)),
+        creations: first_creations(&mut survey(&mut run.topics.clone(), observed)),
         journal: Some(ApplyJournal(run)),
         ..step
     })
@@ -128,11 +127,13 @@ pub(super) fn new_run(
     plan: &SavedPlan,
     targets: &[Target],
 ) -> (Run, usize) {
-    let mut topics: Vec<TopicRun> =
-        targets.chunk_by(|left, right| left.topic == right.topic).filter_map(topic_run).collect();
+    let mut topics: Vec<TopicRun> = targets
+        .chunk_by(|left, right| left.topic == right.topic)
+        .filter_map(|it| topic_run(it, plan))
+        .collect();
     let adopted = topics.iter_mut().map(|topic| adopt(topic, observed)).sum();
     let run = Run {
-        podstripe_apply: VERSION,
+        podstripe_apply: version_for(&topics),
         cluster_id: observed.snapshot.cluster_id.clone(),
         plan: plan.digest(),
         phase: Phase::Moving,
@@ -231,7 +232,9 @@ fn resolve(
                 .map(|from| format!("{}, but the plan starts from {}", has(&now.replicas), from.to_json())),
         };
         if let Some(change) = change {
-            findings.push(about(&target, FindingCode::PlanStale, &change));
+            let is_repeated =
+                target.is_new() && findings.last().is_some_and(|it| it.topic.as_ref() == Some(&target.topic));
+            findings.extend((!is_repeated).then(|| about(&target, FindingCode::PlanStale, &change)));
         } else if now.is_none_or(|now| now.is_moving() || now.replicas != target.replicas) {
             open.push(targets.len());
         }
@@ -245,7 +248,7 @@ fn about(target: &Target, code: FindingCode, what: &str) -> Finding {
     Finding::new(code, Severity::Error, message).with_topic(&target.topic).with_partition(target.partition)
 }
 
-fn topic_run(targets: &[Target]) -> Option<TopicRun> {
+fn topic_run(targets: &[Target], plan: &SavedPlan) -> Option<TopicRun> {
     let first = targets.first()?;
     let entry = |target: &Target| Move {
         partition: target.partition,
@@ -259,7 +262,9 @@ fn topic_run(targets: &[Target]) -> Option<TopicRun> {
         low: None,
     };
     let moves = targets.iter().map(entry).collect();
-    Some(TopicRun { name: first.topic.clone(), id: first.topic_id.clone(), throttled_before: None, moves })
+    let (name, id) = (first.topic.clone(), first.topic_id.clone());
+    let configs = plan.topic_configs.get(&name).cloned().unwrap_or_default();
+    Some(TopicRun { name, id, throttled_before: None, moves, configs })
 }
 
 /// Makes errors of the findings that need consent and lack it, and warnings of the others.
@@ -338,14 +343,7 @@ fn summary(moved: &[&Target], new: &[&Target], adopted: usize, clears_throttles:
             if adopted > 0 { format!(", including {adopted} already in progress") } else { String::new() };
         parts.push(format!("reassign {}{running}", count_of("partition", moved.len())));
     }
-    for topic in new.chunk_by(|left, right| left.topic == right.topic) {
-        let Some(Target { topic: name, partition, .. }) = topic.first() else { continue };
-        let count = count_of("partition", topic.len());
-        parts.push(match partition {
-            0 => format!("create topic {name} with {count}"),
-            _ => format!("add {count} to topic {name}, which changes the partition of existing keys"),
-        });
-    }
+    parts.extend(summary_of_creations(new));
     parts.extend(clears_throttles.then(|| CLEAR.into()));
     parts.join("; ")
 }

@@ -1,34 +1,67 @@
-//! Creates the topics and partitions of a placement.
+//! Checks and creates the topics and partitions of a placement.
 //!
 //! The controller rejects a request that writes more than 10,000 records: one for each topic, config and partition.
 
-use alloc::vec::Vec;
+use alloc::{format, string::String, vec::Vec};
 
 use super::{
     journal::Mark,
+    request::ApplyRequest,
     survey::{Position, Tracked},
 };
-use crate::execute::{ActionKind, ClusterAction};
+use crate::{
+    analysis::{
+        Controller, Creation, DiskLimits, Finding, FindingCode, Judge, Ledger, NotChecked, PlanOptions,
+        Review, Severity, Sizes, check_plan,
+    },
+    error::{Error, count_of, listed},
+    execute::{ActionKind, ClusterAction, SavedPlan, observed::Observed, saved_plan::Target},
+    limits::MAX_TOPIC_CONFIGS,
+    state::{Details, Row},
+    value::brief,
+};
 
 const MAX_TOPICS: usize = 200;
 const MAX_PARTITIONS: usize = 5_000;
+/// The rest of the controller's limit is for the configs that a driver adds.
+const MAX_CONFIGS: usize = 2 * MAX_TOPIC_CONFIGS;
+/// The most topics that the summary of a run describes one by one.
+const MOST_DESCRIBED: usize = 3;
 
 /// Returns one action for the pending new partitions of each topic that fits this step.
 pub(super) fn creations(moves: &mut [Tracked<'_, '_>]) -> Vec<ClusterAction> {
-    let (mut actions, mut room) = (Vec::new(), MAX_PARTITIONS);
+    creations_within(moves, MAX_TOPICS, (MAX_PARTITIONS, MAX_CONFIGS))
+}
+
+/// Returns the first action of every topic.
+pub(super) fn first_creations(moves: &mut [Tracked<'_, '_>]) -> Vec<ClusterAction> {
+    creations_within(moves, usize::MAX, (usize::MAX, usize::MAX))
+}
+
+/// `room` is for partitions and configs.
+fn creations_within(
+    moves: &mut [Tracked<'_, '_>],
+    topics: usize,
+    mut room: (usize, usize),
+) -> Vec<ClusterAction> {
+    let mut actions = Vec::new();
     for topic in moves.chunk_by_mut(|left, right| left.name == right.name) {
         let pending =
             topic.iter_mut().filter(|it| it.position == Position::Pending && it.entry.from.is_empty());
         // Only a topic that fits no step is split, because its keys change partition when it grows.
         let pending: Vec<_> = pending.take(MAX_PARTITIONS).collect();
-        let Some(first) = pending.first().filter(|_| pending.len() <= room && actions.len() < MAX_TOPICS)
+        let Some(first) = pending.first().filter(|_| actions.len() < topics) else { continue };
+        let Some(rest) = room.0.checked_sub(pending.len()).zip(room.1.checked_sub(first.configs.len()))
         else {
             continue;
         };
-        room -= pending.len();
-        let kind =
-            if first.entry.partition == 0 { ActionKind::CreateTopic } else { ActionKind::AddPartitions };
+        room = rest;
+        let is_new = first.entry.partition == 0;
+        let kind = if is_new { ActionKind::CreateTopic } else { ActionKind::AddPartitions };
         let mut action = ClusterAction::on(kind, first.name, first.entry.partition);
+        if is_new {
+            action.configs.clone_from(first.configs);
+        }
         for tracked in pending {
             action.assignment.push(tracked.entry.to.clone());
             tracked.entry.advance(Mark::Submitted);
@@ -37,4 +70,87 @@ pub(super) fn creations(moves: &mut [Tracked<'_, '_>]) -> Vec<ClusterAction> {
         actions.push(action);
     }
     actions
+}
+
+/// Adds the findings about the partitions that are still to be created, and those that Kafka has reported.
+pub(super) fn review_creations(
+    review: &mut Review,
+    new: &[&Target],
+    plan: &SavedPlan,
+    request: &ApplyRequest,
+    observed: &Observed<'_>,
+    judge: &Judge<'_>,
+    sizes: &Sizes,
+) -> Result<(), Error> {
+    if new.is_empty() {
+        return Ok(());
+    }
+    let rows: Vec<Row<'_>> = new.iter().map(|target| target.row()).collect();
+    let options = PlanOptions { min_isr: None, kafka_version: observed.version };
+    review.findings.extend(check_plan(&rows, Some(judge), None, options)?);
+    let with_details = |rows: &'_ [Row<'_>]| {
+        let configs =
+            rows.first().and_then(|row| plan.topic_configs.get(row.topic)).cloned().unwrap_or_default();
+        Details { configs: configs.into_iter().collect(), ..Details::default() }
+    };
+    let topics: Vec<_> =
+        rows.chunk_by(|left, right| left.topic == right.topic).map(|it| (it, with_details(it))).collect();
+    let creations = topics.iter().map(|(rows, details)| {
+        let existing = rows.first().and_then(|row| observed.topics.get(row.topic)).copied();
+        Creation { rows, existing, details }
+    });
+    let cluster = Controller {
+        judge: Some(judge),
+        current: Some(observed.state),
+        min_isr: request.cluster.settings.min_insync_replicas,
+        version: Some(observed.version),
+    };
+    // Only a limit that the user gives rejects a creation.
+    let limits =
+        DiskLimits { capacities: request.cluster.disks.clone(), max_percent: request.max_disk_percent };
+    review.check_creations(
+        &creations.collect::<Vec<_>>(),
+        cluster,
+        &mut Ledger::new(observed.state, sizes, &limits),
+    );
+    // The run sends several requests, and its driver asks Kafka.
+    review.findings.retain(|finding| finding.code != FindingCode::RequestTooLarge);
+    review.not_checked.retain(|check| *check != NotChecked::POLICIES);
+    for failure in &request.failures {
+        let Some(topic) = &failure.topic else { continue };
+        let message = format_args!("{}: Kafka rejects this: {}", brief(topic), failure.error);
+        review
+            .findings
+            .push(Finding::new(FindingCode::CreationRejected, Severity::Error, message).with_topic(topic));
+    }
+    Ok(())
+}
+
+/// Describes the new partitions for the question before a run.
+pub(super) fn summary_of_creations(new: &[&Target]) -> Vec<String> {
+    const KEYS: &str = "which changes the partition of existing keys";
+    let topics = new.chunk_by(|left, right| left.topic == right.topic);
+    let topics: Vec<_> = topics.filter_map(|it| Some((*it.first()?, it.len()))).collect();
+    let describe = |topics: &[(&Target, usize)]| {
+        let count = count_of("partition", topics.iter().map(|(_, count)| count).sum::<usize>());
+        let names = match topics {
+            [(only, _)] => format!("topic {}", only.topic),
+            _ => format!(
+                "{} ({})",
+                count_of("topic", topics.len()),
+                listed(topics.iter().map(|(it, _)| &it.topic))
+            ),
+        };
+        let (first, _) = topics.first()?;
+        Some(if first.partition == 0 {
+            format!("create {names} with {count}")
+        } else {
+            format!("add {count} to {names}, {KEYS}")
+        })
+    };
+    if topics.len() <= MOST_DESCRIBED {
+        return topics.chunks(1).filter_map(describe).collect();
+    }
+    let (created, grown): (Vec<_>, Vec<_>) = topics.into_iter().partition(|(first, _)| first.partition == 0);
+    [describe(&created), describe(&grown)].into_iter().flatten().collect()
 }

@@ -1,6 +1,6 @@
 //! The stored state of a run. Changing these types changes the journal's format.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use serde::{Deserialize, Serialize};
 
 use crate::{
@@ -8,8 +8,13 @@ use crate::{
     execute::{journal::journal, observed::Baseline},
 };
 
-/// The format version.
-pub(super) const VERSION: u32 = 2;
+/// The newest format version.
+const VERSION: u32 = 3;
+
+/// Returns the oldest version that holds these topics, so that older releases can resume a run without configs.
+pub(super) fn version_for(topics: &[TopicRun]) -> u32 {
+    if topics.iter().all(|topic| topic.configs.is_empty()) { 2 } else { VERSION }
+}
 
 journal! {
     /// The state of a run of [`apply_step`](crate::api::apply_step), including the throttles to restore.
@@ -105,6 +110,9 @@ pub(super) struct TopicRun {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) throttled_before: Option<[String; 2]>,
     pub(super) moves: Vec<Move>,
+    /// The configs to create the topic with.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) configs: BTreeMap<String, String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -153,6 +161,14 @@ pub(super) enum Mark {
     /// At its target, but the preferred leader may still have to be elected.
     Moved,
     Done,
+}
+
+impl Run {
+    /// Returns whether the run only creates partitions. It then leaves nothing to restore, so another may replace it.
+    pub(super) fn only_creates(&self) -> bool {
+        let mut moves = self.topics.iter().flat_map(|topic| &topic.moves).peekable();
+        self.rates.is_empty() && moves.peek().is_some() && moves.all(|entry| entry.from.is_empty())
+    }
 }
 
 impl Move {

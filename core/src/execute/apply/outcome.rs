@@ -122,7 +122,11 @@ pub(super) fn unfinished(moves: &[Tracked<'_, '_>]) -> Vec<Finding> {
         let finding = Finding::new(code, Severity::Error, format_args!("{}: {what}", tracked.label()));
         Some(finding.with_topic(tracked.name).with_partition(entry.partition))
     };
-    moves.iter().filter_map(finding).collect()
+    let mut findings: Vec<_> =
+        moves.iter().filter_map(|it| Some((finding(it)?, it.entry.from.is_empty()))).collect();
+    // Kafka creates the new partitions of a topic together.
+    findings.dedup_by(|(next, is_new), (first, was_new)| *is_new && *was_new && next.topic == first.topic);
+    findings.into_iter().map(|(finding, _)| finding).collect()
 }
 
 /// Reports the rates that could not be restored, and forgets those of unregistered brokers. Returns whether the run

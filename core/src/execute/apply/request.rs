@@ -20,7 +20,7 @@ pub struct ApplyRequest {
     pub journal: Option<ApplyJournal>,
     /// Whether this is a driver's first call. Time limits then start again.
     pub first: bool,
-    /// The actions of the previous step that Kafka rejected.
+    /// The actions of the previous step that Kafka rejected, or with a new plan, the creations that it would reject.
     pub failures: Vec<ActionFailure>,
     /// The pods, racks and rules that the plan is validated against.
     pub rules: Option<RuledCluster>,

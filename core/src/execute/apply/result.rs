@@ -45,7 +45,7 @@ pub struct ApplyStep {
     pub not_checked: Vec<NotChecked>,
     /// Before a run, the data and disk use of each broker that reported its log directories.
     pub disks: Vec<BrokerDisk>,
-    /// With the status `confirm`, the first actions that will create topics or partitions, for Kafka to validate.
+    /// With the status `confirm`, the first action for each topic that is created or grows, for Kafka to validate.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub creations: Vec<ClusterAction>,
     /// If not empty, the next snapshot needs only these topics and those that are being reassigned.

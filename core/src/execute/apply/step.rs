@@ -9,7 +9,7 @@ use super::{
     cancel::cancellations,
     elect::elections,
     focus::{carry_bytes, has_skipped, keep_skipped, next_topics},
-    journal::{AGREEING, ApplyJournal, Mark, Phase, Run, TopicRun, VERSION},
+    journal::{AGREEING, ApplyJournal, Mark, Phase, Run, TopicRun, version_for},
     leftovers::{clear, leftovers},
     outcome::{add_pace, conclusion, progress, unfinished},
     pace::Pace,
@@ -64,6 +64,9 @@ pub fn apply_step(request: &ApplyRequest) -> Result<ApplyStep, Error> {
     match (unfinished, &request.plan) {
         (None, _) if request.cancel => Ok(cancel_without_journal(request, &observed)),
         (Some(run), _) if request.cancel => Ok(advance(request, &observed, run.clone())),
+        (Some(run), Some(plan)) if run.only_creates() && run.plan != plan.digest() => {
+            begin(request, &observed, plan, None)
+        }
         (Some(run), Some(plan)) if run.phase != Phase::Closed && run.plan != plan.digest() => {
             let message =
                 "the journal holds an unfinished run of another plan; resume it with that plan, or cancel it";
@@ -265,7 +268,7 @@ impl Throttled {
 }
 
 fn adopt_options(run: &mut Run, request: &ApplyRequest) {
-    run.podstripe_apply = VERSION;
+    run.podstripe_apply = version_for(&run.topics);
     run.throttle = request.throttle.or(run.throttle.filter(|_| !request.unthrottled));
     run.shares_slots &= request.max_moves_per_broker.is_none();
     run.may_block_writes |= request.allow_blocked_writes;

@@ -1,6 +1,6 @@
 //! Compares each move of a run with the cluster.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{
     journal::{Mark, Move, TopicRun},
@@ -34,6 +34,7 @@ pub(super) enum Position {
 /// A move with the current state of its partition.
 pub(super) struct Tracked<'r, 'a> {
     pub(super) name: &'r str,
+    pub(super) configs: &'r BTreeMap<String, String>,
     pub(super) entry: &'r mut Move,
     pub(super) position: Position,
     pub(super) current: Option<(&'a TopicState, &'a PartitionState)>,
@@ -100,7 +101,7 @@ pub(super) fn count_failures(topics: &mut [TopicRun], failures: &[ActionFailure]
 /// Finds the position of every move, and advances the marks of those seen to have progressed.
 pub(super) fn survey<'r, 'a>(topics: &'r mut [TopicRun], observed: &Observed<'a>) -> Vec<Tracked<'r, 'a>> {
     let mut all = Vec::with_capacity(topics.iter().map(|topic| topic.moves.len()).sum());
-    for TopicRun { name, id, moves, .. } in topics {
+    for TopicRun { name, id, moves, configs, .. } in topics {
         let topic = topic_of(observed, name, id.as_ref());
         let mut first_new = moves.iter().find(|entry| entry.from.is_empty()).map(|entry| entry.partition);
         let count = i32::try_from(topic.map_or(0, |topic| topic.partitions.len())).ok();
@@ -123,7 +124,7 @@ pub(super) fn survey<'r, 'a>(topics: &'r mut [TopicRun], observed: &Observed<'a>
                 }
                 _ => {}
             }
-            all.push(Tracked { name, entry, position, current: topic.zip(now), has_arrived });
+            all.push(Tracked { name, configs, entry, position, current: topic.zip(now), has_arrived });
         }
     }
     all

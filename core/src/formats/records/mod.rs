@@ -20,8 +20,10 @@ mod fields;
 mod groups;
 mod ignored;
 mod members;
+mod new_configs;
 mod operations;
 mod parsed_log_dirs;
+mod placed_details;
 mod placed_rows;
 mod plan;
 mod published;
@@ -47,14 +49,16 @@ pub(super) use fields::{
 pub(crate) use groups::{groups_from, names_from};
 pub(super) use ignored::Ignored;
 pub(super) use members::id_in_key;
+pub(crate) use new_configs::new_configs_from;
 pub(crate) use operations::{
     capacities_from, described_quorum_from, disks_from, quorum_from, throttles_from,
 };
 pub(super) use parsed_log_dirs::parsed_log_dirs_from;
+pub(crate) use placed_details::{details_from, is_placement};
 pub(crate) use placed_rows::placed_rows;
 pub use plan::reassignment_json;
 pub(crate) use plan::write_reassignment;
-pub(crate) use plan::{SAVED_PLAN, plan_from};
+pub(crate) use plan::{SAVED_PLAN, TOPIC_CONFIGS, plan_from};
 pub(crate) use published::publication_in;
 pub(crate) use rows::{check_rows, check_whole, nothing, one_topic, rows_of_topic};
 pub(super) use rules::shown;

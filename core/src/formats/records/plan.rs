@@ -17,6 +17,8 @@ use crate::{
 
 /// The field that marks a plan saved with its starting state, and holds the version of that format.
 pub(crate) const SAVED_PLAN: &str = "podstripePlan";
+/// The field of a saved plan that has the configs of new topics. Such a plan has version 2, which Kafka's tool rejects.
+pub(crate) const TOPIC_CONFIGS: &str = "topicConfigs";
 
 /// Formats a plan byte for byte as Kafka's tool prints it: compact, keys in its order, sorted by topic and partition;
 /// log directories are `"any"` where they are not known.
@@ -85,7 +87,11 @@ pub(crate) fn write_reassignment<'a, E>(
 pub(crate) fn plan_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Plan, Error> {
     let mut ignored = Ignored::default();
     let what = "a reassignment plan {version, partitions}";
-    let list = versioned(field, what, "partitions", "a list of partitions", &mut ignored)?;
+    let list = if field.value().at(SAVED_PLAN).is_some_and(|version| version.is_int(2)) {
+        field.open_object(what)?.required("partitions", "a list of partitions")?
+    } else {
+        versioned(field, what, "partitions", "a list of partitions", &mut ignored)?
+    };
     let mut plan = Plan::default();
     let most = usize::try_from(MAX_PARTITIONS).unwrap_or(usize::MAX);
     for entry in list.list("partitions", most)? {

@@ -22,7 +22,7 @@ use crate::{
 
 /// A kind of file, for finding it in a text.
 pub(crate) struct Wanted<'a> {
-    /// The field that no other kind has; empty for a list.
+    /// The field that no other kind has; empty for a list, and `*` for any kind.
     pub key: &'a str,
     /// What it is called in errors.
     pub name: &'a str,
@@ -128,6 +128,7 @@ fn in_place(piece: Piece<'_>) -> String {
 /// Refuses what is known to be a file of another kind.
 pub(crate) fn check_kind(source: &str, value: Value, wanted: &Wanted<'_>) -> Result<Value, Error> {
     if matches!(value, Value::Map(_))
+        && wanted.key != "*"
         && !value.entries().iter().any(|(key, _)| key == wanted.key)
         && let Some(kind) = kind_of_json(&value)
     {
@@ -140,4 +141,9 @@ pub(crate) fn check_kind(source: &str, value: Value, wanted: &Wanted<'_>) -> Res
 pub(crate) fn error_at(source: &str, piece: Piece<'_>, what: impl Display) -> Error {
     let first = piece.text.lines().next().unwrap_or_default();
     line_error(source, piece.line, ErrorCode::ParseError, what, first)
+}
+
+/// Reads the one piece of JSON in a text that podstripe wrote, whatever has been pasted around it.
+pub(crate) fn own_json(source: &str, text: &str) -> Result<Value, Error> {
+    read_json(source, text, &Wanted { key: "*", name: "a plan", known_lines: &[] }, &mut Vec::new())
 }

@@ -42,6 +42,7 @@ pub(crate) use error::refused;
 pub(super) use error::{invalid, listed_twice, shown_line};
 pub use format::Format;
 pub(super) use joined::Joined;
+pub(crate) use json_file::own_json;
 pub(super) use json_file::{
     Wanted, check_kind, error_at, json_alone, note_skipped, only_piece, read_as, read_json, value_of,
 };

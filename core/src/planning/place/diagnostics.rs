@@ -131,3 +131,17 @@ pub(crate) fn on_fenced(cluster: &Cluster, topics: &[TopicAnswer]) -> Option<Pla
         "fenced, but assigned replicas; those partitions start under-replicated",
     )
 }
+
+/// Warns if the brokers are in several pods that no rule keeps apart.
+pub(crate) fn pods_without_rule(request: &PlaceRequest) -> Option<PlacementWarning> {
+    let has_rule =
+        request.canary.as_ref().is_some_and(|canary| canary.interval > 0) || !request.rules.is_empty();
+    let mut pods = request.brokers.iter().filter_map(|broker| broker.pod.as_deref());
+    let first = pods.next()?;
+    (!has_rule && pods.any(|pod| pod != first)).then(|| {
+        PlacementWarning::new(
+            WarningCode::PodsWithoutRule,
+            "the brokers are in several pods and no canary or other rule is given, so partitions are placed in all of them",
+        )
+    })
+}

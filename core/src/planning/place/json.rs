@@ -20,12 +20,16 @@
 //! A topic that failed under `errors: "report"` has `name` and `error` alone. `eligible` of a spec is a place in
 //! `eligible` of the answer: a set of a thousand brokers is written once, not once for each spec.
 
-use alloc::vec::Vec;
+use alloc::{
+    string::{String, ToString as _},
+    vec::Vec,
+};
 use serde::{Serialize, Serializer};
 
 use super::{
     exposure::{Exposure, PodIndex},
-    request::{Algorithm, spread_name},
+    report::{Balance, ExistingTopic},
+    request::spread_name,
     result::Placement,
     topic::{TopicAnswer, TopicPlacement},
     warning::PlacementWarning,
@@ -35,16 +39,26 @@ use crate::{
     cluster::BrokerId,
     error::Error,
     placement::{Assignment, EligibleSet, Spread},
-    value::{Complete, Decimal, Note},
+    state::as_configs,
+    value::{Complete, Decimal, Note, Number, ToJson as _, WithNumbers},
 };
 
 impl Serialize for Placement {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        PlacementData::new(self, Lists::Within).serialize(serializer)
+        PlacementData::<true>::new(self, Lists::Within).serialize(serializer)
     }
 }
 
-crate::schema::schema_as!(Placement => PlacementData<'static>);
+impl Placement {
+    /// Returns the JSON without `balance` and `existing`, so that `podstripe/place` links no code for them.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn to_subset_json(&self) -> String {
+        PlacementData::<false>::new(self, Lists::Within).to_json()
+    }
+}
+
+crate::schema::schema_as!(Placement => PlacementData<'static, true>);
 
 /// Where the two lists of a topic are that grow with its partitions: its replicas and its specs.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -61,12 +75,13 @@ pub(crate) enum Lists {
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
 #[serde(rename = "Placement")]
-pub(crate) struct PlacementData<'a> {
+pub(crate) struct PlacementData<'a, const FULL: bool> {
     /// The random seed. The same request and seed give the same placement.
     #[cfg_attr(feature = "schema", schemars(with = "Decimal"))]
     seed: Option<Decimal>,
     /// The placement algorithm.
-    algorithm: Algorithm,
+    #[cfg_attr(feature = "schema", schemars(with = "super::request::Algorithm"))]
+    algorithm: &'static str,
     /// How partitions were passed to the placer.
     #[serde(serialize_with = "spread_name")]
     #[cfg_attr(feature = "schema", schemars(with = "crate::planning::place::request::SpreadName"))]
@@ -84,22 +99,36 @@ pub(crate) struct PlacementData<'a> {
     /// Notes about the input. Omitted if there are none.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
     notes: &'a [Note],
+    /// With `balance`, the load of the whole cluster before and after.
+    #[serde(skip_serializing_if = "is_omitted::<FULL, _>")]
+    #[cfg_attr(feature = "schema", schemars(with = "Option<Balance>"))]
+    balance: Option<WithNumbers<'a, Balance>>,
+    /// With a topics file, its topics that the cluster already has.
+    #[serde(skip_serializing_if = "is_omitted::<FULL, _>")]
+    existing: Option<&'a [ExistingTopic]>,
 }
 
-impl<'a> PlacementData<'a> {
-    /// Only shares have numbers here, and they write their own. This keeps the adapter out of `podstripe/place`.
+#[expect(clippy::ref_option, reason = "serde passes a reference to the field")]
+const fn is_omitted<const FULL: bool, T>(field: &Option<T>) -> bool {
+    !FULL || field.is_none()
+}
+
+impl<'a, const FULL: bool> PlacementData<'a, FULL> {
+    /// The fields write their own numbers, so that the adapter does not visit each replica.
     pub(crate) fn new(placement: &'a Placement, lists: Lists) -> Complete<Self> {
-        let Placement { seed, algorithm, spread, eligible, topics, warnings, .. } = placement;
+        let Placement { seed, spread, eligible, topics, warnings, .. } = placement;
         let pods = placement.pod_index();
         Complete(Self {
             seed: seed.map(Decimal::from),
-            algorithm: *algorithm,
+            algorithm: placement.algorithm_name(),
             spread: *spread,
             eligible: eligible.iter().map(EligibleSetData::from).collect(),
             topics: topics.iter().map(|topic| TopicData::new(placement, topic, &pods, lists)).collect(),
             load: (lists == Lists::Within).then(|| placement.load()),
             warnings,
             notes: &placement.notes,
+            balance: placement.balance.as_ref().map(WithNumbers::all),
+            existing: placement.existing.as_deref(),
         })
     }
 }
@@ -160,6 +189,19 @@ struct PlacedTopic<'a> {
     specs: Option<Specs<'a>>,
     /// The share of the topic that each isolated pod can affect.
     exposure: Vec<Exposure<'a>>,
+    /// The configs to create the topic with.
+    #[serde(serialize_with = "as_configs", skip_serializing_if = "<[_]>::is_empty")]
+    #[cfg_attr(feature = "schema", schemars(with = "alloc::collections::BTreeMap<String, String>"))]
+    configs: &'a [(String, String)],
+    /// The expected size of each new replica in bytes, if the topic states its size.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    partition_bytes: Option<Decimal>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "schema", schemars(skip))]
+    partition_bytes_number: Option<Number>,
+    /// The replicas of the partitions that a growing topic already has, if the cluster shows them.
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
+    existing_replicas: &'a [Vec<BrokerId>],
 }
 
 impl<'a> TopicData<'a> {
@@ -177,6 +219,10 @@ impl<'a> TopicData<'a> {
             replicas: is_within.then_some(Rows(&placed.assignment)),
             specs: is_within.then_some(Specs { placement, topic: placed }),
             exposure: pods.exposure(&placement.isolated_pods, placed),
+            configs: &placed.configs,
+            partition_bytes: placed.partition_bytes.map(Into::into),
+            partition_bytes_number: placed.partition_bytes.map(|bytes| Number::of(&bytes.to_string())),
+            existing_replicas: &placed.existing_replicas,
         })
     }
 }

@@ -1,12 +1,16 @@
 //! Places new topics and partitions.
 
+pub(crate) mod balanced;
 pub(crate) mod checks;
+pub(crate) mod desired;
 pub(crate) mod diagnostics;
 pub(crate) mod exposure;
 pub(crate) mod json;
+pub(crate) mod report;
 pub(crate) mod request;
 pub(crate) mod result;
 pub(crate) mod run;
+pub(crate) mod selection;
 pub(crate) mod topic;
 pub(crate) mod uneven_racks;
 pub(crate) mod warning;

@@ -12,7 +12,7 @@ use crate::{
 
 /// A Kafka placement algorithm.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(transform = with_balanced))]
 #[serde(rename_all = "lowercase")]
 pub enum Algorithm {
     /// `"striped"`: used by the controller, and by `--generate` since Kafka 4.1.
@@ -20,6 +20,17 @@ pub enum Algorithm {
     Striped,
     /// `"classic"`: `AdminUtils`, used by `--generate` up to Kafka 4.0. It also uses fenced brokers.
     Classic,
+}
+
+/// The name of the algorithm of `balance`, which [`Algorithm`] cannot get a variant for.
+pub(crate) const BALANCED: &str = "balanced";
+
+#[cfg(feature = "schema")]
+fn with_balanced(schema: &mut schemars::Schema) {
+    let description = "`\"balanced\"`: chosen by the cluster's load with `balance`, unlike any placer of Kafka. Only for `place`.";
+    if let Some(serde_json::Value::Array(names)) = schema.get_mut("oneOf") {
+        names.push(serde_json::json!({"type": "string", "const": BALANCED, "description": description}));
+    }
 }
 
 impl Algorithm {

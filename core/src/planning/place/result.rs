@@ -5,7 +5,8 @@ use serde::Serialize;
 
 use super::{
     exposure::{Exposure, PodIndex},
-    request::Algorithm,
+    report::{Balance, ExistingTopic},
+    request::{Algorithm, BALANCED, PlaceRequest},
     topic::{TopicAnswer, TopicPlacement},
     warning::PlacementWarning,
 };
@@ -13,9 +14,9 @@ use crate::{
     analysis::{BrokerIndex, BrokerLoad},
     cluster::{BrokerId, Cluster},
     error::Error,
-    formats::{self, check_whole, one_topic},
-    placement::{EligibleSet, Spread},
-    state::{Plan, Row},
+    formats::{self, check_whole, one_topic, placed_client_call},
+    placement::{Eligibility, EligibleSet, Spread},
+    state::{Details, PlacementDetails, Plan, Row},
     value::Note,
 };
 
@@ -42,7 +43,7 @@ use crate::{
 pub struct Placement {
     /// The seed, or `None` if another source of randomness was used.
     pub seed: Option<i64>,
-    /// The placement algorithm.
+    /// Kafka's placement algorithm. It has no meaning if `balance` is set; see [`algorithm_name`](Self::algorithm_name).
     pub algorithm: Algorithm,
     /// How partitions were grouped for placement.
     pub spread: Spread,
@@ -56,6 +57,10 @@ pub struct Placement {
     pub warnings: Vec<PlacementWarning>,
     /// Notes about the input.
     pub notes: Vec<Note>,
+    /// The cluster's load before and after, if the brokers were chosen by it and not by Kafka's placer.
+    pub balance: Option<Balance>,
+    /// The desired topics that the cluster already has, or `None` if the request has no desired topics.
+    pub existing: Option<Vec<ExistingTopic>>,
     pub(crate) brokers: Cluster,
 }
 
@@ -79,6 +84,44 @@ pub struct Spec<'a> {
 }
 
 impl Placement {
+    /// Creates a result without a seed and brokers.
+    pub(crate) fn new(
+        request: &PlaceRequest,
+        eligibility: &Eligibility<'_>,
+        topics: Vec<TopicAnswer>,
+        warnings: Vec<PlacementWarning>,
+    ) -> Self {
+        Self {
+            seed: None,
+            algorithm: request.algorithm,
+            spread: request.spread,
+            eligible: eligibility.sets().to_vec(),
+            isolated_pods: eligibility.active_rules().iter().map(|rule| rule.pod.clone()).collect(),
+            topics,
+            warnings,
+            notes: Vec::new(),
+            balance: None,
+            existing: None,
+            brokers: Cluster::default(),
+        }
+    }
+
+    /// Returns `"balanced"`, or the name of Kafka's algorithm.
+    #[must_use]
+    pub const fn algorithm_name(&self) -> &'static str {
+        if self.balance.is_some() { BALANCED } else { self.algorithm.name() }
+    }
+
+    /// Returns the configs and expected sizes, which [`to_plan`](Self::to_plan) leaves out.
+    #[must_use]
+    pub fn details(&self) -> PlacementDetails {
+        let topics = self.placed().map(|(name, topic)| {
+            let (configs, partition_bytes) = (topic.configs.clone(), topic.partition_bytes);
+            (name.into(), Details { configs, partition_bytes, existing_replicas: Vec::new() })
+        });
+        PlacementDetails::new(topics.collect(), true)
+    }
+
     /// Returns a topic's placement, if it has one.
     #[must_use]
     pub fn topic(&self, name: &str) -> Option<&TopicPlacement> {
@@ -175,8 +218,8 @@ impl Placement {
     /// only one. See [`formats::replica_assignment`].
     ///
     /// # Errors
-    /// Returns `INVALID_REQUEST` if the topic is unknown or ambiguous, or if the placement extends an existing topic,
-    /// because the argument numbers partitions from 0. Returns the topic's error if it was not placed.
+    /// Returns `INVALID_REQUEST` if the topic is unknown or ambiguous, or if the placement extends a topic whose partitions
+    /// are unknown, because the argument starts at partition 0. Returns the topic's error if it was not placed.
     pub fn to_replica_assignment(&self, topic: Option<&str>) -> Result<String, Error> {
         let name = one_topic("topic", self.topics.iter().map(|topic| topic.name.as_str()), topic)?;
         let failed = self.topics.iter().find(|topic| topic.name == name);
@@ -184,17 +227,30 @@ impl Placement {
             return Err(error.clone());
         }
         let rows: Vec<Row<'_>> = self.rows().into_iter().filter(|row| row.topic == name).collect();
-        check_whole("placement", &rows)?;
-        Ok(formats::replica_assignment(rows))
+        whole_assignment(&rows, self.topic(name).map_or(&[], |topic| &topic.existing_replicas))
     }
 
     /// Returns the placed topics as the argument of a client call. See [`formats::client_call`].
     ///
+    /// For desired topics, a creation has only the new topics, and a growth only those that exist.
+    ///
     /// # Errors
     /// Returns `INVALID_REQUEST` if the client or call is unknown or does not support these topics.
     pub fn to_client_call(&self, client: &str, call: &str) -> Result<String, Error> {
-        formats::client_call(client, call, &self.rows())
+        placed_client_call(client, call, &self.rows(), &self.details(), self.existing.is_some())
     }
+}
+
+/// Returns the `--replica-assignment` of a topic: the replicas of its existing partitions, and then the new ones.
+pub(crate) fn whole_assignment(new: &[Row<'_>], existing: &[Vec<BrokerId>]) -> Result<String, Error> {
+    let topic = new.first().map_or("", |row| row.topic);
+    let mut rows = Vec::new();
+    for (replicas, partition) in existing.iter().zip(0..) {
+        rows.push(Row { topic, partition, replicas, log_dirs: None, removing: 0 });
+    }
+    rows.extend_from_slice(new);
+    check_whole("placement", &rows)?;
+    Ok(formats::replica_assignment(rows))
 }
 
 fn rows_of<'a>((topic, placed): (&'a str, &'a TopicPlacement)) -> impl Iterator<Item = Row<'a>> {

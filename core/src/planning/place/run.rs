@@ -7,7 +7,7 @@ use core::fmt;
 
 use super::{
     checks::{check_racks, check_stopped_racks, check_topics, checked_rules, over},
-    diagnostics::{of_cluster, of_placement, on_fenced},
+    diagnostics::{of_cluster, of_placement, on_fenced, pods_without_rule},
     request::{Algorithm, OnError, PlaceRequest, TopicRequest},
     result::Placement,
     topic::{TopicAnswer, TopicPlacement},
@@ -19,8 +19,8 @@ use crate::{
     java::{JavaRandom, RandomBits},
     limits::MAX_STEPS,
     placement::{
-        Assignment, ClassicPlacer, IsolationRules, KafkaPlacer, PlacementSpec, PodPlacer, StripedPlacer,
-        TopicSpecs,
+        Assignment, ClassicPlacer, Eligibility, IsolationRules, KafkaPlacer, PlacementSpec, PodPlacer,
+        StripedPlacer, TopicSpecs,
     },
     spelling::Name,
     state::ids_where,
@@ -178,20 +178,25 @@ pub(crate) fn plans(request: &PlaceRequest, placer: &PodPlacer<'_, KafkaPlacer>)
         .topics
         .iter()
         .enumerate()
-        .map(|(index, topic)| {
-            let range = topic.range(request.algorithm).map_err(|error| {
-                error.with_field(format_args!("topics[{index}].{}", Name(topic.partitions.field())))
-            })?;
-            placer
-                .eligibility()
-                .specs_for(&topic.name, range)
-                .map_err(|error| Error::from(error).with_field("rules"))
-        })
+        .map(|(index, topic)| specs_of(request, index, topic, placer.eligibility()))
         .collect();
     if rough_steps(request, placer, &plans) > MAX_STEPS {
         check_steps("topics", steps(request, placer, &plans), "a larger interval")?;
     }
     Ok(plans)
+}
+
+/// Returns the new partitions of the request's topic at `index`, by eligible set.
+pub(crate) fn specs_of(
+    request: &PlaceRequest,
+    index: usize,
+    topic: &TopicRequest,
+    eligibility: &Eligibility<'_>,
+) -> Result<TopicSpecs, Error> {
+    let range = topic.range(request.algorithm).map_err(|error| {
+        error.with_field(format_args!("topics[{index}].{}", Name(topic.partitions.field())))
+    })?;
+    eligibility.specs_for(&topic.name, range).map_err(|error| Error::from(error).with_field("rules"))
 }
 
 /// Places all topics. The answer's brokers are left to the caller.
@@ -218,18 +223,9 @@ pub(crate) fn run(
     warnings.append(&mut of_placement(request, eligibility, &topics));
     if program == Program::Controller {
         warnings.extend(on_fenced(&ready.cluster, &topics));
+        warnings.extend(pods_without_rule(request));
     }
-    Ok(Placement {
-        seed: None,
-        algorithm: request.algorithm,
-        spread: request.spread,
-        eligible: eligibility.sets().to_vec(),
-        isolated_pods: eligibility.active_rules().iter().map(|rule| rule.pod.clone()).collect(),
-        topics,
-        warnings,
-        notes: Vec::new(),
-        brokers: Cluster::default(),
-    })
+    Ok(Placement::new(request, eligibility, topics, warnings))
 }
 
 fn place_topic(
@@ -263,20 +259,32 @@ fn place_topic(
         }
         _ => error,
     })?;
+    Ok(topic_placement(topic, plan, assignment, placer.eligibility()))
+}
+
+pub(crate) fn topic_placement(
+    topic: &TopicRequest,
+    plan: TopicSpecs,
+    assignment: Assignment,
+    eligibility: &Eligibility<'_>,
+) -> TopicPlacement {
     let confined_of_all = (topic.start_partition > 0).then(|| {
         let end = plan.specs.last().map_or(plan.start, |spec| spec.start + spec.count);
-        let rules = placer.eligibility().active_rules().iter();
+        let rules = eligibility.active_rules().iter();
         rules
             .flat_map(|rule| rule.matcher.counts_below(&[if rule.exempts(&topic.name) { 0 } else { end }]))
             .collect()
     });
-    Ok(TopicPlacement {
-        replication_factor: factor,
+    TopicPlacement {
+        replication_factor: topic.replication_factor,
         assignment,
         specs: plan.specs,
         confined: plan.confined,
         confined_of_all,
-    })
+        configs: Vec::new(),
+        partition_bytes: None,
+        existing_replicas: Vec::new(),
+    }
 }
 
 /// What the controller puts before its placer's message when it creates a topic. For added partitions it puts nothing.

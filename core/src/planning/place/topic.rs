@@ -3,6 +3,7 @@
 use alloc::{string::String, vec::Vec};
 
 use crate::{
+    cluster::BrokerId,
     error::Error,
     placement::{Assignment, PlacementSpec},
 };
@@ -31,4 +32,10 @@ pub struct TopicPlacement {
     pub confined: Vec<u32>,
     /// The confined partition counts for the whole topic. `None` unless partitions are added to an existing topic.
     pub confined_of_all: Option<Vec<u32>>,
+    /// The configs to create the topic with, sorted by name.
+    pub configs: Vec<(String, String)>,
+    /// The expected size of each new replica, if the topic states its size.
+    pub partition_bytes: Option<u64>,
+    /// The replicas of the partitions that a growing topic already has, if the cluster shows them.
+    pub existing_replicas: Vec<Vec<BrokerId>>,
 }

@@ -3,7 +3,12 @@
 use alloc::{format, string::String, vec::Vec};
 use serde::Serialize;
 
-use crate::{cluster::BrokerId, codes::codes, error::named};
+use crate::{
+    analysis::{Finding, Severity},
+    cluster::BrokerId,
+    codes::codes,
+    error::named,
+};
 
 codes! {
     /// The code of a placement warning.
@@ -38,7 +43,7 @@ codes! {
         ObserversLost = "OBSERVERS_LOST",
         /// A topic in the plan is marked for deletion.
         TopicMarkedForDeletion = "TOPIC_MARKED_FOR_DELETION",
-        /// Brokers are in pods and no rule is given, so the plan moves partitions out of and into every pod.
+        /// Brokers are in pods and no rule is given, so partitions are placed in every pod.
         PodsWithoutRule = "PODS_WITHOUT_RULE",
     }
 }
@@ -78,28 +83,55 @@ pub(crate) struct LaterCode {
     what: &'static str,
 }
 
-impl LaterCode {
-    pub(crate) const RULE_UNKNOWN: Self = Self {
-        name: "RULE_UNKNOWN",
-        closest: WarningCode::RuleIgnored,
-        #[cfg(feature = "schema")]
-        what: "The cluster may have a published rule that was not read, so the placement may break it.",
+/// Defines each code with its closest [`WarningCode`].
+macro_rules! later_codes {
+    ($(#[doc = $what:literal] $name:ident: $closest:ident,)+) => {
+        impl LaterCode {
+            $(pub(crate) const $name: Self = Self {
+                name: stringify!($name),
+                closest: WarningCode::$closest,
+                #[cfg(feature = "schema")]
+                what: $what.trim_ascii_start(),
+            };)+
+            const ALL: &[Self] = &[$(Self::$name),+];
+        }
     };
-    #[cfg(feature = "schema")]
-    const ALL: [Self; 1] = [Self::RULE_UNKNOWN];
+}
+
+later_codes! {
+    /// The cluster may have a published rule that was not read, so the placement may break it.
+    RULE_UNKNOWN: RuleIgnored,
+    /// Kafka would reject the creation or growth of a topic.
+    CREATION_REJECTED: CannotFinish,
+    /// New partitions would reject writes with acks=all.
+    CANNOT_TAKE_WRITES: CannotFinish,
+    /// A topic has too many new partitions for one request to Kafka.
+    REQUEST_TOO_LARGE: CannotFinish,
+    /// New partitions are on disks that are over the given limit, or too small for the expected bytes.
+    DISK_FULL: UnavailableBrokersListed,
+    /// New partitions are on disks that are over 90% full.
+    DISK_NEARLY_FULL: UnavailableBrokersListed,
+    /// Replicas share a rack, because the brokers of other racks are excluded or cannot be used.
+    RACKS_NARROW: UnusableBrokers,
+    /// A topic of a file grows, which changes the partition of existing keys.
+    KEYS_MOVE: ReplicationFactorChange,
+    /// An existing topic differs from its file in a way that the placement does not change.
+    TOPIC_DIFFERS: ReplicationFactorChange,
+    /// A topic to grow does not exist, so the placement creates it.
+    TOPIC_MISSING: EmptyTopic,
 }
 
 crate::schema::named_schema!(struct WarningName, "WarningCode", {
     "description": "A stable code to match on. See docs/codes.md.",
     "oneOf": WarningCode::ALL.iter()
         .map(|code| (code.name(), code.what()))
-        .chain(LaterCode::ALL.map(|code| (code.name, code.what)))
+        .chain(LaterCode::ALL.iter().map(|code| (code.name, code.what)))
         .map(|(name, what)| serde_json::json!({"const": name, "description": what}))
         .collect::<serde_json::Value>(),
 });
 
 impl PlacementWarning {
-    /// Returns the code as it appears in results. It is more precise than `code` for `RULE_UNKNOWN`.
+    /// Returns the code as it appears in results. It is more precise than `code` for newer warnings.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         self.name
@@ -107,6 +139,16 @@ impl PlacementWarning {
 
     pub(crate) fn later(code: LaterCode, message: impl Into<String>) -> Self {
         Self { name: code.name, ..Self::new(code.closest, message) }
+    }
+
+    /// Converts an error or warning of the checks of a creation.
+    pub(crate) fn of_finding(finding: &Finding) -> Option<Self> {
+        let code = LaterCode::ALL.iter().find(|code| code.name == finding.code.name());
+        let warning = Self::later(code.copied().unwrap_or(LaterCode::CREATION_REJECTED), &finding.message);
+        let warning = warning
+            .with_topics(finding.topic.iter().cloned().collect())
+            .with_brokers(finding.brokers.clone());
+        (finding.severity > Severity::Info).then_some(warning)
     }
 
     /// One that is about nothing else.

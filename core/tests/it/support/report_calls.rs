@@ -13,6 +13,7 @@ pub(super) fn add(calls: &mut Calls) {
     radii(calls);
     explanations(calls);
     spreads(calls);
+    creations(calls);
     impacts(calls);
     strays(calls);
     hashes(calls);
@@ -219,6 +220,22 @@ fn spreads(calls: &mut Calls) {
         "canary": input["then_validate_with"], "seed": "42", "spread": "grouped",
     });
     calls.add("C05 grouped", "generate", request);
+}
+
+/// Topics files and `balance` on a snapshot with sizes.
+fn creations(calls: &mut Calls) {
+    let cluster = file("snapshot.json");
+    for name in ["list.yaml", "strimzi.yaml"] {
+        let topics =
+            [read(&format!("examples/data/topics/{name}")), "[{name: orders, partitions: 23}]".into()];
+        let request = json!({"brokers": cluster, "topics": topics, "seed": "7", "balance": true, "excludeBrokers": [0]});
+        calls.add(&format!("{name} balanced"), "place", request.clone());
+        calls.add(
+            &format!("{name} validated"),
+            "validate",
+            json!({"plan": answer("place", &request), "current": cluster}),
+        );
+    }
 }
 
 /// Every worked example of a plan's cost.

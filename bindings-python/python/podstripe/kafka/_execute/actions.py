@@ -86,10 +86,13 @@ def elect(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:
 def create_topics(
     admin: Any, actions: Sequence[ClusterAction], configs: Mapping[str, str], *, validate_only: bool = False
 ) -> Rejections:
-    """Creates topics with manual assignments."""
+    """Creates topics with manual assignments. A topic's own configs take precedence over `configs`."""
     wanted = {action.topic: action for action in actions}
     topics = {
-        name: {"assignments": dict(enumerate(map(list, action.assignment))), "configs": dict(configs)}
+        name: {
+            "assignments": dict(enumerate(map(list, action.assignment))),
+            "configs": {**configs, **(action.configs or {})},
+        }
         for name, action in wanted.items()
     }
     for topic in admin.create_topics(topics, validate_only=validate_only, raise_errors=False)["topics"]:
@@ -97,13 +100,13 @@ def create_topics(
             yield wanted[topic["name"]], for_code(topic["error_code"])(topic["error_message"] or "")
 
 
-def add_partitions(admin: Any, actions: Sequence[ClusterAction]) -> Rejections:
+def add_partitions(admin: Any, actions: Sequence[ClusterAction], *, validate_only: bool = False) -> Rejections:
     """Grows topics. Kafka rejects the request if the partition count has changed meanwhile."""
     wanted = {action.topic: action for action in actions}
     topics = {
         name: {"count": (it.partition or 0) + len(it.assignment), "assignments": list(map(list, it.assignment))}
         for name, it in wanted.items()
     }
-    for result in admin.create_partitions(topics, raise_errors=False).results:
+    for result in admin.create_partitions(topics, validate_only=validate_only, raise_errors=False).results:
         if result.error_code:
             yield wanted[result.name], _error(result)

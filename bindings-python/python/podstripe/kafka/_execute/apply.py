@@ -56,7 +56,8 @@ def apply(
     change, the rollback is written next to it: `plan.rollback.json` for `plan.journal`.
 
     `confirm` receives the validated plan of a new run and may decline it; `progress` receives every later step. With
-    `dry_run`, the first step is returned and nothing is written or changed. `topic_configs` apply to created topics.
+    `dry_run`, the first step is returned and nothing is written or changed. Kafka validates every creation first.
+    `topic_configs` apply to created topics that do not set them.
     `warn` receives a message for each input that is not used, and while the run waits for the lease.
 
     On a cluster with a published rule, the run follows that rule and holds the cluster's lease. `LeaseError` names the
@@ -89,6 +90,10 @@ def apply(
             step = begin()
         if not is_cancelling:
             _check_topic_configs(step, cluster, warn)
+        if failures := cluster.validate_creations(step.creations, warn if dry_run else None):
+            if topic_configs:
+                raise ExecutionError(f"Kafka would not create topic {failures[0]['topic']}: {failures[0]['error']}")
+            step = decide(plan=plan, first=True, failures=failures)
         if dry_run:
             return step
         if step.status == "confirm":
@@ -169,14 +174,12 @@ def _begin_cancelling(
 
 
 def _check_topic_configs(step: ApplyStep, cluster: Cluster, warn: Callable[[str], None]) -> None:
-    """Has Kafka validate the topic configs of a new run, and reports those that would have no effect."""
+    """Reports topic configs that would have no effect."""
     if not cluster.topic_configs or step.status not in ("confirm", "done"):
         return
     topics = [action for action in step.creations if action.kind == "createTopic"]
     unused = "topic configs apply only to new topics; use kafka-configs for those that exist"
     if step.status == "confirm" and not step.creations:
         raise ExecutionError(f"the plan creates no topic, and {unused}")
-    if topics:
-        cluster.validate_creation(topics[0])
     if step.plan is not None or len(topics) < len(step.creations) or not topics:
         warn(unused)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from itertools import groupby
@@ -27,6 +27,8 @@ if TYPE_CHECKING:
 Result = TypeVar("Result")
 
 PAUSE_SECONDS = 1.0
+REQUEST_RECORDS = 10_000
+"""The most topics, configs and partitions that the controller accepts in one request."""
 
 DESCRIBE = "Describe on the cluster and all topics"
 PERMISSIONS = {
@@ -102,17 +104,28 @@ class Cluster:
         observer = self.observer
         return bool(topics) and observer is not None and self.ask(lambda _: observer.is_disputed(topics))
 
-    def validate_creation(self, action: ClusterAction) -> None:
-        """Has Kafka check a topic with its configs, without creating it."""
+    def validate_creations(
+        self, creations: Sequence[ClusterAction], warn: Callable[[str], None] | None = None
+    ) -> list[dict[str, Any]]:
+        """Has Kafka check creations without making them, and returns those that it rejects.
 
-        def validate(admin: Any) -> list[tuple[ClusterAction, Exception]]:
-            return list(actions.create_topics(admin, [action], self.topic_configs, validate_only=True))
-
-        for _, error in self.ask(validate, _permission(action)):
-            if isinstance(error, AuthorizationError):
-                raise _denied(_permission(action)) from error
-            if not is_transient(error):
-                raise ExecutionError(f"Kafka would not create topic {action.topic}: {_described(error)}") from error
+        A missing permission is an error, or with `warn` a warning.
+        """
+        rejected: list[tuple[ClusterAction, Exception]] = []
+        for batch in _requests(creations, len(self.topic_configs)):
+            send = partial(actions.create_topics, configs=self.topic_configs)
+            validate = partial(send if batch[0].kind == "createTopic" else actions.add_partitions, validate_only=True)
+            rejected += self.ask(partial(_listed, validate, batch), _permission(batch[0]))
+        denied = [action for action, error in rejected if isinstance(error, AuthorizationError)]
+        if denied and warn is None:
+            raise _denied(_permission(denied[0]))
+        if denied and warn is not None:
+            warn(f"Kafka did not check {len(denied)} of the topics: this user needs {_permission(denied[0])}")
+        return [
+            {"topic": action.topic, "error": _described(error)}
+            for action, error in rejected
+            if not (isinstance(error, AuthorizationError) or is_transient(error))
+        ]
 
     def ask(self, job: Callable[[Any], Result], permission: str = DESCRIBE) -> Result:
         """Calls a function with the admin client, and again after a transient error."""
@@ -188,6 +201,25 @@ class Cluster:
 
 class _Transient(Exception):
     """A request failed, but a later one may succeed."""
+
+
+def _listed(send: actions.Sender, batch: Sequence[ClusterAction], admin: Any) -> list[tuple[ClusterAction, Exception]]:
+    return list(send(admin, batch))
+
+
+def _requests(creations: Sequence[ClusterAction], shared_configs: int) -> Iterator[list[ClusterAction]]:
+    """Yields the creations in lists of one kind that each fit one request."""
+    for _, same in groupby(sorted(creations, key=lambda it: it.kind), lambda it: it.kind):
+        batch: list[ClusterAction] = []
+        records = 0
+        for action in same:
+            own = 1 + shared_configs + len(action.configs or ()) + len(action.assignment)
+            if batch and records + own > REQUEST_RECORDS:
+                yield batch
+                batch, records = [], 0
+            batch.append(action)
+            records += own
+        yield batch
 
 
 def _described(error: Exception) -> str:

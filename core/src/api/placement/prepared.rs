@@ -1,0 +1,245 @@
+//! Turns the options of a call into a request for a placer.
+
+use alloc::{boxed::Box, vec::Vec};
+
+use super::{
+    place_options::PlaceOptions,
+    wanted::{Defaults, Fitted, Wanted, has_file},
+};
+use crate::{
+    api::{
+        model::cluster::ClusterModel,
+        request::{
+            declared::Signature,
+            object::missing,
+            place::{FULL_OPTIONS, FULL_TOPIC_FIELDS},
+        },
+    },
+    cluster::Broker,
+    error::{Error, ErrorCode, named},
+    formats::{is_cluster, refused},
+    planning::place::{
+        request::{Algorithm, BALANCED, OnError, PlaceRequest},
+        selection::specs_within,
+        warning::{LaterCode, PlacementWarning},
+    },
+    state::{Fact, Part, ids_where, is_stopped_in_unknown_rack},
+    value::{Field, Note, NoteCode, Top, Value},
+};
+
+/// A request that has been read.
+pub(super) enum Asked<'a> {
+    /// It has only what `podstripe/place` takes.
+    Plain(PlaceRequest),
+    OnCluster(Box<(ClusterModel<'a>, PlaceOptions)>),
+}
+
+/// A request for a placer, and what is known about its topics.
+pub(super) struct Prepared {
+    pub(super) request: PlaceRequest,
+    pub(super) fitted: Fitted,
+    /// The indexes and errors of the topics that do not fit the selected brokers.
+    pub(super) unplaceable: Vec<(usize, Error)>,
+}
+
+impl PlaceOptions {
+    fn defaults(&self) -> Defaults {
+        Defaults {
+            partitions: self.default_partitions.map(|count| count.try_into().unwrap_or(i32::MAX)),
+            replication_factor: self
+                .default_replication_factor
+                .map(|count| count.try_into().unwrap_or(i16::MAX)),
+        }
+    }
+
+    pub(super) fn is_desired_state(&self) -> bool {
+        self.has_file || !self.desired.is_empty()
+    }
+}
+
+impl ClusterModel<'_> {
+    /// Reads the request of `place`, `addPartitions` or `explain` on this cluster.
+    pub(super) fn read_options(
+        &self,
+        signature: &Signature,
+        request: &Value,
+    ) -> Result<(ClusterModel<'_>, PlaceOptions), Error> {
+        let (model, mut options): (_, PlaceOptions) = self.with_request(signature, request)?;
+        options.balance |= request.text_at("algorithm") == Some(BALANCED);
+        Ok((model, options))
+    }
+
+    /// Reads the request of `place` or `explain`.
+    pub(super) fn read_placement(&self, signature: &Signature, request: &Value) -> Result<Asked<'_>, Error> {
+        let top = Top::new("", request);
+        let object = top.field().open_object(signature.what)?;
+        let is_plain = |name| request.at(name).is_none_or(|value| !is_cluster(value));
+        let has_only_brokers = match object.get("brokers")?.as_ref().map(Field::value) {
+            Some(brokers @ Value::Map(_)) => {
+                brokers.entries().iter().all(|(key, _)| key.parse::<i64>().is_ok())
+            }
+            brokers => !matches!(brokers, Some(Value::Text(_))),
+        };
+        let is_empty = !self.has_brokers && self.topics().is_none() && !object.has("current")?;
+        if is_empty && has_only_brokers && is_plain("canary") && is_plain("rules") && !needs_model(request) {
+            // The reader of `podstripe/place`, so that both report the same errors.
+            let further = signature
+                .fields()
+                .map(|field| field.name)
+                .filter(|name| !PlaceRequest::known(&[]).contains(name));
+            top.field().object(signature.what, &PlaceRequest::known(&further.collect::<Vec<_>>()))?;
+            return Ok(Asked::Plain(PlaceRequest::read_whole(&object)?));
+        }
+        let (model, mut options) = self.read_options(signature, request)?;
+        let (topics, mut notes) = (object.required("topics", "a list of topics")?, Vec::new());
+        options.wanted = model.wanted_from(&topics, options.defaults(), &mut notes)?;
+        (options.has_file, options.file_notes) = (has_file(topics.value()), notes);
+        Ok(Asked::OnCluster((model, options).into()))
+    }
+
+    /// Returns the request for a placer. That for Kafka's has only the brokers that it may use.
+    pub(super) fn prepare(&self, options: &PlaceOptions) -> Result<Prepared, Error> {
+        options.check()?;
+        let mut request = PlaceRequest {
+            rack_aware: self.listed_brokers()?.rack_aware,
+            brokers: self.brokers().to_vec(),
+            canary: None,
+            rules: self.rules().to_vec(),
+            seed: options.seed.ok_or_else(|| missing("seed", "a 64-bit integer"))?,
+            best_of: options.best_of.unwrap_or(1),
+            topics: Vec::new(),
+            algorithm: options.algorithm,
+            spread: options.spread,
+            broker_order: options.broker_order,
+            errors: options.errors,
+            require_racks: options.require_racks,
+            fixed_start_index: options.fixed_start_index,
+        };
+        let typed = options.topics.iter().map(|topic| Wanted::Placed(topic.clone().into()));
+        let desired = options.desired.iter().cloned().map(Wanted::Desired);
+        let mut fitted =
+            self.fit(typed.chain(desired).chain(options.wanted.clone()).collect(), options.defaults())?;
+        request.topics = fitted.topics.iter().map(|topic| topic.request.clone()).collect();
+        let mut notes = self.notes_for(options);
+        let unknown = notes.iter().filter(|note| note.code == NoteCode::RuleUnknown);
+        let unknown =
+            unknown.map(|note| PlacementWarning::later(LaterCode::RULE_UNKNOWN, note.message.clone()));
+        fitted.warnings.splice(..0, unknown);
+        notes.append(&mut fitted.notes);
+        let unplaceable = self.apply_selection(options, &mut request)?;
+        if self.details.lacks(Fact::FencedBrokers) && !options.balance {
+            notes.extend(omit_stopped(&mut request));
+        }
+        Ok(Prepared { request, fitted: Fitted { notes, ..fitted }, unplaceable })
+    }
+
+    /// Returns the notes about the inputs that bear on a placement.
+    fn notes_for(&self, options: &PlaceOptions) -> Vec<Note> {
+        let uses_topics = options.balance || options.is_desired_state();
+        let mut notes = self.notes_on(if uses_topics { &[Part::Topics, Part::LogDirs] } else { &[] });
+        notes.retain(|note| match note.code {
+            NoteCode::RuleReplaced | NoteCode::RuleUnknown => true,
+            NoteCode::PartialView | NoteCode::BrokerErrors => uses_topics,
+            _ => false,
+        });
+        notes.extend_from_slice(&options.file_notes);
+        if uses_topics && self.topics().is_none() {
+            let result = if options.is_desired_state() {
+                "every topic is planned as new"
+            } else {
+                "it counts as empty"
+            };
+            let message = format_args!(
+                "the cluster's topics are unknown, so {result}; use a snapshot or a live cluster"
+            );
+            notes.push(Note::new(NoteCode::PartialView, message));
+        }
+        notes
+    }
+
+    /// Checks the selection of brokers, and applies it to a request for Kafka's placer.
+    fn apply_selection(
+        &self,
+        options: &PlaceOptions,
+        request: &mut PlaceRequest,
+    ) -> Result<Vec<(usize, Error)>, Error> {
+        let (selection, mut errors) = (options.selection(), Vec::new());
+        if selection.is_all() {
+            return Ok(errors);
+        }
+        self.cluster.judged(|judge| {
+            selection.check(judge)?;
+            if options.balance {
+                return Ok(());
+            }
+            let is_usable = |broker: &Broker| broker.is_usable() || request.algorithm == Algorithm::Classic;
+            let candidates = selection.candidates(judge, is_usable);
+            for (index, topic) in request.topics.iter().enumerate() {
+                match (specs_within(request, index, topic, judge, &candidates), request.errors) {
+                    (Err(error), OnError::Fail) => return Err(error),
+                    (outcome, _) => errors.extend(outcome.err().map(|error| (index, error))),
+                }
+            }
+            request.brokers.retain(|broker| selection.allows(broker.id));
+            // No topic needs the pods that are left without a usable broker.
+            let (brokers, all) = (&request.brokers, self.brokers());
+            request.rules.retain(|rule| {
+                let is_in_pod = |broker: &&Broker| broker.pod.as_ref() == Some(&rule.pod);
+                brokers.iter().any(|it| is_in_pod(&it)) || !all.iter().any(|it| is_in_pod(&it))
+            });
+            Ok(())
+        })?;
+        Ok(errors)
+    }
+}
+
+impl Prepared {
+    /// Returns the request for a caller that takes no more than that.
+    pub(super) fn for_kafka(
+        self,
+        options: &PlaceOptions,
+        caller: &str,
+    ) -> Result<(PlaceRequest, Fitted), Error> {
+        if options.balance {
+            let what =
+                format_args!("{caller} supports only Kafka's placer; use place, whose result shows the load");
+            return Err(refused("balance", ErrorCode::InvalidRequest, what, &true));
+        }
+        self.unplaceable.into_iter().next().map_or(Ok((self.request, self.fitted)), |(_, error)| Err(error))
+    }
+}
+
+/// Returns whether a request has something that `podstripe/place` rejects.
+fn needs_model(request: &Value) -> bool {
+    let has = |value: &Value, names: &[&str]| {
+        names.iter().any(|name| value.at(name).is_some_and(|it| !it.is_null()))
+    };
+    let topics = request.at("topics").unwrap_or(&Value::Null);
+    has(request, &FULL_OPTIONS)
+        || request.text_at("algorithm") == Some(BALANCED)
+        || has_file(topics)
+        || matches!(topics, Value::List(items) if items.iter().any(|topic| has(topic, &FULL_TOPIC_FIELDS)))
+}
+
+/// Leaves out the stopped brokers in unknown racks, unless their pod needs them. The placer would treat them as one more
+/// rack, and favour them as followers.
+fn omit_stopped(request: &mut PlaceRequest) -> Option<Note> {
+    let brokers = &request.brokers;
+    let factor =
+        request.topics.iter().map(|topic| usize::try_from(topic.replication_factor).unwrap_or(0)).max()?;
+    let is_spare = |stopped: &Broker| {
+        let is_peer = |it: &&Broker| {
+            it.is_usable()
+                && !is_stopped_in_unknown_rack(it)
+                && (stopped.pod.is_none() || it.pod == stopped.pod)
+        };
+        is_stopped_in_unknown_rack(stopped)
+            && brokers.iter().filter(is_peer).nth(factor.saturating_sub(1)).is_some()
+    };
+    let has_racks = request.rack_aware && brokers.iter().any(|broker| broker.rack.name().is_some());
+    let omitted = ids_where(brokers, |broker| has_racks && is_spare(broker));
+    request.brokers.retain(|broker| omitted.binary_search(&broker.id).is_err());
+    let message =
+        format_args!("{}: stopped in an unknown rack, so no replica is placed there", named(&omitted));
+    (!omitted.is_empty()).then(|| Note::new(NoteCode::FencedBrokersMissing, message))
+}

@@ -1,0 +1,225 @@
+//! Reads the topics to place, and fits them to those that the cluster has.
+
+use alloc::{format, string::String, vec::Vec};
+
+use crate::{
+    api::{
+        model::cluster::ClusterModel,
+        request::place::{TOPIC_FIELDS, factor_in, partitions_in},
+    },
+    error::{Error, ErrorCode, listed, plural},
+    formats::{TopicFiles, expected_bytes_in, new_configs_from, refused},
+    limits::{MAX_NAME_BYTES, MAX_TOPICS},
+    planning::place::{
+        desired::Comparison,
+        request::{Partitions, TopicRequest},
+        warning::{LaterCode, PlacementWarning},
+    },
+    spelling::Name,
+    state::{DesiredTopic, TopicConfigs, TopicState},
+    value::{Field, Note, NoteCode, Value, quoted},
+};
+
+/// A topic of a call.
+#[derive(Clone, Debug)]
+pub(super) enum Wanted {
+    /// Partitions to place, whatever the cluster has.
+    Placed(NewTopic),
+    Desired(DesiredTopic),
+}
+
+/// Partitions to place, with what a [`TopicRequest`] cannot hold.
+#[derive(Clone, Debug)]
+pub(super) struct NewTopic {
+    pub(super) request: TopicRequest,
+    pub(super) configs: TopicConfigs,
+    pub(super) expected_bytes: Option<u64>,
+}
+
+impl From<TopicRequest> for NewTopic {
+    fn from(request: TopicRequest) -> Self {
+        Self { request, configs: Vec::new(), expected_bytes: None }
+    }
+}
+
+/// The counts of new topics that give none.
+#[derive(Clone, Copy)]
+pub(super) struct Defaults {
+    pub(super) partitions: Option<i32>,
+    pub(super) replication_factor: Option<i16>,
+}
+
+/// The partitions that a call places.
+#[derive(Default)]
+pub(super) struct Fitted {
+    pub(super) topics: Vec<NewTopic>,
+    pub(super) comparison: Comparison,
+    pub(super) notes: Vec<Note>,
+    pub(super) warnings: Vec<PlacementWarning>,
+}
+
+/// Returns whether `topics` has a file.
+pub(super) fn has_file(topics: &Value) -> bool {
+    matches!(topics, Value::List(items) if items.iter().any(TopicFiles::is_file))
+        || TopicFiles::is_file(topics)
+}
+
+impl ClusterModel<'_> {
+    /// Reads `topics`: a file, or a list of files and topics.
+    pub(super) fn wanted_from(
+        &self,
+        field: &Field<'_>,
+        defaults: Defaults,
+        notes: &mut Vec<Note>,
+    ) -> Result<Vec<Wanted>, Error> {
+        let items: Vec<Field<'_>> = if TopicFiles::is_file(field.value()) {
+            [*field].into()
+        } else {
+            field.list("topics", MAX_TOPICS)?.collect()
+        };
+        let (mut files, mut wanted) = (TopicFiles::default(), Vec::new());
+        for item in items {
+            if TopicFiles::is_file(item.value()) {
+                wanted.extend(files.read(&item)?.into_iter().map(Wanted::Desired));
+            } else {
+                wanted.push(Wanted::Placed(self.new_topic_from(&item, defaults)?));
+            }
+        }
+        notes.extend(files.notes());
+        Ok(wanted)
+    }
+
+    fn new_topic_from(&self, field: &Field<'_>, defaults: Defaults) -> Result<NewTopic, Error> {
+        let object = field.object("a topic", &TOPIC_FIELDS)?;
+        let name = object.text("name", "the topic's name", MAX_NAME_BYTES)?;
+        let (partitions, start) =
+            (partitions_in(&object)?, object.optional_id("startPartition")?.unwrap_or(0));
+        let grows = start > 0 || matches!(partitions, Partitions::Total(_));
+        let known = self.topic(name).filter(|_| grows).map(factor_of).or(defaults.replication_factor);
+        let replication_factor = match known {
+            _ if object.has("replicationFactor")? => factor_in(&object)?,
+            None if grows && self.topics().is_some() => {
+                return Err(no_such_topic(&format!("{}.name", field.path()), name));
+            }
+            known => known.map_or_else(|| factor_in(&object), Ok)?,
+        };
+        let configs =
+            object.get("configs")?.map(|configs| new_configs_from(&configs)).transpose()?.unwrap_or_default();
+        if !configs.is_empty() && (start > 0 || grows && self.topic(name).is_some()) {
+            let what =
+                format_args!("configs apply only to new topics; use kafka-configs for those that exist");
+            return Err(object.required("configs", "")?.error(ErrorCode::InvalidRequest, what));
+        }
+        let request =
+            TopicRequest { name: name.into(), partitions, replication_factor, start_partition: start };
+        Ok(NewTopic { request, configs, expected_bytes: expected_bytes_in(&object)? })
+    }
+
+    /// Starts each topic that grows at its current partition count, and leaves out the desired ones that are complete.
+    pub(super) fn fit(&self, wanted: Vec<Wanted>, defaults: Defaults) -> Result<Fitted, Error> {
+        let (mut fitted, mut existing, mut absent) = (Fitted::default(), Vec::new(), Vec::<String>::new());
+        for topic in wanted {
+            let mut topic = match topic {
+                Wanted::Placed(topic) => topic,
+                Wanted::Desired(desired) => {
+                    fitted.topics.extend(self.missing_part_of(desired, defaults, &mut fitted.comparison)?);
+                    continue;
+                }
+            };
+            let request = &mut topic.request;
+            let is_total = request.start_partition == 0 && matches!(request.partitions, Partitions::Total(_));
+            match self.topic(&request.name) {
+                Some(state) if is_total => request.start_partition = partition_count(state)?,
+                Some(state)
+                    if request.start_partition
+                        <= state.partitions.last().map_or(0, |last| last.partition) =>
+                {
+                    existing.push(state.name.as_str());
+                }
+                None if is_total && self.topics().is_some() => absent.push(request.name.clone()),
+                _ => {}
+            }
+            fitted.topics.push(topic);
+        }
+        fitted.notes.extend(exists_note(existing).into_iter().chain(fitted.comparison.note()));
+        fitted.warnings = fitted.comparison.warnings();
+        if !absent.is_empty() {
+            let message = format!(
+                "topic{} {}: not in the cluster, so this creates a topic instead of adding partitions; check the name",
+                plural(absent.len()),
+                listed(&absent)
+            );
+            fitted
+                .warnings
+                .push(PlacementWarning::later(LaterCode::TOPIC_MISSING, message).with_topics(absent));
+        }
+        Ok(fitted)
+    }
+
+    /// Returns the partitions that a topic lacks.
+    fn missing_part_of(
+        &self,
+        desired: DesiredTopic,
+        defaults: Defaults,
+        comparison: &mut Comparison,
+    ) -> Result<Option<NewTopic>, Error> {
+        if let Some(state) = self.topic(&desired.name) {
+            let count = partition_count(state)?;
+            comparison.add(&desired, state, count);
+            return Ok(desired.partitions.filter(|total| *total > count).map(|total| NewTopic {
+                expected_bytes: desired.expected_bytes,
+                ..growth(state, Partitions::Total(total), count).into()
+            }));
+        }
+        let lacks = |field, what: &str| {
+            let message = format_args!("the file gives no {what}; add one, or give a default");
+            let field = format!("{}", Name(field));
+            refused(&field, ErrorCode::InvalidRequest, message, &"null").with_topic(&desired.name)
+        };
+        let count = desired.partitions.or(defaults.partitions);
+        let count = count.ok_or_else(|| lacks("defaultPartitions", "partition count"))?;
+        let factor = desired.replication_factor.or(defaults.replication_factor);
+        let factor = factor.ok_or_else(|| lacks("defaultReplicationFactor", "replication factor"))?;
+        let DesiredTopic { name, configs, expected_bytes, .. } = desired;
+        Ok(Some(NewTopic { request: TopicRequest::new(name, count, factor), configs, expected_bytes }))
+    }
+}
+
+/// Returns the request that adds partitions to a topic that has `count`.
+pub(super) fn growth(topic: &TopicState, partitions: Partitions, count: i32) -> TopicRequest {
+    TopicRequest {
+        name: topic.name.clone(),
+        partitions,
+        replication_factor: factor_of(topic),
+        start_partition: count,
+    }
+}
+
+/// The controller takes the factor of partition 0. During a reassignment, only its target counts here.
+fn factor_of(topic: &TopicState) -> i16 {
+    i16::try_from(topic.partitions.first().map_or(0, |first| first.target().len())).unwrap_or(i16::MAX)
+}
+
+pub(super) fn no_such_topic(field: &str, topic: &str) -> Error {
+    let what = format_args!("the cluster has no topic {}; create it with place", quoted(topic));
+    refused(field, ErrorCode::UnknownTopicOrPartition, what, &quoted(topic))
+}
+
+pub(super) fn partition_count(topic: &TopicState) -> Result<i32, Error> {
+    topic.known_partition_count().ok_or_else(|| {
+        let what = format_args!("only some partitions of topic {} are listed, so its partition count is unknown; load a complete listing", topic.name);
+        refused("current", ErrorCode::InvalidRequest, what, &topic.name)
+    })
+}
+
+/// Returns the note about topics in which a placement names partitions that exist.
+pub(crate) fn exists_note<'t>(topics: impl IntoIterator<Item = &'t str>) -> Option<Note> {
+    let topics = Vec::from_iter(topics);
+    let message = format_args!(
+        "topic{} {}: already in the cluster, so creation fails, and executing this placement as a plan moves existing \
+         data; to add partitions, give the total number of partitions",
+        plural(topics.len()),
+        listed(&topics)
+    );
+    (!topics.is_empty()).then(|| Note::new(NoteCode::TopicExists, message))
+}

@@ -1,0 +1,184 @@
+//! Converts YAML documents to plain data.
+//!
+//! A plain scalar keeps its spelling unless it is unambiguous, so `no`, `010` and `1.10` stay text.
+
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
+use core::fmt::Display;
+use saphyr_parser::{Event, Parser, ScalarStyle, StrInput, Tag};
+
+use crate::{
+    error::{Error, ErrorCode},
+    formats::text::Line,
+    limits::{MAX_DEPTH, MAX_TOPIC_FILE_BYTES},
+    value::{Value, brief},
+};
+
+/// What a value costs apart from its text. It bounds the memory of a file that has many tiny values, or many aliases.
+const VALUE_BYTES: usize = 8;
+
+/// Returns the documents that are not empty, each with its first line.
+pub(super) fn documents(source: &str, text: &str) -> Result<Vec<(u32, Value)>, Error> {
+    let parser = Parser::new_from_str(text);
+    let mut reader = Reader { source, text, parser, line: 1, anchors: BTreeMap::new(), bytes: 0 };
+    // The parser takes a NUL for the end of the file.
+    if let Some(at) = text.find(|letter: char| letter.is_ascii_control() && !letter.is_ascii_whitespace()) {
+        reader.line = u32::try_from(text.split_at(at).0.matches('\n').count() + 1).unwrap_or(u32::MAX);
+        return Err(reader.invalid("it contains a control character"));
+    }
+    let mut documents = Vec::new();
+    loop {
+        match reader.next()? {
+            Event::StreamEnd => return Ok(documents),
+            Event::StreamStart | Event::DocumentStart(_) | Event::DocumentEnd | Event::Nothing => {}
+            event => {
+                let (line, value) = (reader.line, reader.value(event, 0)?);
+                documents.extend((!value.is_null()).then_some((line, value)));
+            }
+        }
+    }
+}
+
+struct Reader<'t> {
+    source: &'t str,
+    text: &'t str,
+    parser: Parser<'t, StrInput<'t>>,
+    /// The line of the latest event.
+    line: u32,
+    /// The value of each anchor, with its cost.
+    anchors: BTreeMap<usize, (Value, usize)>,
+    bytes: usize,
+}
+
+impl<'t> Reader<'t> {
+    fn next(&mut self) -> Result<Event<'t>, Error> {
+        let (line, event) = match self.parser.next_event() {
+            Some(Ok((event, span))) => (span.start.line(), Ok(event)),
+            Some(Err(error)) => (error.marker().line(), Err(error)),
+            None => return Ok(Event::StreamEnd),
+        };
+        self.line = u32::try_from(line).unwrap_or(u32::MAX);
+        event.map_err(|error| self.invalid(error.info()))
+    }
+
+    fn value(&mut self, event: Event<'t>, depth: u32) -> Result<Value, Error> {
+        if depth >= MAX_DEPTH {
+            let what = format_args!("lists and objects are nested too deeply, the limit is {MAX_DEPTH}");
+            return Err(self.error(ErrorCode::LimitExceeded, what));
+        }
+        let before = self.bytes;
+        self.spend(VALUE_BYTES)?;
+        let (value, anchor) = match event {
+            Event::Alias(anchor) => {
+                self.spend(self.anchors.get(&anchor).map_or(0, |(_, bytes)| *bytes))?;
+                let value = self.anchors.get(&anchor).map(|(value, _)| value);
+                let value = value.filter(|value| depth + depth_of(value) < MAX_DEPTH).cloned();
+                (value.ok_or_else(|| self.invalid("an alias contains itself, or is nested too deeply"))?, 0)
+            }
+            Event::Scalar(text, style, anchor, tag) => {
+                self.spend(text.len())?;
+                let is_text = self.is_text(tag.as_deref())? || style != ScalarStyle::Plain;
+                (if is_text { Value::Text(text.into()) } else { plain(&text) }, anchor)
+            }
+            Event::SequenceStart(anchor, tag) => {
+                self.is_text(tag.as_deref())?;
+                let mut items = Vec::new();
+                loop {
+                    match self.next()? {
+                        Event::SequenceEnd => break (Value::List(items), anchor),
+                        event => items.push(self.value(event, depth + 1)?),
+                    }
+                }
+            }
+            Event::MappingStart(anchor, tag) => {
+                self.is_text(tag.as_deref())?;
+                (self.mapping(depth)?, anchor)
+            }
+            _ => return Err(self.invalid("expected a value")),
+        };
+        if anchor > 0 {
+            let bytes = self.bytes - before;
+            self.spend(bytes)?;
+            self.anchors.insert(anchor, (value.clone(), bytes));
+        }
+        Ok(value)
+    }
+
+    fn mapping(&mut self, depth: u32) -> Result<Value, Error> {
+        let (mut entries, mut defaults) = (BTreeMap::<String, Value>::new(), Vec::new());
+        loop {
+            let key = match self.next()? {
+                Event::MappingEnd => break,
+                Event::Scalar(key, ..) if entries.contains_key(&*key) => {
+                    return Err(self.invalid(format_args!("the key {} is given twice", brief(&key))));
+                }
+                Event::Scalar(key, ..) => key,
+                _ => return Err(self.invalid("expected a name as the key; render a template first")),
+            };
+            self.spend(VALUE_BYTES + key.len())?;
+            let event = self.next()?;
+            match (&*key, self.value(event, depth + 1)?) {
+                ("<<", Value::List(maps)) => defaults.extend(maps),
+                ("<<", map) => defaults.push(map),
+                (_, value) => drop(entries.insert(key.into(), value)),
+            }
+        }
+        for map in defaults {
+            let Value::Map(map) = map else { return Err(self.invalid("<< expects mappings")) };
+            for (key, value) in map {
+                entries.entry(key).or_insert(value);
+            }
+        }
+        Ok(Value::Map(entries.into_iter().collect()))
+    }
+
+    /// Returns whether a tag makes a scalar a string. Tags of applications are an error.
+    fn is_text(&self, tag: Option<&Tag>) -> Result<bool, Error> {
+        match tag {
+            Some(tag) if !tag.is_yaml_core_schema() || tag.suffix == "binary" => {
+                Err(self.invalid("custom tags are not supported"))
+            }
+            tag => Ok(tag.is_some_and(|tag| tag.suffix == "str")),
+        }
+    }
+
+    fn spend(&mut self, bytes: usize) -> Result<(), Error> {
+        self.bytes = self.bytes.saturating_add(bytes);
+        if self.bytes <= 2 * MAX_TOPIC_FILE_BYTES {
+            return Ok(());
+        }
+        Err(self.error(ErrorCode::LimitExceeded, "the file has too many values, including those of aliases"))
+    }
+
+    fn invalid(&self, what: impl Display) -> Error {
+        self.error(ErrorCode::ParseError, format!("not valid YAML: {what}"))
+    }
+
+    fn error(&self, code: ErrorCode, what: impl Display) -> Error {
+        let text = self.text.lines().nth(self.line.saturating_sub(1) as usize).unwrap_or_default();
+        // A file that was given by mistake may have a password after the name.
+        let name = text.split([':', '=']).next().unwrap_or_default();
+        Line { source: self.source, number: self.line, text }.coded(code, what, name)
+    }
+}
+
+fn depth_of(value: &Value) -> u32 {
+    let deepest = match value {
+        Value::List(items) => items.iter().map(depth_of).max(),
+        _ => value.entries().iter().map(|(_, value)| depth_of(value)).max(),
+    };
+    deepest.map_or(0, |depth| depth + 1)
+}
+
+fn plain(text: &str) -> Value {
+    match text {
+        "" | "~" | "null" | "Null" | "NULL" => Value::Null,
+        "true" | "True" | "TRUE" => Value::Bool(true),
+        "false" | "False" | "FALSE" => Value::Bool(false),
+        _ => {
+            let integer = text.parse().ok().filter(|number: &i64| format!("{number}") == text);
+            // kubectl prints some large integers as 6.048e+08.
+            let float = || serde_json::from_str(text).ok().filter(|_| text.contains("e+")).map(Value::Float);
+            integer.map(Value::Int).or_else(float).unwrap_or_else(|| Value::Text(text.into()))
+        }
+    }
+}

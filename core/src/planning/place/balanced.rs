@@ -1,0 +1,114 @@
+//! Places topics by the cluster's load.
+
+use alloc::{collections::BTreeSet, vec::Vec};
+use core::cmp::Reverse;
+
+use super::{
+    checks::{check_racks, check_topics},
+    diagnostics::{of_cluster, of_placement, pods_without_rule},
+    report::Balance,
+    request::{OnError, PlaceRequest},
+    result::Placement,
+    run::{check_steps, topic_placement},
+    selection::{Selection, specs_within},
+    topic::TopicAnswer,
+    warning::{PlacementWarning, WarningCode},
+};
+use crate::{
+    analysis::{Judge, Ledger, Sizes},
+    cluster::BrokerId,
+    error::Error,
+    placement::{EligibleSet, IsolationRules, Spread},
+    reassign::{Balancer, ClusterLoad, NewPartitions},
+    state::{ClusterState, TopicState},
+};
+
+/// The steps that a broker costs for each topic, and a replica for each replica of its partition.
+const BROKER_STEPS: u64 = 100;
+const REPLICA_STEPS: u64 = 40;
+
+/// The cluster whose load counts.
+pub(crate) struct Loaded<'a> {
+    pub(crate) judge: &'a Judge<'a>,
+    pub(crate) rules: &'a IsolationRules,
+    pub(crate) current: &'a ClusterState,
+    pub(crate) sizes: &'a Sizes,
+    pub(crate) ledger: Ledger,
+    pub(crate) drained: &'a [BrokerId],
+}
+
+/// Places the request's topics. `known` has the current state and the stated replica size of each.
+pub(crate) fn place_balanced(
+    request: &PlaceRequest,
+    known: &[(Option<&TopicState>, Option<u64>)],
+    selection: &Selection,
+    cluster: Loaded<'_>,
+) -> Result<Placement, Error> {
+    let (judge, eligibility) = (cluster.judge, cluster.judge.eligibility());
+    check_size(request)?;
+    if request.require_racks && request.rack_aware {
+        check_racks(judge.cluster())?;
+    }
+    let candidates = selection.candidates(judge, |broker| !broker.cordoned);
+    let mut plans = Vec::new();
+    for (index, topic) in request.topics.iter().enumerate() {
+        match (specs_within(request, index, topic, judge, &candidates), request.errors) {
+            (Err(error), OnError::Fail) => return Err(error),
+            (plan, _) => plans.push(plan),
+        }
+    }
+    let stated: Vec<u128> = known.iter().filter_map(|(_, bytes)| bytes.map(u128::from)).collect();
+    let mean =
+        stated.iter().sum::<u128>().checked_div(stated.len() as u128).and_then(|it| it.try_into().ok());
+    let load = ClusterLoad::new(judge, cluster.current, cluster.sizes, cluster.ledger, mean);
+    let (before, mut balancer) =
+        (load.rows(), Balancer::new(load, &candidates, cluster.drained, request.seed));
+    let mut work: Vec<_> = request.topics.iter().zip(known).zip(plans).enumerate().collect();
+    // Small partitions can even out what large ones leave.
+    work.sort_by_key(|(_, ((_, (_, bytes)), _))| Reverse(*bytes));
+    let mut topics = Vec::new();
+    for (index, ((topic, &(existing, bytes)), plan)) in work {
+        let (name, replication_factor) = (topic.name.as_str(), topic.replication_factor);
+        let outcome = plan.map(|specs| {
+            let assignment =
+                balancer.place(&NewPartitions { name, existing, specs: &specs, replication_factor, bytes });
+            topic_placement(topic, specs, assignment, eligibility)
+        });
+        topics.push((index, TopicAnswer { name: name.into(), outcome }));
+    }
+    topics.sort_by_key(|(index, _)| *index);
+    let topics: Vec<TopicAnswer> = topics.into_iter().map(|(_, topic)| topic).collect();
+    let mut warnings = of_cluster(request, judge.cluster(), cluster.rules);
+    // The warnings below name the stopping brokers that do get replicas.
+    warnings.retain(|warning| warning.code != WarningCode::UnusableBrokers);
+    warnings.extend(of_placement(request, eligibility, &topics));
+    warnings.extend(pods_without_rule(request));
+    warnings.extend(forced(judge, &topics));
+    let eligible = eligibility.sets().iter().zip(&candidates);
+    Ok(Placement {
+        seed: Some(request.seed),
+        spread: Spread::Grouped,
+        eligible: eligible
+            .map(|(set, ids)| EligibleSet { pod: set.pod.clone(), brokers: ids.clone() })
+            .collect(),
+        balance: Some(Balance { before, after: balancer.load.rows(), disks: Vec::new() }),
+        brokers: judge.cluster().clone(),
+        ..Placement::new(request, eligibility, topics, warnings)
+    })
+}
+
+fn check_size(request: &PlaceRequest) -> Result<(), Error> {
+    let replicas = check_topics(request)?;
+    let factor =
+        request.topics.iter().map(|topic| topic.replication_factor.unsigned_abs()).max().unwrap_or(0);
+    let setup = request.topics.len() as u64 * request.brokers.len() as u64 * BROKER_STEPS;
+    check_steps("topics", setup + replicas * u64::from(factor) * REPLICA_STEPS, "Kafka's placer")
+}
+
+/// Warns about the stopped brokers that got replicas.
+fn forced(judge: &Judge<'_>, topics: &[TopicAnswer]) -> Option<PlacementWarning> {
+    let replicas = topics.iter().flat_map(|topic| &topic.outcome).flat_map(|placed| placed.assignment.flat());
+    let down: BTreeSet<BrokerId> = replicas.copied().filter(|id| !judge.is_active(*id)).collect();
+    let what = "down or stopping, but the rules and racks leave no other broker; those partitions start under-replicated";
+    PlacementWarning::about_brokers(WarningCode::UnavailableBrokersListed, down.into_iter().collect(), what)
+}

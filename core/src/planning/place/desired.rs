@@ -1,0 +1,112 @@
+//! Compares the topics of a file with those of the cluster.
+
+use alloc::{
+    collections::BTreeSet,
+    format,
+    string::{String, ToString as _},
+    vec::Vec,
+};
+
+use super::{
+    report::{ExistingTopic, TopicDifference},
+    warning::{LaterCode, PlacementWarning},
+};
+use crate::{
+    error::{listed, plural},
+    state::{DesiredTopic, TopicState},
+    value::{Note, NoteCode, brief},
+};
+
+/// The topics of a file that exist.
+#[derive(Debug, Default)]
+pub(crate) struct Comparison {
+    pub(crate) existing: Vec<ExistingTopic>,
+    pub(crate) growing: Vec<String>,
+    /// The names of the configs that the inputs do not show.
+    unknown: BTreeSet<String>,
+}
+
+impl Comparison {
+    /// Adds a topic that has `count` partitions.
+    pub(crate) fn add(&mut self, desired: &DesiredTopic, topic: &TopicState, count: i32) {
+        let mut differences = Vec::new();
+        let mut differ = |name: &str, current: String, desired: String| {
+            differences.push(TopicDifference { name: name.into(), current, desired });
+        };
+        match desired.partitions {
+            Some(wanted) if wanted < count => differ("partitions", count.to_string(), wanted.to_string()),
+            Some(wanted) if wanted > count => self.growing.push(topic.name.clone()),
+            _ => {}
+        }
+        if let Some(wanted) = desired.replication_factor.map(|it| usize::from(it.unsigned_abs()))
+            && let Some(other) =
+                topic.partitions.iter().map(|now| now.target().len()).find(|it| *it != wanted)
+        {
+            differ("replicationFactor", other.to_string(), wanted.to_string());
+        }
+        for (name, wanted) in &desired.configs {
+            match topic.config(name) {
+                Some(value) if is_same(value, wanted) => {}
+                Some(value) => differ(name, value.into(), wanted.clone()),
+                // Inputs leave out empty values.
+                None if wanted.is_empty() => {}
+                None => drop(self.unknown.insert(name.clone())),
+            }
+        }
+        self.existing.push(ExistingTopic { name: topic.name.clone(), differences });
+    }
+
+    pub(crate) fn warnings(&self) -> Vec<PlacementWarning> {
+        let mut warnings = Vec::new();
+        if !self.growing.is_empty() {
+            let message = format!(
+                "topic{} {}: adding partitions changes the partition of existing keys, and cannot be undone",
+                plural(self.growing.len()),
+                listed(&self.growing)
+            );
+            warnings.push(
+                PlacementWarning::later(LaterCode::KEYS_MOVE, message).with_topics(self.growing.clone()),
+            );
+        }
+        for ExistingTopic { name, differences } in
+            self.existing.iter().filter(|it| !it.differences.is_empty())
+        {
+            let describe = |it: &TopicDifference| {
+                format!("{} is {} instead of {}", brief(&it.name), brief(&it.current), brief(&it.desired))
+            };
+            let message =
+                format!("topic {name}: {}; this is left as it is", listed(differences.iter().map(describe)));
+            warnings.push(
+                PlacementWarning::later(LaterCode::TOPIC_DIFFERS, message).with_topics([name.clone()].into()),
+            );
+        }
+        warnings
+    }
+
+    pub(crate) fn note(&self) -> Option<Note> {
+        let message = format_args!(
+            "not compared, because the inputs do not show them for every existing topic: {}; read all configs from the \
+             live cluster, or add the output of kafka-configs --describe --all",
+            listed(self.unknown.iter().map(|name| brief(name)))
+        );
+        (!self.unknown.is_empty()).then(|| Note::new(NoteCode::ConfigsUnknown, message))
+    }
+}
+
+/// Returns whether Kafka reads two values of a config as the same. It prints lists, booleans and numbers in one form.
+fn is_same(left: &str, right: &str) -> bool {
+    let items = |value: &str| {
+        let normal = |item: &str| {
+            let item = item.trim().to_ascii_lowercase();
+            let is_decimal = item.contains('.') && item.bytes().all(|it| it.is_ascii_digit() || it == b'.');
+            if is_decimal { item.trim_matches('0').trim_end_matches('.').into() } else { item }
+        };
+        // A decimal zero has become empty.
+        value
+            .split(',')
+            .map(normal)
+            .map(|it: String| if it == "0" { String::new() } else { it })
+            .collect::<BTreeSet<_>>()
+    };
+    left == right || items(left) == items(right)
+}

@@ -1,0 +1,52 @@
+//! Creates topics through the typed interface. The Python tests cover the behaviour in detail.
+
+use podstripe::{
+    analysis::FindingCode,
+    api::{
+        ClusterModel, PlaceRequest,
+        options::{PlaceOptions, ValidateOptions},
+    },
+    execute::SavedPlan,
+    formats::parse_topics_files,
+    state::DesiredTopic,
+    value::{ToJson as _, Value},
+};
+
+use crate::support::{calls::file, files::read};
+
+#[test]
+fn desired_topics_keep_their_configs_until_they_exist() {
+    let cluster = ClusterModel::load([file("snapshot.json").as_str()]).unwrap();
+    let text = read("examples/data/topics/strimzi.yaml");
+    let mut desired = parse_topics_files(&[("strimzi.yaml", &text)], &mut Vec::new()).unwrap();
+    desired.push(DesiredTopic::new("strict").with_partitions(1).with_config("min.insync.replicas", "0"));
+    let options =
+        PlaceOptions::default().desired(desired).default_replication_factor(3).balance(true).seed(1);
+    let placed = cluster.place(&options).unwrap();
+    let (plan, details) = (placed.to_plan(), placed.details());
+    assert_eq!((placed.algorithm_name(), plan.entries.len()), ("balanced", 16));
+
+    let checked = cluster.validate(&plan, &ValidateOptions::default().details(details.clone())).unwrap();
+    assert_eq!((checked.counts.error, checked.findings[0].code), (1, FindingCode::CreationRejected));
+    let saved = SavedPlan::creating(plan.clone()).unwrap().with_details(&details).unwrap().to_json();
+    assert!(saved.contains(r#""prices":{"cleanup.policy":"compact,delete""#), "{saved}");
+
+    let again = cluster.after_with(&plan, &details).unwrap().place(&options).unwrap();
+    assert!(again.topics.is_empty() && again.warnings.is_empty() && again.notes.is_empty(), "{again:?}");
+}
+
+#[test]
+fn a_request_for_kafkas_placer_rejects_what_it_cannot_hold() {
+    let topic = r#""name": "t", "partitions": 1, "replicationFactor": 1"#;
+    for fields in [
+        format!(r#""topics": [{{{topic}}}], "balance": true"#),
+        format!(r#""topics": [{{{topic}, "configs": {{"x": 1}}}}]"#),
+    ] {
+        let request =
+            Value::from_json("", &format!(r#"{{"brokers": [{{"id": 1}}], "seed": 1, {fields}}}"#)).unwrap();
+        assert!(
+            PlaceRequest::from_value(&request).is_err() && PlaceRequest::from_input(&request).is_err(),
+            "{fields}"
+        );
+    }
+}
