@@ -17,7 +17,7 @@ BAD_OPTIONS = {
         ("place", *TOPIC),
         "Missing option '--brokers', --bootstrap-server or --snapshot; see podstripe place --help",
     ),
-    "no topic": (("place", "--brokers", KIP), "Missing option '--topic'; see podstripe place --help"),
+    "no topic": (("place", "--brokers", KIP), "Missing option '--topic' or --topics-file; see podstripe place --help"),
     "no command of ours": (("plan",), "No such command 'plan'"),
     "no option of ours": ((*MAIN_JOB, "--nope"), "No such option"),
     "an option without its value": ((*MAIN_JOB, "--pods"), "Option '--pods' requires an argument"),

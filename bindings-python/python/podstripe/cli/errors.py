@@ -38,6 +38,9 @@ OPTIONS = {
     "total_partitions": "--grow-to",
     "topics[].start_partition": "--start-partition",
     "topics[].replication_factor": "--replication-factor",
+    "topics[].expected_bytes": "--expected-bytes",
+    "default_partitions": "--partitions",
+    "default_replication_factor": "--replication-factor",
     "canary.pod": "--canary-name",
     "canary.interval": "--canary-interval",
     "canary.exempt.topics[]": "--exempt-topic",
@@ -127,7 +130,9 @@ def naming(names: Mapping[str, str], when_empty: str = "") -> Iterator[None]:
         raise
     except PlacementError as error:
         field = error.field or ""
-        root = "inputs[0]" if field.startswith("inputs[0]") else re.split(r"[.\[]", field, maxsplit=1)[0]
+        item = re.match(r"inputs\[0\]|topics\[\d+\]", field)
+        is_file = item is not None and (item[0] in names or item[0] == "inputs[0]")
+        root = item[0] if item and is_file else re.split(r"[.\[]", field, maxsplit=1)[0]
         name = names.get(re.sub("[A-Z]", lambda letter: f"_{letter[0].lower()}", root))
         sentence = error._without_field
         if name is None or sentence is None:

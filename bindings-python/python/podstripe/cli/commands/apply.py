@@ -76,7 +76,8 @@ def apply(
         bool, option("--allow-isolation-violations", "Let the plan break the rules, as a rollback may.")
     ] = False,
     topic_config: Annotated[
-        list[str] | None, option("--topic-config", "Config for created topics. Can be repeated.", metavar="NAME=VALUE")
+        list[str] | None,
+        option("--topic-config", "Default config of new topics. Can be repeated.", metavar="NAME=VALUE"),
     ] = None,
     allow_blocked_writes: Annotated[
         bool, option("--allow-blocked-writes", "Let moves block acks=all writes while they copy.")

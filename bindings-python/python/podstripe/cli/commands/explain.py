@@ -9,7 +9,7 @@ from ..framework.command import REPORT, Result, command
 from ..framework.options import number
 from ..framework.run import Run
 from ..framework.shared import PlacerOptions, Plot
-from .place import NewTopics, PlacementCluster
+from ..framework.topics import BrokerChoice, NewTopics, PlacementCluster
 
 
 @command(*REPORT)
@@ -18,6 +18,7 @@ def explain(
     options: PlacementCluster,
     placer: PlacerOptions,
     new: NewTopics,
+    choice: BrokerChoice,
     resonance: Annotated[
         int | None,
         number(
@@ -46,12 +47,15 @@ def explain(
     """
     from ..reports.explain import write_reasons
 
-    cluster = options.load(run, ("brokers",), also=("topics",))
-    run.notes = cluster.notes
-    if plot is not None and len(new.topic) > 1:
-        raise CommandError(f"--plot draws one topic; --topic is given {len(new.topic)} times")
+    if choice.balance:
+        raise CommandError(
+            "explain supports only Kafka's placer; use place, which shows the load, or pass --no-balance"
+        )
+    topics = new.arguments(run)
+    cluster = new.load(run, options)
+    new.require_one("--plot draws", plot is not None)
     seeds = None if resonance is None else {"seeds": resonance}
-    explained = cluster.explain(new.topics(), **vars(placer), require_racks=True, resonance=seeds)
+    explained = cluster.explain(**topics, **vars(placer), **choice.arguments(), require_racks=True, resonance=seeds)
     if plot is not None:
         from ..reports.plot import plot_explanation
 

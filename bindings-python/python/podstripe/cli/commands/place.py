@@ -2,48 +2,14 @@
 
 from __future__ import annotations
 
-from dataclasses import dataclass
 from typing import Annotated
 
-import podstripe
-
 from ..errors import CommandError
-from ..framework.cluster import BrokersFile, ClusterOptions, PodsFile, RacksFile, Source
 from ..framework.command import REPORT, AsAssignment, AsPlan, Result, SaveFile, command
-from ..framework.groups import Only
-from ..framework.options import number, option
-from ..framework.rules import RuleOptions
+from ..framework.options import LIMITS, number
 from ..framework.run import Run
 from ..framework.shared import PlacerOptions
-
-NewPartitions = Annotated[int | None, number("--partitions", "Number of new partitions per topic.")]
-ReplicationFactor = Annotated[int | None, number("--replication-factor", "Replicas per partition.")]
-StartPartition = Annotated[
-    int | None, number("--start-partition", "Id of the first new partition. [default: 0, or the current count]")
-]
-TotalPartitions = Annotated[
-    int | None, number("--total-partitions", "Final partition count, to add partitions to an existing topic.")
-]
-Topics = Annotated[
-    list[str], option("--topic", "Topic to place. Repeat to place several topics with one seed.", metavar="NAME")
-]
-PlacementCluster = Annotated[ClusterOptions, Only(BrokersFile, RacksFile, PodsFile, Source, RuleOptions)]
-
-
-@dataclass(frozen=True)
-class NewTopics:
-    """The topics to place."""
-
-    topic: Topics
-    partitions: NewPartitions = None
-    replication_factor: ReplicationFactor = None
-    start_partition: StartPartition = None
-    total_partitions: TotalPartitions = None
-
-    def topics(self) -> list[podstripe.Topic]:
-        """Returns the library's `topics`."""
-        shape = self.partitions, self.replication_factor, self.start_partition, self.total_partitions
-        return [podstripe.Topic(name, *shape) for name in self.topic]
+from ..framework.topics import BrokerChoice, NewTopics, PlacementCluster
 
 
 @command(*REPORT, AsPlan, AsAssignment, SaveFile)
@@ -52,15 +18,23 @@ def place(
     options: PlacementCluster,
     placer: PlacerOptions,
     new: NewTopics,
+    choice: BrokerChoice,
     best_of: Annotated[
         int | None,
         number("--best-of", "Try N seeds and use the most balanced placement. Prints the chosen seed. [default: 1]"),
     ] = None,
+    max_disk_percent: Annotated[
+        int | None,
+        number("--max-disk-percent", "Disk use above which --balance avoids a broker. [default: 90]", LIMITS),
+    ] = None,
 ) -> Result:
-    """Place topics as Kafka's controller would.
+    """Place new topics and partitions.
 
-    Places new topics, or new partitions of existing ones. Shows each partition's replicas, each broker's load, and each
-    topic's exposure to the canary pod. Does not modify the cluster. Use - as a FILE to read standard input.
+    Places them as Kafka's controller would, or with --balance by the cluster's load. Shows each partition's replicas,
+    each broker's load, and each topic's exposure to the canary pod. Warns about what Kafka would reject. Does not
+    modify the cluster. Use - as a FILE to read standard input.
+
+    A topics file is the desired state: missing topics are created, shorter ones grow, and the others are left alone.
 
     Kafka's tools do not show pods, so pass --pods. kcat also omits racks, so its output needs --racks or
     --disable-rack-aware.
@@ -73,21 +47,34 @@ def place(
           --partitions 20 --replication-factor 3 \\
           --canary-name canary --canary-interval 10
     \b
-      Create the topic:
-      podstripe place ... --save orders.json && podstripe apply orders.json ...
+      Create or grow the topics of a file:
+      podstripe place --bootstrap-server b:9092 --topics-file topics.yaml \\
+          --balance --save plan.json
+      podstripe apply plan.json --bootstrap-server b:9092
     """
     from ..reports.place import write_placement
 
-    cluster = options.load(run, ("brokers",), also=("topics",))
-    run.notes = cluster.notes
-    if run.format == "--replica-assignment" and len(new.topic) > 1:
-        raise CommandError(f"--replica-assignment supports one topic; --topic is given {len(new.topic)} times")
-    placement = cluster.place(new.topics(), **vars(placer), best_of=best_of, require_racks=True)
+    topics = new.arguments(run)
+    cluster = new.load(run, options, needs_sizes=choice.balance)
+    new.require_one("--replica-assignment supports", run.format == "--replica-assignment")
+    placement = cluster.place(
+        **topics,
+        **vars(placer),
+        **choice.arguments(),
+        best_of=best_of,
+        max_disk_percent=max_disk_percent,
+        require_racks=True,
+    )
+    if run.format == "--replica-assignment" and len(placement.topics) != 1:
+        raise CommandError(f"--replica-assignment supports one topic; the files change {len(placement.topics)}")
+    remarks = [] if placer.seed is not None and best_of is None else [f"seed {placement.seed}"]
+    if placement.existing is not None and any(topic.configs for topic in placement.topics.values()):
+        remarks.append("this output cannot hold the topics' configs; use --save and apply")
     return Result(
         placement,
         lambda page: write_placement(page, cluster.brokers, placement),
         streams={"--reassignment-json": placement.write_reassignment_json},
         formats={"--replica-assignment": placement.to_replica_assignment},
-        remarks=() if placer.seed is not None and best_of is None else (f"seed {placement.seed}",),
+        remarks=remarks,
         saved=lambda: cluster.save_plan(placement),
     )

@@ -119,13 +119,13 @@ class Source:
         """The name in messages."""
         return name_of(self.snapshot) if self.snapshot else self.bootstrap_server or "snapshot"
 
-    def read(self, run: Run, parts: Collection[Part]) -> str | Path | None:
+    def read(self, run: Run, parts: Collection[Part], *, all_configs: bool = False) -> str | Path | None:
         """Returns a snapshot with at least these parts, or `None` if the options name no cluster."""
         only_one_of({"--bootstrap-server": self.bootstrap_server is not None, "--snapshot": self.snapshot is not None})
         if self.bootstrap_server is not None:
             from ..io.live import read_live
 
-            return read_live(self.bootstrap_server, self.command_config, self.timeout, parts)
+            return read_live(self.bootstrap_server, self.command_config, self.timeout, parts, all_configs=all_configs)
         for flag, value in {"--command-config": self.command_config, "--timeout": self.timeout}.items():
             if value is not None:
                 raise CommandError(f"{flag} needs --bootstrap-server")
@@ -165,6 +165,7 @@ class ClusterOptions:
         uses: Sequence[Part] = (),
         *,
         also: Sequence[Part] = (),
+        all_configs: bool = False,
         snapshot: str | Path | None = None,
         rules: Mapping[str, Any] | None = None,
         **keywords: Any,
@@ -178,7 +179,7 @@ class ClusterOptions:
         files = {"brokers": self.brokers, "topics": self.current, "log_dirs": self.log_dirs, "groups": self.groups}
         missing = [part for part in (*needs, *uses) if files[part] is None]
         if (missing or self.source.snapshot) and snapshot is None:
-            snapshot = self.source.read(run, [*missing, *also])
+            snapshot = self.source.read(run, [*missing, *also], all_configs=all_configs)
         if snapshot is not None:
             run.names |= dict.fromkeys(["inputs[0]", *(FIELDS[part] for part in missing)], self.source.name)
         current = run.read("current", "--current", self.current, read_input)

@@ -132,6 +132,8 @@ def command(*output_options: object) -> Callable[[Callable[..., Result]], Callab
             run = Run(function.__name__.replace("_", "-"), output.format(), output.save, output.output)
             files = {each: path for each in options if isinstance(path := values[each.name], Path)}
             inputs = [path for each, path in files.items() if declaration(each).rich_help_panel != OUTPUT]
+            lists = [values[each.name] for each in options if isinstance(values[each.name], list)]
+            inputs += [path for paths in lists for path in paths if isinstance(path, Path)]
             outputs = {
                 flag_of(each): path for each, path in files.items() if declaration(each).rich_help_panel == OUTPUT
             }

@@ -13,7 +13,7 @@ COMMON_OPTIONS: dict[str, tuple[str, ...]] = {
     "blast-radius": (*_SELECTION, *_SOURCE, "--pods"),
     "strays": (*_SOURCE, "--current", "--log-dirs"),
     "topic-hash": (*_SOURCE, "--topic", "--groups"),
-    "place": (*_TOPIC, "--bootstrap-server", *_RULE, "--save"),
+    "place": (*_TOPIC, "--total-partitions", "--topics-file", "--balance", "--bootstrap-server", "--save"),
     "explain": (*_TOPIC, "--seed", "--bootstrap-server", *_RULE),
     "recommend": (*_SOURCE, "--max-exposure", "--write"),
     "preflight": (*_SOURCE, *_RULE),

@@ -78,7 +78,7 @@ def rule_of(text: str) -> dict[str, Any]:
 
 def option(flag: str, help: str, heading: str | None = None, *, short: str = "", **settings: Any) -> Any:
     """Declares an option. `settings` are those of `typer.Option`."""
-    if (name := flag.removeprefix("--")) in SETTINGS:
+    if (name := flag.removeprefix("--").partition("/")[0]) in SETTINGS:
         settings |= {"envvar": variable(name), "show_envvar": False, "show_default": False}
     return typer.Option(flag, *filter(None, [short]), help=help, rich_help_panel=heading, **settings)
 

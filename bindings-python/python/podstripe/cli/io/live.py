@@ -23,10 +23,10 @@ CONNECT_SECONDS, RECONNECT_SECONDS = 15, 1
 """Without --timeout, a wrong address fails early: how long to wait for it, and how long to retry it."""
 
 
-def read_live(server: str, config: Path | None, timeout: int | None, parts: Collection[str]) -> str:
-    """Returns a snapshot with these parts."""
+def read_live(server: str, config: Path | None, timeout: int | None, parts: Collection[str], **options: bool) -> str:
+    """Returns a snapshot with these parts. `options` are those of `Live.read`."""
     with connected(server, config, timeout) as live:
-        return live.read(parts)
+        return live.read(parts, **options)
 
 
 @dataclass
@@ -38,7 +38,7 @@ class Live:
     seconds: int
     deadline: float
 
-    def read(self, parts: Collection[str], *, published: bool = True) -> str:
+    def read(self, parts: Collection[str], *, published: bool = True, all_configs: bool = False) -> str:
         """Returns a snapshot with these parts, and by default with the published rule."""
         from kafka.errors import KafkaError
 
@@ -55,6 +55,7 @@ class Live:
 
             try:
                 options: dict[str, Any] = {"progress": progress, "retry_for": 0.9 * left, "published": published}
+                options["all_configs"] = all_configs
                 return within(left, lambda: read(self.admin, parts, **options))  # type: ignore[arg-type]
             except TimeoutError:
                 problem = f"still reading {stage} after {self.seconds} s; increase --timeout"

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
-from ... import Broker, Exposure, Placement, TopicPlacement
-from ..layout.grid import counted
+from ... import Broker, ExistingTopic, Exposure, Placement, TopicPlacement
+from ..layout.grid import Column, counted
+from ..layout.listing import write_listing
 from ..layout.page import BLANK, Page, Span, Tone
+from ..layout.summary import write_title
 from .sections.brokers import Roster, cluster_line
-from .sections.load import write_load
+from .sections.load import write_balance, write_load
 from .sections.partitions import PartitionTable
 
 
@@ -20,19 +22,55 @@ def write_placement(page: Page, brokers: Sequence[Broker], placement: Placement)
     roster = Roster(page, loads, isolated)
 
     page.paragraph(cluster_line(brokers))
-    for topic in topics:
+    if placement.existing is not None:
+        _write_changes(page, topics, placement.existing)
+    if placement.existing is not None and not topics:
+        return
+    detailed = topics if placement.existing is None or len(topics) == 1 else []
+    for topic in detailed:
         parts = Span(f"  replicas: {roster.parts}", Tone.QUIET)
         page.lines([BLANK, (Span(topic.name, Tone.TITLE), Span(f": {_size(topic)}"), parts)])
         PartitionTable(page, roster, topic).write()
 
-    write_load(page, loads, brokers, isolated, "per broker")
+    if placement.balance is None:
+        write_load(page, loads, brokers, isolated, "per broker")
+    else:
+        write_balance(page, placement.balance, brokers, isolated)
 
     page.lines([BLANK])
     podless = sum(broker.pod is None for broker in brokers)
-    for topic in topics:
+    for topic in detailed:
         for exposure in topic.exposure:
             page.paragraph(f"{page.isolated} {_reach(topic, exposure, podless)}", Tone.ISOLATED)
-    page.paragraph(f"seed {placement.seed}: the same seed gives the same placement")
+    if placement.existing is None and any(topic.start_partition for topic in topics):
+        page.paragraph("adding partitions changes the partition of existing keys")
+    if placement.balance is None:
+        page.paragraph(f"seed {placement.seed}: the same seed gives the same placement")
+    else:
+        page.paragraph(f"seed {placement.seed}: balanced by load, which is not the controller's placement")
+
+
+def _write_changes(page: Page, topics: Sequence[TopicPlacement], existing: Sequence[ExistingTopic]) -> None:
+    """Writes what becomes of the topics of a file."""
+    grown = sum(topic.start_partition > 0 for topic in topics)
+    counts = f"{len(topics) - grown} to create, {grown} to grow, {len(existing) - grown} left alone"
+    write_title(page, "topics", counts)
+    if topics:
+        write_listing(page, topics, _change_columns, noun="topic")
+
+
+def _change_columns(topics: Sequence[TopicPlacement]) -> list[Column]:
+    def column(heading: str, cell: Callable[[TopicPlacement], object], *, right: bool = True) -> Column:
+        return Column(heading, [Span(str(cell(topic) or "")) for topic in topics], right=right)
+
+    return [
+        column("topic", lambda it: it.name, right=False),
+        column("change", lambda it: f"grow from {it.start_partition}" if it.start_partition else "create", right=False),
+        column("partitions", lambda it: it.start_partition + it.partitions),
+        column("replicas", lambda it: it.replication_factor),
+        column("new in pod", lambda it: sum(exposure.confined.part for exposure in it.exposure)),
+        column("configs", lambda it: len(it.configs)),
+    ]
 
 
 def _size(topic: TopicPlacement) -> str:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from itertools import groupby
 
-from .... import Broker, BrokerLoad
+from .... import Broker, BrokerLoad, PlacementBalance
 from ...layout.grid import Column, bar, counted, width_of, write_table
+from ...layout.listing import write_listing
 from ...layout.page import Page, Span, Tone
 from ...layout.summary import write_title
 from .brokers import Roster, state
@@ -26,6 +27,39 @@ def write_load(
         _write_by_broker(page, roster, loads, brokers)
     else:
         _write_by_rack(page, roster, loads)
+
+
+def write_balance(page: Page, balance: PlacementBalance, brokers: Sequence[Broker], isolated: Collection[str]) -> None:
+    """Writes the whole load of each broker, and what a placement adds to it."""
+    write_title(page, "load per broker", "now, and what this placement adds")
+    roster = Roster(page, balance.before, isolated)
+    after, disks = ({row.broker: row for row in rows} for rows in (balance.after, balance.disks))
+    states = {broker.id: state(broker) for broker in brokers}
+
+    def columns(loads: Sequence[BrokerLoad]) -> list[Column]:
+        def column(heading: str, cell: Callable[[BrokerLoad], object]) -> Column:
+            return Column(heading, [Span(str(cell(load))) for load in loads], right=True)
+
+        def added(heading: str, name: str) -> Column:
+            return column(heading, lambda it: getattr(after[it.broker], name) - getattr(it, name) or "")
+
+        def disk(name: str) -> Callable[[BrokerLoad], object]:
+            return lambda load: getattr(disks.get(load.broker), name, None) or ""
+
+        grows = any(row.bytes_after != row.bytes_before for row in balance.disks)
+        return [
+            *_places(page, roster, loads),
+            Column("broker", [Span(str(load.broker), Tone.LEADER) for load in loads], right=True),
+            *(column("leaders", lambda it: it.leaders), added("new", "leaders")),
+            *(column("replicas", lambda it: it.replicas), added("new", "replicas")),
+            column("disk %", disk("percent_before")),
+            *([column("expected %", disk("percent_after"))] if grows else []),
+            Column("", [Span(states[load.broker], Tone.STATE) for load in loads]),
+        ]
+
+    loads = sorted(balance.before, key=_place)
+    changed = [at for at, load in enumerate(loads) if load != after[load.broker]]
+    write_listing(page, loads, columns, noun="broker", notable=changed)
 
 
 def _place(load: BrokerLoad) -> tuple[bool, str, bool, str, int]:
