@@ -12,6 +12,7 @@ export function callsOf({ load, placeFlat }, snapshot) {
     isolate: () => ruled.isolate(),
     rebalance: () => plain.rebalance(),
     recommend: () => plain.recommend(),
+    balance: () => plain.place([{ name: "new", partitions: 24, replicationFactor: 3 }], { balance: true, seed: 1 }),
     placeFlat: () => placeFlat({ brokers, topics, seed: 1 }).topics[0].replicas,
     // Last, because it evicts the other clusters.
     load: () => load(snapshot).summary,
