@@ -10,7 +10,7 @@ from runner import ROOT, with_output
 
 PAGES = (
     "README.md",
-    *(f"docs/{page}.md" for page in ("clients", "fleet", "how-to", "library", "recommend")),
+    *(f"docs/{page}.md" for page in ("clients", "creating", "fleet", "how-to", "library", "recommend")),
     *(f"bindings-wasm/{host}/README.md" for host in ("go", "jvm")),
 )
 # Above this heading, several programs share one output. test_readme.py runs those.
