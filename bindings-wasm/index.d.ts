@@ -126,11 +126,11 @@ export interface TopicWithDefaults extends Omit<Topic, "replicationFactor"> {
 }
 
 /**
- * Topics as they should be: the text of a file in YAML or JSON, or a decoded Strimzi resource, list of resources, topicctl
- * config or `{topics}`.
+ * Topics as they should be: the text or bytes of a file in YAML or JSON, or a decoded Strimzi resource, list of resources,
+ * topicctl config or `{topics}`.
  * @group Start here
  */
-export type TopicsFile = string | { kind: string } | { meta: object } | { topics: readonly object[] };
+export type TopicsFile = string | Uint8Array | { kind: string } | { meta: object } | { topics: readonly object[] };
 
 /**
  * The topics to place.

@@ -61,7 +61,7 @@ const bigint = (value) => (value >= LEAST_INTEGER && value < BEYOND_INTEGERS ? `
 
 /** The fields that take the contents of a file. Elsewhere, bytes are a record's key or a list of numbers. */
 const TEXT_FIELDS =
-  /^(brokers|current|logDirs|groups|plan|text|before|after|snapshot|cluster|inputs|racks|pods|members|journal|topicsToMove)$/;
+  /^(brokers|current|logDirs|groups|plan|text|before|after|snapshot|cluster|inputs|racks|pods|members|journal|topics|topicsToMove)$/;
 
 /** Returns the text in a Buffer or other bytes, in UTF-8 or marked UTF-16. */
 export function decoded(value) {

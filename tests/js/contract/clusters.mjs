@@ -33,6 +33,13 @@ export const clusters = (api) =>
       }
       same(api.load(snapshot.brokers).brokers.length, 2);
     },
+    "a topics file may be bytes": () => {
+      const file = "- name: new\n  partitions: 2\n  replicas: 1\n";
+      const [cluster, encoded] = [api.load(text), new TextEncoder().encode(file)];
+      const expected = cluster.place(file, { seed: 1 });
+      same(expected.topics[0].replicas.length, 2);
+      for (const topics of [encoded, [encoded]]) same(cluster.place(topics, { seed: 1 }), expected);
+    },
     "the functions use the disks of a snapshot, also as bytes": () => {
       const { brokers } = api.readBrokers(bytes, { pods });
       for (const current of [text, bytes, snapshot])
