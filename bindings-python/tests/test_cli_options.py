@@ -37,8 +37,7 @@ def test_every_repeated_option_adds_up_or_is_an_error_that_names_it(name):
         if option.multiple:
             values = command.make_context(name, words, resilient_parsing=True).params[option.name]
             [item] = get_args(option.type_descriptor.annotation)
-            # Paths are converted later.
-            assert list(values) == (["1", "2"] if item is Path else [item(1), item(2)]), flag
+            assert list(values) == [item("1"), item("2")], flag
         else:
             with pytest.raises(CommandError, match=f"^{flag}(/-o)? is given 2 times"):
                 command.make_context(name, words)
