@@ -62,8 +62,7 @@ def shell(cluster: Cluster) -> Iterator[Shell]:
     if changed:
         cluster.install({broker: {} for broker in changed})
     listing = "kafka-topics.sh --list --exclude-internal --bootstrap-server $KAFKA"
-    for topic in shell(listing).split():
-        shell(f"kafka-topics.sh --delete --topic '{topic}' --bootstrap-server $KAFKA")
+    shell.delete(shell(listing).split())
     until("the topics are deleted", lambda: not shell(listing).split())
     shell.wait_for_replicas()
     if shell.has_throttled:

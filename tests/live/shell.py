@@ -4,11 +4,15 @@ from __future__ import annotations
 
 import json
 import re
+import warnings
 from collections.abc import Callable
+from concurrent.futures import wait
 from pathlib import Path
 from typing import Any
 
 from cluster import Cluster, until
+from confluent_kafka.admin import AdminClient, ConfigResource
+from records import client
 
 from podstripe import PartitionState, ReplicaSize, parse
 
@@ -65,6 +69,21 @@ class Shell:
         placed = self(f"podstripe place {CLUSTER} --topic {topic} {size} --seed 42 --replica-assignment").strip()
         self(f"kafka-topics.sh --create --topic {topic} --replica-assignment {placed} --bootstrap-server $KAFKA")
         return placed
+
+    def delete(self, topics: list[str]) -> None:
+        """Deletes topics, after clearing their configs.
+
+        A broker that replays a topic's creation and deletion in one batch, as after a restart, keeps its configs, and
+        shows them for the next topic of that name. See `ConfigurationsDelta.replay(RemoveTopicRecord)` in Kafka.
+        """
+        if not topics:
+            return
+        admin = AdminClient(client(self.cluster.bootstrap))
+        with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
+            cleared = admin.alter_configs([ConfigResource("topic", name) for name in topics])
+        wait(cleared.values(), 60)
+        for name in topics:
+            self(f"kafka-topics.sh --delete --if-exists --topic '{name}' --bootstrap-server $KAFKA")
 
     def topic(self, name: str) -> dict[int, PartitionState]:
         """The partitions of a topic in the last description."""

@@ -152,7 +152,7 @@ def test_a_file_is_the_desired_state(shell, admin):
         assert "done" in shell(APPLY)
         assert planned() == {} and pods_of(shell, "t2") == ["stable"] * 9 + ["canary"]
     finally:
-        admin.delete_topics([name for name in admin.list_topics() if name[0] in "tu" or name == "__podstripe_rule"])
+        admin.delete_topics([name for name in admin.list_topics() if name[0] in "tu"])
 
 
 @pytest.mark.slow
