@@ -31,6 +31,7 @@ import type {
   ProbeVerdictRequest,
   Producer,
   PublishStepRequest,
+  CreateStepRequest,
   LeaseStepRequest,
   ReassignRequest,
   RecommendRequest,
@@ -80,6 +81,7 @@ import type {
   ProbeStep,
   ProbeVerdict,
   PublishStep,
+  CreateStep,
   LeaseStep,
   Reassigned,
   Recommendation,
@@ -176,16 +178,22 @@ export interface Rule {
 export type Seed = number | bigint | string;
 
 /** A broker as described by a Kafka client. */
-export type DescribedBroker = { host?: string; port?: number; rack?: string | null; pod?: string | null } & (
-  { nodeId: number } | { brokerId: number }
-);
+export type DescribedBroker = {
+  host?: string | undefined;
+  port?: number | undefined;
+  rack?: string | null | undefined;
+  pod?: string | null | undefined;
+} & ({ nodeId: number } | { brokerId: number });
 
 /** A `Cluster`, or the result of a client's `describeCluster()` or `metadata()`. */
 export interface DescribedCluster {
   brokers:
     | readonly Broker[]
     | readonly DescribedBroker[]
-    | ReadonlyMap<number, { host: string; port: number; rack?: string | null; pod?: string | null }>;
+    | ReadonlyMap<
+        number,
+        { host: string; port: number; rack?: string | null | undefined; pod?: string | null | undefined }
+      >;
 }
 
 /** @deprecated Use `PlacementWarning`. */
@@ -318,7 +326,7 @@ export interface Cluster {
   findStrays(options?: OptionsOf<StraysRequest>): Strays;
   topicHashes(): TopicHashes;
   isolate(options?: OptionsOf<ReassignRequest>): Reassigned;
-  drain(options: OptionsOf<ReassignRequest> & NamedBrokers): Reassigned;
+  drain(options: OptionsOf<ReassignRequest> & NamedBrokers & DrainTargets): Reassigned;
   fill(options: OptionsOf<ReassignRequest> & NamedBrokers): Reassigned;
   fix(options?: OptionsOf<ReassignRequest>): Reassigned;
   changeReplicationFactor(replicationFactor: number, options?: OptionsOf<ReassignRequest>): Reassigned;
@@ -853,6 +861,9 @@ export function assignPartitions(request: AssignPartitionsRequest): Assigned;
 
 /** Returns the records that publish or withdraw a cluster's pods and rules, and how they change what it has. */
 export function publishStep(request: PublishStepRequest): PublishStep;
+
+/** Returns the requests that create a placement on a cluster, or why it is rejected. `podstripe/kafka` sends them. */
+export function createStep(request: CreateStepRequest): CreateStep;
 
 /** Returns what a run must do next to take, keep or release the lease of a cluster. */
 export function leaseStep(request: LeaseStepRequest): LeaseStep;

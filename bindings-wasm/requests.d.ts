@@ -340,6 +340,17 @@ export interface CopyTimeRequest {
   followerRate?: Wide | null;
 }
 
+export interface CreateStepRequest {
+  /** A result of `place` or `addPartitions`. */
+  placement: string | object;
+  /** Whether to go on although the cluster's rule is unknown, or is not that of the placement. */
+  ignoreClusterRule?: boolean | null;
+  /** The brokers, as objects or as text in any format. Defaults to those that `current` lists. */
+  brokers: BrokersLike;
+  /** The current topics. Any other fact in this input applies too, unless the request gives it. */
+  current: CurrentLike;
+}
+
 export interface DeployStepRequest {
   /** A snapshot of the cluster as it is now. */
   cluster: string;
@@ -1184,6 +1195,8 @@ export interface SnapshotRequest {
         > | null;
       }[]
     | null;
+  /** The brokers' configs, by id and name. They show racks, and directories that `server.properties` cordons. */
+  brokerConfigs?: Readonly<Record<string, Readonly<Record<string, string | { value?: string | null } | null>>>> | null;
 }
 
 export interface StepRequest {

@@ -388,6 +388,7 @@ export interface Results {
   probeVerdict: ProbeVerdict;
   leaseStep: LeaseStep;
   publishStep: PublishStep;
+  createStep: CreateStep;
 }
 /** A partition in the result of `readMetadata`. */
 export interface PartitionMetadata {
@@ -3010,4 +3011,22 @@ export interface PublishStep {
   requiredConfigs?: string[];
   /** Whether the topic has records that cannot be read, which `ignoreClusterRule` replaces. */
   hasUnreadableRecords?: true;
+}
+/** The requests that create a placement on a cluster. */
+export interface CreateStep {
+  /** `rejected` if nothing may be created, `confirm` if a topic has actions, or else `done`. */
+  status: StepStatus;
+  /** The reasons for a rejection, or else the findings of `validate`. */
+  findings: Finding[];
+  /** The topics, in the order of the placement. Empty if it is rejected. */
+  topics: TopicStep[];
+}
+/** What to do for one topic. With neither actions nor an error, the cluster already has its partitions. */
+export interface TopicStep {
+  /** The topic name. */
+  name: string;
+  /** The requests to send, in order. A topic has several only if it exceeds the limit of one request. */
+  actions: ClusterAction[];
+  /** Why the topic cannot be created or grown. */
+  error?: string;
 }

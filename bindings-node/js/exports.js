@@ -51,6 +51,7 @@ export const {
   probeVerdict,
   leaseStep,
   publishStep,
+  createStep,
   load,
   placeJson,
   placeFlat,

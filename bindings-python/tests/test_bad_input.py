@@ -37,7 +37,7 @@ CALLS: dict[str, Any] = {
         name: by_name(name)
         for name in (
             *("merge", "recommend", "savePlan", "applyStep", "deployStep", "probeStep", "probeVerdict"),
-            *("leaseStep", "publishStep"),
+            *("leaseStep", "publishStep", "createStep"),
         )
     },
     # Methods of a placement, which cannot be had wrong.

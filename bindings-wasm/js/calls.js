@@ -49,4 +49,5 @@ export const CALLS = {
   probeVerdict: "data",
   leaseStep: "data",
   publishStep: "data",
+  createStep: "data",
 };

@@ -30,4 +30,5 @@ export const METHODS = {
   topicHashes: [],
   savePlan: ["plan"],
   publishStep: [],
+  createStep: ["placement"],
 };

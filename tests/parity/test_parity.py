@@ -149,5 +149,6 @@ def test_the_clusters_exercise_disks_and_health(folder):
 def test_every_report_and_planner_is_covered():
     methods = {name for name, _ in inspect.getmembers(podstripe.Cluster, inspect.isfunction) if name[0] != "_"}
     # No function takes the same pieces as the first four.
-    others = {"add_partitions", "adopt", "after", "diff", "generate_text", "publish_step", "save_plan", "to_json"}
+    others = {"add_partitions", "adopt", "after", "diff", "generate_text", "save_plan", "to_json"}
+    others |= {"create_step", "publish_step"}
     assert methods - set(map(snake, CALLS)) == others

@@ -8,6 +8,7 @@ from ._calls import (
     blast_radius as blast_radius,
     change_replication_factor as change_replication_factor,
     compare as compare,
+    create_step as create_step,
     deploy_step as deploy_step,
     diff as diff,
     drain as drain,
@@ -167,6 +168,7 @@ from ._results.comparison import (
     Comparison as Comparison,
 )
 from ._results.copy_time import CopyTime as CopyTime
+from ._results.create_step import CreateStep as CreateStep, TopicStep as TopicStep
 from ._results.deploy_step import DeployStep as DeployStep
 from ._results.diff import Diff as Diff, PartitionChange as PartitionChange
 from ._results.document import (

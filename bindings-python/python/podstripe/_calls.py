@@ -22,6 +22,7 @@ if TYPE_CHECKING:
         ProbeVerdict,
     )
     from ._results.comparison import Comparison
+    from ._results.create_step import CreateStep
     from ._results.deploy_step import DeployStep
     from ._results.diff import Diff
     from ._results.election import Election
@@ -1712,4 +1713,25 @@ def publish_step(
     'create topic __podstripe_rule on broker 1'
     """
     result: PublishStep = call("publishStep", locals())
+    return result
+
+
+def create_step(
+    placement: PlanLike, brokers: BrokersLike, current: CurrentLike, *, ignore_cluster_rule: bool | None = None
+) -> CreateStep:
+    """Return the requests that create a placement on a cluster, or why it is rejected. Changes nothing.
+
+    `podstripe.kafka.apply` needs no such call. Use it to create topics with another client.
+
+    Args:
+        placement: A result of `place` or `add_partitions`.
+        ignore_cluster_rule: Whether to go on although the cluster's rule is unknown, or is not that of the placement.
+        brokers: The brokers, as objects or as text in any format. Defaults to those that `current` lists.
+        current: The current topics. Any other fact in this input applies too, unless the request gives it.
+
+    >>> placed = place([{"id": 1, "rack": "a"}], [{"name": "orders", "partitions": 1, "replication_factor": 1}])
+    >>> create_step(placed, [{"id": 1, "rack": "a"}], []).topics[0].actions[0].kind
+    'createTopic'
+    """
+    result: CreateStep = call("createStep", locals())
     return result

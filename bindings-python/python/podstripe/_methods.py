@@ -17,6 +17,7 @@ if TYPE_CHECKING:
         BlastRadius,
     )
     from ._results.comparison import Comparison
+    from ._results.create_step import CreateStep
     from ._results.diff import Diff
     from ._results.election import Election
     from ._results.explanation import (
@@ -1097,4 +1098,17 @@ class Methods(Loaded):
             at: The current time, for readers to display.
         """
         result: PublishStep = call("publishStep", locals())
+        return result
+
+    def create_step(self, placement: PlanLike, *, ignore_cluster_rule: bool | None = None) -> CreateStep:
+        """Return the requests that create a placement on a cluster, or why it is rejected. Changes nothing.
+
+        `podstripe.kafka.apply` needs no such call. Use it to create topics with another client.
+
+        Args:
+            placement: A result of `place` or `add_partitions`.
+            ignore_cluster_rule: Whether to go on although the cluster's rule is unknown, or is not that of the
+                placement.
+        """
+        result: CreateStep = call("createStep", locals())
         return result

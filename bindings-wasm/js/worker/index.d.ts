@@ -54,6 +54,7 @@ export const probeStep: FunctionOf<"probeStep">;
 export const probeVerdict: FunctionOf<"probeVerdict">;
 export const leaseStep: FunctionOf<"leaseStep">;
 export const publishStep: FunctionOf<"publishStep">;
+export const createStep: FunctionOf<"createStep">;
 export const load: FunctionOf<"load">;
 export const placeJson: FunctionOf<"placeJson">;
 export const placeFlat: FunctionOf<"placeFlat">;

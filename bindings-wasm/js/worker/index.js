@@ -55,6 +55,7 @@ export const {
   probeVerdict,
   leaseStep,
   publishStep,
+  createStep,
   load,
   placeJson,
   placeFlat,

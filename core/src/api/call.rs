@@ -10,7 +10,7 @@ use super::{
     audit::{current, preflight},
     blast_radius::{compare, request as radius, rollout},
     documents::{convert::parsed, snapshot::snapshot_from_value},
-    execute::publish,
+    execute::{create, publish},
     hashes::cluster as hashes,
     impact::report::{self, GivenPlan},
     model::{cluster::ClusterModel, options::Options},
@@ -161,6 +161,7 @@ calls! { it:
     "probeVerdict" [probe::VERDICT] => data(api::probe_verdict(&api::ProbeVerdictRequest::from_value(it.request())?)),
     "leaseStep" [lease::SIGNATURE] => data(api::lease_step(&api::LeaseRequest::from_value(it.request())?)?),
     "publishStep" [publish::SIGNATURE] => data(publish::publish_step(it.cluster, it.request())?),
+    "createStep" [create::SIGNATURE] => data(create::create_step(it.cluster, it.request())?),
 }
 
 fn generated(arguments: &Arguments<'_>) -> Result<api::Generated, Error> {

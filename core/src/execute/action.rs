@@ -132,3 +132,6 @@ impl ClusterAction {
 
 /// The most partitions that one step reassigns or elects, which bounds the size of a request to the controller.
 pub(super) const MAX_ACTIONS: usize = 1_000;
+
+/// The most partitions that one request creates, which leaves room for configs within the controller's limit.
+pub(crate) const MAX_NEW_PARTITIONS: usize = 5_000;

@@ -21,6 +21,7 @@ mod probe;
 mod rule_topic;
 mod saved_plan;
 
+pub(crate) use action::MAX_NEW_PARTITIONS;
 pub use action::{ActionKind, ClusterAction, StepStatus};
 pub use apply::{
     journal::ApplyJournal,

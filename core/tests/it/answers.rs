@@ -91,6 +91,7 @@ fn each_row_has_its_name_and_every_case_call_and_file_has_rows() {
         "probeVerdict",
         "leaseStep",
         "publishStep",
+        "createStep",
     ];
     let others = [
         "place",

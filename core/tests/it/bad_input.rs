@@ -69,6 +69,7 @@ fn arguments(call: &str, request: &Value) -> Vec<value::Value> {
         | "probeVerdict"
         | "leaseStep"
         | "publishStep"
+        | "createStep"
         | "explain"
         | "impact"
         | "findStrays"

@@ -24,6 +24,7 @@ export const REPORTS = [
   "probeVerdict",
   "leaseStep",
   "publishStep",
+  "createStep",
   "explain",
   "impact",
   "findStrays",

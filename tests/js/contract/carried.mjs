@@ -28,7 +28,7 @@ const ARGUMENTS = {
 const OTHERS = `PlacementError default init initSync engine module.exports __esModule load diff placeJson placeFlat
   assignPartitions partitioner createPartitioner canaryPartitioner partitionFor keyGrowth applyStep deployStep probeStep
   snapshot merge parse convert readBrokers readMetadata toReassignmentJson toReplicaAssignment toClientCall
-  topicHash groupHash followerStart copyTime probeVerdict leaseStep publishStep`.split(/\s+/);
+  topicHash groupHash followerStart copyTime probeVerdict leaseStep publishStep createStep`.split(/\s+/);
 
 /** Wraps every object that it returns, as Vue's reactive state does. */
 const reactive = (value) =>

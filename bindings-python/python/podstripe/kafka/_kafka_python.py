@@ -41,6 +41,8 @@ THROTTLES = {
 }
 POD_CONFIGS = ("broker.pod", "canary.pod.name", "canary.partition.interval")
 """The configs of KIP-1095."""
+CORDON_CONFIGS = ("cordoned.log.dirs", "log.dirs", "log.dir")
+"""DescribeLogDirs does not flag a directory that only `server.properties` cordons, but the controller honours it."""
 
 
 def is_transient(error: Exception) -> bool:
@@ -108,6 +110,10 @@ class KafkaPython(Reader):
             "quorum": quorum,
             "throttles": list(self._throttles(configs)),
             "podSources": list(self._pod_sources(configs)),
+            "brokerConfigs": {
+                str(broker): {it.name: it.value for it in described if it.name in CORDON_CONFIGS}
+                for broker, described in configs.items()
+            },
         }
 
     def _quorum(self, *, is_kraft: bool) -> dict[str, Any] | None:
@@ -120,10 +126,10 @@ class KafkaPython(Reader):
             return None if is_kraft else {"currentVoters": []}
 
     def _broker_configs(self) -> dict[int, list[Any]]:
-        """Returns the throttles and the configs of KIP-1095, for each broker that discloses its configs."""
+        """Returns the throttles, the cordons and the configs of KIP-1095, of each broker that discloses them."""
         requests = {
             broker: DescribeConfigsRequest(
-                resources=[(ConfigResourceType.BROKER, str(broker), [*THROTTLES, *POD_CONFIGS])]
+                resources=[(ConfigResourceType.BROKER, str(broker), [*THROTTLES, *POD_CONFIGS, *CORDON_CONFIGS])]
             )
             for broker in self._live()
         }

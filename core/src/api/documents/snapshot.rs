@@ -15,8 +15,9 @@ use crate::{
     cluster::BrokerId,
     error::{Error, count_of, listed},
     formats::{
-        Format, Hints, Record, add_configs, described_quorum_from, disks_from, facts_json, names_from,
-        read_input, snapshot_json, throttles_from, topic_configs_from, topic_name, unknown_from,
+        Format, Hints, Record, add_configs, broker_configs_from, described_quorum_from, disks_from,
+        facts_json, names_from, read_input, snapshot_json, throttles_from, topic_configs_from, topic_name,
+        unknown_from,
     },
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS},
     setter::setter,
@@ -72,6 +73,8 @@ const FIELDS: &[Declared] = fields! {
     rule_problem: "text",
     /// The `Pod` field and the configs of KIP-1095, for each broker.
     pod_sources: "podSources",
+    /// The brokers' configs, by id and name. They show racks, and directories that `server.properties` cordons.
+    broker_configs: "configs",
 };
 
 pub(crate) const SIGNATURE: Signature =
@@ -216,6 +219,9 @@ fn details_in(object: &Object<'_>) -> Result<ClusterFacts<'static>, Error> {
     });
     if let Some(configs) = object.get("configs")? {
         add_configs(&mut facts, topic_configs_from(&configs)?);
+    }
+    if let Some(configs) = object.get("brokerConfigs")? {
+        add_configs(&mut facts, broker_configs_from(&configs)?);
     }
     let log = object.get("ruleLog")?.as_ref().map(log_from).transpose()?;
     let problem = object.optional_text("ruleProblem", "a reason", MAX_NAME_BYTES)?;

@@ -1,6 +1,7 @@
 //! Reads the requests of the calls that execute plans, deployments and probes, and that use the rule topic.
 
 pub(super) mod apply;
+pub(super) mod create;
 pub(super) mod deploy;
 mod inputs;
 pub(super) mod lease;

@@ -67,7 +67,7 @@ pub fn client_call(placement: &Value, client: &Value, call: &Value) -> Result<St
 }
 
 /// Reads a placement, a plan, or a planner's result. The rows of one topic are adjacent, in the order of the source.
-fn planned(value: &Value) -> Result<Plan, Error> {
+pub(crate) fn planned(value: &Value) -> Result<Plan, Error> {
     let top = Top::new("placement", value);
     let what = "a placement {topics} or a plan {partitions}";
     let result = top.field().open_object(what)?;

@@ -121,7 +121,7 @@ impl ClusterModel<'_> {
     }
 
     /// Returns the new partitions among sorted rows, and the topics in which they would move a partition that exists.
-    fn creations_in<'p>(
+    pub(crate) fn creations_in<'p>(
         &'p self,
         rows: &'p [Row<'p>],
         details: &'p PlacementDetails,

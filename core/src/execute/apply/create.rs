@@ -15,14 +15,15 @@ use crate::{
         Review, Severity, Sizes, check_plan,
     },
     error::{Error, count_of, listed},
-    execute::{ActionKind, ClusterAction, SavedPlan, observed::Observed, saved_plan::Target},
+    execute::{
+        ActionKind, ClusterAction, MAX_NEW_PARTITIONS, SavedPlan, observed::Observed, saved_plan::Target,
+    },
     limits::MAX_TOPIC_CONFIGS,
     state::{Details, Row},
     value::brief,
 };
 
 const MAX_TOPICS: usize = 200;
-const MAX_PARTITIONS: usize = 5_000;
 /// The rest of the controller's limit is for the configs that a driver adds.
 const MAX_CONFIGS: usize = 2 * MAX_TOPIC_CONFIGS;
 /// The most topics that the summary of a run describes one by one.
@@ -30,7 +31,7 @@ const MOST_DESCRIBED: usize = 3;
 
 /// Returns one action for the pending new partitions of each topic that fits this step.
 pub(super) fn creations(moves: &mut [Tracked<'_, '_>]) -> Vec<ClusterAction> {
-    creations_within(moves, MAX_TOPICS, (MAX_PARTITIONS, MAX_CONFIGS))
+    creations_within(moves, MAX_TOPICS, (MAX_NEW_PARTITIONS, MAX_CONFIGS))
 }
 
 /// Returns the first action of every topic.
@@ -49,7 +50,7 @@ fn creations_within(
         let pending =
             topic.iter_mut().filter(|it| it.position == Position::Pending && it.entry.from.is_empty());
         // Only a topic that fits no step is split, because its keys change partition when it grows.
-        let pending: Vec<_> = pending.take(MAX_PARTITIONS).collect();
+        let pending: Vec<_> = pending.take(MAX_NEW_PARTITIONS).collect();
         let Some(first) = pending.first().filter(|_| actions.len() < topics) else { continue };
         let Some(rest) = room.0.checked_sub(pending.len()).zip(room.1.checked_sub(first.configs.len()))
         else {

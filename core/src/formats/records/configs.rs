@@ -12,7 +12,7 @@ use super::{fields::topic_name, members::members, rules::canary_rules};
 use crate::{
     error::Error,
     formats::text::properties::{CANARY_INTERVAL, CANARY_POD},
-    limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
+    limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
     state::{
         BROKER_POD, BROKER_RACK, CORDONED_LOG_DIRS, ClusterFacts, Configs, LOG_DIRS, MIN_ISR, Published,
     },
@@ -96,6 +96,15 @@ pub(crate) fn topic_configs_from(field: &Field<'_>) -> Result<Configs, Error> {
         add_resource(&mut configs, TOPIC, topic, &entries)?;
     }
     configs.topic.retain(|_, entries| !entries.is_empty());
+    Ok(configs)
+}
+
+/// Reads configs by broker id.
+pub(crate) fn broker_configs_from(field: &Field<'_>) -> Result<Configs, Error> {
+    let mut configs = Configs::default();
+    for (broker, entries) in field.entries("configs by broker id {id: {config: value}}", MAX_BROKERS)? {
+        add_resource(&mut configs, BROKER, broker, &entries)?;
+    }
     Ok(configs)
 }
 

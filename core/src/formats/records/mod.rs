@@ -38,7 +38,7 @@ pub(crate) use brokers::brokers_from;
 pub(super) use brokers::{broker_id_key, name_from, note_broker_fields};
 pub use client_names::attribute_names;
 pub(super) use compact::Compact;
-pub(crate) use configs::{add_configs, topic_configs_from};
+pub(crate) use configs::{add_configs, broker_configs_from, topic_configs_from};
 pub(super) use configs::{client_configs_from, set_broker_config};
 pub(super) use disk_logs::log_dirs_from;
 pub(crate) use disk_logs::topic_id_from;

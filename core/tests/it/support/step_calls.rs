@@ -61,6 +61,18 @@ pub(super) fn add(calls: &mut Calls) {
     calls.add("a deployment with a probe is checked", "deployStep", request);
     add_traffic(calls, &cluster);
     add_rule_topic(calls, &brokers, &canary);
+    add_creation(calls, &cluster);
+}
+
+fn add_creation(calls: &mut Calls, cluster: &str) {
+    let topic = |name, start| json!({"name": name, "startPartition": start, "replicas": [[0, 1, 2]]});
+    let mut topics = json!([topic("prices", 0), topic("orders", 6), topic("orders_", 3)]);
+    topics[0]["configs"] = json!({"cleanup.policy": "compact"});
+    let mut request =
+        json!({"placement": {"seed": "1", "topics": topics}, "brokers": cluster, "current": cluster});
+    calls.add("a placement is created", "createStep", request.clone());
+    request["placement"]["warnings"] = json!([{"code": "RULE_UNKNOWN", "message": "the rule is unknown"}]);
+    calls.add("its rule was unknown", "createStep", request);
 }
 
 fn add_traffic(calls: &mut Calls, cluster: &str) {

@@ -1,0 +1,192 @@
+//! `createStep`: the requests that create a placement, for a driver without a journal.
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
+    vec::Vec,
+};
+use serde::Serialize;
+
+use crate::{
+    analysis::{Counts, Creation, Finding, FindingCode, Severity},
+    api::{
+        model::cluster::ClusterModel,
+        options::ValidateOptions,
+        placement::export::planned,
+        request::{
+            declared::{Declared, Signature, fields},
+            parts,
+        },
+    },
+    error::{Error, listed},
+    execute::{ActionKind, ClusterAction, MAX_NEW_PARTITIONS, StepStatus},
+    formats::{details_from, is_placement},
+    state::{Published, sort_rows},
+    value::{Top, Value},
+};
+
+const FIELDS: &[Declared] = fields! {
+    /// A result of `place` or `addPartitions`.
+    placement: "savedPlan",
+    /// Whether to go on although the cluster's rule is unknown, or is not that of the placement.
+    ignore_cluster_rule: "flag",
+};
+
+pub(crate) const SIGNATURE: Signature = Signature {
+    what: "a createStep request",
+    groups: &[FIELDS, parts::BROKERS, parts::CURRENT],
+    required: &["placement", "brokers", "current"],
+};
+
+/// The requests that create a placement on a cluster.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct CreateStep {
+    /// `rejected` if nothing may be created, `confirm` if a topic has actions, or else `done`.
+    status: StepStatus,
+    /// The reasons for a rejection, or else the findings of `validate`.
+    findings: Vec<Finding>,
+    /// The topics, in the order of the placement. Empty if it is rejected.
+    topics: Vec<TopicStep>,
+}
+
+/// What to do for one topic. With neither actions nor an error, the cluster already has its partitions.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+pub(crate) struct TopicStep {
+    /// The topic name.
+    name: String,
+    /// The requests to send, in order. A topic has several only if it exceeds the limit of one request.
+    actions: Vec<ClusterAction>,
+    /// Why the topic cannot be created or grown.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    error: Option<String>,
+}
+
+/// Returns the step for a request as plain data.
+pub(crate) fn create_step(cluster: &ClusterModel<'_>, request: &Value) -> Result<CreateStep, Error> {
+    SIGNATURE.open(request, |object| {
+        let field = object.required("placement", "a result of place")?;
+        let parsed = match field.value() {
+            Value::Text(text) => Some(Value::from_json(&field.path(), text)?),
+            _ => None,
+        };
+        let placement = parsed.as_ref().unwrap_or(field.value());
+        if !is_placement(placement) {
+            return Err(field.expected(format_args!("a result of place (only apply moves replicas)")));
+        }
+        let ignores_rule = object.flag_or("ignoreClusterRule", false)?;
+        cluster.borrowed().with_arguments(&object)?.create(placement, ignores_rule)
+    })
+}
+
+impl ClusterModel<'_> {
+    fn create(&self, placement: &Value, ignores_rule: bool) -> Result<CreateStep, Error> {
+        self.listed_brokers()?;
+        self.current()?;
+        let (plan, details) = (planned(placement)?, details_from(&Top::new("placement", placement).field())?);
+        let options = ValidateOptions::default().details(details);
+        let mut checked =
+            if plan.entries.is_empty() { Vec::new() } else { self.validate(&plan, &options)?.findings };
+        let severity = if ignores_rule { Severity::Warning } else { Severity::Error };
+        let mut findings = Vec::from_iter(self.rule_finding(placement, &checked, severity));
+        findings.extend(message_in(placement, "warnings", "RACKS_UNKNOWN").map(|_| {
+            let message = "the placement was made without the brokers' racks, so replicas may share one; give \
+                           racks, or set rackAware to false, and place again";
+            Finding::new(FindingCode::RacksUnknown, Severity::Error, message)
+        }));
+        if Counts::ordered(&mut findings).error > 0 {
+            return Ok(CreateStep { status: StepStatus::Rejected, findings, topics: Vec::new() });
+        }
+        // The rule has its own finding, and the actions show what exists already and what needs several requests.
+        let covered = [
+            FindingCode::RuleUnknown,
+            FindingCode::IsolationBroken,
+            FindingCode::NoOp,
+            FindingCode::PlanChangesNothing,
+            FindingCode::RequestTooLarge,
+        ];
+        checked.retain(|finding| !covered.contains(&finding.code));
+        findings.append(&mut checked);
+        Counts::ordered(&mut findings);
+
+        let mut rows = plan.rows();
+        sort_rows(&mut rows);
+        let (creations, _) = self.creations_in(&rows, &options.details);
+        let topics = topic_steps(placement, &creations, &findings);
+        let has_actions = topics.iter().any(|topic| !topic.actions.is_empty());
+        Ok(CreateStep {
+            status: if has_actions { StepStatus::Confirm } else { StepStatus::Done },
+            findings,
+            topics,
+        })
+    }
+
+    /// Returns a finding unless the placement is known to follow the rule that the cluster has now.
+    fn rule_finding(&self, placement: &Value, checked: &[Finding], severity: Severity) -> Option<Finding> {
+        let of = |code| checked.iter().filter(move |finding| finding.code == code);
+        let unknown_now = of(FindingCode::RuleUnknown).next().map(|finding| finding.message.as_str());
+        if let Some(message) = message_in(placement, "warnings", "RULE_UNKNOWN").or(unknown_now) {
+            return Some(Finding::new(FindingCode::RuleUnknown, severity, message));
+        }
+        let broken: BTreeSet<_> =
+            of(FindingCode::IsolationBroken).filter_map(|it| it.topic.as_ref()).collect();
+        let is_published = self.published.as_ref().is_some_and(Published::has_rules);
+        let message = match message_in(placement, "notes", "RULE_REPLACED").filter(|_| is_published) {
+            Some(what_if) => format!("the placement was not made under the published rule ({what_if})"),
+            None if broken.is_empty() => return None,
+            None => format!(
+                "the placement of {} breaks the cluster's rule; read the cluster, and place again",
+                listed(&broken)
+            ),
+        };
+        Some(Finding::new(FindingCode::RuleConflict, severity, message))
+    }
+}
+
+/// Returns a step for each topic that was placed, that failed, or that a topics file found to exist.
+fn topic_steps(placement: &Value, creations: &[Creation<'_>], findings: &[Finding]) -> Vec<TopicStep> {
+    let creations: BTreeMap<_, _> =
+        creations.iter().filter_map(|it| Some((it.rows.first()?.topic, it))).collect();
+    let errors = findings.iter().rev().filter(|finding| finding.severity == Severity::Error);
+    let errors: BTreeMap<_, _> =
+        errors.filter_map(|it| Some((it.topic.as_deref()?, it.message.as_str()))).collect();
+    let mut seen = BTreeSet::new();
+    let step = |topic: &Value| {
+        let name = topic.text_at("name")?;
+        let failure = topic.at("error").and_then(|error| error.text_at("message"));
+        let error = failure.or(errors.get(name).copied()).map(String::from);
+        let actions = creations.get(name).filter(|_| error.is_none()).map(|it| actions_of(it));
+        let step = TopicStep { name: name.into(), actions: actions.unwrap_or_default(), error };
+        seen.insert(step.name.clone()).then_some(step)
+    };
+    items(placement, "topics").iter().chain(items(placement, "existing")).filter_map(step).collect()
+}
+
+fn actions_of(creation: &Creation<'_>) -> Vec<ClusterAction> {
+    let mut actions = Vec::new();
+    for rows in creation.rows.chunks(MAX_NEW_PARTITIONS) {
+        let Some(first) = rows.first() else { continue };
+        let is_new = first.partition == 0;
+        let kind = if is_new { ActionKind::CreateTopic } else { ActionKind::AddPartitions };
+        let mut action = ClusterAction::on(kind, first.topic, first.partition);
+        action.assignment = rows.iter().map(|row| row.replicas.into()).collect();
+        if is_new {
+            action.configs = creation.details.configs.iter().cloned().collect();
+        }
+        actions.push(action);
+    }
+    actions
+}
+
+fn items<'v>(result: &'v Value, list: &str) -> &'v [Value] {
+    if let Some(Value::List(items)) = result.at(list) { items } else { &[] }
+}
+
+/// Returns the message of the first warning or note with this code.
+fn message_in<'v>(result: &'v Value, list: &str, code: &str) -> Option<&'v str> {
+    items(result, list).iter().find(|item| item.text_at("code") == Some(code))?.text_at("message")
+}
