@@ -69,3 +69,13 @@ for (const [where, list] of Object.entries(outcomes)) {
 
 test("podstripe/worker recommends for 2,000 topics without an engine in the page", () =>
   assert.deepEqual(remote, [true, "NOT_INITIALISED"]));
+
+test("a value that cannot be cloned rejects its own call, and no other", { timeout: 120_000 }, async () => {
+  const states = await page.evaluate(async () => {
+    const { connect } = await import("/podstripe/worker/channel.js");
+    const call = connect(async () => ({ worker: new Worker("/contract/uncloneable.mjs", { type: "module" }) }));
+    const calls = [call("result"), call("error"), call("nothing"), call("one", () => {}), call("one")];
+    return (await Promise.allSettled(calls)).map(({ status }) => status);
+  });
+  assert.deepEqual(states, ["rejected", "rejected", "rejected", "rejected", "fulfilled"]);
+});

@@ -26,6 +26,8 @@ const rpcOver = (port, functions) =>
     on: (listener) => listen(port, "message", listener),
     eventNames: ["report"],
     timeout: -1,
+    // birpc names the function only if its result cannot be cloned, and sends that error only if this returns true.
+    onGeneralError: (/** @type {unknown} */ _error, /** @type {string | undefined} */ name) => name !== undefined,
   });
 
 /** @type {typeof import("./channel.js").serve} */
@@ -43,10 +45,23 @@ export function serve(init, functions, port = globalThis) {
       } catch (error) {
         // A cloned error would lose its class and properties.
         if (error instanceof PlacementError) return { details: error.toJSON() };
-        throw error;
+        throw cloneable(error);
       }
     },
   });
+}
+
+/**
+ * Returns an error that birpc can send. The call would otherwise never settle, or resolve if the error is falsy.
+ *
+ * @param {unknown} error
+ */
+function cloneable(error) {
+  try {
+    return structuredClone(error) || new Error(String(error));
+  } catch {
+    return new Error(error instanceof Error ? error.message : "the worker threw a value that cannot be cloned");
+  }
 }
 
 /** One worker, from its start until it is stopped. */
