@@ -13,6 +13,7 @@ import pytest
 from builds import QUICK
 from cluster import until
 from confluent_kafka.admin import AclBinding, AdminClient, AlterConfigOpType, ConfigEntry, ConfigResource
+from node_clients import CURRENT, KAFKAJS, NOT_IN_KAFKAJS, in_node, missing, unknown
 from release import NEWEST, PODS, RACKS, SECURITY, TOPICS, VOTERS
 
 from podstripe.kafka import read
@@ -217,6 +218,23 @@ def test_the_probe_works_over_tls_with_scram_and_names_a_missing_permission(kafk
     assert status == 2 and "this user needs Create on topic __podstripe_probe" in printed
 
 
+def check_node_as_restricted_users(kafka):
+    """Neither user may read the published rule."""
+    new = {"topics": [{"name": "orders-2", "partitions": 2, "replicationFactor": 2}]}
+    unshown = set() if kafka.is_kraft else {"kafkaVersion"}
+    for user in ("reader", "narrow"):
+        expected = result(kafka, "snapshot", user=user)
+        for client in (CURRENT, KAFKAJS):
+            who = {"ca": str(kafka.home / "tls/ca.pem"), "user": user}
+            calls = ["read"], ["place", new], ["create"]
+            found, placed, refused = in_node(client, kafka.address("SASL"), *calls, login=who, consumer=True)
+            lacks = missing(found, expected)
+            assert "problem" in found["settings"]["published"] and unknown(found) >= unknown(expected)
+            assert lacks <= (NOT_IN_KAFKAJS | {"rack"} if client == KAFKAJS else unshown)
+            assert "RULE_UNKNOWN" in {it["code"] for it in placed["warnings"]}
+            assert refused["thrown"]["code"] == "RULE_UNKNOWN"
+
+
 def test_a_rule_is_published_and_kept_over_tls_with_scram(kafka):
     def run(*arguments, user="admin", status=0):
         properties = login(user, "SCRAM-SHA-512" if user == "admin" else "PLAIN")
@@ -241,6 +259,7 @@ def test_a_rule_is_published_and_kept_over_tls_with_scram(kafka):
         assert "done: 2 of 2" in run("apply", "new.json", "--yes")
         for user in ("reader", "narrow"):
             assert "RULE_UNKNOWN: the cluster's rule is unknown" in run(*place, user=user)
+        check_node_as_restricted_users(kafka)
         acl = AclBinding("TOPIC", "__podstripe_rule", "LITERAL", "User:reader", "*", "READ", "ALLOW")
         kafka.complete("create_acls", [acl])
         until("the ACL is in effect", lambda: "RULE_UNKNOWN" not in run(*place, user="reader"))

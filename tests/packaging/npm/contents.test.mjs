@@ -32,11 +32,25 @@ const WORKER = [
   ...["birpc.js", "browser-host.js", "channel.d.ts", "channel.js", "client.js", "cluster.js", "index.d.ts", "index.js"],
   ...["node-host.js", "node-thread.js", "node.js", "server.js", "signal.js", "thread.js", "types.d.ts"],
 ];
+const KAFKA = [
+  ...[
+    "client.d.ts",
+    "creation.js",
+    "error.js",
+    "groups.js",
+    "index.d.ts",
+    "index.js",
+    "kafkajs.js",
+    "kafkajs-consumer.js",
+  ],
+  ...["platformatic.js", "platformatic-wire.js", "reader.js", "request.js", "rule.js", "rule-log.js"],
+];
 const OWN = {
   podstripe: [
     ...ENTRIES.filter((name) => name !== "index.js"),
     ...["instance.js", "podstripe.js", "podstripe_bg.wasm", "requests.d.ts", "results.d.ts", "whole.js"],
     ...PLACE.map((name) => `place/${name}`),
+    ...KAFKA.map((name) => `kafka/${name}`),
     ...WORKER.map((name) => `worker/${name}`),
     ...BLAST_RADIUS.map((name) => `blast-radius/${name}`),
   ],

@@ -25,9 +25,16 @@ for (const [resolution, options] of Object.entries(RESOLUTIONS)) {
   test(`right programs, ${resolution}`, () =>
     tsc(
       ...options,
-      ...["right", "right-node", "right-place", "right-reports", "right-plans", "right-worker", "right-deprecated"].map(
-        (name) => `types/${name}.mts`,
-      ),
+      ...[
+        "right",
+        "right-node",
+        "right-place",
+        "right-reports",
+        "right-plans",
+        "right-worker",
+        "right-deprecated",
+        "right-kafka",
+      ].map((name) => `types/${name}.mts`),
     ));
 }
 

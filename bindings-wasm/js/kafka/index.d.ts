@@ -1,0 +1,93 @@
+/**
+ * Reads a live cluster and creates topics through your admin client of `@platformatic/kafka` or kafkajs.
+ *
+ * @module podstripe/kafka
+ */
+import type { Cluster, Finding, FlatPlacement, LoadOptions, Placement } from "podstripe";
+
+/** An `Admin` of `@platformatic/kafka`, or the result of kafkajs's `admin()`. It stays open. */
+export interface AdminClient {
+  createTopics(...options: never[]): unknown;
+}
+
+/** A part of a cluster that can be read on its own. */
+export type Part = "brokers" | "topics" | "logDirs" | "groups";
+
+/** The options of every call. */
+export interface ConnectionOptions {
+  /**
+   * A consumer of the same library, which reads the published rule. `@platformatic/kafka` needs none. With kafkajs, use
+   * one that does nothing else, in a group of its own. Defaults to the last one that was given with this admin client.
+   */
+  consumer?: object | null | undefined;
+  /** Cancels the call. */
+  signal?: AbortSignal | null | undefined;
+  /** The time limit of each request in milliseconds. Defaults to 15,000. */
+  timeout?: number | null | undefined;
+}
+
+/** The options of {@link read}. */
+export interface ReadOptions extends ConnectionOptions {
+  /** The parts to read. Defaults to all. The published rule is read with brokers or topics. */
+  parts?: readonly Part[] | null | undefined;
+  /** Whether to read every config of each topic, to compare it with a topics file. By default, only those that reports use. */
+  allConfigs?: boolean | null | undefined;
+}
+
+/** The options of {@link create}. */
+export interface CreateOptions extends ConnectionOptions {
+  /** Whether to go on although the cluster's rule is unknown, or is not that of the placement. */
+  ignoreClusterRule?: boolean | null | undefined;
+}
+
+/** What happened to one topic. */
+export interface TopicOutcome {
+  name: string;
+  /**
+   * `unchanged` if the cluster already had these partitions. After `failed`, the partitions do not exist, and after
+   * `unknown` they may. In both cases it is safe to call `create` again.
+   */
+  status: "created" | "grown" | "unchanged" | "failed" | "unknown";
+  /** The cause of `failed` or `unknown`. */
+  error?: string;
+}
+
+/** The result of {@link create}. */
+export interface Creation {
+  /** Whether every topic now has its partitions. */
+  ok: boolean;
+  /** The topics, in the order of the placement. */
+  topics: TopicOutcome[];
+  /** The findings of `validate`, and any about the rule that `ignoreClusterRule` has let pass. */
+  findings: Finding[];
+}
+
+/** A request to the cluster has failed, or `create` has rejected a placement. */
+export class ClusterError extends Error {
+  private constructor();
+  /** `RULE_UNKNOWN`, `RULE_CONFLICT` or `RACKS_UNKNOWN` for a rejected placement. Otherwise `KAFKA_ERROR` or `NO_RESPONSE`. */
+  readonly code: string;
+  /** The number of Kafka's error, if a broker has sent one. */
+  readonly kafkaCode: number | undefined;
+}
+
+/**
+ * Returns a snapshot of the cluster as JSON. It marks as unknown what the client or the user may not read.
+ * It changes nothing, and never creates a topic.
+ */
+export function read(admin: AdminClient, options?: ReadOptions | null): Promise<string>;
+
+/** Reads the cluster as {@link read} does, and loads it. It also takes the options of podstripe's `load`, such as `pods`. */
+export function load(admin: AdminClient, options?: (ReadOptions & LoadOptions) | null): Promise<Cluster>;
+
+/**
+ * Creates or grows the topics of a placement, with their configs. One topic's failure does not stop the others.
+ *
+ * It reads the cluster again, and changes nothing if the placement may break the published rule or was made without racks.
+ * Once the first request is sent, cancelling no longer rejects the promise: the remaining topics are reported as failed.
+ */
+export function create(
+  admin: AdminClient,
+  placement: Placement | FlatPlacement,
+  options?: CreateOptions | null,
+): Promise<Creation>;
