@@ -5,5 +5,5 @@ export { inRows } from "./in-rows.js";
 export { linesOf, nameOf, wordOf, type Line } from "./lines.js";
 export { memo } from "./memo.js";
 export { reachOf, type Reach } from "./reach.js";
-export { ofPod, outagesOf, withoutBroken, type Outages } from "./sentence.js";
+export { alreadyDown, ofPod, outagesOf, withoutBroken, type Outages } from "./sentence.js";
 export { count, counted } from "./words.js";

@@ -6,4 +6,5 @@ export type { Colours } from "./colours.js";
 export { SIGNS, type SignName } from "./legend.js";
 export type { Matrix } from "./matrix.js";
 export { paintNamed, shortName, sizeOf } from "./picture.js";
+export { styled } from "./styled.js";
 export { signsOf } from "./replica-painter.js";

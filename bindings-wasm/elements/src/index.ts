@@ -8,7 +8,7 @@ import { inRows } from "./in-rows.js";
 import { contentsOf, type Input } from "./input.js";
 import "./matrix.js";
 import { reachOf } from "./reach.js";
-import { rowsOf, type Assignment } from "./rows.js";
+import { confinedIn, isolatedPodOf, rowsOf, type Assignment } from "./rows.js";
 import { ofPod, outagesOf, withoutBroken } from "./sentence.js";
 
 export type { Assignment };
@@ -155,7 +155,8 @@ export class PodstripePlacement extends LitElement {
     if (!current) throw new Error("The input contains no partitions.");
     const brokers = given?.brokers ?? (this.brokers.length > 0 ? this.brokers : contents.brokers);
     const settings = given?.settings ?? contents.settings;
-    const pod = this.pod || (settings?.rules[0]?.pod ?? "");
+    const isolated = isolatedPodOf(current);
+    const pod = this.pod || (settings?.rules[0]?.pod ?? brokers.find((broker) => broker.pod === isolated)?.pod ?? "");
     const rules = interval === 0 && settings?.rules.length ? { rules: settings.rules } : undefined;
     const answer = await engine.blastRadius({
       brokers: brokers.length > 0 ? brokers : null,
@@ -182,7 +183,9 @@ export class PodstripePlacement extends LitElement {
     const [rows, conditions] = [topics.get(topic), answer.partitions.find((own) => own.topic === topic)];
     if (!rows || !conditions)
       throw new Error(topic === "" ? "The assignment has no topics." : `The assignment has no topic named ${topic}.`);
-    const columns = columnsOfRows(rows, conditions);
+    // A placement records its own canary partitions, which apply unless a rule is given.
+    const pods = (interval === 0 && !rules && confinedIn(current, topic)) || conditions.pods;
+    const columns = columnsOfRows(rows, { ...conditions, pods });
     const known =
       brokers.length > 0 ? brokers : [...new Set(columns.ids)].filter((id) => id >= 0).map((id) => ({ id }));
     return { topic, sentence, grid: { ...columns, rows: inRows(known, columns.ids), broken, conditions } };

@@ -4,7 +4,6 @@
 // around the cell that is looked at is an element of its own: looking draws nothing anew.
 import { LitElement, css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
-import { styleMap } from "lit/directives/style-map.js";
 import { coloursOf, samples, type Colours } from "./colours.js";
 import { EMPTY, type Grid } from "./grid.js";
 import { BARRED, HEAD, columnOf, heightOf, highOf, type Sheet, type Window } from "./layout.js";
@@ -14,6 +13,7 @@ import { memo } from "./memo.js";
 import { paint } from "./picture.js";
 import "./placement-names.js";
 import "./placement-map.js";
+import { styled } from "./styled.js";
 import { wordsAt, type Cell } from "./cell-words.js";
 
 /** What part of the window's height the rows have: the sentence, the words and the legend are seen with them. */
@@ -160,7 +160,7 @@ export class Matrix extends LitElement {
             @wheel=${this.wheeled}
             @keydown=${this.pressed}
           ></canvas>
-          ${cell ? html`<div class="cell" style=${styleMap(this.frame(cell))}></div>` : nothing}
+          ${cell ? html`<div class="cell" ${styled(this.frame(cell))}></div>` : nothing}
         </div>
       </div>
     `;
@@ -176,8 +176,11 @@ export class Matrix extends LitElement {
     const zoom = this.partitions > STRIPPED ? html`<span>zoom: wheel, pinch, + or -</span>` : nothing;
     return html`${signs.map((name) => {
       const { glyph, words, colour, isFilled } = { isFilled: false, ...SIGNS[name] };
-      const style = isFilled ? { background: `var(${colour})`, color: "var(--paper)" } : { color: `var(${colour})` };
-      return html`<span><b class=${isFilled ? "filled" : ""} style=${styleMap(style)}>${glyph}</b> ${words}</span>`;
+      const style = {
+        color: `var(${isFilled ? "--paper" : colour})`,
+        ...(isFilled && { background: `var(${colour})` }),
+      };
+      return html`<span><b class=${isFilled ? "filled" : ""} ${styled(style)}>${glyph}</b> ${words}</span>`;
     })}${zoom}`;
   }
 

@@ -2,6 +2,7 @@
 import { LitElement, css, html } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { Window } from "./layout.js";
+import { styled } from "./styled.js";
 import { count } from "./words.js";
 
 @customElement("podstripe-map")
@@ -47,7 +48,7 @@ export class PlacementMap extends LitElement {
     const part = (value: number): string => `${(100 * value) / Math.max(1, partitions.length)}%`;
     return html`<p>partitions ${count(first)} to ${count(last)} of ${count(partitions.length)}</p>
       <div @pointerdown=${this.pressed} @pointermove=${this.moved} aria-hidden="true">
-        <span style="left: min(${part(from)}, 100% - 6px); width: ${part(shown)}"></span>
+        <span ${styled({ left: `min(${part(from)}, 100% - 6px)`, width: part(shown) })}></span>
       </div>`;
   }
 

@@ -6,6 +6,7 @@ import { customElement, property } from "lit/decorators.js";
 import type { Broker } from "podstripe";
 import { breaks } from "./breaks.js";
 import { AXIS, HEAD } from "./layout.js";
+import { styled } from "./styled.js";
 import { whereOf, wordOf, type Line } from "./lines.js";
 
 /** The end of a band's name, which a phone omits. */
@@ -131,7 +132,7 @@ export class PlacementNames extends LitElement {
     return html`<div
       role="group"
       aria-label="Pods, racks and brokers. Select one to simulate its failure, and use the arrow keys to move"
-      style="--row: ${this.high}px"
+      ${styled({ "--row": `${this.high}px` })}
       @keydown=${this.walked}
       @focusin=${this.focused}
     >
@@ -153,7 +154,7 @@ export class PlacementNames extends LitElement {
   private opener({ path }: Line, at: number, label: string): TemplateResult {
     return html`<button
       class="opener"
-      style="grid-row: ${at + 1}"
+      ${styled({ "grid-row": `${at + 1}` })}
       tabindex="-1"
       aria-label="Expand ${label}"
       title="Expand this band"
@@ -196,7 +197,7 @@ export class PlacementNames extends LitElement {
     const column = kind.startsWith("set pod") ? 1 : kind.startsWith("set rack") ? 2 : 3;
     return html`<button
       class=${kind}
-      style="grid-column: ${column}; grid-row: ${rows}"
+      ${styled({ "grid-column": `${column}`, "grid-row": rows })}
       tabindex=${isFirst ? 0 : -1}
       aria-pressed=${ids.every((id) => this.broken.includes(id))}
       aria-label=${label}

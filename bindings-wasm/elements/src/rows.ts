@@ -38,3 +38,27 @@ function placedRows(topic: Placed): PartitionState[] {
 /** What a text shows: topics, or a plan. */
 export const assignmentOf = ({ topics, proposed, plan, current }: Partial<Document>): Assignment | undefined =>
   topics && topics.length > 0 ? topics : (proposed ?? plan ?? current);
+
+/** Returns the pod to which a placement has confined each partition of a topic, or undefined for any other assignment. */
+export function confinedIn(assignment: Assignment, name: string): (string | null)[] | undefined {
+  if (!("eligible" in assignment)) return undefined;
+  const topics: readonly Placed[] = assignment.topics;
+  const topic = topics.find((own) => own.name === name);
+  if (!topic?.replicas) return undefined;
+  const { specs } = topic;
+  // A flat placement has three numbers per run: its start, its length and its set of brokers.
+  const runs =
+    specs instanceof Int32Array
+      ? Array.from({ length: specs.length / 3 }, (_, at) => ({
+          count: specs[3 * at + 1] ?? 0,
+          pod: assignment.eligible[specs[3 * at + 2] ?? 0]?.pod ?? null,
+        }))
+      : specs;
+  return runs.flatMap(({ count, pod }) => Array.from({ length: count }, () => pod));
+}
+
+/** Returns the first pod that a placement's rules isolate. */
+export function isolatedPodOf(assignment: Assignment): string | undefined {
+  const topics: readonly Placed[] = "eligible" in assignment ? assignment.topics : [];
+  return topics.flatMap((topic) => (topic.replicas ? topic.exposure : []))[0]?.pod;
+}

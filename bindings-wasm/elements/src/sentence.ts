@@ -17,14 +17,19 @@ export function outagesOf(topics: readonly TopicConditions[]): Outages {
   return outages;
 }
 
-/** Describes what a bad build on a pod affects. During an outage, no partition is called unaffected. */
-export function ofPod(pod: string, { part, whole, percent }: Share, outages?: Outages): string {
+/** Returns a sentence about the outages, after a space, or nothing if there are none. */
+export function alreadyDown(outages?: Outages): string {
   const { offline = 0, underMinIsr = 0 } = outages ?? {};
   const already = [
     offline > 0 && `${count(offline)} offline`,
     underMinIsr > 0 && `${count(underMinIsr)} under min ISR`,
   ];
-  const down = offline + underMinIsr > 0 ? ` Already ${already.filter(Boolean).join(" and ")}.` : "";
+  return offline + underMinIsr > 0 ? ` Already ${already.filter(Boolean).join(" and ")}.` : "";
+}
+
+/** Describes what a bad build on a pod affects. During an outage, no partition is called unaffected. */
+export function ofPod(pod: string, { part, whole, percent }: Share, outages?: Outages): string {
+  const down = alreadyDown(outages);
   if (part === 0) {
     return `The canary tests nothing: none of ${count(whole)} partitions has a replica in pod ${pod}.${down}`;
   }

@@ -159,6 +159,45 @@ async function open(context, prepare = () => {}) {
   };
 }
 
+test("under a strict policy, a placement alone has its canary marks, and each label lines up with its row", async (context) => {
+  const violations = [];
+  const { page, set, shows, diagram } = await open(context, async (own) => {
+    own.on("console", (message) => message.type() === "error" && violations.push(message.text()));
+    await own.route("**/empty.html", async (route) => {
+      const response = await route.fetch();
+      const headers = {
+        "content-type": "text/html",
+        "content-security-policy": "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'",
+      };
+      await route.fulfill({ headers, body: (await response.text()).replace("data:,", "/empty.html") });
+    });
+  });
+  const racked = brokers.map((broker) => ({ ...broker, rack: "abc"[broker.id % 3] }));
+  const topics = [{ name: "orders", partitions: 6, replicationFactor: 2 }];
+  const request = { brokers: racked, topics, canary: { pod: "canary", interval: 3 }, seed: 1 };
+  await set({ assignment: podstripe.place(request) });
+  await shows("A bad build on pod canary affects 2 of 6 partitions (33.3%). 4 are unaffected.");
+  assert.deepEqual(await diagram.evaluate(({ grid }) => grid.pods), [null, null, "canary", null, null, "canary"]);
+  await diagram.getByText("canary partition").waitFor();
+
+  const canvas = await page.locator("canvas").boundingBox();
+  for (const { id, rack, pod } of racked) {
+    const box = (name) => page.getByRole("button", { name, exact: true });
+    const { y, height } = await box(`broker ${id}, pod ${pod}, rack ${rack}`).boundingBox();
+    const middle = y + height / 2;
+    await page.mouse.move(canvas.x + 5, middle);
+    assert.match(await diagram.locator("output").innerText(), new RegExp(`[Bb]roker ${id}\\b`));
+    for (const name of [`pod ${pod}`, `rack ${rack}`]) {
+      const boxes = await Promise.all((await box(name).all()).map((own) => own.boundingBox()));
+      assert.ok(
+        boxes.some((own) => own.y < middle && middle < own.y + own.height),
+        `${name} is beside broker ${id}`,
+      );
+    }
+  }
+  assert.deepEqual(violations, []);
+});
+
 test("partitions that are already offline are not called unaffected", async (context) => {
   const { set, shows } = await open(context);
   const offline = { ...partitions[0], leader: null, isr: [] };
