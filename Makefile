@@ -13,17 +13,22 @@ export CARGO_MAKEFLAGS :=
 # It is exported because a sub-make cannot tell the default CHROMIUM from one that the user set.
 export CALCULATOR_BROWSER := $(or $(CALCULATOR_BROWSER),$(CHROMIUM),$(shell command -v chromium-headless-shell))
 export CHROMIUM := $(or $(CHROMIUM),$(shell command -v chromium || command -v chromium-browser || command -v google-chrome))
+export FIREFOX := $(or $(FIREFOX),$(shell command -v firefox-esr || command -v firefox))
 
 .DEFAULT_GOAL := demo
 include tools/build.mk
 
-.PHONY: demo calculator docs install-go install-jvm clean
+.PHONY: demo calculator console docs install-go install-jvm clean
 
 demo: python
 	@PATH="$(CURDIR)/$(BIN):$$PATH" examples/demo.sh
 
 calculator: calculator-built
 	cd examples/calculator && npx vite preview --host 127.0.0.1
+
+# Previews topics on a snapshot, or creates them on a cluster: make console BOOTSTRAP=localhost:9092
+console: $(BUILT)/console
+	node examples/console/server.js $(BOOTSTRAP)
 
 docs: $(BUILT)/docs
 
@@ -126,7 +131,7 @@ test-vectors: python js $(BUILT)/conformance
 # One test of each feature that needs Kafka, a browser, another host or a package manager.
 .PHONY: test-integration test-live test-built prepared installed test-browser test-calculator lint-go test-go \
   test-jvm test-fleet test-readme test-packages test-npm-packages test-other-packages test-install test-source-install \
-  live-suites beside-live-suites engines vectors kafka-diff kafka-live kafka-releases
+  live-suites beside-live-suites engines vectors kafka-diff kafka-live kafka-releases test-console
 
 # Selects the live, fleet and packaging tests by their pytest markers. The default is all of them.
 MARKS :=
@@ -140,7 +145,8 @@ test-integration:
 # timeouts runs beside them, at the lowest priority.
 test-live: prepared
 	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites $(QUICK) \
-	  BESIDE="packages docs test-source-install lint-go test-other-packages"
+	  BESIDE="packages $(BUILT)/console docs test-source-install lint-go test-other-packages"
+	$(MAKE) test-console
 
 test-built: prepared
 	$(MAKE) $(IN_PARALLEL) engines test-calculator test-install test-browser test-go test-jvm test-fleet test-readme \
@@ -166,7 +172,7 @@ installed:
 	$(MAKE) $(VENV)/docs.group
 	$(MAKE) python js npm-tools
 	@tools/rust-src
-	for folder in examples/calculator tests/packaging/npm; do tools/npm-install $$folder || exit 1; done
+	for folder in examples/calculator examples/console tests/packaging/npm; do tools/npm-install $$folder || exit 1; done
 	tests/conformance/kafka/run classpath >/dev/null
 	for folder in $(GO); do tools/go -C $$folder mod download || exit 1; done
 
@@ -181,7 +187,7 @@ CALCULATOR_TEST = cd examples/calculator && CHROMIUM="$(or $(CALCULATOR_BROWSER)
 .PHONY: test-calculator-1 test-calculator-2
 test-calculator: test-calculator-1 test-calculator-2
 test-calculator-1 test-calculator-2: test-calculator-%: calculator-built python
-	@tools/need chromium
+	@tools/need chromium firefox
 	$(CALCULATOR_TEST) --test-shard=$*/2 test/*.test.mjs
 
 STATICCHECK := honnef.co/go/tools/cmd/staticcheck@v0.8.2
@@ -237,14 +243,20 @@ kafka-diff: engines
 
 kafka-live: $(VENV)/test.group python js jvm
 	tools/npm-install tests/live/js
+	tools/node-current
 	cargo build -q -p podstripe-draws
-	$(BIN)/pytest --disable-warnings --durations=5 -m "$(MARKS)" tests/live --ignore tests/live/production --ignore tests/live/long
+	$(BIN)/pytest --disable-warnings --durations=5 -m "$(MARKS)" tests/live $(addprefix --ignore tests/live/,console production long)
+
+test-console: $(VENV)/test.group python jvm npm-tools $(BUILT)/console
+	@tools/need chromium
+	$(BIN)/pytest -q --disable-warnings tests/live/console
 
 # Secured clusters of older releases: make kafka-releases KAFKA_RELEASES=3.9.1-zookeeper
 # SELECT is an expression for pytest's -k.
 SELECT :=
-kafka-releases: $(VENV)/test.group python
+kafka-releases: $(VENV)/test.group python js
 	@tools/need java
+	tools/npm-install tests/live/js
 	$(BIN)/pytest --disable-warnings --durations=5 -m "$(MARKS)" -k "$(SELECT)" tests/live/production
 
 # Repetitions, older Kafka releases, long seeded runs, and the fully optimised wheel and addon.

@@ -113,6 +113,16 @@ $(BUILT)/calculator: $(BUILT)/wasm-release $(CALCULATOR) $(ELEMENTS) $(call unle
 	cd examples/calculator && npx tsc -p . && npx vite build --logLevel error
 	$(STAMP)
 
+# It packs its two tarballs itself, to spare the addon's build. They are not in the lock file, because their hashes change.
+$(BUILT)/console: $(BUILT)/wasm-release $(ELEMENTS) $(wildcard examples/console/*.*) $(call unless-exists,examples/console/dist)
+	tools/npm-install examples/console
+	rm -rf target/console examples/console/node_modules/podstripe*
+	tools/elements-build target/console/podstripe-elements
+	npm pack --silent --pack-destination target/console ./$(NPM_RELEASE)/podstripe ./target/console/podstripe-elements
+	cd examples/console && npm install --no-save --no-audit --no-fund --loglevel=error ../../target/console/*.tgz
+	cd examples/console && npx vite build --logLevel error
+	$(STAMP)
+
 # Go and the JVM
 
 PORTABLE := target/portable/podstripe-portable.wasm

@@ -22,7 +22,7 @@ jobs:
       - uses: actions/setup-python@v6
         with: { python-version: "3.11" }
       - uses: actions/setup-node@v5
-        with: { node-version: 20 }
+        with: { node-version: 22 }
       - run: rustup toolchain install --no-self-update
-      # The Ubuntu image has a JDK, Maven and Chromium.
+      # The Ubuntu image has a JDK, Maven, Chromium and Firefox.
       - run: make test-long

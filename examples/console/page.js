@@ -1,0 +1,67 @@
+// @ts-check
+import { init, load } from "podstripe";
+import "podstripe-elements";
+import { placeTopic } from "./place.js";
+
+/** @type {(selector: string) => any} */
+const find = (selector) => document.querySelector(selector);
+const [form, button, status, warnings, diagram] = ["form", "button", "output", "ul", "podstripe-placement"].map(find);
+const fields = () => Object.fromEntries(new FormData(form));
+
+/** @type {{ cluster: import("podstripe").Cluster, isLive: boolean } | undefined} */
+let loaded;
+let isBusy = false;
+
+/** @type {(path: string, options?: RequestInit) => Promise<any>} */
+async function request(path, options) {
+  const response = await fetch(path, options);
+  const body = await response.json();
+  if (!response.ok) throw new Error(body.error);
+  return body;
+}
+
+/** @type {(text: string, placed?: import("podstripe").Placement) => void} */
+function show(text, placed) {
+  status.value = text;
+  diagram.assignment = placed;
+  const shown = [...(placed?.notes ?? []), ...(placed?.warnings ?? [])].filter(
+    ({ code }) => code !== "NO_ISOLATED_PARTITION",
+  );
+  button.disabled = !placed || !loaded?.isLive || shown.some(({ code }) => /TOPIC_EXISTS|CREATION_REJECTED/.test(code));
+  warnings.replaceChildren(
+    ...shown.map(({ message }) => Object.assign(document.createElement("li"), { textContent: message })),
+  );
+}
+
+async function refresh() {
+  const [{ snapshot, isLive }] = await Promise.all([request("/cluster"), init()]);
+  loaded = { cluster: load(snapshot), isLive };
+  form.elements.seed.value = crypto.getRandomValues(new Uint32Array(1))[0];
+}
+
+function preview() {
+  if (!loaded || isBusy) return;
+  try {
+    const placed = placeTopic(loaded.cluster, fields());
+    show(loaded.isLive ? "Preview. Nothing is created yet." : "Preview mode: this is a sample cluster.", placed);
+  } catch (error) {
+    show(/** @type {Error} */ (error).message);
+  }
+}
+
+form.addEventListener("input", preview);
+form.addEventListener("submit", async (/** @type {Event} */ event) => {
+  event.preventDefault();
+  [isBusy, button.disabled, status.value] = [true, true, "Creating the topic."];
+  try {
+    const placed = await request("/topics", { method: "POST", body: JSON.stringify(fields()) });
+    // If this fails, the next preview is out of date. The server reads the cluster again in any case.
+    await refresh().catch(() => {});
+    show(`Created ${placed.topics[0].name}.`, placed);
+    button.disabled = true;
+  } catch (error) {
+    [status.value, button.disabled] = [/** @type {Error} */ (error).message, false];
+  }
+  isBusy = false;
+});
+refresh().then(preview, (error) => show(`Cannot read the cluster: ${error.message}`));
