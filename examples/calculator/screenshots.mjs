@@ -1,7 +1,7 @@
 // Writes the pictures of docs/calculator.md: make calculator-pictures
 import { rmSync } from "node:fs";
 import { load, place } from "podstripe";
-import { Site, data, drop, hundred, inRepository, racked, step, stock } from "./test/page.mjs";
+import { Site, data, drop, hundred, inRepository, racked, step, stock, task } from "./test/page.mjs";
 import { settled } from "./test/settled.mjs";
 
 const folder = inRepository("docs/calculator");
@@ -40,6 +40,7 @@ const shots = [
   { name: "broken-pod", state: { brokers: racked, broken: [4, 5, 6], interval: 5, pinned: { interval: 10 } } },
   { name: "hundred", state: { ...hundred(10_000), topic: "clicks" } },
   { name: "load", state: cluster({ texts: [...kafka("describe.txt", "list-endpoints.txt"), wrong], step: "load" }) },
+  { name: "create", files: drifted(), chosen: "Create topics" },
   { name: "pod", viewport: wide(1000), files: large },
   { name: "repair", viewport: wide(640), files: drifted() },
   { name: "review", viewport: wide(1560), files: large, at: "Review" },
@@ -48,10 +49,10 @@ const shots = [
 ];
 
 const site = await Site.open();
-for (const { name, viewport = wide(900), colorScheme = "light", state, files, at } of shots) {
+for (const { name, viewport = wide(900), colorScheme = "light", state, files, chosen = "Isolate", at } of shots) {
   const { page, close } = await site.page(state, { viewport, colorScheme });
   if (files) await drop(page, files);
-  if (files) await step(page, "Canary pod");
+  if (files) await task(page, chosen);
   if (at) await step(page, at);
   await settled(page);
   await page.screenshot({ path: `${folder}/${name}.png` });

@@ -35,7 +35,7 @@ function offline() {
   };
 }
 
-/** Preloads the module and the worker that draw the first answer. */
+/** Preloads the module that draws the first answer. */
 function early() {
   return {
     name: "early",
@@ -44,13 +44,22 @@ function early() {
       order: "post",
       handler: (_html, { bundle }) =>
         Object.keys(bundle ?? {})
-          .filter((name) => /podstripe_place.*\.wasm$|placer-.*\.js$/.test(name))
+          .filter((name) => /podstripe_place.*\.wasm$/.test(name))
           .map((name) => ({
             tag: "link",
             attrs: { rel: "preload", as: "fetch", crossorigin: "anonymous", href: `./${name}` },
             injectTo: "head",
           })),
     },
+  };
+}
+
+/** svgcanvas parses a font by setting a `style` attribute, which the content security policy blocks. */
+function fonts() {
+  const blocked = `el.setAttribute("style", 'font:' + this.font);`;
+  return {
+    name: "fonts",
+    transform: (code, id) => (id.includes("/svgcanvas/") ? code.replace(blocked, "el.style.font = this.font;") : null),
   };
 }
 
@@ -61,11 +70,13 @@ export default defineConfig({
   worker: { format: "es" },
   // The picture comes from bindings-wasm/elements/, which has no node_modules.
   resolve: { alias, dedupe: ["lit", "podstripe"] },
-  plugins: [early(), offline()],
+  plugins: [early(), fonts(), offline()],
   build: {
     target: "es2022",
     // Browsers that know light-dark(): what is compiled of it for others does not follow the scheme of paper.
     cssTarget: ["chrome123", "firefox120", "safari17.5"],
     modulePreload: { polyfill: false },
+    // The content security policy allows no data: URL.
+    assetsInlineLimit: 0,
   },
 });

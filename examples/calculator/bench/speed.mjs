@@ -1,7 +1,7 @@
 // How quick it is: reported, never asserted, as machines differ. Times are those of the browser's own trace.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { Site, drop, hundred, step, stock } from "../test/page.mjs";
+import { Site, drop, hundred, step, stock, task } from "../test/page.mjs";
 import { settled } from "../test/settled.mjs";
 
 let site;
@@ -21,6 +21,28 @@ async function traced(page, act) {
 const named = (events, ...names) =>
   events.filter(({ name }) => names.includes(name)).sort((left, right) => left.ts - right.ts);
 
+/** Types 30 keys into the focused field, and returns the times from each to the frame with the new diagram. */
+async function typing(page, wait) {
+  const events = await traced(page, async () => {
+    for (let at = 0; at < 15; at += 1) {
+      for (const key of [`${at % 10}`, "Backspace"]) {
+        await page.keyboard.press(key);
+        await page.waitForTimeout(wait);
+      }
+    }
+  });
+  const keys = named(events, "EventDispatch").filter(({ args }) => args.data.type === "keydown");
+  const drawn = named(events, "drawn");
+  const frames = named(events, "Display::DrawAndSwap", "DrawFrame");
+  const times = keys.map((key) => {
+    const picture = drawn.find(({ ts }) => ts > key.ts);
+    return (frames.find(({ ts }) => ts > picture.ts).ts - key.ts) / 1000;
+  });
+  times.sort((left, right) => left - right);
+  assert.equal(times.length, 30);
+  return `median ${times[15].toFixed(0)} ms, most ${times[29].toFixed(0)} ms`;
+}
+
 for (const [brokers, partitions, wait] of [
   [200, 10_000, 300],
   [200, 100_000, 400],
@@ -34,24 +56,20 @@ for (const [brokers, partitions, wait] of [
     await page.getByText("Advanced").click();
     await page.getByRole("textbox", { name: "Seed" }).fill("4");
     await page.waitForTimeout(1500);
-    const events = await traced(page, async () => {
-      for (let at = 0; at < 15; at += 1) {
-        for (const key of [`${at % 10}`, "Backspace"]) {
-          await page.keyboard.press(key);
-          await page.waitForTimeout(wait);
-        }
-      }
-    });
-    const keys = named(events, "EventDispatch").filter(({ args }) => args.data.type === "keydown");
-    const drawn = named(events, "drawn");
-    const frames = named(events, "Display::DrawAndSwap", "DrawFrame");
-    const times = keys.map((key) => {
-      const picture = drawn.find(({ ts }) => ts > key.ts);
-      return (frames.find(({ ts }) => ts > picture.ts).ts - key.ts) / 1000;
-    });
-    times.sort((left, right) => left - right);
-    assert.equal(times.length, 30);
-    context.diagnostic(`${what}: median ${times[15].toFixed(0)} ms, most ${times[29].toFixed(0)} ms`);
+    context.diagnostic(`${what}: ${await typing(page, wait)}`);
+    await close();
+  });
+}
+
+for (const placer of ["balance", "kafka"]) {
+  test(`from a keystroke to the preview of a topic: 60 brokers, 2,000 topics, ${placer}`, async (context) => {
+    const { page, close } = await site.page({ mode: "cluster" });
+    await drop(page, { "cluster.json": stock({ brokers: 60, topics: 2000 }) });
+    await task(page, "Create topics");
+    await page.getByLabel("Placer").selectOption(placer);
+    await page.getByLabel("Name", { exact: true }).fill("refunds");
+    await settled(page);
+    context.diagnostic(`${placer}: ${await typing(page, 600)}`);
     await close();
   });
 }

@@ -1,5 +1,5 @@
 // The page: holds the state, takes input from anywhere on it, and shows one of the two modes.
-import { LitElement, html, nothing } from "lit";
+import { LitElement, html, nothing, type CSSResult } from "lit";
 import { customElement, query, state } from "lit/decorators.js";
 import "podstripe-elements/diagram";
 import type { Matrix } from "podstripe-elements/diagram";
@@ -54,6 +54,10 @@ export class Calculator extends LitElement implements Host {
   }
 
   readonly matrix = (): Matrix | null => this.diagram;
+
+  adopt(...styles: CSSResult[]): void {
+    this.shadowRoot?.adoptedStyleSheets.push(...styles.flatMap(({ styleSheet }) => styleSheet ?? []));
+  }
 
   become(part: Partial<State>, fault?: string): void {
     [this.asked, this.refused, this.emptied] = [{ ...this.asked, ...part }, fault, []];

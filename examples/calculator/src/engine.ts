@@ -35,6 +35,7 @@ const WORKER_OF: { [K in Kind]: string } = {
   recommendedAt: "adviser",
   recommended: "adviser",
   outcome: "planner",
+  created: "planner",
   mended: "planner",
   rolledOut: "planner",
 };
@@ -54,6 +55,7 @@ const PATIENT = new Set<Kind>([
   "recommended",
   "recommendedAt",
   "outcome",
+  "created",
   "mended",
   "rolledOut",
 ]);

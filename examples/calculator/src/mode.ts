@@ -1,7 +1,7 @@
 // What the page and its two modes need from each other.
-import { html, type TemplateResult } from "lit";
+import { html, type CSSResult, type TemplateResult } from "lit";
 import type { Share as FullShare } from "podstripe";
-import type { Matrix } from "podstripe-elements/diagram";
+import { styled, type Matrix } from "podstripe-elements/diagram";
 import type { Engine, Kind } from "./engine.js";
 import type { Cluster, Setting, State, Text } from "./state.js";
 import type { Step } from "./workers/step.js";
@@ -20,6 +20,8 @@ export interface Host {
   change(part: Partial<Setting> & Partial<Cluster>): void;
   take(texts: readonly Text[]): Promise<void>;
   requestUpdate(): void;
+  /** Adds the styles of a mode that is downloaded later. */
+  adopt(...styles: CSSResult[]): void;
 }
 
 export interface Headline {
@@ -45,7 +47,7 @@ export interface Mode {
 export function reachBar(share: Share | undefined, planned?: Share): TemplateResult {
   if (!share) return html`<div class="reach unknown"></div>`;
   const bar = ({ part, whole }: Share, name = ""): TemplateResult =>
-    html`<i class=${name} style="width: ${(100 * part) / Math.max(1, whole)}%"></i>`;
+    html`<i class=${name} ${styled({ width: `${(100 * part) / Math.max(1, whole)}%` })}></i>`;
   const label = `${share.part} of ${share.whole} partitions affected${planned ? `, ${planned.part} after the plan` : ""}`;
   return html`<div class="reach" role="img" aria-label=${label}>
     ${planned ? [bar(share, "today"), bar(planned)] : bar(share)}

@@ -1,7 +1,6 @@
 // The styles of the page around the two modes.
 import { css } from "lit";
 import { designLayout } from "./design/layout.js";
-import { clusterLayout } from "./my-cluster/layout.js";
 import { panel } from "./controls/styles.js";
 
 const frame = css`
@@ -150,4 +149,4 @@ const frame = css`
   }
 `;
 
-export const layout = [panel, frame, designLayout, clusterLayout];
+export const layout = [panel, frame, designLayout];

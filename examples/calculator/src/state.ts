@@ -39,8 +39,46 @@ export interface Cluster extends Judged {
   exempt: { topics: string[]; prefixes: string[]; internal: boolean };
   /** The highest exposure that a recommendation may have, in percent. Absent for podstripe's default. */
   maxExposure?: number;
+  /** The second step, "pod", is the form of the task. */
   step: (typeof STEPS)[number];
+  /** Absent until the user chooses one. The steps are then those of isolating. */
+  task?: Task;
 }
+
+export const TASKS = ["create", "grow", "isolate", "drain", "rebalance"] as const;
+
+/** What the user wants to do, with the fields of every task's form. */
+export interface Task {
+  kind: (typeof TASKS)[number];
+  newTopics: NewTopic[];
+  /** The topic to grow, and the number of partitions to add. */
+  topic: string;
+  partitions: number;
+  balance: boolean;
+  /** Decimal text, or "" for a seed that follows from the topics' names. */
+  seed: string;
+  /** The brokers to drain. */
+  brokers: number[];
+  /** The most replicas that a rebalance moves, or 0 for no limit. */
+  maxMoves: number;
+}
+
+export interface NewTopic {
+  name: string;
+  partitions: number;
+  replicationFactor: number;
+  /** One `name=value` per line. */
+  configs: string;
+}
+
+export const NEW_TOPIC: NewTopic = { name: "new-topic", partitions: 12, replicationFactor: 3, configs: "" };
+
+export const TASK: Task = {
+  ...{ kind: "isolate", newTopics: [NEW_TOPIC], topic: "", partitions: 1 },
+  ...{ balance: true, seed: "", brokers: [], maxMoves: 0 },
+};
+
+export const taskOf = ({ task }: Cluster): Task => task ?? TASK;
 
 export const STEPS = ["load", "pod", "review", "export"] as const;
 const VIEWS: readonly Cluster["as"][] = ["current", "planned", "running", "isolated"];
@@ -116,7 +154,8 @@ export const visible = ({ mode, design, pinned, cluster }: State): Partial<State
 /** Returns the fragment of a link. Of input that is too long, it omits the names too. */
 export function fragmentOf(state: State): string {
   const { cluster } = state;
-  const short = fitsLink(cluster.texts) ? cluster : { ...cluster, texts: [], topic: "", exempt: EMPTY.exempt };
+  const task = cluster.task && { ...TASK, kind: cluster.task.kind };
+  const short = fitsLink(cluster.texts) ? cluster : { ...cluster, texts: [], topic: "", exempt: EMPTY.exempt, task };
   return linkOf(visible({ ...state, cluster: short }));
 }
 
@@ -164,7 +203,7 @@ function settingOf(value: unknown): Setting {
 }
 
 function clusterOf(value: unknown): Cluster {
-  const { canary, maxExposure, ...given } = objectOf(value, "cluster");
+  const { canary, maxExposure, task, ...given } = objectOf(value, "cluster");
   if (canary !== undefined && canary !== null && !Array.isArray(canary)) {
     throw new Error(`invalid value for canary: ${JSON.stringify(canary)}`);
   }
@@ -177,7 +216,14 @@ function clusterOf(value: unknown): Cluster {
     ...{ canary: canary ?? null, texts: textsOf(cluster.texts), plan: likeOf(cluster.plan, OMITTED.plan) },
     ...(maxExposure !== undefined && likeOf({ maxExposure }, { maxExposure: 0 })),
     exempt: { topics: textsOf(topics), prefixes: textsOf(prefixes), internal },
+    ...(task !== undefined && { task: checkedTask(task) }),
   };
+}
+
+function checkedTask(value: unknown): Task {
+  const task = likeOf(value, TASK);
+  if (!TASKS.includes(task.kind)) throw new Error(`invalid value for task: ${JSON.stringify(task.kind)}`);
+  return { ...task, newTopics: task.newTopics.map((topic) => likeOf(topic, NEW_TOPIC)) };
 }
 
 function textsOf(texts: readonly unknown[]): string[] {

@@ -54,6 +54,16 @@ for (const { name, state, scheme = "light", width = 1400, open = [], isRepetitio
     }),
     width: 320,
   },
+  { name: "the preview of a topic", state: at("pod", { ...healthy, task: { kind: "create" } }), width: 320 },
+  { name: "the export of a topic", state: at("export", { ...healthy, task: { kind: "create" } }), scheme: "dark" },
+  ...[{ kind: "grow", topic: "orders" }, { kind: "drain", brokers: [1] }, { kind: "rebalance" }].flatMap((task) =>
+    ["pod", "review"].map((step) => ({
+      name: `${task.kind}, ${step}`,
+      state: at(step, { ...healthy, task }),
+      width: 320,
+      isRepetition: true,
+    })),
+  ),
   {
     name: "a review with everything open",
     state: at("review", healthy),

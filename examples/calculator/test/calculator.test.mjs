@@ -277,7 +277,10 @@ test("once it is loaded nothing is asked of anybody", async () => {
   const { page, close } = await site.page();
   await page.waitForLoadState("networkidle");
   const asked = [];
-  page.on("request", (request) => /^(data|blob):/.test(request.url()) || asked.push(request.url()));
+  // The content security policy allows a worker only from its own file, which each new worker loads.
+  const isWorker = (address) =>
+    address.startsWith(site.address) && /\/assets\/(analyst|placer)-[\w-]+\.js$/.test(address);
+  page.on("request", (request) => isWorker(request.url()) || asked.push(request.url()));
   await paste(page, data("kafka-4.4/kcat.txt"));
   await selectOnly(page, 4);
   await step(page, "Review");

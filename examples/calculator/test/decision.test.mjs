@@ -31,7 +31,7 @@ test("V2: benefit and cost, with rack failure, need no scrolling on a laptop", a
   const { y, height } = await page.locator(".tradeoff").boundingBox();
   // The browser's own bars take about 100 pixels of the screen.
   assert.ok(y + height <= LAPTOP.height - 100, `${y + height}`);
-  assert.equal(await page.locator(".tradeoff").getByText("in the worst rack failure").count(), 2);
+  assert.equal(await page.locator(".tradeoff").getByText("in the worst rack failure").count(), 1);
   await close();
 });
 
@@ -60,7 +60,10 @@ test("V2: findings are shown whole, and name no flag of the command", async () =
 test("V2: a withheld plan refers to the page's option, not the library's", async () => {
   const texts = ["describe-brokers-down.txt", "list-endpoints-fenced.txt"].map((name) => data(`kafka-4.4/${name}`));
   const { page, close } = await site.page(six({ texts, canary: [0, 1, 2] }));
-  assert.match(await page.locator(".plan").innerText(), /select the option below to plan[^]*Plan only for partitions/);
+  assert.match(
+    await page.locator(".plan").textContent(),
+    /select the option below to plan[^]*Plan only for partitions/,
+  );
   await close();
 });
 
@@ -108,8 +111,8 @@ test("V3: the failures in Benefit and Cost are those of the blast radius table",
     "go offline in the worst rack failure",
     "fall below min ISR in the worst rack failure",
   ].forEach((words, at) => {
-    const fact = facts.find((own) => own.endsWith(words)).replaceAll(",", "");
-    assert.equal(fact, `${today[at]} → ${planned[at]} partitions ${words}`);
+    const fact = facts.find((own) => own.endsWith(words))?.replaceAll(",", "");
+    assert.equal(fact, today[at] === planned[at] ? undefined : `${today[at]} → ${planned[at]} partitions ${words}`);
   });
   // 14 partitions have all replicas in the pod. Ten more have their third replica on the broker that is down.
   assert.equal(today[0], 24);

@@ -129,6 +129,12 @@ export async function step(page, name) {
   await settled(page);
 }
 
+/** Chooses what to do with the loaded cluster. */
+export async function task(page, name) {
+  await page.getByRole("region", { name: "Tasks" }).getByRole("button", { name }).click();
+  await settled(page);
+}
+
 /** Opens the Canary pod step, and replaces the recommendation with one broker at the default interval. */
 export async function selectOnly(page, id) {
   await step(page, "Canary pod");

@@ -127,6 +127,8 @@ def proposal(brokers: Any, topics: Any) -> dict[str, Any]:
     if validation.counts["error"]:
         return {"fault": "The plan has errors, so it cannot be copied."}
     exposure = podstripe.impact(brokers, topics, made.proposed, min_insync_replicas=MIN_ISR, **RULE).exposure
+    if exposure and exposure.before.any_replica == exposure.after.any_replica:
+        exposure = None
     return {
         "exposure": f"{exposure.before.any_replica} → {exposure.after.any_replica}" if exposure else None,
         "plan": made.to_reassignment_json() + "\n",

@@ -112,6 +112,7 @@ test("nothing is said of an ISR that is not known", async () => {
   const { words, isLeader } = await cellOf(page, 4, 0);
   assert.ok(isLeader);
   assert.equal(words, "Partition 0 is assigned to 2, 1, 3. Broker 2 is the preferred leader.");
+  for (const folded of await page.locator(".report .gaps summary").all()) await folded.click();
   await page.locator(".report").getByText("Not checked: what the plan changes, and whether it can finish").waitFor();
   await close();
 });

@@ -48,7 +48,7 @@ test("W3: a cluster's link says what it contains, and can be redacted", async ()
   }
   await page.getByLabel("Redact hosts, names and configs").check();
   for (const text of await shared(page)) assert.deepEqual(secretsIn(text), []);
-  assert.doesNotMatch(await copied(page, "Copy card as Markdown"), /#3\./);
+  assert.doesNotMatch(await copied(page, "Copy card as Markdown"), /#\d\./);
   const other = await site.page(new URL(await copied(page, "Copy link")).hash);
   const figures = (own) => own.locator(".sentence, .benefit, topic-table td").allInnerTexts();
   assert.deepEqual(await figures(other.page), await figures(page));

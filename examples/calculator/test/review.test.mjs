@@ -129,7 +129,7 @@ test("the table of topics sorts, searches, and opens a diagram with its violatio
   await view.selectOption("planned moves");
   await page.locator("podstripe-matrix").getByText("being added").waitFor();
   await view.selectOption("after the plan");
-  await says(page, "affects 3 of 10 partitions");
+  await says(page, "affects 9 of 10 partitions (90%). After the plan: 3 (30%).");
   await settled(page);
   assert.deepEqual(await violations(), {});
   assert.deepEqual(faults, []);
@@ -209,7 +209,7 @@ test("the sequence works by keyboard alone", async () => {
     await page.keyboard.press("Enter");
     await settled(page);
   };
-  for (const name of ["My cluster", "Try a sample", "Next: choose", "Next: review", "Next: export"]) await press(name);
+  for (const name of ["My cluster", "Try a sample", "Isolate", "Next: review", "Next: export"]) await press(name);
   const [download] = await Promise.all([page.waitForEvent("download"), press("Download")]);
   assert.equal(download.suggestedFilename(), "podstripe-plan.zip");
   await close();

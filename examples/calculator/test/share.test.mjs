@@ -161,7 +161,7 @@ test("another file is not imported, and said to be another one", async () => {
     [file("empty.json", ""), "empty.json is empty"],
     [file("topics.json", "Topic: orders"), "topics.json is not valid JSON"],
     [file("cut.json", '{"madeBy": "podstripe calculator", "brokers": ['), "Cannot read this calculator export"],
-    [file("new.json", '{"madeBy": "podstripe calculator", "version": 5, "mode": "design"}'), "a newer version"],
+    [file("new.json", '{"madeBy": "podstripe calculator", "version": 6, "mode": "design"}'), "a newer version"],
   ]) {
     await page.locator("share-panel input[type=file]").setInputFiles(given);
     await page.locator("share-panel").getByRole("status").getByText(words).waitFor();
@@ -218,7 +218,7 @@ test("the card as SVG, PNG and Markdown", async () => {
       "pod canary, rack ",
       "1 in 10 partitions must be confined",
       "canary partition",
-      "#4.",
+      "#5.",
     ]) {
       assert.ok(written.includes(words), `${words}: ${written}`);
     }
@@ -227,7 +227,7 @@ test("the card as SVG, PNG and Markdown", async () => {
     assert.equal(png.readUInt32BE(16), 1920);
     const markdown = await pressed(page, page.locator("copy-button[words='Copy card as Markdown']"));
     assert.ok(markdown.includes(`**${sentence}**`), markdown);
-    assert.match(markdown, /\n\[Open in the calculator\]\(http:[^)\s]+#4\.[\w-]+\)\n$/);
+    assert.match(markdown, /\n\[Open in the calculator\]\(http:[^)\s]+#5\.[\w-]+\)\n$/);
     // Few partitions are drawn in characters: a row for each broker, and what the signs mean.
     assert.equal(/\npod canary, rack a, 4  ━+[●○]/.test(markdown), state.broken !== undefined, markdown);
     assert.equal(markdown.includes("✕ goes offline"), state.broken !== undefined);
@@ -244,7 +244,7 @@ test("on paper there are the answer, the tables and the link, and no control", a
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
   const card = page.locator("share-panel .paper");
-  assert.match(await card.getAttribute("href"), /#4\./);
+  assert.match(await card.getAttribute("href"), /#5\./);
   const corner = await card
     .locator("canvas")
     .evaluate((canvas) => [...canvas.getContext("2d").getImageData(1, 1, 1, 1).data]);

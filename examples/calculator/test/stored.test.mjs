@@ -33,7 +33,12 @@ for (const { name, fragment, sentence, subject, plan, pinned, costs, podTable, a
     const { page, faults, close } = await site.page(fragment);
     await settled(page);
     const texts = async (locator) => (await locator.allInnerTexts()).map(words);
-    assert.deepEqual(await texts(page.locator(".sentence")), [reworded(sentence)]);
+    const [headline] = await texts(page.locator(".sentence"));
+    // A link to the view after a plan recorded only that figure.
+    const after = /^Today, .* of (\d+) partitions .* After the plan: (\d+) (\(.*\))\.$/.exec(headline);
+    if (after)
+      assert.ok(reworded(sentence).includes(`affects ${after[2]} of ${after[1]} partitions ${after[3]}.`), headline);
+    else assert.equal(headline, reworded(sentence));
     for (const text of [subject, plan, reworded(pinned)].filter(Boolean)) await page.getByText(text).first().waitFor();
     if (costs) {
       const facts = await texts(page.locator(".plan .facts > div"));
@@ -66,6 +71,17 @@ for (const version of [3, 4]) {
     }
   });
 }
+
+test("a stored link and export of version 5 open with their task", async () => {
+  const { fragment, exported } = JSON.parse(readFileSync(inRepository("tests/compat/calculator-5.json"), "utf8"));
+  const [linked, dropped] = [await site.page(fragment), await site.page()];
+  await drop(dropped.page, { "podstripe.json": JSON.stringify(exported) });
+  for (const { page, close } of [linked, dropped]) {
+    await page.getByText("--create --topic refunds --config retention.ms=1000").waitFor();
+    assert.deepEqual((await stateOf(page)).cluster, exported.cluster);
+    await close();
+  }
+});
 
 const withRule = (name) => readFileSync(inRepository(`tests/compat/stored-282523e7/${name}`));
 

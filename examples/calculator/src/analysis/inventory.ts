@@ -29,6 +29,10 @@ export interface Inventory extends Omit<Merged, "snapshot" | "plan" | "inputs"> 
   hasSizes: boolean;
   /** The rules of a snapshot or of the settings. */
   rules: Cluster["rules"];
+  /** Whether these are the rules that the cluster has published. */
+  isPublished: boolean;
+  /** How loaded settings differ from the published ones, which the page uses in their place. */
+  outdated?: string;
 }
 
 /** The merged inputs: the model that podstripe reads, and the topics that the page draws. */
@@ -54,15 +58,21 @@ export function known(texts: readonly Text[]): Known {
 
 function merged(texts: readonly Text[]): Known {
   const inputs = texts.map((text) => (typeof text === "string" ? text : new FileReaderSync().readAsText(text)));
-  const { snapshot: text, plan, inputs: read, ...facts } = merge({ inputs });
+  const { snapshot: given, plan, inputs: read, notes, ...facts } = merge({ inputs });
+  const loaded = load(given);
+  const { conflict } = loaded.summary;
+  const text = conflict === undefined ? given : asPublished(loaded);
   const { brokers = [], topics = [], logDirs } = JSON.parse(text) as Snapshot;
-  const model = load(text);
+  const model = text === given ? loaded : load(text);
   return {
     topics,
     plan,
     model,
     inventory: {
       ...facts,
+      notes: notes.filter(({ code }) => conflict === undefined || code !== "RULE_REPLACED"),
+      isPublished: Boolean(model.summary.settings?.published?.rules.length),
+      outdated: conflict,
       entries: read.map((input, at) => entryOf(input, inputs[at] ?? "")),
       brokers,
       topics: topics.map(({ name }) => name),
@@ -73,6 +83,13 @@ function merged(texts: readonly Text[]): Known {
       rules: model.rules,
     },
   };
+}
+
+/** Returns the cluster's snapshot with its published pods and rules. `apply` would reject a plan for any others. */
+function asPublished(cluster: Cluster): string {
+  const { rules = [], pods = {} } = cluster.summary.settings?.published ?? {};
+  const podOf = new Map(Object.entries(pods).flatMap(([pod, ids]) => ids.map((id) => [id, pod] as const)));
+  return load(cluster, { rules, pods: new Map(cluster.brokers.map(({ id }) => [id, podOf.get(id) ?? null])) }).toJson();
 }
 
 function entryOf({ what, brokers, topics, partitions, sizes, notes, error }: MergedInput, text: string): Entry {

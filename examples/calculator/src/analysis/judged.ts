@@ -35,8 +35,8 @@ export const isViolation = ({ code }: Finding): boolean =>
 export const violationsOf = (subject: Subject): Finding[] => audited(subject).findings.filter(isViolation);
 
 export const topicRows = memo((subject: Subject): TopicRow[] => {
-  const { model, settings } = subject;
-  const pod = settings.brokers.some((broker) => broker.pod === settings.canary.pod) ? settings.canary.pod : null;
+  const { model, settings, canary } = subject;
+  const pod = settings.brokers.some((broker) => broker.pod === canary.pod) ? canary.pod : null;
   const radius = model.blastRadius({ ...settings, pod, whatIf: { intervals: [], podSizes: [] }, listPartitions: true });
   const exposed = new Map(radius.topics.map(({ topic, hosted }) => [topic, hosted]));
   const violations = new Map<string | undefined, number>();

@@ -1,27 +1,35 @@
-// The plan with the fewest moves for the pasted cluster, with its costs and files. Runs in a worker.
+// The moves of a task on the pasted cluster, with its costs and files. Runs in a worker.
 import { diff } from "podstripe";
-import type { BrokerDisk, DiffSummary, Impact, PartitionChange, Plan } from "podstripe";
+import type { BalanceStep, BrokerChange, BrokerDisk, DiffSummary, Impact, PartitionChange, Plan } from "podstripe";
 import { pick, type Checked } from "./checked.js";
 import { failuresOf, type Failures } from "./failures.js";
 import { isolatedIn, type Isolated } from "./isolated.js";
-import { applyCommand, archiveOf, type Settings } from "../my-cluster/archive.js";
+import { archiveOf, runCommands, type Settings } from "../my-cluster/archive.js";
+import { followsRule } from "../my-cluster/loaded-rule.js";
+import { known } from "./inventory.js";
 import { beyond, errorsOf } from "./objections.js";
 import { outcomeOf } from "./recommendation.js";
-import type { Cluster } from "../state.js";
+import { taskOf, type Cluster } from "../state.js";
 import { current, fewestMoves, type Subject } from "./subject.js";
 import type { Step } from "../workers/step.js";
 
 export interface Planned {
-  canary: Subject["settings"]["canary"];
+  canary: Subject["canary"];
   isolated: Isolated;
   checked: Checked;
   /** The number of partitions left for another plan. */
   remaining: number;
   disks: BrokerDisk[];
+  /** The replicas and leaders of each broker, before and after the plan. */
+  load: BrokerChange[];
+  /** For a rebalance, the balance before and after it. */
+  balance?: Record<"before" | "after", BalanceStep>;
+  /** Whether the plan is for other pods or another rule than the published ones. */
+  replacesRule: boolean;
   podBrokers: number[];
   /** The brokers whose disks the plan takes over their capacity. */
   overfull: number[];
-  /** Absent if `recommend` cannot plan the selected pod. */
+  /** Only for isolating. Absent if `recommend` cannot plan the selected pod. */
   settings?: Settings;
   /** Absent if nothing has to move or nothing can. The findings say which. */
   moves?: Moves;
@@ -37,7 +45,7 @@ export interface Moves {
   /** The errors that applying the plan or its batches would cause. */
   errors: string[];
   batches: number;
-  /** The output of `podstripe isolate --reassignment-json` and `--rollback-json`. */
+  /** The output of the task's command with `--reassignment-json` and `--rollback-json`. */
   plan: Blob;
   rollback: Blob;
   archive: Blob;
@@ -73,15 +81,22 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
   const subject = current(cluster);
   begin(0);
   const fewest = fewestMoves(cluster);
-  const { choice } = outcomeOf(subject);
+  const isIsolating = taskOf(cluster).kind === "isolate";
+  const choice = isIsolating ? outcomeOf(subject).choice : null;
+  const { inventory } = known(cluster.texts);
+  const replacesRule = isIsolating && inventory.isPublished && !followsRule(cluster, inventory);
+  const [before, after] = [fewest?.progress?.[0], fewest?.progress?.at(-1)];
   const answer = {
     settings: choice ? { "pods.json": choice.podsJson, "podstripe.toml": choice.settingsToml } : undefined,
-    canary: subject.settings.canary,
+    canary: subject.canary,
     isolated: isolatedIn(subject),
     checked: pick(fewest ?? { findings: [], notChecked: [] }),
     remaining: fewest?.remaining ?? 0,
     disks: fewest?.disks ?? [],
-    podBrokers: subject.settings.brokers.filter(({ pod }) => pod === cluster.pod).map(({ id }) => id),
+    load: fewest?.brokers ?? [],
+    balance: before && after && { before, after },
+    replacesRule,
+    podBrokers: subject.settings.brokers.filter(({ pod }) => pod === subject.canary.pod).map(({ id }) => id),
     overfull: fewest?.findings.flatMap(({ code, brokers = [] }) => (code === "DISK_FULL" ? brokers : [])) ?? [],
   };
   if (!fewest?.plan.partitions.length) return answer;
@@ -94,7 +109,7 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
   const batched = perBroker === 0 ? undefined : subject.model.batches(plan, options);
   const parts = batched?.batches ?? [];
   const errors = errorsOf(costs.checked, ...(batched ? [pick(batched)] : []));
-  const limits = { throttle: costs.throttle, perBroker };
+  const limits = { throttle: costs.throttle, perBroker, replacesRule: replacesRule && answer.settings !== undefined };
   const saved = subject.model.savePlan(plan);
   return {
     ...answer,
@@ -105,7 +120,7 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
       withoutRacks: !subject.planning.rackAware,
       batches: parts.length,
       topics: changesOf(rollback, plan),
-      command: applyCommand(limits),
+      command: runCommands(limits),
       plan: new Blob([fileOf(plan)]),
       rollback: new Blob([fileOf(rollback)]),
       archive: archiveOf(

@@ -14,7 +14,7 @@ export interface Proposal {
   summary?: Diff["summary"];
   changes?: Diff["partitions"];
   costs?: Costs;
-  canary?: Subject["settings"]["canary"];
+  canary?: Subject["canary"];
   isolated?: Isolated;
   /** The reason why the cost is unknown. */
   costFault?: string;
@@ -73,7 +73,7 @@ function weighed(subject: Subject, plan: Plan, back: Plan, files: Proposal["file
   return {
     summary,
     changes: partitions.slice(0, MOST_CHANGES),
-    canary: subject.settings.canary,
+    canary: subject.canary,
     isolated: isolatedIn(subject),
     files: validated(subject, plan).counts.error === 0 ? files : undefined,
     ...costOf(subject, plan),

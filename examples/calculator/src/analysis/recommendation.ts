@@ -30,8 +30,8 @@ export const recommendedAt = ({ cluster, interval }: { cluster: Cluster; interva
 
 export const outcome = (cluster: Cluster): Outcome => outcomeOf(current(cluster));
 
-export const outcomeOf = memo(({ model, settings }: Subject): Outcome => {
-  const { brokers, canary, minInsyncReplicas } = settings;
+export const outcomeOf = memo(({ model, settings, canary }: Subject): Outcome => {
+  const { brokers, minInsyncReplicas } = settings;
   const { pod, interval, exempt } = canary;
   const include = brokers.filter((broker) => broker.pod === pod).map(({ id }) => id);
   if (include.length === 0) return { choice: null, obstacles: ["no broker is in the canary pod"] };

@@ -28,12 +28,13 @@ export function rolledOut(
   { of, atOnce }: { of: Setting | Cluster; atOnce: number },
   step: (step: Step) => void,
 ): RolledOut {
-  const { model, settings } =
+  const { model, settings, canary } =
     "texts" in of
       ? viewed(of)
       : {
           // A design has dedicated controllers, and all of its replicas are in sync.
           model: load(null, { brokers: of.brokers, voters: [] }).after(placed(of)),
+          ...ruleOf(of),
           settings: { ...ruleOf(of), minInsyncReplicas: of.minIsr },
         };
   const { notes: _notes, ...order } = model.rollout({ ...settings, atOnce: atOnce === 0 ? null : atOnce });
@@ -49,5 +50,5 @@ export function rolledOut(
     renewed.push(...own.brokers);
     return { ...own, meanwhile: reachOf(own.brokers), soFar: reachOf(renewed) };
   });
-  return { ...order, steps, canary: settings.canary, isolated: isolatedIn({ model, settings }) };
+  return { ...order, steps, canary, isolated: isolatedIn({ model, settings }) };
 }

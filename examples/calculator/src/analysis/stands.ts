@@ -1,5 +1,5 @@
 // The blast radius of the pasted cluster, and the diagram of one topic. Runs in a worker.
-import { blastRadius, type Broker, type Share, type TopicConditions } from "podstripe";
+import { blastRadius, type Broker, type Finding, type Share, type TopicConditions, type TopicState } from "podstripe";
 import {
   columnsOfRows,
   outagesOf,
@@ -11,7 +11,7 @@ import {
 } from "podstripe-elements/data";
 import { topicRows, violationsOf } from "./judged.js";
 import type { Cluster } from "../state.js";
-import { viewed } from "./subject.js";
+import { viewed, type Subject } from "./subject.js";
 
 export interface Stands {
   name: string;
@@ -52,9 +52,21 @@ export function drawn(cluster: Cluster): Drawn | null {
   const named = (name: string | undefined) => subject.topics.find((topic) => topic.name === name);
   const topic = named(cluster.topic) ?? named(topicRows(subject).find(({ partitions }) => partitions > 0)?.name);
   if (!topic) return null;
-  const [conditions] = blastRadius({ ...subject.settings, current: [topic], ...radiusOptions(cluster) }).partitions;
-  if (!conditions) return null;
   const findings = violationsOf(subject).filter((finding) => finding.topic === topic.name);
+  return diagramOf(subject, topic, cluster, findings);
+}
+
+/** Returns the diagram of a topic, which need not exist yet. `findings` are its violations. */
+export function diagramOf(
+  subject: Subject,
+  topic: TopicState,
+  cluster: Cluster,
+  findings: Finding[] = [],
+): Drawn | null {
+  const { settings, model } = subject;
+  const rules = settings.canary ? null : model.rules;
+  const [conditions] = blastRadius({ ...settings, rules, current: [topic], ...radiusOptions(cluster) }).partitions;
+  if (!conditions) return null;
   return {
     topic: topic.name,
     brokers: subject.settings.brokers,

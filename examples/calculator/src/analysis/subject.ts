@@ -4,7 +4,7 @@ import type { Broker, Canary, Cluster as Model, Plan, Reassigned, Snapshot } fro
 import { memo } from "podstripe-elements/data";
 import { brokersOf } from "../cluster.js";
 import { known, type Known } from "./inventory.js";
-import type { Cluster } from "../state.js";
+import { taskOf, type Cluster } from "../state.js";
 import { counted } from "../controls/words.js";
 
 export interface Subject extends Pick<Known, "topics"> {
@@ -12,22 +12,32 @@ export interface Subject extends Pick<Known, "topics"> {
   name: string;
   /** The parsed inputs, which are the same object for any settings. */
   model: Model;
-  /** The pods and the rule, which every report takes. */
-  settings: { brokers: Broker[]; canary: Canary & { pod: string }; minInsyncReplicas: number | null };
+  /** The rule that the page describes. */
+  canary: Canary & { pod: string };
+  /** The pods and the rule, which every report takes. Without `canary`, the input's own rules apply. */
+  settings: { brokers: Broker[]; canary?: Canary; minInsyncReplicas: number | null };
   /** The settings of calls about plans. */
   planning: Subject["settings"] & { rackAware: boolean };
 }
 
-/** Returns the cluster as it is now. The result is the same object as long as the inputs are the same. */
-export function current({ texts, canary, pod, interval, exempt, minIsr }: Cluster): Subject {
-  return subjectOf(known(texts), JSON.stringify({ canary, pod, interval, exempt, minIsr }));
+/**
+ * Returns the cluster as it is now. The result is the same object as long as the inputs are the same.
+ * Only isolating uses the selected pod and interval. The other tasks follow the rules that the cluster has.
+ */
+export function current(cluster: Cluster): Subject {
+  const { texts, canary, pod, interval, exempt, minIsr } = cluster;
+  const selection = taskOf(cluster).kind === "isolate" ? { canary, pod, interval, exempt } : null;
+  return subjectOf(known(texts), JSON.stringify(selection), minIsr);
 }
 
-const subjectOf = memo(({ model, topics, inventory }: Known, rule: string): Subject => {
-  const { canary, pod, interval, exempt, minIsr } = JSON.parse(rule) as Cluster;
-  const brokers = brokersOf(inventory.brokers, { canary, pod });
-  const settings = { brokers, canary: { pod, interval, exempt }, minInsyncReplicas: minIsr || null };
+const subjectOf = memo(({ model, topics, inventory }: Known, selected: string, minIsr: number): Subject => {
+  const selection = JSON.parse(selected) as Pick<Cluster, "canary" | "pod" | "interval" | "exempt"> | null;
+  const { pod = "", interval = 0, exempt } = selection ?? inventory.rules[0] ?? {};
+  const brokers = selection ? brokersOf(inventory.brokers, selection) : inventory.brokers;
+  const canary = { pod, interval, exempt };
+  const settings = { brokers, ...(selection && { canary }), minInsyncReplicas: minIsr || null };
   return {
+    canary,
     name: nameOf(brokers, topics, "pasted"),
     topics,
     model,
@@ -43,15 +53,37 @@ const subjectOf = memo(({ model, topics, inventory }: Known, rule: string): Subj
 const nameOf = (brokers: readonly unknown[], topics: readonly unknown[], view: string): string =>
   `${counted(brokers.length, "broker")}, ${counted(topics.length, "topic")} (${view})`;
 
-/** Returns the plan with the fewest moves, or undefined if there is no rule to apply. */
+/** Returns the options of a task that follows the input's rules. The command would have the same. */
+export const ownOptions = ({ planning: { rackAware } }: Subject): { rackAware: boolean; requireRacks: true } => ({
+  rackAware,
+  requireRacks: true,
+});
+
+/** Returns the moves of the task, or undefined if it has none or has no rule to apply. */
 export function fewestMoves(cluster: Cluster): Reassigned | undefined {
   const { interval, plan } = cluster;
-  return interval === 0 ? undefined : isolated(current(cluster), plan.partial, plan.internalTopics);
+  const { kind, brokers, maxMoves } = taskOf(cluster);
+  const subject = current(cluster);
+  if (kind === "isolate") return interval === 0 ? undefined : isolated(subject, plan.partial, plan.internalTopics);
+  if (kind === "drain") return drained(subject, plan.partial, JSON.stringify(brokers));
+  return kind === "rebalance" ? rebalanced(subject, plan.partial, plan.internalTopics, maxMoves) : undefined;
 }
 
 const isolated = memo(({ model, planning }: Subject, partial: boolean, internalTopics: boolean) =>
   model.isolate({ ...planning, partial, internalTopics, requireRacks: true }),
 );
+
+const drained = memo((subject: Subject, partial: boolean, brokers: string) => {
+  const { minInsyncReplicas } = subject.settings;
+  const brokerIds = JSON.parse(brokers) as number[];
+  return subject.model.drain({ ...ownOptions(subject), minInsyncReplicas, partial, brokerIds });
+});
+
+const rebalanced = memo((subject: Subject, partial: boolean, internalTopics: boolean, maxMoves: number) => {
+  const { minInsyncReplicas } = subject.settings;
+  const limits = { partial, internalTopics: internalTopics || null, maxMoves: maxMoves || null };
+  return subject.model.rebalance({ ...ownOptions(subject), minInsyncReplicas, ...limits });
+});
 
 /** Returns the cluster in the selected view. A plan that was pasted without topics is shown as it leaves them. */
 export function viewed(cluster: Cluster): Subject {

@@ -2,6 +2,7 @@
 import { LitElement, css, html, type PropertyValues } from "lit";
 import { customElement, property } from "lit/decorators.js";
 import type { Broker, BrokerLoad } from "podstripe";
+import { styled } from "podstripe-elements/diagram";
 import { chartStyles } from "./chart-styles.js";
 import { drawn } from "./drawn.js";
 import { breaks } from "../controls/fields.js";
@@ -42,7 +43,7 @@ export class LoadOfBrokers extends LitElement {
       <figcaption>
         Leaders (solid) and replicas (pale) per broker
         <span class="pods">
-          ${domain.map((pod, at) => html`<span><b style="color: ${range[at]}">■</b> ${pod}</span>`)}
+          ${domain.map((pod, at) => html`<span><b ${styled({ color: range[at] ?? "" })}>■</b> ${pod}</span>`)}
         </span>
       </figcaption>
       <div></div>

@@ -6,9 +6,15 @@ export const chartStyles = css`
     min-width: 0;
   }
   figure svg {
+    display: block;
+    max-width: 100%;
+    height: auto;
     overflow: visible;
     cursor: pointer;
     --plot-background: var(--paper);
+  }
+  figure text {
+    white-space: pre;
   }
   figcaption {
     margin-bottom: 0.3rem;

@@ -9,7 +9,6 @@ export class CopyButton extends LitElement {
   @property() words = "Copy";
   @property({ attribute: false }) text: () => string | Promise<string> = () => "";
   @property({ type: Boolean }) disabled = false;
-  @property({ type: Boolean }) primary = false;
   @property({ state: true }) private said = "";
 
   static override styles = [
@@ -26,11 +25,7 @@ export class CopyButton extends LitElement {
   ];
 
   override render() {
-    return html`<button
-        class="button ${this.primary ? "primary" : ""}"
-        ?disabled=${this.disabled}
-        @click=${() => void this.copy()}
-      >
+    return html`<button class="button" ?disabled=${this.disabled} @click=${() => void this.copy()}>
         ${this.words}
       </button>
       <span role="status">${this.said}</span>`;

@@ -1,5 +1,6 @@
 // Errors speak of a request's fields; who looks at the page knows its labels.
 import type { ErrorDetails } from "podstripe";
+import { sizeOf } from "./words.js";
 
 /** What is wrong, in the page's words, and the label of the field where it can be mended. */
 export interface Wrong {
@@ -25,8 +26,13 @@ const OF_CODE: { [code: string]: string } = {
   INVALID_TOPIC_EXCEPTION: "Name",
 };
 
+/** Labels must differ, so those of later topics are numbered. */
+export const topicLabel = (label: string, at: number): string => (at === 0 ? label : `${label} (topic ${at + 1})`);
+
 export function worded({ message, field, code }: Partial<ErrorDetails> & Pick<ErrorDetails, "message">): Wrong {
-  const label = LABELS[field ?? ""] ?? OF_CODE[code ?? ""];
+  const at = Number(/^topics\[(\d+)\]/.exec(field ?? "")?.[1] ?? 0);
+  const known = LABELS[field?.replace(`[${at}]`, "[0]") ?? ""] ?? OF_CODE[code ?? ""];
+  const label = known && topicLabel(known, at);
   const own = field === undefined || label === undefined ? message : message.replace(field, label);
   // The placer's answer is about a whole number; that JSON could also carry it as text helps nobody here.
   return { message: own.replace(" (in JSON, as decimal text where it may pass 2^53)", ""), ...(label && { label }) };
@@ -35,10 +41,14 @@ export function worded({ message, field, code }: Partial<ErrorDetails> & Pick<Er
 /** The options and the shorthand of the library's messages, and the page's words for them. */
 const ADVICE: readonly (readonly [option: string | RegExp, words: string])[] = [
   ["set exempt.internal (--exempt-internal-topics)", "exempt Kafka's internal topics"],
+  [/ \(--[a-z-]+\)/g, ""],
   ["set partial to plan", "select the option below to plan"],
   [/, RF (?=\d)/g, " for a replication factor of "],
   [/\bRF (?=\d)/g, "replication factor "],
 ];
 
 export const withoutFlags = (message: string): string =>
-  ADVICE.reduce((result, [option, words]) => result.replace(option, words), message);
+  ADVICE.reduce((result, [option, words]) => result.replace(option, words), message).replace(
+    /\b(\d{4,20}) bytes/g,
+    (_, bytes: string) => sizeOf(bytes),
+  );

@@ -1,6 +1,7 @@
 // A deployment step by step: who restarts, what that can reach, and how far a bad build would have come. It can be played.
 import { LitElement, css, html, nothing } from "lit";
 import { customElement, property } from "lit/decorators.js";
+import { styled } from "podstripe-elements/diagram";
 import { emptyCanary } from "./empty-canary.js";
 import { optionalField, put } from "./fields.js";
 import { gaps } from "./findings.js";
@@ -213,7 +214,8 @@ export class RolloutPanel extends LitElement {
     const bars = Object.entries({ hosted, below: belowMinIsr, offline })
       .sort(([, left], [, right]) => right.part - left.part)
       .map(
-        ([name, { part, whole }]) => html`<i class=${name} style="width:${(100 * part) / Math.max(1, whole)}%"></i>`,
+        ([name, { part, whole }]) =>
+          html`<i class=${name} ${styled({ width: `${(100 * part) / Math.max(1, whole)}%` })}></i>`,
       );
     return html`<tr class=${endsWave ? "wave" : ""} aria-current=${at === this.at ? "step" : nothing}>
       <th scope="row">

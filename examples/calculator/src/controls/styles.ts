@@ -209,11 +209,25 @@ export const panel = css`
     padding: 0.25rem 0;
     border-bottom: 1px solid var(--line);
   }
+  .findings .findings {
+    margin-left: 1rem;
+  }
+  .message b {
+    margin-right: 0.3rem;
+  }
+  .remedy {
+    color: var(--faint);
+  }
+  .gaps,
   .findings details {
     margin: 0;
     padding: 0;
     border: 0;
     font-size: inherit;
+  }
+  .gaps {
+    padding: 0.25rem 0;
+    font-size: 0.88rem;
   }
   input[type="range"] {
     width: 100%;

@@ -12,9 +12,10 @@ import { RolloutView } from "../controls/rollout-view.js";
 import { definitions, intervalInWords } from "../controls/rule-fields.js";
 import { sentence, share, type Known } from "../controls/sentence.js";
 import "../sharing/share-panel.js";
-import type { Setting } from "../state.js";
+import { NEW_TOPIC, taskOf, type Setting } from "../state.js";
 import "./topic-panel.js";
 import { Query } from "../workers/query.js";
+import { STEPS, isSetting } from "./presets.js";
 import { advancedFields, canaryFields } from "./fields.js";
 
 export class DesignMode implements Mode {
@@ -173,11 +174,33 @@ export class DesignMode implements Mode {
   private get preflight(): unknown {
     const checked = this.placed.fault || this.reached.fault ? undefined : this.reached.answer?.preflight;
     if (!checked) return html`<div class="preflight"></div>`;
+    const found = html`${checked.found === 0 ? html`<p>No warnings.</p>` : list(checked)} ${gaps(checked)}`;
+    const isExample = STEPS.some(({ setting }) => isSetting(this.host.asked.design, setting));
     return html`<div class="preflight">
       <h2>Preflight checks</h2>
-      ${checked.found === 0 ? html`<p>No warnings.</p>` : list(checked)} ${gaps(checked)}
+      ${
+        isExample
+          ? html`<details>
+              <summary>What this example would need in production</summary>
+              ${found}
+            </details>`
+          : found
+      }
     </div>`;
   }
+
+  /** Carries the topic over to the form of My cluster. */
+  private readonly createForReal = (): void => {
+    const { design, cluster } = this.host.asked;
+    const topic = {
+      ...NEW_TOPIC,
+      name: design.topic,
+      partitions: design.partitions,
+      replicationFactor: design.replicationFactor,
+    };
+    const task = { ...taskOf(cluster), kind: "create" as const, newTopics: [topic] };
+    this.host.become({ mode: "cluster", cluster: { ...cluster, task, step: "pod", broken: [] } });
+  };
 
   private get results(): TemplateResult {
     const { host, shownSetting: setting } = this;
@@ -194,19 +217,28 @@ export class DesignMode implements Mode {
             sentence: this.said,
           })
         : undefined;
+    // The simulated brokers' ids may exist in the loaded cluster too, where the assignment would break the rule.
+    const isLoaded = host.asked.cluster.texts.length > 0;
     return html`
       <div class="use">
-        <h2>Create this topic</h2>
-        <copy-button
-          id="create"
-          primary
-          words="Copy assignment"
-          ?disabled=${!placed}
-          .text=${copy(this.assignment)}
-        ></copy-button>
-        <p class="faint">for <code>kafka-topics --create --replica-assignment</code></p>
-        <copy-button id="plan" words="Copy plan" ?disabled=${!placed} .text=${copy(this.plan)}></copy-button>
-        <p class="faint">for <code>kafka-reassign-partitions</code></p>
+        <h2>Use this topic</h2>
+        <button class="button primary" @click=${this.createForReal}>
+          Place it on ${isLoaded ? "the loaded cluster" : "a real cluster"}
+        </button>
+        ${
+          isLoaded
+            ? html`<p class="warned" role="note">This diagram is a simulation. It does not fit the loaded cluster.</p>`
+            : html`<p class="faint">These are only for the simulated brokers:</p>
+                <div class="row">
+                  <copy-button
+                    id="create"
+                    words="Copy assignment"
+                    ?disabled=${!placed}
+                    .text=${copy(this.assignment)}
+                  ></copy-button>
+                  <copy-button id="plan" words="Copy plan" ?disabled=${!placed} .text=${copy(this.plan)}></copy-button>
+                </div>`
+        }
       </div>
       <answers-panel .reach=${reached} .fault=${this.reached.fault?.message ?? ""}></answers-panel>
       <share-panel .asked=${host.asked} .card=${card} .matrix=${host.matrix}></share-panel>

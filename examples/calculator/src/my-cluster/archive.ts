@@ -14,6 +14,8 @@ export interface Limits {
   throttle: bigint | null;
   /** 0 means no batches. */
   perBroker: number;
+  /** Whether the zip's settings must be published first, because the cluster has published others. */
+  replacesRule?: boolean;
 }
 
 export interface Warnings {
@@ -23,18 +25,25 @@ export interface Warnings {
   brokersDown?: string;
 }
 
-const SERVER = "--bootstrap-server HOST:9092";
+export const SERVER = "--bootstrap-server HOST:9092";
+export const PUBLISH = `podstripe publish ${SERVER}`;
 
 const SETTINGS = `
 pods.json assigns the brokers to pods, and podstripe.toml sets the canary rule. podstripe reads them when it runs in
-this folder, so keep them for later commands, such as audit and deploy.
+this folder, so keep them for later commands, such as audit and deploy. To make the rule bind other operators too,
+store it in the cluster:
+
+  ${PUBLISH}
 `;
 
 const throttleOf = ({ throttle }: Limits): string => (throttle === null ? "" : ` --throttle ${throttle}`);
 
-export const applyCommand = (limits: Limits): string =>
+const applyCommand = (limits: Limits): string =>
   `podstripe apply plan.json ${SERVER}${throttleOf(limits)}` +
   (limits.perBroker === 0 ? "" : ` --max-moves-per-broker ${limits.perBroker}`);
+
+export const runCommands = (limits: Limits): string =>
+  (limits.replacesRule ? `${PUBLISH} &&\n` : "") + applyCommand(limits);
 
 /** The README begins with the plan's errors, if it has any. */
 export function archiveOf(
@@ -77,9 +86,12 @@ function instructions(first: string, limits: Limits, { brokersDown }: Warnings):
     `  kafka-reassign-partitions.sh ${SERVER} ${action} --reassignment-json-file ${file}`;
   const execute = brokersDown ? "--execute" : `--execute${throttleOf(limits)}`;
   const unthrottled = brokersDown ? `These commands copy without a throttle:\n\n${comment(brokersDown)}\n` : "";
+  const publishing = limits.replacesRule
+    ? `The cluster has published another rule, so apply rejects this plan until you replace that rule:\n\n  ${PUBLISH}\n\n`
+    : "";
   return `Replace HOST:9092 with a broker's address.
 
-Apply the plan with podstripe. It checks that the cluster has not changed, asks before it starts, and paces the moves:
+${publishing}Apply the plan with podstripe. It checks that the cluster has not changed, asks before it starts, and paces the moves:
 
   ${applyCommand(limits)}
 

@@ -1,4 +1,4 @@
-// Selects the brokers of the canary pod, by button or by id.
+// Selects brokers by button or by id.
 import { html, nothing, type TemplateResult } from "lit";
 import type { Broker } from "podstripe";
 import { counted } from "../controls/words.js";
@@ -16,17 +16,27 @@ export function brokerPicker(
   change: (part: Partial<Cluster>) => void,
 ): TemplateResult {
   const chosen = brokers.filter((broker) => broker.pod === pod).map(({ id }) => id);
-  const choose: Choose = (ids) => change({ canary: [...new Set(ids)].sort((left, right) => left - right) });
   const down = brokers.filter((broker) => broker.pod === pod && isDown(broker)).map(({ id }) => id);
-  return html`${brokers.length > MOST_BUTTONS ? nothing : brokerButtons(brokers, chosen, choose)}
+  return html`${brokerFields(brokers, chosen, "in the canary pod", (canary) => change({ canary }))}
+    <p role="status">${chosen.length === 0 ? "No broker is selected." : `In pod ${pod}: ${named(chosen)}`}</p>
+    ${down.length > 0 ? html`<p class="fault" role="alert">Selected, but down: ${named(down)}.</p>` : nothing}`;
+}
+
+/** `purpose` completes the label of each button, as in "broker 4 to drain". */
+export function brokerFields(
+  brokers: readonly Broker[],
+  chosen: readonly number[],
+  purpose: string,
+  changed: (ids: number[]) => void,
+): TemplateResult {
+  const choose: Choose = (ids) => changed([...new Set(ids)].sort((left, right) => left - right));
+  return html`${brokers.length > MOST_BUTTONS ? nothing : brokerButtons(brokers, chosen, purpose, choose)}
     <list-field
       label="Or enter broker ids"
       placeholder="4, 5, 10-12"
       .value=${chosen.join(", ")}
       .accept=${(items: string[]) => choose(items.flatMap((item) => idsOf(item, brokers)))}
-    ></list-field>
-    <p role="status">${chosen.length === 0 ? "No broker is selected." : `In pod ${pod}: ${named(chosen)}`}</p>
-    ${down.length > 0 ? html`<p class="fault" role="alert">Selected, but down: ${named(down)}.</p>` : nothing}`;
+    ></list-field>`;
 }
 
 export const named = (ids: readonly number[]): string =>
@@ -35,7 +45,12 @@ export const named = (ids: readonly number[]): string =>
 const isDown = ({ fenced, inControlledShutdown }: Broker): boolean => Boolean(fenced || inControlledShutdown);
 
 /** Renders one row of buttons per rack. A rack has no button, because a pod should span the racks. */
-function brokerButtons(brokers: readonly Broker[], chosen: readonly number[], choose: Choose): TemplateResult[] {
+function brokerButtons(
+  brokers: readonly Broker[],
+  chosen: readonly number[],
+  purpose: string,
+  choose: Choose,
+): TemplateResult[] {
   const racks = new Map<string, Broker[]>();
   for (const broker of brokers) racks.set(broker.rack ?? "", [...(racks.get(broker.rack ?? "") ?? []), broker]);
   const button = (broker: Broker): TemplateResult => {
@@ -44,7 +59,7 @@ function brokerButtons(brokers: readonly Broker[], chosen: readonly number[], ch
     return html`<button
       class="chip ${isDown(broker) ? "down" : ""}"
       aria-pressed=${chosen.includes(id)}
-      aria-label="broker ${words} in the canary pod"
+      aria-label="broker ${words} ${purpose}"
       @click=${() => choose(chosen.includes(id) ? chosen.filter((other) => other !== id) : [...chosen, id])}
     >
       ${words}

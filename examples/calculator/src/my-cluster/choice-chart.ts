@@ -2,6 +2,7 @@
 import { LitElement, html, nothing, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import type { Recommendation } from "podstripe";
+import { styled } from "podstripe-elements/diagram";
 import { withoutFlags } from "../controls/labels.js";
 import { count, counted } from "../controls/words.js";
 import { laidOut, type Mark, type Placed } from "./chart-layout.js";
@@ -28,7 +29,9 @@ function describe(point: Point): string {
 const shift = (direction: number): string => `calc(${50 * direction - 50}% + ${direction}rem)`;
 
 const costLabel = ({ x, y, lift, side: [right, up], lines }: Mark & Placed): TemplateResult =>
-  html`<span class="cost" style="left: ${x}%; top: ${100 - y - lift}%; translate: ${shift(right)} ${shift(-up)}"
+  html`<span
+    class="cost"
+    ${styled({ left: `${x}%`, top: `${100 - y - lift}%`, translate: `${shift(right)} ${shift(-up)}` })}
     >${lines.join("\n")}</span
   >`;
 
@@ -61,9 +64,9 @@ export class ChoiceChart extends LitElement {
     return html`<p class="faint">Coverage: topics with a canary partition</p>
       <div class="plot" role="group" aria-label="Exposure against coverage, by interval">
         <div aria-hidden="true">
-          ${across.at(limit) < 100 ? html`<span class="limit" style="left: ${across.at(limit)}%">over the limit</span>` : nothing}
-          ${up.ticks.map((tick) => html`<span class="y" style="bottom: ${up.at(tick)}%"><i>${tick}%</i></span>`)}
-          ${across.ticks.map((tick) => html`<span class="x" style="left: ${across.at(tick)}%">${tick}%</span>`)}
+          ${across.at(limit) < 100 ? html`<span class="limit" ${styled({ left: `${across.at(limit)}%` })}>over the limit</span>` : nothing}
+          ${up.ticks.map((tick) => html`<span class="y" ${styled({ bottom: `${up.at(tick)}%` })}><i>${tick}%</i></span>`)}
+          ${across.ticks.map((tick) => html`<span class="x" ${styled({ left: `${across.at(tick)}%` })}>${tick}%</span>`)}
           <svg viewBox="0 0 100 100" preserveAspectRatio="none">
             <polyline points=${line.join(" ")}></polyline>
             <path class="dots" d=${marks.map(({ x, y }) => `M${x},${100 - y}h0.01`).join("")}></path>
@@ -91,7 +94,7 @@ export class ChoiceChart extends LitElement {
       obstacle ? point() : this.dispatchEvent(new CustomEvent<Point>("selected", { detail: mark }));
     return html`<button
       class="mark ${obstacle ? "blocked" : choices.length > 0 ? "offered" : ""}"
-      style="left: ${x}%; bottom: ${y}%"
+      ${styled({ left: `${x}%`, bottom: `${y}%` })}
       aria-label=${describe(mark)}
       aria-pressed=${interval === this.interval}
       @click=${select}

@@ -4,8 +4,8 @@ import type { PodExposure, RecommendedChoice, Share } from "podstripe";
 import type { Outcome } from "../analysis/recommendation.js";
 import { list } from "../controls/findings.js";
 import { withoutFlags } from "../controls/labels.js";
-import { count, counted, firstOf } from "../controls/words.js";
-import { fact, sizeOf } from "./plan-costs.js";
+import { count, counted, firstOf, sizeOf } from "../controls/words.js";
+import { fact } from "./plan-costs.js";
 
 export function toCopy({ bytesMoved, sizesUnknown, replicasMoved }: RecommendedChoice): string {
   if (replicasMoved === 0) return "nothing";

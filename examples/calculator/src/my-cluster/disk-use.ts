@@ -1,8 +1,8 @@
 // Disk use per broker before and after the plan.
 import { html, nothing, type TemplateResult } from "lit";
 import type { BrokerDisk } from "podstripe";
-import { counted } from "../controls/words.js";
-import { sizeOf } from "./plan-costs.js";
+import { styled } from "podstripe-elements/diagram";
+import { counted, sizeOf } from "../controls/words.js";
 import type { Planned } from "../analysis/plan.js";
 
 export function diskUse({ disks, overfull, moves, podBrokers }: Planned): unknown {
@@ -16,7 +16,7 @@ export function diskUse({ disks, overfull, moves, podBrokers }: Planned): unknow
   const item = (disk: BrokerDisk): TemplateResult => {
     const [before = null, after = null] = usesOf(disk);
     const bar = (name: string, use: string | null): TemplateResult =>
-      html`<i class=${name} style="width: ${Math.min(100, (100 * Number(use)) / full)}%"></i>`;
+      html`<i class=${name} ${styled({ width: `${Math.min(100, (100 * Number(use)) / full)}%` })}></i>`;
     const isOverfull = overfull.includes(disk.broker);
     return html`<li class=${isOverfull ? "overfull" : ""}>
       <span>

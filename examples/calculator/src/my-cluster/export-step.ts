@@ -1,27 +1,24 @@
 // Step 4: the zip file and the command. Everything here comes from the current, validated plan.
 import { html, nothing, type TemplateResult } from "lit";
 import "../controls/copy-button.js";
-import { checkbox, optionalField } from "../controls/fields.js";
+import { optionalField } from "../controls/fields.js";
 import type { Inventory } from "../analysis/inventory.js";
 import type { Host } from "../mode.js";
 import { save } from "../sharing/saved.js";
-import type { PlanOptions } from "../state.js";
+import { taskOf, type PlanOptions } from "../state.js";
+import { wordsOf } from "../tasks/task.js";
 import { counted } from "../controls/words.js";
 import type { Query } from "../workers/query.js";
-import type { Settings } from "./archive.js";
+import { PUBLISH, type Settings } from "./archive.js";
+import type { Consent } from "./consent.js";
 import { planSummary } from "./plan-summary.js";
 
 const MEGABYTE = 1_000_000;
 
-/** The errors that the user has accepted. It is not part of the state, so a link or file cannot carry it. */
-export interface Consent {
-  errors?: string;
-}
-
 export function exportStep(
   host: Host,
   query: Query<"mended">,
-  { topics }: Inventory,
+  { topics, isPublished }: Inventory,
   consent: Consent,
 ): TemplateResult {
   if (topics.length === 0)
@@ -31,12 +28,7 @@ export function exportStep(
   const shown = query.fault ? undefined : query.answer?.moves;
   const settings = query.fault ? undefined : query.answer?.settings;
   const errors = shown?.errors ?? [];
-  const isAccepted = errors.length === 0 || consent.errors === errors.join();
-  const accept = (isChecked: boolean): void => {
-    consent.errors = isChecked ? errors.join() : undefined;
-    host.requestUpdate();
-  };
-  const moves = isAccepted ? query.current?.moves : undefined;
+  const moves = consent.allows(errors) ? query.current?.moves : undefined;
   const copy = (words: string, text: () => string | Promise<string> | undefined): TemplateResult =>
     html`<copy-button words=${words} ?disabled=${!moves} .text=${text}></copy-button>`;
   const throttle = (rate: number): void => choose({ throttle: rate === 0 ? "" : String(Math.round(rate * MEGABYTE)) });
@@ -46,14 +38,7 @@ export function exportStep(
         ${optionalField("Throttle (MB/s)", Number(plan.throttle) / MEGABYTE, "none", throttle)}
         ${optionalField("New replicas per broker per batch", plan.perBroker, "no batches", (perBroker) => choose({ perBroker }))}
       </div>
-      ${
-        errors.length > 0
-          ? html`<div class="errors">
-              <p class="fault" role="alert">The plan has errors: ${errors.join("; ")}.</p>
-              ${checkbox("Export it despite the errors", isAccepted, accept)}
-            </div>`
-          : nothing
-      }
+      ${consent.render(errors)}
       ${
         shown
           ? html`<div class="row">
@@ -77,12 +62,28 @@ export function exportStep(
           : nothing
       }
       ${settings && !shown ? settingsButtons(settings, !query.current) : nothing}
-      ${shown && !settings ? html`<p class="warned">The zip has no pods.json or podstripe.toml, because this pod does not work. Step 2 says why.</p>` : nothing}
+      ${settings ? publishing(isPublished, query.answer?.replacesRule) : nothing}
+      ${shown && !settings && taskOf(host.asked.cluster).kind === "isolate" ? html`<p class="warned">The zip has no pods.json or podstripe.toml, because this pod does not work. Step 2 says why.</p>` : nothing}
     </section>
     <section class="plan ${shown && !query.current ? "pending" : ""}" aria-labelledby="plan">
-      <h2 id="plan">Plan with the fewest moves</h2>
+      <h2 id="plan">${wordsOf(host.asked.cluster).plan}</h2>
       ${planSummary(host, query)}
     </section>`;
+}
+
+function publishing(isPublished: boolean, replacesRule = false): unknown {
+  if (replacesRule) {
+    return html`<p class="warned" role="note">
+      The cluster has published another rule, and <code>apply</code> rejects a plan that differs from it. First run
+      <code>${PUBLISH}</code> beside the two settings files. That replaces the rule for every operator.
+    </p>`;
+  }
+  return isPublished
+    ? nothing
+    : html`<p class="faint">
+        To make other operators and consoles follow this rule, run <code>${PUBLISH}</code> beside the two settings
+        files.
+      </p>`;
 }
 
 /** Without moves there is no zip, but the commands still need the settings. */

@@ -5,11 +5,11 @@ import type { Compliance } from "../analysis/compliance.js";
 import type { Inventory } from "../analysis/inventory.js";
 import { membersOf } from "../cluster.js";
 import { list } from "../controls/findings.js";
-import { count, counted, firstOf } from "../controls/words.js";
+import { count, counted, firstOf, sizeOf } from "../controls/words.js";
 import type { Cluster } from "../state.js";
 import type { Query } from "../workers/query.js";
 import { named } from "./broker-picker.js";
-import { changesOf, sizeOf } from "./plan-costs.js";
+import { changesOf } from "./plan-costs.js";
 
 export function verdictOf({ holds, violations, partitions: { whole } }: Compliance): string {
   if (holds === null) return "The input does not show whether the cluster is isolated.";
@@ -18,13 +18,16 @@ export function verdictOf({ holds, violations, partitions: { whole } }: Complian
     : `The cluster is not isolated. Its rule is broken by ${count(violations)} of ${counted(whole, "partition")}.`;
 }
 
-function ruleInWords({ pod, interval, exempt }: IsolationRule, { brokers }: Inventory): TemplateResult {
+export function ruleInWords(
+  { pod, interval, exempt }: IsolationRule,
+  { brokers, isPublished }: Inventory,
+): TemplateResult {
   const members = membersOf(brokers, { pod, canary: null });
   const { internal, topics = [], prefixes = [] } = exempt ?? {};
   const exemptions = [...(internal ? ["Kafka's internal topics"] : []), ...topics, ...prefixes.map((own) => `${own}*`)];
   return html`<p>
-    Loaded rule: ${interval ? `interval ${interval}` : "fixed partitions"} on pod ${pod},
-    ${members.length > 0 ? `with ${named(members)}.` : html`<b>which has no brokers. Add pods.json.</b>`}
+    ${isPublished ? "Published" : "Loaded"} rule: ${interval ? `interval ${interval}` : "fixed partitions"} on pod
+    ${pod}, ${members.length > 0 ? `with ${named(members)}.` : html`<b>which has no brokers. Add pods.json.</b>`}
     ${exemptions.length > 0 ? `Exempt: ${firstOf(exemptions)}.` : nothing}
   </p>`;
 }

@@ -5,9 +5,17 @@ import { refusal } from "../sharing/exported.js";
 import type { Headline, Host, Mode } from "../mode.js";
 import { sentence, share, type Known } from "../controls/sentence.js";
 import "../sharing/share-panel.js";
-import { EMPTY, STEPS, message, type Cluster, type State, type Text } from "../state.js";
+import { EMPTY, STEPS, message, taskOf, type Cluster, type State, type Task, type Text } from "../state.js";
+import { CreationExport } from "../tasks/creation-export.js";
+import { taskForm } from "../tasks/forms.js";
+import { exposureHeadline, taskHeadline } from "../tasks/headline.js";
+import { taskLayout } from "../tasks/layout.js";
+import { taskPicker } from "../tasks/picker.js";
+import { createsPartitions, missingInput, wordsOf } from "../tasks/task.js";
 import { counted } from "../controls/words.js";
-import { exportStep, type Consent } from "./export-step.js";
+import { Consent } from "./consent.js";
+import { exportStep } from "./export-step.js";
+import { clusterLayout } from "./layout.js";
 import { loadStep } from "./load-step.js";
 import { loadedSelection, settingsKey } from "./loaded-rule.js";
 import { PodStep } from "./pod-step.js";
@@ -17,8 +25,10 @@ import { RuleCheck } from "./rule-check.js";
 import { unpacked } from "./unzip.js";
 
 const SAMPLE = "sample cluster";
-const NAMES = { load: "Load", pod: "Canary pod", review: "Review", export: "Export" };
-const NEXT = { load: "choose the canary pod", pod: "review", review: "export the plan" };
+const NAMES = { load: "Load", review: "Review", export: "Export" };
+const NEXT = { pod: "review", review: "export the plan" };
+/** The throttle of a newly loaded cluster, in bytes per second. */
+const THROTTLE = "50000000";
 
 export class ClusterMode implements Mode {
   private readonly asks: Queries;
@@ -31,10 +41,13 @@ export class ClusterMode implements Mode {
   private skipped: { texts: readonly Text[]; notes: string[] } | undefined;
   /** The last sentence, which stays until there is a new one. */
   private said = "";
-  private readonly consent: Consent = {};
+  private readonly consent = new Consent(() => this.host.requestUpdate());
+  private readonly creation: CreationExport;
 
   constructor(private readonly host: Host) {
+    host.adopt(clusterLayout, taskLayout);
     this.asks = new Queries(host);
+    this.creation = new CreationExport(host, this.asks.created, this.consent);
     this.pod = new PodStep(host, this.asks);
     this.review = new ReviewStep(host, this.asks);
     this.rule = new RuleCheck(host, this.asks, this.go);
@@ -48,15 +61,21 @@ export class ClusterMode implements Mode {
     return this.host.asked.cluster;
   }
 
+  private get isIsolating(): boolean {
+    return taskOf(this.cluster).kind === "isolate";
+  }
+
   /** Adds inputs. They replace the sample, which must never mix with a real cluster. */
   async add(inputs: readonly Text[]): Promise<void> {
     const opened = await Promise.all(inputs.map(unpacked));
     const texts = opened.flatMap((own) => own.texts);
     const known = this.asks.inventory.current;
     const hasSample = this.cluster.texts.some((text) => typeof text !== "string" && text.name === SAMPLE);
-    const cluster = hasSample ? EMPTY : this.cluster;
+    const { task } = this.cluster;
+    const cluster = hasSample ? { ...EMPTY, ...(task && { task }) } : this.cluster;
     this.arrived = { texts, before: this.host.asked, settings: known && settingsKey(known) };
-    const fresh = cluster.texts.length === 0 ? { broken: [], canary: null, topic: "" } : {};
+    const plan = { ...cluster.plan, throttle: cluster.plan.throttle || THROTTLE };
+    const fresh = cluster.texts.length === 0 ? { broken: [], canary: null, topic: "", plan } : {};
     this.host.become({
       mode: "cluster",
       cluster: { ...cluster, ...fresh, texts: [...cluster.texts, ...texts], step: "load" },
@@ -66,8 +85,10 @@ export class ClusterMode implements Mode {
 
   ask(): void {
     this.asks.ask(this.cluster, this.rule.isChecking);
-    this.rule.keepComparison();
-    this.pod.preselect();
+    if (this.isIsolating) {
+      this.rule.keepComparison();
+      this.pod.preselect();
+    }
     const [arrived, inventory] = [this.arrived, this.asks.inventory.current];
     if (!arrived || !inventory) return;
     this.arrived = undefined;
@@ -88,10 +109,10 @@ export class ClusterMode implements Mode {
 
   get headline(): Headline {
     const { inventory, stands, hasPartitions } = this.asks;
-    const fault = inventory.fault ?? stands.fault;
+    const fault = inventory.fault ?? (this.isIsolating ? stands.fault : undefined);
     if (fault) return { text: fault.message, isFault: true };
     if (this.cluster.texts.length === 0)
-      return { text: "Load a cluster to see which partitions a deployment can affect." };
+      return { text: "Load a cluster to see what a bad build affects, to create topics, or to plan moves." };
     if (!inventory.current) return { text: "Parsing the input." };
     const { entries, brokers } = inventory.current;
     if (entries.every((entry) => entry.fault)) return { text: "None of the input could be parsed." };
@@ -101,19 +122,24 @@ export class ClusterMode implements Mode {
       return { text: `${what}. Paste the output of kafka-topics --describe.` };
     }
     if (this.rule.isShown) return this.rule.headline;
+    if (!this.isIsolating) return taskHeadline(this.cluster, inventory.current, this.asks);
     if (!stands.result?.answer) return { text: "Computing the blast radius." };
     const { question: setting, answer } = stands.result;
     const selection = this.cluster.step === "pod" && inventory.current.topics.length > 0 && this.pod.headline;
     if (selection) return { ...selection, name: answer.name };
     const known: Known = { setting, reached: { ...answer.reach, setting }, outages: answer.outages };
     this.said = sentence(known) ?? this.said;
-    return { text: this.said, share: share(known), name: answer.name };
+    const compared = exposureHeadline(this.cluster, this.asks, answer.outages);
+    return { text: this.said, share: share(known), ...compared, name: answer.name };
   }
 
   render(): TemplateResult {
     const { host, asks, cluster, go } = this;
     const step = asks.hasPartitions ? cluster.step : "load";
     const next = STEPS[STEPS.indexOf(step) + 1];
+    const [task, inventory] = [taskOf(cluster), asks.inventory.answer];
+    const isReady = inventory !== undefined && missingInput(task, inventory) === undefined;
+    const hasCard = step === "review" && this.isIsolating;
     return html`<div class="sequence">
       <div class="row steps">
         <ol aria-label="Steps">
@@ -122,27 +148,29 @@ export class ClusterMode implements Mode {
               html`<li>
                 <button
                   aria-current=${own === step ? "step" : nothing}
-                  ?disabled=${own !== "load" && !asks.hasPartitions}
+                  ?disabled=${own !== "load" && (!asks.hasPartitions || (own !== "pod" && !isReady))}
                   @click=${() => go(own)}
                 >
-                  ${at + 1}. ${NAMES[own]}
+                  ${at + 1}. ${own === "pod" ? wordsOf(cluster).step : NAMES[own]}
                 </button>
               </li>`,
           )}
         </ol>
         ${
-          step !== "export" && next && asks.hasPartitions && !(this.rule.isShown && this.rule.isChecking)
+          (step === "pod" || step === "review") && next && isReady && !(this.rule.isShown && this.rule.isChecking)
             ? html`<button class="button primary" @click=${() => go(next)}>Next: ${NEXT[step]}</button>`
             : nothing
         }
       </div>
-      ${step === "load" && !this.rule.isShown ? nothing : this.warnings} ${this.rule.note} ${this.rule.card}
+      ${asks.hasPartitions && (step === "load" || step === "pod") ? taskPicker(cluster, this.choose) : nothing}
+      ${step === "load" && !this.rule.isShown ? nothing : this.warnings} ${this.isIsolating ? this.rule.note : nothing}
+      ${this.rule.card}
       ${step === "load" && this.skipped?.texts === cluster.texts ? this.skipped.notes.map((note) => html`<p class="faint" role="note">${note}</p>`) : nothing}
       ${this.step(step)}
       <share-panel
         .asked=${host.asked}
-        .card=${step === "review" ? this.review.card(this.said) : undefined}
-        .matrix=${step === "review" ? host.matrix : undefined}
+        .card=${hasCard ? this.review.card(this.said) : undefined}
+        .matrix=${hasCard ? host.matrix : undefined}
         .redact=${this.redact}
       ></share-panel>
     </div>`;
@@ -150,8 +178,13 @@ export class ClusterMode implements Mode {
 
   private readonly go = (step: Cluster["step"]): void => {
     this.host.change({ step });
-    if (step === "pod") this.pod.opened();
+    if (step === "pod" && this.isIsolating) this.pod.opened();
     scrollTo({ top: 0 });
+  };
+
+  private readonly choose = (kind: Task["kind"]): void => {
+    this.host.change({ task: { ...taskOf(this.cluster), kind }, as: "current", broken: [] });
+    this.go("pod");
   };
 
   private readonly redact = (cluster: Cluster): Promise<Cluster> => this.asks.redacted.fetch(cluster);
@@ -160,6 +193,11 @@ export class ClusterMode implements Mode {
     const { host, asks, cluster } = this;
     const inventory = asks.inventory.answer;
     if (step === "load" || !inventory) return loadStep(cluster, asks.inventory, () => void this.loadSample());
+    const task = taskOf(cluster);
+    if (!this.isIsolating && (step === "pod" || missingInput(task, inventory) !== undefined)) {
+      return taskForm(host, asks, inventory);
+    }
+    if (step === "export" && createsPartitions(task)) return this.creation.render();
     if (step === "pod") return this.rule.isChecking ? this.pod.minIsr(inventory) : this.pod.render(inventory);
     return step === "review" ? this.review.render(inventory) : exportStep(host, asks.mended, inventory, this.consent);
   }
@@ -176,12 +214,14 @@ export class ClusterMode implements Mode {
   /** Problems with the input, which stay visible in the later steps. */
   private get warnings(): unknown {
     const { entries = [], notes = [], brokers = [], topics = [], partialTopics = 0 } = this.asks.inventory.answer ?? {};
-    const { canary, exempt } = this.cluster;
+    const { canary, exempt } = this.isIsolating ? this.cluster : EMPTY;
+    const outdated = this.asks.inventory.answer?.outdated;
     const rejected = entries.filter(({ fault }) => fault).length;
     const known = new Set(brokers.map(({ id }) => id));
     const unknownBrokers = canary?.filter((id) => !known.has(id)) ?? [];
     const unknownTopics = exempt.topics.filter((name) => !topics.includes(name));
     return [
+      outdated && `The loaded settings are out of date, so the page uses the published rule: ${outdated}.`,
       rejected > 0 &&
         `${counted(rejected, "input")} could not be parsed and ${rejected === 1 ? "is" : "are"} ignored. See step 1.`,
       partialTopics > 0 &&

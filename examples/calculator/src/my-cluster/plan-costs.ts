@@ -3,16 +3,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { PartitionChange } from "podstripe";
 import type { Change } from "../analysis/failures.js";
 import type { Costs, Moves } from "../analysis/plan.js";
-import { count, counted, timed } from "../controls/words.js";
-
-const UNITS = ["B", "kB", "MB", "GB", "TB", "PB", "EB"];
-const rounded = new Intl.NumberFormat("en", { maximumSignificantDigits: 3 });
-
-/** Formats a decimal number of bytes, such as "2.82 MB". */
-export function sizeOf(bytes: string | bigint): string {
-  const power = Math.floor((String(bytes).length - 1) / 3);
-  return `${rounded.format(Number(bytes) / 1000 ** power)} ${UNITS[power]}`;
-}
+import { count, counted, sizeOf, timed } from "../controls/words.js";
 
 /** The plan in a sentence, without counts that are zero. */
 export function changesOf({ partitions, replicasAdded, preferredLeaderChanges }: Moves["summary"]): string {
@@ -30,7 +21,7 @@ export const fact = (name: string, value: unknown) =>
     <dd>${value}</dd>
   </div>`;
 
-/** Lists the risks that the plan raises, or those that it does not. */
+/** Lists the risks that the plan raises, or those that it lowers. */
 function risks({ exposure, violations, failures: { pod, rack } }: Costs, areRaised: boolean): TemplateResult[] {
   const exposed = exposure && { before: exposure.before.anyReplica, after: exposure.after.anyReplica };
   const rows: [name: string, change: Change | null | undefined, words: string][] = [
@@ -46,7 +37,7 @@ function risks({ exposure, violations, failures: { pod, rack } }: Costs, areRais
     ["rack", rack?.belowMinIsr, "partitions fall below min ISR in the worst rack failure"],
   ];
   return rows.flatMap(([name, change, words]) =>
-    change && change.after > change.before === areRaised
+    change && (areRaised ? change.after > change.before : change.after < change.before)
       ? fact(
           name,
           html`<b class=${areRaised ? "fault" : ""}>${count(change.before)} → ${count(change.after)}</b> ${words}`,
@@ -55,7 +46,13 @@ function risks({ exposure, violations, failures: { pod, rack } }: Costs, areRais
   );
 }
 
-export const benefitsList = (costs: Costs) => html`<dl class="facts">${risks(costs, false)}</dl>`;
+/** `gains` are the benefits that the task has besides lower risks. */
+export function benefitsList(costs: Costs, gains: readonly TemplateResult[] = []): TemplateResult {
+  const rows = [...gains, ...risks(costs, false)];
+  return rows.length > 0
+    ? html`<dl class="facts">${rows}</dl>`
+    : html`<p class="faint">None of the figures that this page measures improves.</p>`;
+}
 
 export function costsList(costs: Costs) {
   const { leaders, groups, strays } = costs;

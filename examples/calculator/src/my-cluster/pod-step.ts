@@ -7,9 +7,9 @@ import { brokersOf, membersOf } from "../cluster.js";
 import { numberField } from "../controls/fields.js";
 import { withoutFlags } from "../controls/labels.js";
 import { definitions, intervalField, intervalInWords, minIsrField, podField } from "../controls/rule-fields.js";
-import { count } from "../controls/words.js";
 import type { Headline, Host } from "../mode.js";
 import { EMPTY, message, type Cluster } from "../state.js";
+import { todayAndAfter } from "../tasks/headline.js";
 import { brokerPicker } from "./broker-picker.js";
 import type { Point } from "./chart-points.js";
 import "./choice-chart.js";
@@ -157,9 +157,7 @@ export class PodStep {
     const before = (rough?.today ?? choice?.before ?? this.today)?.partitions;
     if (!before || this.members.length === 0) return undefined;
     const after = rough?.canaries ?? choice?.after.partitions;
-    const today = `Today, a bad build on pod ${this.cluster.pod} affects ${count(before.part)} of ${count(before.whole)} partitions (${before.percent}%).`;
-    const planned = after && ` After the plan: ${rough ? "about " : ""}${count(after.part)} (${after.percent}%).`;
-    return { text: today + (planned ?? ""), share: before, planned: after };
+    return { text: todayAndAfter(this.cluster.pod, before, after, rough !== undefined), share: before, planned: after };
   }
 
   render(inventory: Inventory): TemplateResult {

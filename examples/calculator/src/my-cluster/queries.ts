@@ -1,8 +1,10 @@
 // The questions of My cluster mode. Each step asks only for what it shows.
+import type { Inventory } from "../analysis/inventory.js";
 import { brokersOf } from "../cluster.js";
 import { inputsOf, type Host, type Mode } from "../mode.js";
 import { RolloutView } from "../controls/rollout-view.js";
-import type { Cluster } from "../state.js";
+import { taskOf, type Cluster, type Task } from "../state.js";
+import { createsPartitions, missingInput } from "../tasks/task.js";
 import { Query } from "../workers/query.js";
 import { keyOf, ownExemptions } from "./exemptions.js";
 
@@ -17,11 +19,14 @@ export class Queries {
   readonly recommendedAt: Query<"recommendedAt">;
   readonly outcome: Query<"outcome">;
   readonly mended: Query<"mended">;
+  readonly created: Query<"created">;
   readonly anew: Query<"anew">;
   readonly redacted: Query<"redacted">;
   readonly rollout: RolloutView;
   /** The inputs for which the user asked for a new assignment. */
   private anewFor: unknown[] | undefined;
+  /** The task that the answers belong to. */
+  private kind: Task["kind"] = "isolate";
 
   constructor(private readonly host: Host) {
     const { engine } = host;
@@ -35,6 +40,7 @@ export class Queries {
     this.recommendedAt = new Query(engine, "recommendedAt", "Selecting brokers");
     this.outcome = new Query(engine, "outcome", "Planning the selection");
     this.mended = new Query(engine, "mended", "Planning");
+    this.created = new Query(engine, "created", "Placing partitions");
     this.anew = new Query(engine, "anew", "Generating a new assignment");
     this.redacted = new Query(engine, "redacted", "Redacting");
     this.rollout = new RolloutView(host, "rolledOut");
@@ -53,6 +59,7 @@ export class Queries {
       this.drawn,
       this.judged,
       this.mended,
+      this.created,
       this.anew,
       this.rollout.query,
     ];
@@ -75,12 +82,16 @@ export class Queries {
       return;
     }
     if (inventory.rules.length > 0) this.compliance.ask(texts, [texts]);
+    const { kind } = taskOf(cluster);
+    if (kind !== this.kind) for (const query of [this.mended, this.created, this.drawn, this.judged]) query.clear();
+    this.kind = kind;
     const rule = ruleInputs(cluster);
     const view = [
       ...rule,
       as,
       ...(as === "running" || as === "isolated" ? [plan.partial, plan.internalTopics] : [0, 0]),
     ];
+    if (kind !== "isolate") return this.askForTask(cluster, inventory, view);
     if (step === "pod" && !isChecking && inventory.topics.length > 0) {
       // This step describes the cluster as it is today, whatever Review shows.
       this.stands.ask({ ...cluster, as: "current", broken: [] }, ["today", ...rule]);
@@ -100,6 +111,20 @@ export class Queries {
     const needsRepair = isChecking && this.compliance.current?.holds === false;
     if ((step === "review" || step === "export" || needsRepair) && inventory.topics.length > 0)
       this.mended.ask(cluster, [...rule, plan]);
+  }
+
+  private askForTask(cluster: Cluster, inventory: Inventory, view: unknown[]): void {
+    const { texts, step, minIsr, broken, plan } = cluster;
+    const task = taskOf(cluster);
+    if (step === "load" || missingInput(task, inventory) !== undefined) {
+      for (const query of [this.mended, this.created]) query.clear();
+      return;
+    }
+    if (createsPartitions(task)) this.created.ask(cluster, [texts, task, minIsr, broken, step === "pod"]);
+    else this.mended.ask(cluster, [texts, task, minIsr, plan]);
+    if (step !== "review") return;
+    this.judged.ask(cluster, view);
+    if (!createsPartitions(task)) this.drawn.ask(cluster, [...view, broken, cluster.topic]);
   }
 
   private recommend(cluster: Cluster): void {

@@ -11,7 +11,7 @@ export function redacted(cluster: Cluster): Cluster {
   const { topics: renamed = [] } = JSON.parse(anonymous) as Snapshot;
   const newNames = (matches: (name: string) => boolean): string[] =>
     renamed.filter((_, at) => matches(topics[at]?.name ?? "")).map(({ name }) => name);
-  const { exempt } = cluster;
+  const { exempt, task } = cluster;
   const isExempt = (name: string): boolean =>
     exempt.topics.includes(name) || exempt.prefixes.some((prefix) => name.startsWith(prefix));
   return {
@@ -20,5 +20,12 @@ export function redacted(cluster: Cluster): Cluster {
     topic: newNames((name) => name === cluster.topic)[0] ?? "",
     as: cluster.as === "planned" ? "current" : cluster.as,
     exempt: { topics: newNames(isExempt), prefixes: [], internal: exempt.internal },
+    ...(task && {
+      task: {
+        ...task,
+        topic: newNames((name) => name === task.topic)[0] ?? "",
+        newTopics: task.newTopics.map((topic, at) => ({ ...topic, name: `new-topic-${at + 1}`, configs: "" })),
+      },
+    }),
   };
 }

@@ -1,6 +1,5 @@
 // Step 3: current outages, the plan's benefit and cost, the topics, and the findings.
 import { html, nothing, type TemplateResult } from "lit";
-import { inRows, memo, type Grid } from "podstripe-elements/data";
 import "../controls/answers-panel.js";
 import type { Card } from "../sharing/card.js";
 import type { Checked } from "../analysis/checked.js";
@@ -12,9 +11,11 @@ import type { Health, Judgment } from "../analysis/judged.js";
 import type { Host } from "../mode.js";
 import { changesOf } from "./plan-costs.js";
 import "./proposal-card.js";
-import type { Drawn } from "../analysis/stands.js";
-import type { Cluster } from "../state.js";
+import { taskOf, type Cluster } from "../state.js";
+import { creationReview } from "../tasks/creation-review.js";
+import { createsPartitions, wordsOf } from "../tasks/task.js";
 import { count, counted } from "../controls/words.js";
+import { diagram } from "./diagram.js";
 import { diskUse } from "./disk-use.js";
 import { planSummary, topicChanges } from "./plan-summary.js";
 import type { Queries } from "./queries.js";
@@ -27,25 +28,42 @@ export class ReviewStep {
   ) {}
 
   render(inventory: Inventory): TemplateResult {
-    const { host, asks } = this;
-    const { cluster } = host.asked;
-    const { judged, drawn, mended, stands } = asks;
+    const { asks } = this;
+    const { cluster } = this.host.asked;
+    const [{ judged, stands }, task] = [asks, taskOf(cluster)];
     const judgment = judged.fault ? undefined : judged.answer;
-    const planned = mended.fault ? undefined : mended.answer;
-    const faded = (query: { isStale: boolean }): string => (query.isStale ? "old" : "");
     return html`
       ${judged.fault ? html`<p class="fault" role="alert">${judged.fault.message}</p>` : nothing}
       ${judgment?.health ? outages(judgment.health, inventory) : nothing}
+      ${createsPartitions(task) ? creationReview(asks.created, cluster, (topic) => this.open(topic)) : this.moves(inventory, judgment)}
+      ${
+        task.kind === "isolate"
+          ? html`${judgment ? this.findings(judgment) : nothing}
+              <div class="halves">
+                <section class="answers" aria-label="Blast radius">
+                  <answers-panel .reach=${stands.fault ? undefined : stands.answer?.reach}></answers-panel>
+                </section>
+                <section aria-label="Rollout">${asks.rollout.render(cluster.broken)}</section>
+              </div>`
+          : nothing
+      }
+    `;
+  }
+
+  private moves(inventory: Inventory, judgment: Judgment | undefined): TemplateResult {
+    const { judged, drawn, mended } = this.asks;
+    const planned = mended.fault ? undefined : mended.answer;
+    return html`
       ${
         inventory.topics.length > 0
           ? html`<section class="plan ${planned && !mended.current ? "pending" : ""}" aria-labelledby="plan">
-              <h2 id="plan">Plan with the fewest moves</h2>
-              ${planSummary(host, mended)} ${planned?.moves ? topicChanges(planned.moves.topics) : nothing}
+              <h2 id="plan">${wordsOf(this.host.asked.cluster).plan}</h2>
+              ${planSummary(this.host, mended)} ${planned?.moves ? topicChanges(planned.moves.topics) : nothing}
             </section>`
           : nothing
       }
       <div class="browse">
-        <section aria-label="Topics" class=${faded(judged)}>
+        <section aria-label="Topics" class=${judged.isStale ? "old" : ""}>
           <topic-table
             .rows=${judgment?.rows}
             .changes=${planned?.moves?.topics}
@@ -55,13 +73,7 @@ export class ReviewStep {
         </section>
         <section class="card picture" aria-label="Diagram">${this.diagram(inventory)}</section>
       </div>
-      ${planned ? diskUse(planned) : nothing} ${judgment ? this.findings(judgment) : nothing}
-      <div class="halves">
-        <section class="answers" aria-label="Blast radius">
-          <answers-panel .reach=${stands.fault ? undefined : stands.answer?.reach}></answers-panel>
-        </section>
-        <section aria-label="Rollout">${asks.rollout.render(cluster.broken)}</section>
-      </div>
+      ${planned ? diskUse(planned) : nothing}
     `;
   }
 
@@ -69,14 +81,6 @@ export class ReviewStep {
     this.host.change({ topic });
     this.host.matrix()?.parentElement?.scrollIntoView({ block: "nearest" });
   }
-
-  private readonly grid = memo(({ brokers, columns, conditions, violations }: Drawn, broken: Grid["broken"]): Grid => ({
-    ...columns,
-    rows: inRows(brokers, columns.ids),
-    broken,
-    conditions,
-    violations,
-  }));
 
   private diagram({ topics, planned }: Inventory): unknown {
     const { result, isStale } = this.asks.drawn;
@@ -92,14 +96,7 @@ export class ReviewStep {
         <h2>${result?.answer?.topic ?? "Diagram"}</h2>
         ${views.length > 1 ? selectField("View", as, views, choose) : nothing}
       </div>
-      ${
-        result?.answer
-          ? html`<podstripe-matrix
-              class=${isStale ? "old" : ""}
-              .grid=${this.grid(result.answer, result.question.broken)}
-            ></podstripe-matrix>`
-          : html`<div class="coming"></div>`
-      }`;
+      ${diagram(result?.answer, result?.question.broken, isStale)}`;
   }
 
   private findings({ topics, plan, cost, preflight }: Judgment): TemplateResult {

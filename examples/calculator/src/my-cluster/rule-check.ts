@@ -1,7 +1,7 @@
 // What the page shows for an input with a rule: the check of that rule, or a comparison with it.
 import { html, nothing } from "lit";
 import type { Headline, Host } from "../mode.js";
-import type { Cluster } from "../state.js";
+import { taskOf, type Cluster } from "../state.js";
 import { isolationCard, verdictOf } from "./isolation-card.js";
 import { followsRule, loadedSelection } from "./loaded-rule.js";
 import type { Queries } from "./queries.js";
@@ -42,7 +42,10 @@ export class RuleCheck {
 
   get isShown(): boolean {
     const [{ rules = [], topics = [] } = {}, { step }] = [this.asks.inventory.current, this.cluster];
-    return rules.length > 0 && topics.length > 0 && (step === "load" || (step === "pod" && this.isChecking));
+    const isIsolating = taskOf(this.cluster).kind === "isolate";
+    return (
+      rules.length > 0 && topics.length > 0 && (step === "load" || (step === "pod" && this.isChecking && isIsolating))
+    );
   }
 
   get card(): unknown {
@@ -52,7 +55,8 @@ export class RuleCheck {
       this.compared = this.cluster.texts;
       this.go("pod");
     };
-    const actions = this.isChecking ? { repair: mended, go: this.go, compare } : undefined;
+    const actions =
+      this.isChecking && taskOf(this.cluster).kind === "isolate" ? { repair: mended, go: this.go, compare } : undefined;
     return isolationCard(inventory.current, compliance, actions);
   }
 

@@ -1,5 +1,5 @@
 // To keep it and to pass it on: a link, the answer on one card, a file, paper.
-import { LitElement, css, html, nothing } from "lit";
+import { LitElement, css, html, nothing, type PropertyValues } from "lit";
 import { customElement, property, query, state } from "lit/decorators.js";
 import { textOfFile } from "../arrivals.js";
 import { paintCard, type Card } from "./card.js";
@@ -27,6 +27,8 @@ export class SharePanel extends LitElement {
   /** Returns the cluster with redacted input. */
   @property({ attribute: false }) redact: ((cluster: Cluster) => Promise<Cluster>) | undefined;
   @state() private isRedacted = false;
+  /** The inputs that fit a link once they are redacted. */
+  @state() private shortened: Cluster["texts"] | undefined;
   @state() private said = "";
   @query("input") private readonly file!: HTMLInputElement;
   @query(".paper") private readonly paper!: HTMLAnchorElement;
@@ -60,7 +62,7 @@ export class SharePanel extends LitElement {
       <h2>Share</h2>
       ${mode === "cluster" && cluster.texts.length > 0 ? this.disclosure : nothing}
       <div class="row">
-        <copy-button words="Copy link" .text=${this.link}></copy-button>
+        <copy-button words="Copy link" ?disabled=${!this.hasLink} .text=${this.link}></copy-button>
         ${button("Save to file", () => void this.export())} ${button("Open file", () => this.file.click())}
         ${
           this.matrix
@@ -77,6 +79,21 @@ export class SharePanel extends LitElement {
       <p role="status">${this.said}</p>
       <a class="paper" href="./"></a>
     `;
+  }
+
+  private get hasLink(): boolean {
+    const { mode, cluster } = this.asked;
+    return mode === "design" || (this.redacts ? this.shortened === cluster.texts : fitsLink(cluster.texts));
+  }
+
+  protected override willUpdate(changed: PropertyValues): void {
+    const { texts } = this.asked.cluster;
+    const before = (changed.get("asked") as State | undefined) ?? this.asked;
+    if (!this.redacts || !(changed.has("isRedacted") || before.cluster.texts !== texts)) return;
+    this.shared().then(
+      ({ cluster }) => (this.shortened = fitsLink(cluster.texts) ? texts : undefined),
+      (fault) => (this.said = message(fault)),
+    );
   }
 
   /** Says what of a real cluster would be shared. */
@@ -146,7 +163,9 @@ export class SharePanel extends LitElement {
     const matrix = this.matrix?.();
     if (!matrix || !this.card) return;
     const context = paintCard(this.whole, matrix, (width, height) => {
-      const made = new Context({ width, height, document });
+      // In the page's own document, an embedded image would be loaded, which the content security policy forbids.
+      const ctx = document.createElement("canvas").getContext("2d");
+      const made = new Context({ width, height, ctx, document: document.implementation.createHTMLDocument() });
       return [made, made as unknown as CanvasRenderingContext2D];
     });
     save("podstripe.svg", new Blob([context.getSerializedSvg()], { type: "image/svg+xml" }));

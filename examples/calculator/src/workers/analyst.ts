@@ -2,6 +2,7 @@
 import { init } from "podstripe";
 import { serve } from "podstripe/worker/channel";
 import { compliance } from "../analysis/compliance.js";
+import { created } from "../analysis/creation.js";
 import { inventory } from "../analysis/inventory.js";
 import { judged } from "../analysis/judged.js";
 import { redacted } from "../my-cluster/redaction.js";
@@ -30,6 +31,7 @@ const ANSWERS = {
   outcome,
   recommendedAt,
   recommended,
+  created,
   mended,
   anew,
   redacted,

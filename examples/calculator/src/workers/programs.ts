@@ -1,4 +1,4 @@
-// Downloads the two kinds of worker. A restarted worker makes no request.
+// Downloads the two kinds of worker. A restarted worker gets the compiled module, and its script from the cache.
 import placerModule from "podstripe/place/wasm?url";
 import analystModule from "podstripe/wasm?url";
 import type { Started } from "podstripe/worker/channel";
@@ -12,30 +12,27 @@ async function fetched(address: string): Promise<Response> {
 }
 
 class Program {
-  private loaded: Promise<[WebAssembly.Module, string]> | undefined;
+  private loaded: Promise<WebAssembly.Module> | undefined;
 
   constructor(
     private readonly module: string,
     private readonly script: string,
   ) {}
 
-  /** Downloads the module and the script once. A failed download is tried again. */
-  load(): Promise<[WebAssembly.Module, string]> {
-    return (this.loaded ??= Promise.all([
-      fetched(this.module).then(async (response) => WebAssembly.compile(await response.arrayBuffer())),
-      fetched(this.script).then(async (response) =>
-        URL.createObjectURL(new Blob([await response.blob()], { type: "text/javascript" })),
-      ),
-    ]).catch((fault) => {
-      this.loaded = undefined;
-      throw fault;
-    }));
+  /** Downloads the module once. A failed download is tried again. */
+  load(): Promise<WebAssembly.Module> {
+    return (this.loaded ??= fetched(this.module)
+      .then(async (response) => WebAssembly.compile(await response.arrayBuffer()))
+      .catch((fault) => {
+        this.loaded = undefined;
+        throw fault;
+      }));
   }
 
-  readonly start = async (): Promise<Started> => {
-    const [module, address] = await this.load();
-    return { module, worker: new Worker(address, { type: "module" }) };
-  };
+  readonly start = async (): Promise<Started> => ({
+    module: await this.load(),
+    worker: new Worker(this.script, { type: "module" }),
+  });
 }
 
 export const PLACER = new Program(placerModule, placerScript);

@@ -1,0 +1,123 @@
+// Step 2 of every task except isolating: a small form beside its result.
+import { html, nothing, type TemplateResult } from "lit";
+import { live } from "lit/directives/live.js";
+import type { Inventory } from "../analysis/inventory.js";
+import { numberField, optionalField, selectField, textField, textOf } from "../controls/fields.js";
+import { topicLabel, type Wrong } from "../controls/labels.js";
+import type { Host } from "../mode.js";
+import { brokerFields } from "../my-cluster/broker-picker.js";
+import { ruleInWords } from "../my-cluster/isolation-card.js";
+import { planSummary } from "../my-cluster/plan-summary.js";
+import type { Queries } from "../my-cluster/queries.js";
+import { NEW_TOPIC, taskOf, type NewTopic, type Task } from "../state.js";
+import { preview } from "./creation-review.js";
+import { WORDS, createsPartitions, missingInput } from "./task.js";
+
+type Change = (part: Partial<Task>) => void;
+
+/** More topics belong in a topics file. */
+const MOST_TOPICS = 20;
+const MOST_SUGGESTIONS = 50;
+
+export function taskForm(host: Host, { created, mended }: Queries, inventory: Inventory): TemplateResult {
+  const { cluster } = host.asked;
+  const task = taskOf(cluster);
+  const change: Change = (part) => host.change({ task: { ...taskOf(host.asked.cluster), ...part } });
+  const show = (topic: string): void => host.change({ topic });
+  const missing = missingInput(task, inventory);
+  const fields = {
+    create: () => [newTopics(task, change, show, created.fault), placer(task, change)],
+    grow: () => [growth(task, change, inventory), placer(task, change)],
+    drain: () => brokerFields(inventory.brokers, task.brokers, "to drain", (brokers) => change({ brokers })),
+    rebalance: () =>
+      optionalField("Most replicas to move", task.maxMoves, "no limit", (maxMoves) => change({ maxMoves })),
+    isolate: () => nothing,
+  }[task.kind];
+  const result = (): unknown => (createsPartitions(task) ? preview(created, cluster, show) : planSummary(host, mended));
+  return html`<div class="task">
+    <section class="card" aria-labelledby="task">
+      <h2 id="task">${WORDS[task.kind].name}</h2>
+      ${fields()}
+      <div class="faint">${ruleOf(inventory)}</div>
+    </section>
+    <section class="plan ${mended.answer && !mended.current ? "pending" : ""}" aria-label="Preview">
+      ${missing === undefined ? result() : html`<p class="faint">${missing}</p>`}
+    </section>
+  </div>`;
+}
+
+function ruleOf(inventory: Inventory): unknown {
+  if (inventory.rules.length > 0) return inventory.rules.map((rule) => ruleInWords(rule, inventory));
+  return html`<p>No canary rule is loaded. If the cluster has one, add its settings or a snapshot in step 1.</p>`;
+}
+
+function newTopics(
+  { newTopics: topics }: Task,
+  change: Change,
+  show: (topic: string) => void,
+  wrong?: Wrong,
+): TemplateResult {
+  const fields = (topic: NewTopic, at: number): TemplateResult => {
+    const set = (part: Partial<NewTopic>): void => {
+      change({ newTopics: topics.map((own, index) => (index === at ? { ...own, ...part } : own)) });
+      show((part.name ?? topic.name).trim());
+    };
+    const label = (words: string): string => topicLabel(words, at);
+    const options = (words: string) => ({ min: 1, fault: wrong?.label === label(words) ? wrong.message : undefined });
+    return html`<div class="new-topic">
+      ${textField(label("Name"), topic.name, (name) => set({ name }), options("Name"))}
+      <div class="knobs">
+        ${numberField(label("Partitions"), topic.partitions, (partitions) => set({ partitions }), options("Partitions"))}
+        ${numberField(label("Replication factor"), topic.replicationFactor, (replicationFactor) => set({ replicationFactor }), options("Replication factor"))}
+      </div>
+      <div class="field">
+        <label for="configs-${at}">${label("Configs")}</label>
+        <textarea
+          id="configs-${at}"
+          rows="2"
+          spellcheck="false"
+          placeholder="One per line, such as retention.ms=86400000"
+          .value=${live(topic.configs)}
+          @input=${(event: Event) => set({ configs: textOf(event) })}
+        ></textarea>
+      </div>
+      ${
+        topics.length > 1
+          ? html`<button class="plain" @click=${() => change({ newTopics: topics.filter((_, index) => index !== at) })}>
+              Remove topic ${at + 1}
+            </button>`
+          : nothing
+      }
+    </div>`;
+  };
+  const add = (): void => {
+    const name = `${NEW_TOPIC.name}-${topics.length + 1}`;
+    change({ newTopics: [...topics, { ...(topics.at(-1) ?? NEW_TOPIC), name }] });
+    show(name);
+  };
+  return html`${topics.map(fields)}
+    <p><button class="button" ?disabled=${topics.length >= MOST_TOPICS} @click=${add}>Add a topic</button></p>`;
+}
+
+function growth({ topic, partitions }: Task, change: Change, { topics }: Inventory): TemplateResult {
+  const suggestions = topics.filter((name) => name.includes(topic)).slice(0, MOST_SUGGESTIONS);
+  return html`<div class="field">
+      <label for="grown">Topic</label>
+      <input
+        id="grown"
+        list="topic-names"
+        autocomplete="off"
+        spellcheck="false"
+        .value=${live(topic)}
+        @input=${(event: Event) => change({ topic: textOf(event).trim() })}
+      />
+      <datalist id="topic-names">${suggestions.map((name) => html`<option value=${name}></option>`)}</datalist>
+    </div>
+    ${numberField("Partitions to add", partitions, (added) => change({ partitions: added }), { min: 1 })}`;
+}
+
+const PLACERS = Object.entries({ balance: "Balance: by the brokers' load", kafka: "Kafka's placer" });
+
+const placer = ({ balance, seed }: Task, change: Change): TemplateResult =>
+  html`${selectField("Placer", balance ? "balance" : "kafka", PLACERS, (own) => change({ balance: own === "balance" }))}
+  ${textField("Seed (optional)", seed, (text) => change({ seed: text.trim() }))}`;

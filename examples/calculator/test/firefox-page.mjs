@@ -1,0 +1,40 @@
+// Runs in Firefox for firefox.test.mjs.
+
+async function until(what, find) {
+  for (const start = Date.now(); Date.now() - start < 90_000;) {
+    const found = find();
+    if (found) return found;
+    await new Promise((resume) => setTimeout(resume, 100));
+  }
+  throw new Error(`never found: ${what}`);
+}
+
+async function results() {
+  const [sync, remote] = [await import("/podstripe/index.js"), await import("/podstripe/worker/index.js")];
+  const request = await (await fetch("/request")).json();
+  await sync.init();
+  const [page, worker] = [sync.placeJson(request), await remote.placeJson(request)];
+
+  const frame = Object.assign(document.createElement("iframe"), {
+    src: "/calculator/index.html",
+    width: 1200,
+    height: 800,
+  });
+  document.body.append(frame);
+  const all = (selector) => [
+    ...(frame.contentDocument.querySelector("placement-calculator")?.shadowRoot?.querySelectorAll(selector) ?? []),
+  ];
+  const having = (selector, words) =>
+    until(words, () => all(selector).find(({ textContent }) => textContent.includes(words)));
+  const sentence = async (words) => (await having(".sentence", words)).textContent.replaceAll(/\s+/g, " ").trim();
+  const design = await sentence("affects");
+  for (const words of ["My cluster", "Try a sample", "Create topics"]) (await having("button", words)).click();
+  const creation = await sentence("after the plan");
+  const canvas = await until("the diagram", () =>
+    all("podstripe-matrix")[0]?.shadowRoot.querySelector("canvas[width]"),
+  );
+  const isDrawn = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean);
+  return { page, worker, design, creation, isDrawn };
+}
+
+await fetch("/results", { method: "POST", body: JSON.stringify(await results().catch(String)) });
