@@ -133,6 +133,7 @@ ARGUMENTS = {
     "place": {"topics": NEW, "seed": 1},
     "explain": {"topics": NEW, "seed": 1},
     "add_partitions": {"topic": "orders", "partitions": 3, "seed": 1},
+    "create_step": {"placement": CLUSTER.place(NEW, seed=1)},
     "generate": {"seed": 1},
     "generate_text": {"seed": 1},
     "drain": {"broker_ids": [2]},
