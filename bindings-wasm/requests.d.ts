@@ -432,6 +432,8 @@ export interface DeployStepRequest {
   watchesTraffic?: boolean | null;
   /** The readings of those offsets since the previous step. */
   offsets?: readonly OffsetReading[] | null;
+  /** The topics and groups whose traffic does not count. A topic includes its groups. */
+  disregard?: readonly string[] | null;
 }
 
 export interface DiffOptions {
@@ -905,6 +907,8 @@ export interface ProbeStepRequest {
   baseline?: string | null;
   /** Whether the run only measures that baseline. */
   measuresBaseline?: boolean | null;
+  /** The topics and groups whose traffic does not count. A topic includes its groups. */
+  disregard?: readonly string[] | null;
 }
 
 export interface ProbeVerdictRequest {
@@ -922,6 +926,8 @@ export interface ProbeVerdictRequest {
   offsets?: readonly OffsetReading[] | null;
   /** When the canaries got the new build. Earlier readings are the baseline, and earlier samples are ignored. */
   deployedMillis?: Wide | null;
+  /** The topics and groups whose traffic does not count. A topic includes its groups. */
+  disregard?: readonly string[] | null;
 }
 
 export interface Producer {

@@ -304,7 +304,9 @@ export type ProbeReason =
   | "feature"
   | "writes"
   | "reads"
-  | "transactions";
+  | "transactions"
+  | "stopped"
+  | "lostEvidence";
 /** The status of a run's lease. */
 export type LeaseStatus = "pending" | "held" | "waiting" | "refused" | "lost" | "released" | "unknown";
 /** A percentage as a number. `"<0.1"` is 0.05 and `">99.9"` is 99.95. */
@@ -2907,14 +2909,16 @@ export interface TrafficVerdict {
   groups: number;
   /** At most 50 problems, the bad ones first. */
   problems: TrafficProblem[];
+  /** The topics and groups that hold a deployment, sorted. To go on without their evidence, pass them as `disregard`. */
+  held?: string[];
 }
-/** A partition on a broker with the new build whose traffic is worse than that of the topic's other partitions. */
+/** A partition on a broker with the new build whose traffic is worse than on the old build, has stopped, or is unknown. */
 export interface TrafficProblem {
   /** The partition's leader. */
   broker: number;
   /** `bad`, or `inconclusive` while it has not lasted long enough. */
   status: ProbeStatus;
-  /** `writes`, `reads` or `transactions`. */
+  /** `writes`, `reads` or `transactions` for one partition; `stopped` for a whole application; `lostEvidence`; or `tooFewSamples` while evidence is awaited. */
   reason: ProbeReason;
   /** The topic. */
   topic: string;
@@ -2926,10 +2930,14 @@ export interface TrafficProblem {
   seconds: number;
   /** The records that were written in that time, or else the records that wait. */
   records: number;
-  /** For writes, the fewest records that were expected. Otherwise `null`. */
+  /** For writes with a steady share, the fewest records that were expected. Otherwise `null`. */
   expected: number | null;
   /** A description with these figures, which follows the broker's name. */
   message: string;
+  /** For a stop, when the new build first served the partition, if that is known. */
+  contactMillis?: number;
+  /** For a stop, when the application last ran, if that is known. */
+  stoppedMillis?: number;
 }
 /** The offsets that a driver must read. */
 export interface TrafficWork {
@@ -2948,6 +2956,8 @@ export interface WatchedTopic {
   partitions: number[];
   /** The leader of each. */
   leaders: number[];
+  /** The groups that read the topic in the baseline. A driver that limits its groups must prefer these. */
+  groups?: string[];
 }
 /** The next step of a probe. */
 export interface ProbeStep {

@@ -1497,6 +1497,7 @@ def deploy_step(
     tests_features: bool | None = None,
     watches_traffic: bool | None = None,
     offsets: Sequence[Mapping[str, Any]] | None = None,
+    disregard: Sequence[str] | None = None,
 ) -> DeployStep:
     """Return the next actions of a deployment, or the reason to wait or stop. Runs nothing.
 
@@ -1549,6 +1550,7 @@ def deploy_step(
         tests_features: Whether the driver tests the features in each step's `probing`.
         watches_traffic: Whether the driver reads the offsets in each step's `watching`.
         offsets: The readings of those offsets since the previous step.
+        disregard: The topics and groups whose traffic does not count. A topic includes its groups.
     """
     result: DeployStep = call("deployStep", locals())
     return result
@@ -1573,6 +1575,7 @@ def probe_step(
     offsets: Sequence[Mapping[str, Any]] | None = None,
     baseline: str | None = None,
     measures_baseline: bool | None = None,
+    disregard: Sequence[str] | None = None,
 ) -> ProbeStep:
     """Return the next step of comparing the canary brokers with the others. Changes nothing.
 
@@ -1598,6 +1601,7 @@ def probe_step(
         offsets: The readings of those offsets since the previous step.
         baseline: The stored baseline of the traffic before the rollout. It is needed in the first step only.
         measures_baseline: Whether the run only measures that baseline.
+        disregard: The topics and groups whose traffic does not count. A topic includes its groups.
     """
     result: ProbeStep = call("probeStep", locals())
     return result
@@ -1612,6 +1616,7 @@ def probe_verdict(
     thresholds: Mapping[str, int | None] | None = None,
     offsets: Sequence[Mapping[str, Any]] | None = None,
     deployed_millis: int | None = None,
+    disregard: Sequence[str] | None = None,
 ) -> ProbeVerdict:
     """Compare each broker that has a new build with those that have the old one, over the same period.
 
@@ -1629,6 +1634,7 @@ def probe_verdict(
         offsets: The readings of the applications' offsets, from before the rollout on.
         deployed_millis: When the canaries got the new build. Earlier readings are the baseline, and earlier samples are
             ignored.
+        disregard: The topics and groups whose traffic does not count. A topic includes its groups.
 
     >>> outcomes = {1: "ok", 2: "error"}
     >>> samples = [{"broker": id, "at_millis": at * 500, "outcome": outcomes[id]} for at in range(20) for id in (1, 2)]

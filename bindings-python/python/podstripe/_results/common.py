@@ -657,6 +657,9 @@ class TrafficVerdict:
     """The number of groups that were judged."""
     problems: Rows[TrafficProblem]
     """At most 50 problems, the bad ones first."""
+    held: tuple[str, ...] = ()
+    """The topics and groups that hold a deployment, sorted. To go on without their evidence, pass them as
+    `disregard`."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -669,18 +672,22 @@ class WatchedTopic:
     """The partition ids. Those without a leader are left out."""
     leaders: tuple[int, ...]
     """The leader of each."""
+    groups: tuple[str, ...] = ()
+    """The groups that read the topic in the baseline. A driver that limits its groups must prefer these."""
 
 
 @dataclass(frozen=True, slots=True)
 class TrafficProblem:
-    """A partition on a broker with the new build whose traffic is worse than that of the topic's other partitions."""
+    """A partition on a broker with the new build whose traffic is worse than on the old build, has stopped, or is
+    unknown."""
 
     broker: int
     """The partition's leader."""
     status: ProbeStatus
     """`bad`, or `inconclusive` while it has not lasted long enough."""
     reason: ProbeReason
-    """`writes`, `reads` or `transactions`."""
+    """`writes`, `reads` or `transactions` for one partition; `stopped` for a whole application; `lost_evidence`; or
+    `too_few_samples` while evidence is awaited."""
     topic: str
     """The topic."""
     partition: int
@@ -692,6 +699,10 @@ class TrafficProblem:
     records: int
     """The records that were written in that time, or else the records that wait."""
     expected: int | None
-    """For writes, the fewest records that were expected. Otherwise `None`."""
+    """For writes with a steady share, the fewest records that were expected. Otherwise `None`."""
     message: str
     """A description with these figures, which follows the broker's name."""
+    contact_millis: int | None = None
+    """For a stop, when the new build first served the partition, if that is known."""
+    stopped_millis: int | None = None
+    """For a stop, when the application last ran, if that is known."""

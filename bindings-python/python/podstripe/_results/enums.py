@@ -363,6 +363,8 @@ ProbeReason = Literal[
     "writes",
     "reads",
     "transactions",
+    "stopped",
+    "lostEvidence",
 ]
 """Why a broker has its status."""
 

@@ -4,7 +4,7 @@ use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
     inputs::{OBSERVATION, OVERRIDE, RUN, cluster_from, now_from},
-    offsets::{self, memory_from, readings_from},
+    offsets::{self, disregard_from, memory_from, readings_from},
     probe::{samples_from, thresholds_from},
 };
 use crate::{
@@ -75,7 +75,16 @@ const FIELDS: &[Declared] = fields! {
 
 pub(crate) const SIGNATURE: Signature = Signature {
     what: "a deployStep request",
-    groups: &[OBSERVATION, RUN, FIELDS, parts::RULES, parts::RACK_AWARE, OVERRIDE, offsets::FIELDS],
+    groups: &[
+        OBSERVATION,
+        RUN,
+        FIELDS,
+        parts::RULES,
+        parts::RACK_AWARE,
+        OVERRIDE,
+        offsets::FIELDS,
+        offsets::DISREGARD,
+    ],
     required: &["cluster", "now", "build"],
 };
 
@@ -138,6 +147,7 @@ impl DeployRequest {
                 tests_features: object.flag_or("testsFeatures", false)?,
                 watches_traffic: object.flag_or("watchesTraffic", false)?,
                 offsets: readings_from(&object)?,
+                disregard: disregard_from(&object)?,
             })
         })
     }

@@ -1,6 +1,6 @@
 //! Reads the fields that `probeStep` and `deployStep` share for the applications' traffic and the memory.
 
-use alloc::vec::Vec;
+use alloc::{string::String, vec::Vec};
 
 use crate::{
     api::request::{
@@ -23,6 +23,18 @@ pub(super) const FIELDS: &[Declared] = fields! {
     /// The readings of those offsets since the previous step.
     offsets: "readings",
 };
+
+pub(super) const DISREGARD: &[Declared] = fields! {
+    /// The topics and groups whose traffic does not count. A topic includes its groups.
+    disregard: "names",
+};
+
+/// Reads `disregard`.
+pub(super) fn disregard_from(object: &Object<'_>) -> Result<Vec<String>, Error> {
+    let Some(field) = object.get("disregard")? else { return Ok(Vec::new()) };
+    let names = field.list("topics and groups", MAX_MEMBERS)?;
+    names.map(|name| name.text("a topic or a group", MAX_NAME_BYTES).map(String::from)).collect()
+}
 
 /// Reads `memory`.
 pub(super) fn memory_from(object: &Object<'_>) -> Result<Option<ProbeMemory>, Error> {

@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use super::{
     inputs::{OBSERVATION, cluster_from, now_from},
-    offsets::{self, memory_from, readings_from},
+    offsets::{self, disregard_from, memory_from, readings_from},
 };
 use crate::{
     api::request::{
@@ -79,13 +79,21 @@ const STEP_FIELDS: &[Declared] = fields! {
 
 pub(crate) const VERDICT: Signature = Signature {
     what: "a probeVerdict request",
-    groups: &[VERDICT_FIELDS],
+    groups: &[VERDICT_FIELDS, offsets::DISREGARD],
     required: &["samples", "canaries"],
 };
 
 pub(crate) const STEP: Signature = Signature {
     what: "a probeStep request",
-    groups: &[OBSERVATION, STEP_FIELDS, parts::RULES, parts::RACK_AWARE, offsets::FIELDS, BASELINE_FIELDS],
+    groups: &[
+        OBSERVATION,
+        STEP_FIELDS,
+        parts::RULES,
+        parts::RACK_AWARE,
+        offsets::FIELDS,
+        BASELINE_FIELDS,
+        offsets::DISREGARD,
+    ],
     required: &["cluster", "now"],
 };
 
@@ -104,6 +112,7 @@ impl ProbeVerdictRequest {
                 now_millis: object.get("nowMillis")?.map(|it| time_from(&it, "milliseconds")).transpose()?,
                 thresholds: thresholds_from(&object)?,
                 offsets: readings_from(&object)?,
+                disregard: disregard_from(&object)?,
                 deployed_millis: object
                     .get("deployedMillis")?
                     .map(|it| time_from(&it, "milliseconds"))
@@ -138,6 +147,7 @@ impl ProbeRequest {
                 tests_features: object.flag_or("testsFeatures", false)?,
                 watches_traffic: object.flag_or("watchesTraffic", false)?,
                 offsets: readings_from(&object)?,
+                disregard: disregard_from(&object)?,
                 baseline: baseline.map(TrafficBaseline::from_text).transpose()?,
                 measures_baseline: object.flag_or("measuresBaseline", false)?,
             })

@@ -75,7 +75,9 @@ pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<
             blind_since: None,
             failing: None,
             evidence: None,
-            traffic: failed.filter(|earlier| earlier.is_begun()).and_then(|earlier| earlier.traffic.clone()),
+            traffic: failed
+                .filter(|earlier| earlier.is_begun())
+                .and_then(|it| Some(it.traffic.clone()?.reused())),
         };
         let count = count_of("broker", deployment.ids(|member| member.state == MemberState::Pending).len());
         let canaries = deployment.ids(|member| member.canary);

@@ -15,6 +15,7 @@ use super::{
 use crate::{
     analysis::{Finding, FindingCode, Severity},
     cluster::BrokerId,
+    error::listed,
     execute::{
         ProbeOutcome, ProbeSample, ProbeStatus, ProbeVerdict, ProbeWork, ProbedBroker, TrafficWork,
         observed::Observed,
@@ -22,9 +23,10 @@ use crate::{
             coordinators::{feature_targets, lacks_coordinators},
             memory::Memory,
             topic::is_clear_of,
-            trial::{Builds, Trial},
+            trial::{Builds, Phase, Trial},
         },
     },
+    value::brief,
 };
 
 /// How long after a snapshot shows a new leader that broker may still reject requests.
@@ -107,8 +109,14 @@ pub(super) fn assess(
             _ if deployment.is_restarting() => u64::MAX,
             since => millis(since.unwrap_or(0).saturating_add(1)),
         },
+        phase: match deployment.must_soak() && !deployment.is_restarting() {
+            _ if deployment.promoted => Phase::Promoted,
+            true => Phase::Soak,
+            false => Phase::Pod,
+        },
     };
-    let trial = Trial { builds: &builds, now: millis(request.now), limits: &request.thresholds };
+    let (now, limits) = (millis(request.now), &request.thresholds);
+    let trial = Trial { builds: &builds, now, limits, disregarded: &request.disregard };
     let mut verdict = match work {
         None => trial.probe(None, &[], memory),
         Some(work) => {
@@ -148,6 +156,7 @@ fn probed(
             .collect(),
         old: Some(if clear.is_empty() { old().map(|target| target.broker).collect() } else { clear }),
         calm_millis: builds.calm_millis,
+        phase: builds.phase,
     }
 }
 
@@ -176,6 +185,20 @@ pub(super) fn missing_evidence<'t>(turn: &Turn<'t, '_>) -> Option<&'t ProbedBrok
         it.status == ProbeStatus::Good || turn.deployment.promoted && it.reason.is_serving()
     };
     turn.evidence?.brokers.iter().find(|broker| !is_enough(broker))
+}
+
+/// Explains why the deployment holds, and how to end that.
+pub(super) fn hold(turn: &Turn<'_, '_>) -> Option<String> {
+    let traffic = turn.evidence?.traffic.as_ref()?;
+    let problem = traffic.problems.iter().find(|problem| problem.reason.holds())?;
+    let names: Vec<String> = traffic.held.iter().map(|name| format!("{}", brief(name))).collect();
+    Some(format!(
+        "held: broker {} {}; to undo the deployment, cancel it with an undo command; to go on before the traffic is \
+         back, run it again and disregard {}",
+        problem.broker,
+        problem.message,
+        listed(&names)
+    ))
 }
 
 /// Before the first restart, explains what is not yet known about the old build.

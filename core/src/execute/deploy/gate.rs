@@ -3,7 +3,7 @@
 use alloc::{format, vec::Vec};
 
 use super::{
-    evidence::{missing_baseline, untested_coordinator},
+    evidence::{hold, missing_baseline, untested_coordinator},
     journal::{Deployment, Member, MemberState, Stage},
     result::DeployStep,
     signs::{choose_witnesses, doubt, doubt_about_replicas, order, record_epochs},
@@ -45,6 +45,9 @@ impl Turn<'_, '_> {
         let Some(next) = self.deployment.next() else {
             return Ok(Outcome::Enter(if is_undoing { Stage::Undone } else { Stage::Done }));
         };
+        if let Some(reason) = hold(self) {
+            return Ok(wait(&reason, self.elapsed(), self.probe_deadline()));
+        }
         let doubt = if is_undoing {
             let patience = UNDO_PATIENCE_SECONDS.min(request.deadline());
             doubt_about_replicas(request, observed).filter(|_| self.elapsed() < patience)

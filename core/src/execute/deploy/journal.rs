@@ -13,8 +13,8 @@ use crate::{
 };
 
 /// The format version. Version 1 lacks the fields that have a default, and the stages `verify` and `settle`. Version 2
-/// lacks `traffic`, here and in the evidence.
-pub(super) const VERSION: u32 = 3;
+/// lacks `traffic`, here and in the evidence. Version 3 has a baseline of version 1.
+pub(super) const VERSION: u32 = 4;
 
 journal! {
     /// The state of a run of [`deploy_step`](crate::api::deploy_step), including the brokers that have the new build.
@@ -58,7 +58,8 @@ pub(super) struct Deployment {
     /// The probe's verdict when the deployment ended or failed.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) evidence: Option<ProbeVerdict>,
-    /// The applications' traffic before the first restart, which a later driver could not measure again.
+    /// The applications' traffic before the first restart, and which applications have stopped since. A later driver
+    /// could not measure that again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) traffic: Option<Measured>,
 }
@@ -137,7 +138,7 @@ impl Deployment {
                 member.confirmed = member.has_new_build();
             }
         }
-        Self { podstripe_deploy: VERSION, ..self }
+        Self { podstripe_deploy: VERSION, traffic: self.traffic.map(Measured::upgraded), ..self }
     }
 
     /// Returns whether a broker may have the new build.

@@ -87,6 +87,8 @@ pub struct DeployRequest {
     pub watches_traffic: bool,
     /// The readings since the previous step.
     pub offsets: Vec<OffsetReading>,
+    /// The topics and groups whose traffic does not count. A topic includes its groups.
+    pub disregard: Vec<String>,
 }
 
 impl DeployRequest {
@@ -130,6 +132,7 @@ impl DeployRequest {
             tests_features: false,
             watches_traffic: false,
             offsets: Vec::new(),
+            disregard: Vec::new(),
         }
     }
 

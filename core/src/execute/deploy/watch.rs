@@ -3,7 +3,7 @@
 use alloc::{format, string::String};
 
 use super::{
-    evidence::missing_evidence,
+    evidence::{hold, missing_evidence},
     journal::{Member, MemberState, Stage},
     result::DeployStep,
     signs::{doubt, not_in_sync},
@@ -60,8 +60,8 @@ impl Turn<'_, '_> {
         if let Some(failure) = self.trouble() {
             return Outcome::Fail(format!("after the soak, {failure}"));
         }
-        let others = self.deployment.ids(Member::is_pending);
-        if !others.is_empty() && (self.request.canary_only || !self.request.promote) {
+        let (others, is_held) = (self.deployment.ids(Member::is_pending), hold(self).is_some());
+        if !others.is_empty() && !is_held && (self.request.canary_only || !self.request.promote) {
             let message = format!("the soak passed; next, deploy to {}", named(&others));
             return Outcome::Report(DeployStep {
                 awaits_promotion: true,
@@ -105,10 +105,12 @@ impl Turn<'_, '_> {
         let check = self.deployment.checked.zip(request.command(None));
         let is_checking = check.is_some_and(|(_, command)| command.exit_code.is_none());
         let started = check.map(|(started, _)| started);
+        let held = hold(self);
         let (message, is_over) = match missing_evidence(self) {
             _ if now < end => (doing.into(), false),
             Some(missing) if now - end >= self.probe_deadline() => {
-                let reason = format!("the probe is inconclusive: {}", missing.message);
+                let reason =
+                    held.unwrap_or_else(|| format!("the probe is inconclusive: {}", missing.message));
                 return Some(wait(&reason, now - end, self.probe_deadline()));
             }
             Some(missing) => (format!("collecting evidence on broker {}", missing.broker), false),
@@ -118,7 +120,11 @@ impl Turn<'_, '_> {
         if is_over && (checks == Checks::Never || has_final_check && !is_checking) {
             return None;
         }
-        let mut step = DeployStep::new(StepStatus::Running, message);
+        // The checks go on during a hold, because one that fails starts the undo.
+        let mut step = match held {
+            Some(reason) => DeployStep::new(StepStatus::Waiting, reason),
+            None => DeployStep::new(StepStatus::Running, message),
+        };
         let is_due = match checks {
             Checks::Never => false,
             _ if is_over && !has_final_check => true,
@@ -129,7 +135,8 @@ impl Turn<'_, '_> {
             self.deployment.checked = Some(now);
             step.actions.push(ClusterAction::new(ActionKind::Check));
         }
-        let has_countdown = now < end || self.deployment.stage == Stage::Soak;
+        let is_counting = now < end || self.deployment.stage == Stage::Soak;
+        let has_countdown = is_counting && step.status == StepStatus::Running;
         step.seconds_left = end.saturating_sub(now).try_into().ok().filter(|_| has_countdown);
         Some(Outcome::Report(step))
     }

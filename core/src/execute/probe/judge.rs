@@ -44,13 +44,12 @@ pub fn probe_verdict(request: &ProbeVerdictRequest) -> ProbeVerdict {
     let now = request.now_millis.or_else(|| times.max()).unwrap_or(0);
     let deployed = request.deployed_millis.unwrap_or(0);
     let builds = Builds::since(deployed, &request.canaries, request.stable.as_deref());
-    let limits = &request.thresholds;
-    let traffic =
-        (!request.offsets.is_empty()).then(|| replay(&request.offsets, deployed, &builds, now, limits));
+    let trial = Trial { builds: &builds, now, limits: &request.thresholds, disregarded: &request.disregard };
+    let traffic = (!request.offsets.is_empty()).then(|| replay(&request.offsets, deployed, trial));
     let is_counted = |it: &&ProbeSample| it.at_millis >= deployed;
     let samples = (traffic.is_none() || !request.samples.is_empty())
         .then(|| request.samples.iter().filter(is_counted).collect());
-    let mut verdict = Trial { builds: &builds, now, limits }.probe(samples, &[], &mut Memory::resume(None));
+    let mut verdict = trial.probe(samples, &[], &mut Memory::resume(None));
     if let Some(traffic) = traffic {
         verdict.add_traffic(traffic);
     }
@@ -66,7 +65,7 @@ impl Trial<'_> {
         memory: &mut Memory,
     ) -> ProbeVerdict {
         let Some(mut samples) = samples else { return ProbeVerdict::of(Vec::new(), ProbeFigures::default()) };
-        let Self { builds, now, limits } = self;
+        let Self { builds, now, limits, .. } = self;
         samples.sort_by_key(|sample| sample.at_millis);
         let tests: Vec<&ProbeSample> = samples.iter().copied().filter(|it| it.feature.is_some()).collect();
         samples.retain(|it| it.feature.is_none() && it.outcome != ProbeOutcome::Skipped);
@@ -132,11 +131,12 @@ impl ProbeVerdict {
 }
 
 fn outweighs((status, reason, _): &Judgment, row: &ProbedBroker) -> bool {
-    (*status, !reason.is_serving()) > (row.status, !row.reason.is_serving())
+    (*status, !reason.is_serving(), reason.holds())
+        > (row.status, !row.reason.is_serving(), row.reason.holds())
 }
 
 fn summary(brokers: &[ProbedBroker], passed: &str) -> (ProbeStatus, String) {
-    match brokers.iter().rev().max_by_key(|broker| broker.status) {
+    match brokers.iter().rev().max_by_key(|broker| (broker.status, broker.reason.holds())) {
         None => (ProbeStatus::Inconclusive, "no broker with the new build was probed".into()),
         Some(worst) if worst.status != ProbeStatus::Good => (worst.status, worst.message.clone()),
         Some(_) => {

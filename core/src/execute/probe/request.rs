@@ -178,6 +178,8 @@ pub struct ProbeVerdictRequest {
     pub offsets: Vec<OffsetReading>,
     /// When the canaries got the new build. Earlier readings are the baseline, and earlier samples are ignored.
     pub deployed_millis: Option<u64>,
+    /// The topics and groups whose traffic does not count. A topic includes its groups.
+    pub disregard: Vec<String>,
 }
 
 impl ProbeVerdictRequest {
@@ -192,6 +194,7 @@ impl ProbeVerdictRequest {
             thresholds: ProbeThresholds::default(),
             offsets: Vec::new(),
             deployed_millis: None,
+            disregard: Vec::new(),
         }
     }
 }

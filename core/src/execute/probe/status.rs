@@ -48,12 +48,21 @@ pub enum ProbeReason {
     Reads,
     /// An application's transaction stays open.
     Transactions,
+    /// An application stopped or collapsed on all partitions, and the new build may be the cause.
+    Stopped,
+    /// A partition or group that was judged in the baseline cannot be judged on the new build.
+    LostEvidence,
 }
 
 impl ProbeReason {
     /// Returns whether nothing speaks against the broker, although it may not have passed yet.
     pub(in crate::execute) const fn is_serving(self) -> bool {
         matches!(self, Self::Healthy | Self::WarmingUp | Self::NoBaseline)
+    }
+
+    /// Returns whether a deployment holds until the traffic returns or is disregarded.
+    pub(in crate::execute) const fn holds(self) -> bool {
+        matches!(self, Self::Stopped | Self::LostEvidence)
     }
 }
 

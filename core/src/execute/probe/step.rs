@@ -14,7 +14,7 @@ use super::{
     status::ProbeStatus,
     topic::ProbeWork,
     traffic::{baseline::TrafficBaseline, plan::TrafficWork, reading::OffsetReading},
-    trial::{Builds, Trial},
+    trial::{Builds, Phase, Trial},
     verdict::ProbeVerdict,
 };
 use crate::{
@@ -58,6 +58,8 @@ pub struct ProbeRequest {
     pub baseline: Option<TrafficBaseline>,
     /// Whether the run only measures that baseline. The driver then ignores `probing`.
     pub measures_baseline: bool,
+    /// The topics and groups whose traffic does not count. A topic includes its groups.
+    pub disregard: Vec<String>,
 }
 
 impl ProbeRequest {
@@ -79,6 +81,7 @@ impl ProbeRequest {
             offsets: Vec::new(),
             baseline: None,
             measures_baseline: false,
+            disregard: Vec::new(),
         }
     }
 }
@@ -134,8 +137,10 @@ pub fn probe_step(request: &ProbeRequest) -> Result<ProbeStep, Error> {
     }
     let mut memory = Memory::resume(request.memory.as_ref());
     let new = if request.measures_baseline { &[] } else { canaries.as_slice() };
-    let builds = Builds::since(request.started.saturating_mul(1000), new, None);
-    let trial = Trial { builds: &builds, now: request.now.saturating_mul(1000), limits: &request.thresholds };
+    let builds =
+        Builds { phase: Phase::Probe, ..Builds::since(request.started.saturating_mul(1000), new, None) };
+    let (now, limits) = (request.now.saturating_mul(1000), &request.thresholds);
+    let trial = Trial { builds: &builds, now, limits, disregarded: &request.disregard };
     let history = u64::from(probing.history_seconds);
     let oldest = request.now.saturating_sub(history).saturating_mul(1000);
     let samples = request.samples.iter().filter(|sample| sample.at_millis >= oldest).collect();
@@ -190,7 +195,7 @@ fn watch(
             let message = format_args!("baseline: {}", finding.message);
             return Err(Error::new(ErrorCode::InvalidRequest, message).with_field("baseline"));
         }
-        memory.baseline = Some(given.clone());
+        memory.baseline = Some(given.clone().upgraded());
     }
     Ok((request.watches_traffic || request.measures_baseline || memory.baseline.is_some()).then(|| {
         memory.traffic.take(&request.offsets, &mut memory.baseline, trial, !request.measures_baseline);

@@ -1,9 +1,14 @@
 //! Seeded applications and their offsets. Brokers 4 to 6 get the new build at second `DEPLOYED`.
 //!
+//! The clients behave as in the recorded traces of `traces`, with more variety:
+//!
 //! - Rates are 0.05 to 200 records a second per partition, and half of the topics are keyed with uneven partitions.
 //! - Four topics in ten are bursty and have a hot key that moves. In one in ten, each partition is on or off by itself.
+//!   Two in ten have a sticky partitioner, which writes 8 to 200 records to a random partition and then picks another.
 //! - One topic in five goes quiet, and on three in ten, producers avoid the restarted brokers for up to 20 s.
-//! - Groups of one to three members commit every 5 or 60 s. Half restart for up to a minute, or one member for up to 20 s.
+//! - Groups of one to five members get ranges of partitions, or get them in turns. They commit every 5 s, every 30 s as
+//!   Kafka Streams does, or every 60 s. One in four restarts for up to a minute. In one in four, a member crashes, and its
+//!   partitions wait 45 to 55 s for the rebalance.
 //! - One topic in ten is written in transactions of up to a minute. In one reading in fifty, a broker does not answer.
 
 #![expect(
@@ -21,20 +26,31 @@ use crate::support::Dice;
 
 pub(super) const DEPLOYED: u64 = 36;
 pub(super) const INTERVAL: u64 = 3;
+/// The most partitions that a step asks a driver to read.
+const WATCHED: usize = 2_000;
 
-/// What stops on partition 9 of the first topic, which broker 4 leads, and from when.
+/// What stops in the first topic.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Stop {
     Nothing,
+    /// Only on partition 9, which broker 4 leads, from this second.
     Writes(u64),
     Reads(u64),
+    /// On all partitions, this many seconds after the producer first writes to the new build, or a consumer reads from it.
+    Producer(u64),
+    Consumers(u64),
 }
+
+/// Returns the leader of a topic's partition, and whether it has the new build.
+pub(super) type Leaders<'a> = &'a dyn Fn(usize, usize) -> (i32, bool);
 
 #[derive(Clone, Copy, PartialEq)]
 enum Shape {
     Steady,
     Bursty,
     OnAndOff,
+    /// The records of a batch.
+    Sticky(u64),
 }
 
 struct Partition {
@@ -48,6 +64,7 @@ struct Partition {
 struct Group {
     interval: u64,
     phases: Vec<u64>,
+    has_ranges: bool,
     /// When it is down, and the only member that is, if any.
     down: (Range<u64>, Option<usize>),
     read: Vec<u64>,
@@ -58,6 +75,8 @@ struct Topic {
     shape: Shape,
     level: f64,
     hot: usize,
+    /// The records that the current batch of a sticky partitioner still takes. It goes to partition `hot`.
+    room: u64,
     quiet_from: u64,
     avoided: Range<u64>,
     transaction_seconds: u64,
@@ -103,12 +122,14 @@ const fn is_due(second: u64, interval: u64) -> bool {
 
 impl Group {
     fn new(dice: &mut Dice, partitions: usize) -> Self {
-        let phases: Vec<u64> = (0..=dice.below(3)).map(|_| below(dice, 60)).collect();
-        let (start, member) = (below(dice, 600), dice.chance(30).then(|| dice.below(phases.len())));
-        let length = if dice.chance(50) { 0 } else { below(dice, if member.is_some() { 21 } else { 61 }) };
+        let phases: Vec<u64> = (0..=dice.below(5)).map(|_| below(dice, 60)).collect();
+        let (start, member) = (below(dice, 600), dice.chance(50).then(|| dice.below(phases.len())));
+        let length = if member.is_some() { 45 + below(dice, 11) } else { below(dice, 61) };
+        let length = if dice.chance(50) { 0 } else { length };
         let (read, committed) = (vec![0; partitions], vec![0; partitions]);
         Self {
-            interval: if dice.chance(30) { 60 } else { 5 },
+            interval: [5, 5, 5, 5, 5, 5, 5, 30, 30, 60][dice.below(10)],
+            has_ranges: dice.chance(50),
             phases,
             down: (start..start + length, member),
             read,
@@ -119,7 +140,8 @@ impl Group {
 
 impl Topic {
     fn new(dice: &mut Dice, number: usize, is_plain: bool) -> Self {
-        let count = if is_plain { [10, 12, 20][dice.below(3)] } else { [4, 6, 10, 12, 20][dice.below(5)] };
+        let count =
+            if is_plain { [10, 12, 20, 30][dice.below(4)] } else { [4, 6, 10, 12, 20, 30][dice.below(6)] };
         let rate = log_uniform(dice, if is_plain { 2.0 } else { 0.05 }, 200.0);
         let is_keyed = !is_plain && dice.chance(50);
         let partition = |id: usize| {
@@ -132,12 +154,14 @@ impl Topic {
         let shape = match dice.below(10) {
             0 if !is_plain => Shape::OnAndOff,
             1..=4 if !is_plain => Shape::Bursty,
+            5 | 6 if !is_plain => Shape::Sticky(log_uniform(dice, 8.0, 200.0) as u64),
             _ => Shape::Steady,
         };
         Self {
             shape,
             level: 1.0,
             hot: dice.below(count),
+            room: 0,
             quiet_from: if !is_plain && dice.chance(20) { below(dice, 600) } else { u64::MAX },
             avoided: DEPLOYED..DEPLOYED + if dice.chance(30) { below(dice, 21) } else { 0 },
             transaction_seconds: if dice.chance(10) { 1 + below(dice, 60) } else { 1 },
@@ -146,25 +170,55 @@ impl Topic {
         }
     }
 
-    fn advance(&mut self, dice: &mut Dice, second: u64, stop: Stop) {
+    /// Returns the records that the producers send to each partition in one interval.
+    fn sent(&mut self, dice: &mut Dice) -> Vec<u64> {
+        let count = self.partitions.len();
+        if let Shape::Sticky(batch) = self.shape {
+            let rate: f64 = self.partitions.iter().map(|it| it.rate).sum();
+            let (mut sent, mut left) = (vec![0; count], poisson(dice, rate * INTERVAL as f64));
+            while left > 0 {
+                if self.room == 0 {
+                    (self.hot, self.room) = (dice.below(count), batch);
+                }
+                let some = left.min(self.room);
+                (sent[self.hot], left, self.room) = (sent[self.hot] + some, left - some, self.room - some);
+            }
+            return sent;
+        }
         if self.shape == Shape::Bursty && dice.chance(25) {
             self.level = [0.0, 0.2, 1.0, 1.0, 5.0][dice.below(5)];
-            self.hot = if dice.chance(30) { dice.below(self.partitions.len()) } else { self.hot };
+            self.hot = if dice.chance(30) { dice.below(count) } else { self.hot };
         }
-        for (id, partition) in self.partitions.iter_mut().enumerate() {
+        let sent = self.partitions.iter_mut().enumerate().map(|(id, partition)| {
             partition.is_on ^= self.shape == Shape::OnAndOff && dice.chance(15);
-            let is_silent = second >= self.quiet_from
-                || self.shape == Shape::OnAndOff && !partition.is_on
-                || partition.leader > 3 && self.avoided.contains(&second)
-                || id == 9 && matches!(stop, Stop::Writes(from) if second >= from);
             let heat = if self.shape == Shape::Bursty && id == self.hot { 8.0 } else { 1.0 };
-            let mean = partition.rate * self.level * heat * INTERVAL as f64;
-            partition.end += if is_silent { 0 } else { poisson(dice, mean) };
+            let is_off = self.shape == Shape::OnAndOff && !partition.is_on;
+            if is_off { 0 } else { poisson(dice, partition.rate * self.level * heat * INTERVAL as f64) }
+        });
+        sent.collect()
+    }
+
+    fn advance(&mut self, dice: &mut Dice, second: u64, stop: Stop, is_new: impl Fn(usize) -> bool) {
+        let (sent, count) = (self.sent(dice), self.partitions.len());
+        let has_contact = sent.iter().enumerate().any(|(id, sent)| *sent > 0 && is_new(id));
+        match stop {
+            Stop::Producer(delay) if has_contact => self.quiet_from = self.quiet_from.min(second + delay + 1),
+            Stop::Consumers(delay) if has_contact && self.groups[0].down.0.end < u64::MAX => {
+                self.groups[0].down = (second + delay..u64::MAX, None);
+            }
+            _ => {}
+        }
+        for (id, (partition, sent)) in self.partitions.iter_mut().zip(sent).enumerate() {
+            let is_silent = second >= self.quiet_from
+                || is_new(id) && self.avoided.contains(&second)
+                || id == 9 && matches!(stop, Stop::Writes(from) if second >= from);
+            partition.end += if is_silent { 0 } else { sent };
             if is_due(second, self.transaction_seconds) {
                 partition.stable = partition.end;
             }
             for group in &mut self.groups {
-                let member = id % group.phases.len();
+                let members = group.phases.len();
+                let member = if group.has_ranges { id * members / count } else { id % members };
                 if group.down.0.contains(&second) && group.down.1.is_none_or(|only| only == member) {
                     continue;
                 }
@@ -180,28 +234,72 @@ impl Topic {
 }
 
 impl Applications {
-    /// Creates 1 to 500 topics, spread evenly on a logarithmic scale. If something stops, the first topic is steady.
-    pub(super) fn new(seed: u32, stop: Stop) -> Self {
+    /// Creates 1 to `most` topics, spread evenly on a logarithmic scale, and keeps those that can be watched. If something
+    /// stops, the first topic is steady.
+    pub(super) fn new(seed: u32, most: u32, stop: Stop) -> Self {
         let mut dice = Dice::new(!seed);
         dice.below(2);
-        let count = log_uniform(&mut dice, 1.0, 501.0) as usize;
-        let topics =
-            (0..count).map(|at| Topic::new(&mut dice, at, at == 0 && stop != Stop::Nothing)).collect();
+        let count = log_uniform(&mut dice, 1.0, f64::from(most + 1)) as usize;
+        let (topics, mut partitions) =
+            ((0..count).map(|at| Topic::new(&mut dice, at, at == 0 && stop != Stop::Nothing)), 0);
+        let topics = topics.take_while(|topic| {
+            partitions += topic.partitions.len();
+            partitions <= WATCHED
+        });
+        let topics = topics.collect();
         Self { dice, topics, stop }
     }
 
-    /// Runs the applications for one interval, and reads their offsets.
-    pub(super) fn read(&mut self, second: u64) -> OffsetReading {
+    /// Creates steady topics that each have a group. A third of them have a sticky partitioner. The producer or the
+    /// group of each of the first stops for good at one of `ends`, and three more topics go on.
+    pub(super) fn steady(seed: u32, ends: &[u64], stop: Stop) -> Self {
+        let mut dice = Dice::new(!seed);
+        dice.below(2);
+        let topic = |at| {
+            let mut topic = Topic::new(&mut dice, at, true);
+            topic.shape = if dice.chance(33) { Shape::Sticky(100) } else { Shape::Steady };
+            (topic.transaction_seconds, topic.avoided) = (1, 0..0);
+            topic.groups.iter_mut().for_each(|group| group.down.0 = 0..0);
+            match ends.get(at) {
+                Some(end) if dice.chance(50) => topic.quiet_from = *end,
+                Some(end) => topic.groups[0].down = (*end..u64::MAX, None),
+                None => {}
+            }
+            topic
+        };
+        let topics = (0..ends.len() + 3).map(topic).collect();
+        Self { dice, topics, stop }
+    }
+
+    /// Returns the name of each topic, and the preferred leader of each of its partitions.
+    pub(super) fn layout(&self) -> impl Iterator<Item = (String, Vec<i32>)> {
+        let leaders = self.topics.iter().map(|topic| topic.partitions.iter().map(|it| it.leader).collect());
+        (0..).map(|number| format!("t{number}")).zip(leaders)
+    }
+
+    /// Returns the topics that have gone quiet for good.
+    pub(super) fn quiet(&self, second: u64) -> Vec<String> {
+        let topics = self.topics.iter().enumerate().filter(|(_, topic)| topic.quiet_from <= second);
+        topics.map(|(number, _)| format!("t{number}")).collect()
+    }
+
+    /// Runs the applications for one interval, and reads their offsets. Without `leaders`, the preferred ones lead.
+    pub(super) fn read(&mut self, second: u64, leaders: Option<Leaders<'_>>) -> OffsetReading {
         let silent = self.dice.chance(2).then(|| i32::try_from(1 + self.dice.below(6)).unwrap());
         let topics = self.topics.iter_mut().enumerate().map(|(number, topic)| {
-            topic.advance(&mut self.dice, second, if number == 0 { self.stop } else { Stop::Nothing });
-            let rows = (0..).zip(&topic.partitions).map(|(id, it)| {
-                let known = |offset| (silent != Some(it.leader)).then_some(offset);
-                PartitionOffsets::new(id, it.leader, known(it.end), known(it.stable))
+            let leader = |(id, it): (usize, &Partition)| {
+                leaders.map_or((it.leader, it.leader > 3 && second >= DEPLOYED), |of| of(number, id))
+            };
+            let leaders: Vec<(i32, bool)> = topic.partitions.iter().enumerate().map(leader).collect();
+            let stop = if number == 0 { self.stop } else { Stop::Nothing };
+            topic.advance(&mut self.dice, second, stop, |id| leaders[id].1);
+            let rows = (0..).zip(topic.partitions.iter().zip(leaders)).map(|(id, (it, (leader, _)))| {
+                let known = |offset| (silent != Some(leader)).then_some(offset);
+                PartitionOffsets::new(id, leader, known(it.end), known(it.stable))
             });
-            let groups = topic.groups.iter().zip(["a", "b"]);
-            let groups = groups
-                .map(|(it, name)| GroupOffsets::new(name, it.committed.iter().copied().map(Some).collect()));
+            let groups = topic.groups.iter().zip(["a", "b"]).map(|(it, name)| {
+                GroupOffsets::new(format!("{name}{number}"), it.committed.iter().copied().map(Some).collect())
+            });
             TopicOffsets::new(format!("t{number}"), rows.collect(), groups.collect())
         });
         OffsetReading::new(second * 1000, topics.collect())

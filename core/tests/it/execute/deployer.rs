@@ -10,7 +10,7 @@ use podstripe::{
     },
 };
 
-use super::simulator::Kafka;
+use super::{applications::Applications, simulator::Kafka};
 
 /// Drives a deployment. Every command returns at once, and its broker restarts a little later.
 pub(super) struct Deployer {
@@ -35,6 +35,8 @@ pub(super) struct Deployer {
     /// Returns the records a second of a partition of `t`, from its leader and whether that has the new build.
     pub(super) writes: fn(i32, bool) -> u64,
     pub(super) ends: BTreeMap<i32, u64>,
+    /// The traffic in place of `writes`.
+    pub(super) applications: Option<Applications>,
     /// The in-sync replicas that no restart may go below.
     pub(super) min_isr: usize,
     /// Changes what the driver sees of the cluster.
@@ -70,6 +72,7 @@ impl Deployer {
             supports: |_, _| true,
             writes: |_, _| 5,
             ends: BTreeMap::new(),
+            applications: None,
             min_isr: 2,
             distort: |_| {},
             times: Vec::new(),
@@ -158,6 +161,18 @@ impl Deployer {
 
     fn read_offsets(&mut self, step: &DeployStep) {
         let Some(work) = &step.watching else { return };
+        if let Some(applications) = &mut self.applications {
+            let leader = |number: usize, id: usize| {
+                let topic = work.topics.iter().find(|it| it.topic[1..].parse() == Ok(number)).unwrap();
+                let at = topic.partitions.iter().position(|it| usize::try_from(*it) == Ok(id)).unwrap();
+                (topic.leaders[at], self.upgraded.contains(&topic.leaders[at]))
+            };
+            let now = self.kafka.now;
+            return self
+                .request
+                .offsets
+                .extend(now.is_multiple_of(3).then(|| applications.read(now, Some(&leader))));
+        }
         let mut topics = Vec::new();
         for topic in &work.topics {
             let rows = topic.partitions.iter().zip(&topic.leaders).map(|(id, leader)| {

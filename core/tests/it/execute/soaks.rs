@@ -1,6 +1,8 @@
 //! The error rates of the verdict with all its signals, on seeded ten-minute soaks that are judged at each reading of the
 //! offsets. `APPLY_RUNS` sets their number.
 
+use std::thread;
+
 use podstripe::{
     api::{ProbeRequest, probe_step},
     execute::{ProbeFeature, ProbeOutcome, ProbeReason, ProbeSample, ProbeStatus, ProbeVerdict},
@@ -128,8 +130,8 @@ impl Probe {
 }
 
 /// Returns the verdict with which a soak ends: bad at any time, or else the first good one after ten minutes. A deployment
-/// waits for that for 15 minutes more.
-fn soak(seed: u32, build: Build) -> ProbeVerdict {
+/// waits for that for 15 minutes more. By then, the user disregards the topics that have gone quiet for good.
+fn soak(seed: u32, build: Build, most_topics: u32) -> ProbeVerdict {
     let mut probe = Probe::new(seed, build);
     let from = DEPLOYED + u64::from(between(&mut probe.dice, 0, 60));
     let fault = match build {
@@ -137,18 +139,18 @@ fn soak(seed: u32, build: Build) -> ProbeVerdict {
         Build::StopsReads => Stop::Reads(from),
         _ => Stop::Nothing,
     };
-    let mut applications = Applications::new(seed, fault);
+    let mut applications = Applications::new(seed, most_topics, fault);
     let mut probed = ProbeRequest::new(Deployer::new().kafka.snapshot(), DEPLOYED);
     probed.canaries = Some(vec![4, 5, 6]);
     let mut watched = probed.clone();
     watched.measures_baseline = true;
-    watched.offsets = (0..DEPLOYED / INTERVAL).map(|at| applications.read(at * INTERVAL)).collect();
+    watched.offsets = (0..DEPLOYED / INTERVAL).map(|at| applications.read(at * INTERVAL, None)).collect();
     (watched.baseline, watched.measures_baseline) = (probe_step(&watched).unwrap().baseline, false);
     assert!(watched.baseline.is_some());
     watched.offsets.clear();
     let mut second = 0;
     loop {
-        watched.offsets.push(applications.read(probed.now));
+        watched.offsets.push(applications.read(probed.now, None));
         for _ in 0..INTERVAL {
             probe.sample(second, &mut probed.samples);
             (second, probed.now) = (second + 1, probed.now + 1);
@@ -159,6 +161,7 @@ fn soak(seed: u32, build: Build) -> ProbeVerdict {
         // A step judges each of its readings in turn, so passing ten at a time saves time and misses no alarm.
         if step.evidence.status == ProbeStatus::Bad || second.is_multiple_of(30) || second >= 600 {
             (watched.now, watched.samples) = (probed.now, probed.samples.clone());
+            watched.disregard = if second > 600 { applications.quiet(probed.now) } else { Vec::new() };
             let both = probe_step(&watched).unwrap();
             (watched.memory, watched.offsets) = (both.memory, Vec::new());
             let verdict =
@@ -173,14 +176,20 @@ fn soak(seed: u32, build: Build) -> ProbeVerdict {
     }
 }
 
-/// Returns the seeds on which a good build does not pass.
-fn false_alarms(seeds: impl Iterator<Item = u32>) -> Vec<u32> {
-    let verdicts = seeds.map(|seed| (seed, soak(seed, Build::Good)));
-    let failures = verdicts.filter(|(_, verdict)| verdict.status != ProbeStatus::Good);
-    failures
-        .inspect(|(seed, it)| println!("seed {seed}: {:?}: {}", it.status, it.message))
-        .map(|(seed, _)| seed)
-        .collect()
+/// Returns the seeds below `runs` on which a good build does not pass, with the status.
+fn false_alarms(runs: u32, most_topics: u32) -> Vec<(u32, ProbeStatus)> {
+    let cores = thread::available_parallelism().map_or(1, usize::from);
+    let share = |first: u32| {
+        let verdicts = (first..runs).step_by(cores).map(|seed| (seed, soak(seed, Build::Good, most_topics)));
+        let failures = verdicts.filter(|(_, verdict)| verdict.status != ProbeStatus::Good);
+        let failures =
+            failures.inspect(|(seed, it)| println!("seed {seed}: {:?}: {}", it.status, it.message));
+        failures.map(|(seed, it)| (seed, it.status)).collect::<Vec<_>>()
+    };
+    thread::scope(|scope| {
+        let shares: Vec<_> = (0..).take(cores).map(|first| scope.spawn(move || share(first))).collect();
+        shares.into_iter().flat_map(|it| it.join().unwrap()).collect()
+    })
 }
 
 /// Returns each bad build with the number of its soaks that blame the right broker for the right reason.
@@ -196,7 +205,7 @@ fn caught(runs: u32) -> [(Build, usize); 5] {
     ];
     kinds.map(|(build, reasons)| {
         let is_caught = |seed: &u32| {
-            let verdict = soak(*seed, build);
+            let verdict = soak(*seed, build, 500);
             let is_caught =
                 verdict.brokers[0].status == ProbeStatus::Bad && reasons.contains(&verdict.brokers[0].reason);
             if !is_caught {
@@ -210,8 +219,7 @@ fn caught(runs: u32) -> [(Build, usize); 5] {
 
 #[test]
 fn good_soaks_pass() {
-    // In seed 523, a group that commits rarely misses one commit.
-    assert_eq!(false_alarms((0..quick_or_long(2, 10)).chain([523])), [0; 0]);
+    assert_eq!(false_alarms(quick_or_long(3, 10), 500), []);
 }
 
 #[test]
@@ -225,16 +233,18 @@ fn bad_soaks_are_caught() {
 #[test]
 #[ignore = "a rate needs many runs: make test-long"]
 fn under_one_percent_of_good_soaks_fail() {
-    let runs = runs(1000);
-    let failed = false_alarms(0..runs).len();
-    println!("{failed} of {runs} good soaks did not pass");
-    assert!(failed * 100 < runs as usize);
+    for (most_topics, runs) in [(50, runs(1000)), (500, runs(5000) / 5)] {
+        let failed = false_alarms(runs, most_topics);
+        let (count, bad) = (failed.len(), failed.iter().filter(|(_, it)| *it == ProbeStatus::Bad).count());
+        println!("up to {most_topics} topics: {count} of {runs} good soaks did not pass, {bad} as bad");
+        assert!(count * 100 < runs as usize);
+    }
 }
 
 #[test]
 #[ignore = "a rate needs many runs: make test-long"]
 fn at_least_99_percent_of_bad_soaks_are_caught() {
-    let runs = runs(500);
+    let runs = runs(5000) / 10;
     for (build, caught) in caught(runs) {
         println!("{build:?}: {caught} of {runs} were caught");
         assert!(caught * 100 >= runs as usize * 99);

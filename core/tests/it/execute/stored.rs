@@ -157,11 +157,11 @@ fn the_journals_of_deploy_are_undone() {
 }
 
 #[test]
-fn journals_of_versions_2_and_3_open_whole() {
-    let texts = [2, 3].map(|version| files::read(&format!("tests/compat/deploy-journal-{version}.json")));
+fn journals_of_versions_2_to_4_open_whole() {
+    let texts = [2, 3, 4].map(|version| files::read(&format!("tests/compat/deploy-journal-{version}.json")));
     for text in &texts {
         assert_eq!(DeployJournal::from_text(text).unwrap().to_text(), text.trim_end());
     }
-    let error = DeployJournal::from_text(&texts[1].replace("Deploy\":3", "Deploy\":4")).unwrap_err();
-    assert_eq!(error.message(), "journal: expected version 3 or older, got 4");
+    let error = DeployJournal::from_text(&texts[2].replace("Deploy\":4", "Deploy\":5")).unwrap_err();
+    assert_eq!(error.message(), "journal: expected version 4 or older, got 5");
 }

@@ -12,19 +12,19 @@ use podstripe::{
 use super::simulator::Kafka;
 use crate::support::files;
 
-const DEPLOYED: u64 = 30;
+pub(super) const DEPLOYED: u64 = 30;
 
 /// A topic of ten partitions. Broker 4 leads the last. Each function takes a partition and a second.
 #[derive(Clone, Copy)]
-struct Orders {
-    rate: fn(usize, u64) -> u64,
+pub(super) struct Orders {
+    pub(super) rate: fn(usize, u64) -> u64,
     reads: fn(usize, u64) -> bool,
     ends_transaction: fn(usize, u64) -> bool,
-    is_known: fn(usize, u64) -> bool,
+    pub(super) is_known: fn(usize, u64) -> bool,
     commit_seconds: u64,
 }
 
-const STEADY: Orders = Orders {
+pub(super) const STEADY: Orders = Orders {
     rate: |_, _| 5,
     reads: |_, _| true,
     ends_transaction: |_, _| true,
@@ -37,7 +37,7 @@ const fn is_hit(partition: usize, second: u64) -> bool {
 }
 
 impl Orders {
-    fn readings(self, seconds: u64) -> Vec<OffsetReading> {
+    pub(super) fn readings(self, seconds: u64) -> Vec<OffsetReading> {
         let ([mut end, mut stable, mut read, mut committed], mut readings) = ([[2_404; 10]; 4], Vec::new());
         for second in 0..=seconds {
             for id in 0..10 {
@@ -63,7 +63,7 @@ impl Orders {
     }
 
     /// Returns the verdict some seconds after the deployment.
-    fn after(self, seconds: u64) -> ProbeVerdict {
+    pub(super) fn after(self, seconds: u64) -> ProbeVerdict {
         let mut request = ProbeVerdictRequest::new(Vec::new(), vec![4]);
         (request.offsets, request.deployed_millis) =
             (self.readings(DEPLOYED + seconds), Some(DEPLOYED * 1000));
@@ -74,11 +74,11 @@ impl Orders {
     }
 }
 
-fn writing(rate: fn(usize, u64) -> u64) -> Orders {
+pub(super) fn writing(rate: fn(usize, u64) -> u64) -> Orders {
     Orders { rate, ..STEADY }
 }
 
-fn reading(reads: fn(usize, u64) -> bool, commit_seconds: u64) -> Orders {
+pub(super) fn reading(reads: fn(usize, u64) -> bool, commit_seconds: u64) -> Orders {
     Orders { reads, commit_seconds, ..STEADY }
 }
 
@@ -98,8 +98,8 @@ fn traffic_that_is_worse_on_the_new_build_fails_in_time() {
             Writes,
         ),
         ("writes come back", writing(|id, at| if is_hit(id, at) && at < 90 { 0 } else { 5 }), 600, Writes),
-        ("reads stop", reading(|id, at| !is_hit(id, at), 5), 42, Reads),
-        ("reads stop, with rare commits", reading(|id, at| !is_hit(id, at), 60), 180, Reads),
+        ("reads stop", reading(|id, at| !is_hit(id, at), 5), 75, Reads),
+        ("reads stop, with rare commits", reading(|id, at| !is_hit(id, at), 60), 240, Reads),
         (
             "a transaction hangs",
             Orders { ends_transaction: |id, at| !is_hit(id, at), ..STEADY },
@@ -117,15 +117,21 @@ fn traffic_that_is_worse_on_the_new_build_fails_in_time() {
 fn ordinary_trouble_is_not_blamed_on_the_build() {
     let cases = [
         ("steady", STEADY),
-        ("the topic goes quiet", writing(|_, at| if at > 50 { 0 } else { 5 })),
         ("bursts", writing(|_, at| if at % 20 < 8 { 50 } else { 0 })),
         ("a hot key leaves the pod", writing(|id, at| if id == 9 && at < 40 { 500 } else { 5 })),
         ("the others get busier", writing(|id, at| if id < 9 && at > 40 { 500 } else { 5 })),
         ("producers avoid the broker", writing(|id, at| if is_hit(id, at) && at < 60 { 0 } else { 5 })),
         ("others fall silent too", writing(|id, at| if id > 7 && at > 50 { 0 } else { 5 })),
         ("the group restarts", reading(|_, at| !(50..170).contains(&at), 5)),
-        ("the group ends", reading(|_, at| at < 50, 5)),
+        (
+            "the only consumer of the partition crashes",
+            reading(|id, at| id != 9 || !(100..155).contains(&at), 5),
+        ),
         ("the group never read the partition", reading(|id, _| id != 9, 5)),
+        (
+            "one batch fills the whole baseline",
+            writing(|id, at| 2 * u64::from(id as u64 == (at + 1969) / 200 % 10)),
+        ),
         ("rare commits", reading(|_, _| true, 60)),
         ("long transactions", Orders { ends_transaction: |_, at| at % 150 == 0, ..STEADY }),
         (
@@ -155,9 +161,9 @@ fn the_verdict_names_the_broker_topic_and_group_with_the_figures() {
     );
     let problem = &verdict.traffic.unwrap().problems[0];
     assert_eq!((problem.records, problem.expected, problem.group.as_deref()), (0, Some(128), None));
-    let verdict = reading(|id, at| !is_hit(id, at), 5).after(42);
+    let verdict = reading(|id, at| !is_hit(id, at), 5).after(75);
     let expected =
-        "broker 4 has had no progress of group billing on orders-9 for 33 s with 180 records waiting";
+        "broker 4 has had no progress of group billing on orders-9 for 66 s with 345 records waiting";
     assert!(verdict.message.starts_with(expected), "{}", verdict.message);
 }
 
@@ -192,11 +198,40 @@ fn doubt_delays_the_verdict_and_a_lack_of_traffic_is_a_warning() {
 }
 
 #[test]
-fn a_topic_that_can_no_longer_be_judged_does_not_count_as_covered() {
-    // Only three control partitions get records, and one of them loses its keys.
-    let orders = writing(|id, at| if (3..9).contains(&id) || id == 0 && at > 100 { 0 } else { 5 });
-    let covered = |seconds| orders.after(seconds).traffic.unwrap().judged_percent;
-    assert_eq!((covered(60), covered(200)), (Some(100), Some(0)));
+fn a_topic_whose_keys_come_and_go_is_judged_by_its_silences() {
+    // One control partition loses its keys, and the others keep theirs.
+    let shifted = writing(|id, at| if id == 0 && at > 100 { at % 20 / 15 * 5 } else { 5 }).after(400);
+    assert_eq!((shifted.status, shifted.traffic.unwrap().judged_percent), (Good, Some(100)));
+    let silent =
+        writing(
+            |id, at| if id == 0 && at > 100 { at % 20 / 15 * 5 } else { 5 * u64::from(id < 9 || at < 200) },
+        );
+    assert_eq!([180, 260, 310].map(|seconds| silent.after(seconds).status), [Good, Inconclusive, Bad]);
+    assert!(silent.after(310).message.contains(" s, compared with pauses of at most 1"));
+}
+
+#[test]
+fn control_partitions_share_a_consumer_with_each_canary_partition() {
+    let watched = |topics: usize| {
+        let rows: Vec<&[i32]> = (0..50).map(|id| if id % 10 == 9 { &[4][..] } else { &[1] }).collect();
+        let kafka = (1..=topics).fold(Kafka::new(4), |kafka, at| kafka.with(&format!("t{at}"), &rows, 1));
+        let mut request = ProbeRequest::new(kafka.with("small", &[&[1], &[2]], 1).snapshot(), 0);
+        (request.canaries, request.watches_traffic) = (Some(vec![4]), true);
+        probe_step(&request).unwrap().watching.unwrap().topics
+    };
+    let sizes: Vec<_> = watched(1).iter().map(|it| (it.topic.clone(), it.partitions.len())).collect();
+    assert_eq!(sizes, [("small".into(), 2), ("t1".into(), 50)]);
+    let crowded = watched(86).pop().unwrap().partitions;
+    assert_eq!(crowded.len(), 23);
+    for (members, canary) in (2..=8).flat_map(|members| [9, 19, 29, 39, 49].map(|id| (members, id))) {
+        let has_sibling = |member_of: &dyn Fn(i32) -> i32| {
+            crowded.iter().any(|id| id % 10 != 9 && member_of(*id) == member_of(canary))
+        };
+        assert!(
+            has_sibling(&|id| id * members / 50) && has_sibling(&|id| id % members),
+            "{members} {canary}"
+        );
+    }
 }
 
 /// Answers a step's work. Topic `t{n}` gets `n` records a second in each partition.
@@ -262,9 +297,11 @@ fn a_saved_baseline_shows_writes_that_stopped_before_the_probe_began() {
 }
 
 #[test]
-fn a_baseline_of_version_1_opens_whole() {
-    let text = files::read("tests/compat/traffic-baseline-1.json");
-    assert_eq!(TrafficBaseline::from_text(&text).unwrap().to_text(), text.trim_end());
-    let error = TrafficBaseline::from_text(&text.replace("Baseline\":1", "Baseline\":2")).unwrap_err();
-    assert_eq!(error.message(), "baseline: expected version 1, got 2");
+fn baselines_of_versions_1_and_2_open_whole() {
+    let texts = [1, 2].map(|version| files::read(&format!("tests/compat/traffic-baseline-{version}.json")));
+    for text in &texts {
+        assert_eq!(TrafficBaseline::from_text(text).unwrap().to_text(), text.trim_end());
+    }
+    let error = TrafficBaseline::from_text(&texts[1].replace("Baseline\":2", "Baseline\":3")).unwrap_err();
+    assert_eq!(error.message(), "baseline: expected version 2 or older, got 3");
 }

@@ -1,23 +1,21 @@
 //! The applications' traffic before the first restart. Changing these types changes the format of a saved baseline, and of
 //! the journal of a deployment.
-//!
-//! The period is cut into thirds. A partition is expected to keep only its share in its worst third, and at most the
-//! share of the topic's median partition. A burst or a hot key during the baseline therefore raises no expectation.
 
-use alloc::{collections::BTreeMap, string::String, vec::Vec};
+use alloc::{collections::BTreeMap, string::String};
+use core::ops::Not;
 use serde::{Deserialize, Serialize};
 
-use super::{
-    arithmetic::{median, scaled},
-    reading::OffsetReading,
+use super::{arithmetic::scaled, flow::Flow};
+use crate::{
+    cluster::BrokerId,
+    execute::{
+        journal::journal,
+        probe::trial::{Phase, Trial},
+    },
 };
-use crate::{cluster::BrokerId, execute::journal::journal};
 
-const VERSION: u32 = 1;
-/// A third counts if the topic's median partition got this many records in it.
-const MIN_RECORDS: u64 = 5;
-/// Subtracted from a partition's records in each third, which keeps small counts from being taken for a share.
-const LUCK: u64 = 2;
+/// The format version. Version 1 lacks the fields that have a default.
+pub(super) const VERSION: u32 = 2;
 
 journal! {
     /// The applications' traffic before a rollout, against which [`probe_step`](crate::api::probe_step) judges it afterwards.
@@ -27,7 +25,7 @@ journal! {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(in crate::execute) struct Measured {
-    podstripe_baseline: u32,
+    pub(super) podstripe_baseline: u32,
     pub(in crate::execute) cluster_id: Option<String>,
     /// The length of the period.
     pub(in crate::execute) millis: u64,
@@ -36,20 +34,32 @@ pub(in crate::execute) struct Measured {
     /// The records a minute in each canary broker's partitions that are not watched.
     pub(super) unwatched: BTreeMap<BrokerId, u64>,
     pub(super) topics: BTreeMap<String, TopicBaseline>,
+    /// Whether Kafka may have hidden topics from the user.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) is_partial: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(super) struct TopicBaseline {
     /// Whether its partitions fell silent independently of each other.
     pub(super) erratic: bool,
     pub(super) partitions: BTreeMap<i32, PartitionBaseline>,
     /// Each group's first committed offsets.
     pub(super) groups: BTreeMap<String, BTreeMap<i32, u64>>,
+    /// The topic's writes, if they are steady.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) writes: Option<Flow>,
+    /// The reads of each steady group.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) reads: BTreeMap<String, Flow>,
+    /// Whether it has no partition in the canary pod, so that it is only checked for a stop.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) is_control: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
 pub(super) struct PartitionBaseline {
     pub(super) leader: BrokerId,
     pub(super) records: u64,
@@ -57,96 +67,76 @@ pub(super) struct PartitionBaseline {
     pub(super) floor: u64,
     /// The first stable offset.
     pub(super) stable: Option<u64>,
+    /// Whether it gets its turn from a sticky partitioner, so that its records in a short period say nothing of its share.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) is_sticky: bool,
+    /// Whether it gets records often enough to wait for one, although its share may not be known.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) is_frequent: bool,
+    /// Whether `leader` is not its preferred leader, and so may not get it back.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) is_guest: bool,
 }
 
-/// The end offsets of a partition at the borders of the thirds.
-type Ends = [Option<u64>; 4];
+impl PartitionBaseline {
+    /// Returns whether it is busy enough that the new build must get records for it.
+    pub(super) const fn is_judged(&self) -> bool {
+        self.floor > 0 || self.is_frequent
+    }
+
+    /// Returns the records that it is expected to get in such a period, or `None` if a silence would prove nothing.
+    pub(super) const fn expected(&self) -> Option<u64> {
+        match self {
+            Self { is_sticky: true, records, .. } => Some(*records),
+            Self { floor: floor @ 1.., .. } => Some(*floor),
+            Self { is_frequent: true, records, .. } => Some(*records / 2),
+            _ => None,
+        }
+    }
+}
 
 impl Measured {
-    /// Measures from the readings at the borders of the thirds, of which there are at most four.
-    pub(super) fn new(borders: &[OffsetReading], is_late: bool, unwatched: BTreeMap<BrokerId, u64>) -> Self {
-        let mut topics: BTreeMap<&str, (TopicBaseline, BTreeMap<i32, Ends>)> = BTreeMap::new();
-        for (at, offsets) in
-            borders.iter().enumerate().flat_map(|(at, it)| it.topics.iter().map(move |it| (at, it)))
-        {
-            let (topic, ends) = topics.entry(&offsets.topic).or_default();
-            for row in &offsets.partitions {
-                let partition = topic.partitions.entry(row.partition).or_default();
-                (partition.leader, partition.stable) = (row.leader, partition.stable.or(row.stable));
-                if let Some(end) = ends.entry(row.partition).or_default().get_mut(at) {
-                    *end = row.end;
-                }
-            }
-            for group in &offsets.groups {
-                let first = topic.groups.entry(group.group.clone()).or_default();
-                for (row, offset) in offsets.partitions.iter().zip(&group.offsets) {
-                    if let Some(offset) = offset {
-                        first.entry(row.partition).or_insert(*offset);
-                    }
-                }
+    /// Converts a baseline of any version to the current one.
+    pub(in crate::execute) fn upgraded(mut self) -> Self {
+        if self.podstripe_baseline < 2 {
+            for topic in self.topics.values_mut() {
+                let floors = topic.partitions.values().map(|it| it.floor).fold(0, u64::saturating_add);
+                let per_minute = if topic.erratic { 0 } else { scaled(floors, 60_000, self.millis) };
+                topic.writes = (floors > 0).then(|| Flow::new(per_minute, Some(self.millis / 3)));
             }
         }
-        let span = borders
-            .first()
-            .zip(borders.last())
-            .map(|(first, last)| last.at_millis.saturating_sub(first.at_millis));
-        let topics = topics.into_iter().map(|(name, (topic, ends))| (name.into(), topic.with_writes(&ends)));
-        let millis = span.unwrap_or(0);
-        Self {
-            podstripe_baseline: VERSION,
-            cluster_id: None,
-            millis,
-            is_late,
-            unwatched,
-            topics: topics.collect(),
+        Self { podstripe_baseline: VERSION, ..self }
+    }
+
+    /// Prepares the baseline of a failed deployment for another build, which no application has met.
+    pub(in crate::execute) fn reused(mut self) -> Self {
+        for flow in self.flows() {
+            flow.passed.clear();
         }
+        self.upgraded()
     }
 
-    pub(super) fn partitions(&self) -> impl Iterator<Item = &PartitionBaseline> {
-        self.topics.values().flat_map(|topic| topic.partitions.values())
+    pub(super) fn flows(&mut self) -> impl Iterator<Item = &mut Flow> {
+        self.topics.values_mut().flat_map(|topic| topic.writes.iter_mut().chain(topic.reads.values_mut()))
     }
 
-    /// Returns the number of topics, and of those whose writes can be judged.
+    /// Returns whether the new build came at an unknown time between the baseline and the first reading.
+    pub(super) fn hides_contact(&self, trial: Trial<'_>) -> bool {
+        trial.builds.phase == Phase::Probe && !self.is_late
+    }
+
+    /// Returns whether a broker had traffic that can be judged.
+    pub(super) fn is_busy(&self, broker: BrokerId, trial: Trial<'_>) -> bool {
+        self.topics.iter().filter(|(name, it)| !it.is_control && !trial.disregards(name)).any(|(_, topic)| {
+            let is_busy = |it: &PartitionBaseline| it.is_judged() || it.records > 0 && topic.writes.is_some();
+            topic.partitions.values().any(|it| it.leader == broker && is_busy(it))
+        })
+    }
+
+    /// Returns the number of topics in the canary pod, and of those whose writes can be judged.
     pub(in crate::execute) fn count_topics(&self) -> (usize, usize) {
-        let is_busy = |topic: &&TopicBaseline| topic.partitions.values().any(|it| it.floor > 0);
-        (self.topics.len(), self.topics.values().filter(is_busy).count())
-    }
-}
-
-impl TopicBaseline {
-    fn with_writes(mut self, ends: &BTreeMap<i32, Ends>) -> Self {
-        let growth = |from: Option<u64>, to: Option<u64>| to?.checked_sub(from?);
-        let mut active = Vec::new();
-        for (partition, [start, first, second, last]) in
-            self.partitions.values_mut().zip(ends.values().copied())
-        {
-            let thirds = [growth(start, first), growth(first, second), growth(second, last)];
-            partition.records = thirds.into_iter().flatten().fold(0, u64::saturating_add);
-            if partition.records > 0 {
-                active.push((partition, thirds));
-            }
-        }
-        let typical = median(active.iter().map(|(partition, _)| partition.records)).unwrap_or(0);
-        let medians = [0, 1, 2].map(|at| {
-            median(active.iter().filter_map(|(_, thirds)| *thirds.get(at)?)).filter(|it| *it >= MIN_RECORDS)
-        });
-        let mut unsteady = 0;
-        for (partition, thirds) in &mut active {
-            let known = || thirds.iter().zip(medians).filter_map(|(own, median)| own.zip(median));
-            let most = partition.records.min(typical);
-            if known().count() >= 2 {
-                let shares = known().map(|(own, median)| scaled(typical, own.saturating_sub(LUCK), median));
-                partition.floor = shares.fold(most, u64::min);
-            } else if thirds.iter().all(|own| own.is_some_and(|own| own >= 3 * MIN_RECORDS)) {
-                // A busy partition of a sparse topic is expected to get at least what the others get.
-                partition.floor = most;
-            }
-            unsteady += usize::from(known().any(|(own, median)| {
-                let usual = scaled(median, most, typical);
-                own < (usual / 2).saturating_sub(usual.isqrt())
-            }));
-        }
-        self.erratic = unsteady > 0 && unsteady * 8 >= active.len();
-        self
+        let own = || self.topics.values().filter(|topic| !topic.is_control);
+        let is_busy = |topic: &&TopicBaseline| topic.partitions.values().any(|it| it.expected().is_some());
+        (own().count(), own().filter(is_busy).count())
     }
 }

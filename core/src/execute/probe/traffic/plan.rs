@@ -1,24 +1,39 @@
 //! Chooses the partitions whose offsets a driver reads.
 //!
 //! A small cluster is watched whole. On a large one, a survey first reads the canary brokers' partitions twice, and only
-//! the busiest topics are watched.
+//! the busiest topics are watched. What is left of the limit goes to topics outside the canary pod, and to more control
+//! partitions.
 
-use alloc::{collections::BTreeMap, string::String, vec::Vec};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    string::String,
+    vec::Vec,
+};
 use core::cmp::Reverse;
 use serde::{Deserialize, Serialize};
 
-use super::{arithmetic::scaled, baseline::Measured, reading::OffsetReading};
+use super::{
+    arithmetic::scaled,
+    baseline::Measured,
+    reading::{INTERVAL_SECONDS, OffsetReading},
+};
 use crate::{
     cluster::BrokerId,
     execute::observed::{Observed, partition},
-    state::{Leader, PartitionState},
+    state::{Leader, PartitionState, TopicState},
 };
 
 const MAX_WATCHED: usize = 2_000;
 const MAX_SURVEYED: usize = 50_000;
-/// The most partitions of one topic that are watched on canary brokers after a survey, and on the other brokers.
+/// The most partitions of one topic that are watched on canary brokers after a survey.
 const MAX_OWN: usize = 200;
-const MAX_CONTROLS: usize = 16;
+/// The control partitions that each topic gets at least, and those that it gets if the limit allows.
+const FEW_CONTROLS: usize = 16;
+const MANY_CONTROLS: usize = 100;
+/// The control partitions with consecutive ids. They reach every member of a small group that is assigned in turns.
+const CONSECUTIVE: usize = 8;
+/// The most partitions of topics outside the canary pod.
+const MAX_OUTSIDE: usize = 200;
 const SURVEY_MILLIS: u64 = 5_000;
 
 /// The offsets that a driver must read.
@@ -47,6 +62,9 @@ pub struct WatchedTopic {
     pub partitions: Vec<i32>,
     /// The leader of each.
     pub leaders: Vec<BrokerId>,
+    /// The groups that read the topic in the baseline. A driver that limits its groups must prefer these.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub groups: Vec<String>,
 }
 
 /// The partition ids of each topic.
@@ -62,10 +80,33 @@ pub(super) struct Choice {
     rates: Option<BTreeMap<String, Rates>>,
     chosen: Option<Selection>,
     pub(super) unwatched: BTreeMap<BrokerId, u64>,
+    /// The chosen topics outside the canary pod.
+    pub(super) controls: BTreeSet<String>,
+    /// The chosen partitions that their preferred leader does not lead.
+    pub(super) guests: Selection,
+    /// Whether Kafka may have hidden topics from the user.
+    pub(super) is_partial: bool,
 }
 
-/// A topic with its partitions on canary brokers, and some on other brokers.
-type Candidate<'a> = (&'a String, Vec<i32>, Vec<i32>);
+/// An application's topic.
+struct Candidate<'a> {
+    topic: &'a TopicState,
+    /// The partitions that a canary broker leads, or will lead after its restart.
+    own: Vec<i32>,
+    /// The other partitions, the most useful first.
+    controls: Vec<i32>,
+}
+
+impl Candidate<'_> {
+    /// Returns the number of control partitions that the topic needs.
+    fn needed(&self) -> usize {
+        FEW_CONTROLS.max(CONSECUTIVE + 2 * self.own.len()).min(MANY_CONTROLS).min(self.controls.len())
+    }
+
+    fn size(&self) -> usize {
+        self.own.len() + self.needed()
+    }
+}
 
 impl Choice {
     /// Takes a reading of the survey.
@@ -103,71 +144,114 @@ impl Choice {
                 .topics
                 .iter()
                 .map(|(name, it)| (name.clone(), it.partitions.keys().copied().collect()));
-            return work(observed, &ids.collect(), false);
+            let mut work = work(observed, &ids.collect(), false);
+            for (watched, topic) in work.topics.iter_mut().zip(baseline.topics.values()) {
+                watched.groups = topic.reads.keys().cloned().collect();
+            }
+            return work;
         }
         if self.chosen.is_none() {
-            let candidates = candidates(observed, canaries);
-            let size: usize = candidates.iter().map(|(_, own, controls)| own.len() + controls.len()).sum();
-            if size <= MAX_WATCHED {
-                let all = candidates
-                    .into_iter()
-                    .map(|(name, own, controls)| (name.clone(), [own, controls].concat()));
-                self.chosen = Some(all.collect());
-            } else if self.rates.is_some() {
-                self.choose_busiest(candidates);
-            } else {
-                let each = (MAX_SURVEYED / candidates.len().max(1)).max(1);
-                let is_whole = candidates.iter().map(|(_, own, _)| own.len()).sum::<usize>() <= MAX_SURVEYED;
-                let surveyed = candidates.into_iter().take(MAX_SURVEYED).map(|(name, mut own, _)| {
-                    own.truncate(if is_whole { own.len() } else { each });
-                    (name.clone(), own)
-                });
-                return work(observed, &surveyed.collect(), true);
+            let (mut inside, outside): (Vec<_>, Vec<_>) =
+                candidates(observed, canaries).partition(|it| !it.own.is_empty());
+            if inside.iter().map(Candidate::size).sum::<usize>() > MAX_WATCHED {
+                if self.rates.is_none() {
+                    return work(observed, &surveyed(inside), true);
+                }
+                inside = self.busiest(inside);
             }
+            self.choose(&inside, &outside);
+            self.is_partial = !observed.snapshot.has_all_topics();
         }
         work(observed, self.chosen.get_or_insert_default(), false)
     }
 
-    fn choose_busiest(&mut self, mut candidates: Vec<Candidate<'_>>) {
-        let (rates, mut chosen, mut left) =
-            (self.rates.take().unwrap_or_default(), Selection::new(), MAX_WATCHED);
+    /// Returns the busiest topics that fit in the limit, and records the traffic of the others.
+    fn busiest<'a>(&mut self, mut candidates: Vec<Candidate<'a>>) -> Vec<Candidate<'a>> {
+        let (mut rates, mut left) = (self.rates.take().unwrap_or_default(), MAX_WATCHED);
         let total = |name: &String| {
-            rates
-                .get(name)
-                .into_iter()
-                .flat_map(BTreeMap::values)
-                .fold(0, |sum: u64, (_, rate)| sum.saturating_add(*rate))
+            let rates = rates.get(name).into_iter().flat_map(BTreeMap::values);
+            rates.fold(0, |sum: u64, (_, rate)| sum.saturating_add(*rate))
         };
-        candidates
-            .sort_by_cached_key(|(name, _, controls)| (controls.is_empty(), Reverse(total(name)), *name));
-        for (name, mut own, controls) in candidates {
-            own.truncate(MAX_OWN);
-            let Some(rest) = left.checked_sub(own.len() + controls.len()) else { continue };
+        candidates.sort_by_cached_key(|it| {
+            (it.controls.is_empty(), Reverse(total(&it.topic.name)), &it.topic.name)
+        });
+        candidates.retain_mut(|it| {
+            it.own.truncate(MAX_OWN);
+            let Some(rest) = left.checked_sub(it.size()) else { return false };
             left = rest;
-            chosen.insert(name.clone(), [own, controls].concat());
-        }
-        for (name, partitions) in &rates {
-            let is_watched = |id| chosen.get(name).is_some_and(|ids| ids.contains(id));
-            for (_, (leader, rate)) in partitions.iter().filter(|(id, _)| !is_watched(*id)) {
-                let sum = self.unwatched.entry(*leader).or_default();
-                *sum = sum.saturating_add(*rate);
+            if let Some(rates) = rates.get_mut(&it.topic.name) {
+                rates.retain(|id, _| !it.own.contains(id));
             }
+            true
+        });
+        for (leader, rate) in rates.values().flat_map(BTreeMap::values) {
+            let sum = self.unwatched.entry(*leader).or_default();
+            *sum = sum.saturating_add(*rate);
+        }
+        candidates
+    }
+
+    /// Chooses all topics of `inside`, and fills the limit with topics of `outside` and with more control partitions.
+    fn choose(&mut self, inside: &[Candidate<'_>], outside: &[Candidate<'_>]) {
+        let mut chosen = Selection::new();
+        let mut left = MAX_WATCHED.saturating_sub(inside.iter().map(Candidate::size).sum());
+        let mut share = if inside.is_empty() { 0 } else { left.min(MAX_OUTSIDE) };
+        for it in outside {
+            if let Some(rest) = share.checked_sub(it.size()) {
+                (share, left) = (rest, left - it.size());
+                chosen.insert(it.topic.name.clone(), it.controls.iter().copied().take(it.size()).collect());
+                self.controls.insert(it.topic.name.clone());
+            }
+        }
+        for it in inside {
+            let more = (it.controls.len().min(MANY_CONTROLS) - it.needed()).min(left);
+            left -= more;
+            let ids: Vec<i32> =
+                it.own.iter().chain(it.controls.iter().take(it.needed() + more)).copied().collect();
+            let is_guest = |id: &i32| {
+                partition(it.topic, *id)
+                    .is_some_and(|now| Some(now.leader) != now.replicas.first().map(|id| Leader::Broker(*id)))
+            };
+            let guests: Vec<i32> = ids.iter().copied().filter(is_guest).collect();
+            if !guests.is_empty() {
+                self.guests.insert(it.topic.name.clone(), guests);
+            }
+            chosen.insert(it.topic.name.clone(), ids);
         }
         self.chosen = Some(chosen);
     }
 }
 
-/// Returns the applications' topics that a canary broker leads a partition of, or will lead after its restart.
-fn candidates<'a>(observed: &Observed<'a>, canaries: &[BrokerId]) -> Vec<Candidate<'a>> {
+/// Returns the partitions that a survey reads.
+fn surveyed(candidates: Vec<Candidate<'_>>) -> Selection {
+    let each = (MAX_SURVEYED / candidates.len().max(1)).max(1);
+    let is_whole = candidates.iter().map(|it| it.own.len()).sum::<usize>() <= MAX_SURVEYED;
+    let surveyed = candidates.into_iter().take(MAX_SURVEYED).map(|Candidate { topic, mut own, .. }| {
+        own.truncate(if is_whole { own.len() } else { each });
+        (topic.name.clone(), own)
+    });
+    surveyed.collect()
+}
+
+/// Returns the applications' topics.
+///
+/// A control partition is most useful if it has the same consumer as a canary partition, because both then wait when
+/// that consumer crashes. The range assignor gives a member neighbouring partitions, and the others deal them in turns.
+fn candidates<'a>(observed: &Observed<'a>, canaries: &[BrokerId]) -> impl Iterator<Item = Candidate<'a>> {
     let is_own =
         |now: &&PartitionState| now.replicas.first().is_some_and(|id| canaries.binary_search(id).is_ok());
-    let topics = observed.state.topics.iter().filter(|topic| !topic.name.starts_with("__"));
-    let split = topics.map(|topic| {
-        let controls = topic.partitions.iter().filter(|now| !is_own(now)).take(MAX_CONTROLS);
+    observed.state.topics.iter().filter(|topic| !topic.name.starts_with("__")).map(move |topic| {
         let own: Vec<i32> = topic.partitions.iter().filter(is_own).map(|now| now.partition).collect();
-        (&topic.name, own, controls.map(|now| now.partition).collect())
-    });
-    split.filter(|(_, own, _)| !own.is_empty()).collect()
+        let mut controls: Vec<i32> =
+            topic.partitions.iter().filter(|now| !is_own(now)).map(|now| now.partition).collect();
+        let is_neighbour = |id: i32| {
+            [id.saturating_sub(1), id.saturating_add(1)].iter().any(|id| own.binary_search(id).is_ok())
+        };
+        if let Some(rest) = controls.get_mut(CONSECUTIVE..) {
+            rest.sort_by_key(|id| !is_neighbour(*id));
+        }
+        Candidate { topic, own, controls }
+    })
 }
 
 fn work(observed: &Observed<'_>, selection: &Selection, survey: bool) -> TrafficWork {
@@ -178,7 +262,7 @@ fn work(observed: &Observed<'_>, selection: &Selection, survey: bool) -> Traffic
             _ => None,
         });
         let (partitions, leaders) = led.unzip();
-        WatchedTopic { topic: name.clone(), partitions, leaders }
+        WatchedTopic { topic: name.clone(), partitions, leaders, groups: Vec::new() }
     });
-    TrafficWork { topics: topics.collect(), survey, interval_seconds: 3 }
+    TrafficWork { topics: topics.collect(), survey, interval_seconds: INTERVAL_SECONDS }
 }

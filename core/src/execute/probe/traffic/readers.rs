@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     arithmetic::{median, scaled},
-    reading::PartitionOffsets,
+    partitions::Seen,
+    reading::{INTERVAL_MILLIS, PartitionOffsets},
 };
 use crate::{
     cluster::BrokerId,
@@ -24,14 +25,18 @@ const DOUBT_MILLIS: u64 = 12_000;
 pub(super) struct Patience {
     /// The records that count as waiting.
     records: u64,
-    /// The shortest wait that is bad.
+    /// The shortest wait that is bad, and the number of usual intervals that are added to it.
     millis: u64,
+    intervals: u64,
 }
 
-/// A group never commits the markers of transactions, so a lag of a few offsets is none.
-pub(super) const GROUP: Patience = Patience { records: 5, millis: 33_000 };
+/// A group never commits the markers of transactions, so a lag of a few offsets is none. By default, Kafka waits 45
+/// seconds for a member that has crashed, and then rebalances. A commit interval can precede that, and one follows it.
+pub(super) const GROUP: Patience = Patience { records: 5, millis: 60_000, intervals: 2 };
 /// By default, Kafka aborts the transaction of a crashed producer after 70 seconds at most.
-pub(super) const TRANSACTION: Patience = Patience { records: 1, millis: 90_000 };
+pub(super) const TRANSACTION: Patience = Patience { records: 1, millis: 90_000, intervals: 0 };
+/// The lag of a partition that markers of transactions can explain.
+const MARKERS: u64 = 2;
 
 /// One offset in each partition of a topic.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -48,11 +53,13 @@ pub(super) struct Reader {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Progress {
     pub(super) leader: BrokerId,
-    offset: u64,
+    pub(super) offset: u64,
+    /// When the offset was read.
+    read: u64,
     /// Whether the offset has changed since the baseline began. Otherwise nobody may be reading the partition.
     moved: bool,
     /// When it last advanced, and how long before that.
-    advanced: Option<u64>,
+    pub(super) advanced: Option<u64>,
     gap: Option<u64>,
     /// Since when records have been waiting, and for how long that has been observed.
     waiting: Option<u64>,
@@ -62,18 +69,20 @@ pub(super) struct Progress {
 
 impl Reader {
     /// Takes a partition's `offset` at `trial.now`. Records wait up to `end`. `first` is the offset in the baseline.
+    /// Returns how far it has advanced.
     pub(super) fn take(
         &mut self,
         row: &PartitionOffsets,
         [offset, end, first]: [Option<u64>; 3],
         patience: Patience,
         Trial { builds, now, .. }: Trial<'_>,
-    ) {
-        let Some(offset) = offset else { return };
+    ) -> u64 {
+        let Some(offset) = offset else { return 0 };
         let moved = first.is_some_and(|first| first != offset);
         let new = Progress { leader: row.leader, offset, moved, ..Progress::default() };
         let track = self.partitions.entry(row.partition).or_insert(new);
-        let is_old = builds.is_old(row.leader);
+        let (is_old, records) = (builds.is_old(row.leader), offset.saturating_sub(track.offset));
+        track.moved |= moved;
         if offset != track.offset {
             if is_old && track.leader == row.leader {
                 self.longest = self.longest.max(now.saturating_sub(track.waiting.unwrap_or(now)));
@@ -95,13 +104,50 @@ impl Reader {
             track.waiting = track.waiting.or(Some(now)).filter(|_| track.lag >= patience.records);
             track.waited = now.saturating_sub(track.waiting.unwrap_or(now));
         }
+        track.read = now;
+        records
+    }
+
+    /// Returns the progress on a partition that the group reads: its offset has moved there, or had nothing to move to
+    /// before the new build came.
+    pub(super) fn progress(&self, partition: i32, seen: &Seen) -> Option<&Progress> {
+        let is_level = |it: &Progress| seen.met.is_some_and(|end| it.offset.saturating_add(MARKERS) >= end);
+        self.partitions.get(&partition).filter(|it| it.moved || is_level(it))
+    }
+
+    /// Returns when a partition's offset was last read.
+    pub(super) fn read_millis(&self, partition: i32) -> Option<u64> {
+        Some(self.partitions.get(&partition)?.read)
+    }
+
+    pub(super) fn has_moved(&self) -> bool {
+        self.partitions.values().any(|it| it.moved)
+    }
+
+    /// Returns whether some offset has advanced twice.
+    pub(super) fn is_timed(&self) -> bool {
+        self.partitions.values().any(|it| it.gap.is_some())
+    }
+
+    /// Returns the records that wait in the partitions where the offset has moved.
+    pub(super) fn waiting(&self) -> u64 {
+        let lags = self.partitions.values().filter(|it| it.moved).map(|it| it.lag.saturating_sub(MARKERS));
+        lags.fold(0, u64::saturating_add)
+    }
+
+    /// Returns the usual time between two advances on the control partitions.
+    fn interval_millis(&self, trial: Trial<'_>) -> Option<u64> {
+        median(self.controls(trial).filter_map(|track| track.gap))
+    }
+
+    fn controls(&self, trial: Trial<'_>) -> impl Iterator<Item = &Progress> {
+        self.partitions.values().filter(move |it| it.moved && trial.builds.is_old(it.leader))
     }
 
     /// Returns how long the offset takes to advance on the control partitions, once a whole interval has been seen.
     pub(super) fn usual_millis(&self, trial: Trial<'_>) -> Option<u64> {
-        let controls = || self.partitions.values().filter(|it| it.moved && trial.builds.is_old(it.leader));
-        let interval = median(controls().filter_map(|track| track.gap))?;
-        Some(controls().map(|track| track.waited).fold(interval.max(self.longest), u64::max))
+        let interval = self.interval_millis(trial)?;
+        Some(self.controls(trial).map(|track| track.waited).fold(interval.max(self.longest), u64::max))
     }
 
     fn on_new_build(&self, trial: Trial<'_>) -> impl Iterator<Item = (&i32, &Progress)> {
@@ -123,8 +169,10 @@ impl Reader {
             move |(id, track)| {
                 let (usual, silence) = (self.usual_millis(trial)?, trial.now.saturating_sub(self.alive));
                 let waited = track.waited.min(trial.now.saturating_sub(self.resumed));
-                let is_stuck =
-                    waited >= patience.millis.max(usual.saturating_mul(2)) && silence <= waited / 2;
+                // On a quiet partition, the time between two commits is mostly that between two records.
+                let interval = self.interval_millis(trial)?.min(self.longest.saturating_add(INTERVAL_MILLIS));
+                let limit = patience.millis.saturating_add(interval.saturating_mul(patience.intervals));
+                let is_stuck = waited >= limit.max(usual.saturating_mul(2)) && silence <= waited / 2;
                 let is_overdue =
                     track.waited >= scaled(usual, 5, 4) && silence <= usual.saturating_add(DOUBT_MILLIS);
                 (is_stuck || is_overdue).then_some((

@@ -5,6 +5,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::cluster::BrokerId;
 
+/// The time between two readings.
+pub(super) const INTERVAL_SECONDS: u32 = 3;
+pub(super) const INTERVAL_MILLIS: u64 = INTERVAL_SECONDS as u64 * 1000;
+
 /// The offsets that a driver has read in one round.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]

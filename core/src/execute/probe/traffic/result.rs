@@ -10,7 +10,7 @@ use crate::{
 
 pub(super) const MAX_PROBLEMS: usize = 50;
 
-/// A partition on a broker with the new build whose traffic is worse than that of the topic's other partitions.
+/// A partition on a broker with the new build whose traffic is worse than on the old build, has stopped, or is unknown.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "camelCase")]
@@ -20,7 +20,8 @@ pub struct TrafficProblem {
     pub broker: BrokerId,
     /// `bad`, or `inconclusive` while it has not lasted long enough.
     pub status: ProbeStatus,
-    /// `writes`, `reads` or `transactions`.
+    /// `writes`, `reads` or `transactions` for one partition; `stopped` for a whole application; `lostEvidence`; or
+    /// `tooFewSamples` while evidence is awaited.
     pub reason: ProbeReason,
     /// The topic.
     pub topic: String,
@@ -32,10 +33,16 @@ pub struct TrafficProblem {
     pub seconds: u32,
     /// The records that were written in that time, or else the records that wait.
     pub records: u32,
-    /// For writes, the fewest records that were expected. Otherwise `None`.
+    /// For writes with a steady share, the fewest records that were expected. Otherwise `None`.
     pub expected: Option<u32>,
     /// A description with these figures, which follows the broker's name.
     pub message: String,
+    /// For a stop, when the new build first served the partition, if that is known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub contact_millis: Option<u64>,
+    /// For a stop, when the application last ran, if that is known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stopped_millis: Option<u64>,
 }
 
 /// The verdict on the applications' traffic.
@@ -56,6 +63,9 @@ pub struct TrafficVerdict {
     pub groups: u32,
     /// At most 50 problems, the bad ones first.
     pub problems: Vec<TrafficProblem>,
+    /// The topics and groups that hold a deployment, sorted. To go on without their evidence, pass them as `disregard`.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub held: Vec<String>,
 }
 
 /// The verdict, and what it adds to the probe's.
@@ -67,6 +77,29 @@ pub(in crate::execute) struct Judged {
 }
 
 impl TrafficProblem {
+    /// Creates an inconclusive problem without figures. `place` is the topic, the partition and the group.
+    pub(super) fn new(
+        broker: BrokerId,
+        reason: ProbeReason,
+        (topic, partition, group): (&str, i32, Option<&str>),
+        message: String,
+    ) -> Self {
+        Self {
+            broker,
+            status: ProbeStatus::Inconclusive,
+            reason,
+            topic: topic.into(),
+            partition,
+            group: group.map(Into::into),
+            seconds: 0,
+            records: 0,
+            expected: None,
+            message,
+            contact_millis: None,
+            stopped_millis: None,
+        }
+    }
+
     pub(super) fn is_same(&self, other: &Self) -> bool {
         (&self.topic, self.partition, self.reason, &self.group)
             == (&other.topic, other.partition, other.reason, &other.group)

@@ -68,33 +68,56 @@ impl Watch {
         if reading.survey {
             return self.choice.take(reading);
         }
-        if baseline.is_none() {
+        let trial = Trial { now: reading.at_millis, ..trial };
+        let is_first = baseline.is_none();
+        if is_first {
             *baseline = self.measure(reading, period, is_late);
         }
-        let (trial, baseline) = (Trial { now: reading.at_millis, ..trial }, baseline.as_ref());
         let mut answers: BTreeMap<BrokerId, bool> = BTreeMap::new();
         for offsets in &reading.topics {
-            let base = baseline.and_then(|baseline| baseline.topics.get(&offsets.topic));
-            let Some(track) = entry(&mut self.topics, &offsets.topic) else { continue };
-            track.take(offsets, base, baseline.map_or(0, |baseline| baseline.millis), trial);
-            let is_busy =
-                |id| base.and_then(|base| base.partitions.get(&id)).is_some_and(|it| it.records > 0);
-            for row in offsets.partitions.iter().filter(|row| is_busy(row.partition)) {
-                *answers.entry(row.leader).or_default() |= row.end.is_some();
+            let period = baseline.as_ref().map_or(0, |baseline| baseline.millis);
+            let base = baseline.as_mut().and_then(|baseline| baseline.topics.get_mut(&offsets.topic));
+            if let Some(base) =
+                base.as_deref().filter(|it| !it.is_control && !trial.disregards(&offsets.topic))
+            {
+                let is_busy = |id| base.partitions.get(&id).is_some_and(|it| it.records > 0);
+                for row in offsets.partitions.iter().filter(|row| is_busy(row.partition)) {
+                    *answers.entry(row.leader).or_default() |= row.end.is_some();
+                }
             }
+            if let Some(track) = entry(&mut self.topics, &offsets.topic) {
+                track.take(offsets, base, period, trial);
+            }
+        }
+        // What has run during a baseline on the new build has outlived it.
+        for flow in baseline.iter_mut().filter(|_| is_first && is_late).flat_map(Measured::flows) {
+            flow.passed.extend(trial.builds.new.keys());
         }
         self.silent =
             answers.into_iter().filter(|(_, has_answered)| !has_answered).map(|(id, _)| id).collect();
-        for problem in self.suspects(trial).into_iter().filter(|it| it.status == ProbeStatus::Bad) {
+        let suspects = self.suspects(baseline.as_ref(), trial);
+        for problem in suspects.into_iter().filter(|it| it.status == ProbeStatus::Bad) {
             if self.failed.len() < MAX_PROBLEMS && !self.failed.iter().any(|known| known.is_same(&problem)) {
                 self.failed.push(problem);
             }
         }
     }
 
-    /// Returns what is wrong now.
-    pub(super) fn suspects(&self, trial: Trial<'_>) -> Vec<TrafficProblem> {
-        self.topics.iter().flat_map(|(topic, track)| track.suspects(topic, trial)).collect()
+    /// Returns the partitions that are worse off than their control partitions now.
+    pub(super) fn suspects(&self, baseline: Option<&Measured>, trial: Trial<'_>) -> Vec<TrafficProblem> {
+        let topics = self.compared(baseline, trial);
+        topics.flat_map(|(topic, track)| track.suspects(topic, trial)).collect()
+    }
+
+    /// Returns the topics whose partitions are compared.
+    pub(super) fn compared(
+        &self,
+        baseline: Option<&Measured>,
+        trial: Trial<'_>,
+    ) -> impl Iterator<Item = (&String, &Track)> {
+        let is_control =
+            move |name| baseline.and_then(|it| it.topics.get(name)).is_some_and(|it| it.is_control);
+        self.topics.iter().filter(move |(name, _)| !is_control(*name) && !trial.disregards(name))
     }
 
     /// Returns the baseline once its period is over, or after a first third without any record.
@@ -115,7 +138,7 @@ impl Watch {
         };
         (is_idle || self.borders.len() > 3).then(|| {
             let (borders, choice) = (core::mem::take(&mut self.borders), core::mem::take(&mut self.choice));
-            Measured::new(&borders, is_late, choice.unwatched)
+            Measured::new(&borders, is_late, choice)
         })
     }
 

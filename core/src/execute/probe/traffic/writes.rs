@@ -5,7 +5,7 @@
 //! lower of the two counts.
 //!
 //! The control partitions are scored in the same way, and also for a surge. If their shares shift, as when a hot key
-//! moves, the topic is erratic. A fall then proves nothing, and only a long silence counts.
+//! moves, the topic is erratic. A fall then proves nothing, and only `silence` judges the topic.
 
 use alloc::{collections::BTreeMap, vec::Vec};
 use serde::{Deserialize, Serialize};
@@ -26,7 +26,7 @@ const SLICE_RECORDS: u64 = 4;
 /// The score grows while a partition gets less than this percentage of what is expected, and by this much in a slice
 /// without any record.
 const TOLERATED: u64 = 70;
-/// The same percentage on an erratic topic.
+/// The same percentage for a partition with a hot key, which may simply go away.
 const SILENT: u64 = 5;
 /// The score of nine slices without a record: 27 seconds of steady traffic.
 const BAD_SCORE: u64 = 9 * TOLERATED;
@@ -35,8 +35,8 @@ const NOISE_FACTOR: u64 = 4;
 /// A control partition with this score, or with a surge in so many slices, makes its topic erratic.
 const SHIFT_SCORE: u64 = 3 * TOLERATED;
 const SHIFT_SURGES: u8 = 2;
-/// An erratic topic needs this many control partitions, and this multiple of the bad score.
-const ERRATIC: usize = 4;
+/// The control partitions that show what a usual share is.
+const MIN_CONTROLS: usize = 4;
 /// A shortfall no longer delays the verdict once its topic has been quiet for so long.
 const QUIET_MILLIS: u64 = 15_000;
 
@@ -47,7 +47,7 @@ pub(super) struct Writes {
     since: u64,
     /// The highest score of a control partition.
     noise: u64,
-    erratic: bool,
+    pub(super) erratic: bool,
     pub(super) partitions: BTreeMap<i32, Shortfall>,
 }
 
@@ -64,7 +64,7 @@ pub(super) struct Shortfall {
     /// In hundredths of a record.
     pub(super) expected: u64,
     pub(super) millis: u64,
-    /// Whether it has been compared while a broker with the new build led it, since its topic became erratic.
+    /// Whether it has been compared while a broker with the new build led it.
     pub(super) judged: bool,
 }
 
@@ -77,8 +77,8 @@ impl Shortfall {
     }
 
     /// Adds a slice. `expected` is in hundredths of a record.
-    fn add(&mut self, records: u64, expected: u64, millis: u64, erratic: bool) {
-        let tolerated = if erratic { SILENT } else { TOLERATED };
+    fn add(&mut self, records: u64, expected: u64, millis: u64, is_hot: bool) {
+        let tolerated = if is_hot { SILENT } else { TOLERATED };
         let percent = scaled(records, 100 * 100 * TOLERATED / tolerated, expected).min(3 * TOLERATED);
         let weighted = |points| scaled(points, expected.min(SLICE_RECORDS * 100), SLICE_RECORDS * 100);
         self.score = self.score.saturating_add(weighted(TOLERATED)).saturating_sub(weighted(percent));
@@ -105,8 +105,11 @@ impl Writes {
         period: u64,
         trial: Trial<'_>,
     ) {
-        let Trial { builds, now, limits } = trial;
-        self.erratic |= base.erratic;
+        let Trial { builds, now, limits, .. } = trial;
+        if self.erratic || base.erratic {
+            *self = Self { erratic: true, ..Self::default() };
+            return;
+        }
         let mut grown = Vec::with_capacity(offsets.partitions.len());
         for row in &offsets.partitions {
             let Some(base) = base.partitions.get(&row.partition) else { continue };
@@ -130,8 +133,7 @@ impl Writes {
         if level.is_some_and(|records| records < SLICE_RECORDS || millis < MIN_SLICE_MILLIS) {
             return;
         }
-        let has_enough = controls().count() >= ERRATIC;
-        let level = level.filter(|_| !self.erratic || has_enough);
+        let has_enough = controls().count() >= MIN_CONTROLS;
         let level = level.zip(median(controls().map(|(before, _)| before)));
         // A few controls need not show where a hot key went.
         let hot = match level {
@@ -151,29 +153,22 @@ impl Writes {
             has_shifted |= is_old && track.is_surging(records, scaled(base.records, level, before));
             let floor = base.floor.saturating_mul(100);
             let expected = scaled(floor, level, before).min(scaled(floor, millis, period));
-            // The hot key of a partition may simply go away.
-            let is_hot = base.records > hot;
             if expected > 0 {
-                track.add(records, expected, millis, self.erratic || is_hot);
+                track.add(records, expected, millis, base.records > hot);
                 track.judged |= is_new;
                 self.noise = self.noise.max(if is_old { track.score } else { 0 });
             }
         }
         self.since = now;
-        if !self.erratic && (has_shifted || self.noise >= SHIFT_SCORE) {
-            (self.erratic, self.noise) = (true, 0);
-            for track in self.partitions.values_mut() {
-                track.clear();
-                track.judged = false;
-            }
+        if has_shifted || self.noise >= SHIFT_SCORE {
+            *self = Self { erratic: true, ..Self::default() };
         }
     }
 
     /// Returns the partitions on the new build that are bad, or on their way there.
     pub(super) fn suspects(&self, trial: Trial<'_>) -> impl Iterator<Item = (i32, &Shortfall, ProbeStatus)> {
-        let factor = if self.erratic { ERRATIC as u64 } else { 1 };
-        let bad = (BAD_SCORE * factor).max(self.noise.saturating_mul(NOISE_FACTOR));
-        let doubtful = (2 * TOLERATED * factor).max(self.noise.saturating_mul(NOISE_FACTOR / 2));
+        let bad = BAD_SCORE.max(self.noise.saturating_mul(NOISE_FACTOR));
+        let doubtful = (2 * TOLERATED).max(self.noise.saturating_mul(NOISE_FACTOR / 2));
         let is_active = trial.now.saturating_sub(self.since) <= QUIET_MILLIS;
         self.partitions.iter().filter_map(move |(id, track)| {
             let status = match track.score {
