@@ -118,7 +118,7 @@ def deploy(
         if not cancel:
             client = probing.client(shared["admin"], session.server, session.command_config, session.timeout)
             shared |= {"probe": "auto" if probe is None else probe, "probe_client": stack.enter_context(client)}
-            shared |= {"traffic": probing.traffic}
+            shared |= {"traffic": probing.traffic, "disregard": probing.disregard}
         from ...kafka import deploy as run
 
         step = run(

@@ -75,6 +75,7 @@ def probe(
             duration_seconds=duration_seconds,
             thresholds=probing.thresholds,
             traffic=probing.traffic is not False,
+            disregard=probing.disregard,
             baseline=stored,
             measures_baseline=save_baseline is not None,
             **shared,

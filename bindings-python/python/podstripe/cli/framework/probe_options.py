@@ -77,6 +77,10 @@ class ProbeOptions:
             show_default=False,
         ),
     ] = None
+    disregard: Annotated[
+        list[str] | None,
+        option("--disregard", "A topic or group whose traffic does not count. Repeatable.", PROBE, metavar="NAME"),
+    ] = None
     limits: Thresholds = field(default_factory=Thresholds)
 
     @property

@@ -12,12 +12,12 @@ from typing import Generic, TypeVar
 from ... import ApplyStep, DeployStep, Impact, ProbeStep
 from ..layout.byte_counts import size_text
 from ..layout.listing import ids
-from ..layout.page import BLANK, Tone, open_page, write_bytes
+from ..layout.page import BLANK, Tone, open_page, say, write_bytes
 from ..layout.summary import Fact, write_summary
 from .impact import cost_facts, timed
 from .rollout import write_restart_steps
 from .sections.disks import write_disks
-from .sections.evidence import TONES as VERDICT_TONES, write_evidence, write_warnings
+from .sections.evidence import TONES as VERDICT_TONES, hold_options, write_evidence, write_warnings
 from .sections.findings import verdict_line, write_findings, write_not_checked
 
 Step = TypeVar("Step", ApplyStep, DeployStep, ProbeStep)
@@ -184,10 +184,22 @@ class ProbeLog(_ProbedLog[ProbeStep]):
             self._write_table(step, is_final=True)
         verdict = "good" if step.status == "done" else "bad" if step.evidence.status == "bad" else "inconclusive"
         self._page.paragraph(f"{verdict}: {step.message}", VERDICT_TONES[verdict])
+        if verdict == "inconclusive" and (options := hold_options(step.evidence)):
+            say(f"if the build is not the cause, run the same command with {options}")
 
 
 class DeployLog(_ProbedLog[DeployStep]):
     """The report of `deploy`."""
+
+    _held = ""
+
+    def write_progress(self, step: DeployStep) -> None:
+        """Also says how to end a hold, when it begins."""
+        super().write_progress(step)
+        held = hold_options(step.evidence) if step.status == "waiting" else ""
+        if held and held != self._held:
+            _say_choices(held, "press Ctrl-C and ")
+        self._held = held
 
     def write_review(self, step: DeployStep) -> None:
         """Writes what the deployment will do next."""
@@ -211,3 +223,10 @@ class DeployLog(_ProbedLog[DeployStep]):
                 "old build": step.remaining,
             }
             write_summary(self._page, [Fact(label, ids(brokers)) for label, brokers in builds.items() if brokers])
+        if step.status == "stopped" and self._held:
+            _say_choices(self._held)
+
+
+def _say_choices(options: str, first: str = "") -> None:
+    say(f"to undo the deployment, {first}run the same command with --cancel, and with --undo COMMAND if it has none")
+    say(f"to go on, if the build is not the cause, {first}run the same command with {options}")

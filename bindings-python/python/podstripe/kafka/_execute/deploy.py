@@ -61,7 +61,8 @@ def deploy(
     another `KafkaAdminClient`, or else those of `admin`. Giving that client implies `probe=True`.
 
     With `traffic`, the applications' offsets are compared on both builds, and a bad verdict fails the deployment. The
-    default is to do that if the probe is asked for, even if it turns out not to be permitted.
+    default is to do that if the probe is asked for, even if it turns out not to be permitted. An application that stops
+    at its first contact with the build holds the deployment, unless `disregard` names its topic or group.
 
     The state is kept in the file `journal`, and a call with the same file resumes the deployment. `confirm` is asked
     before the first restart and after the soak. Without it, the deployment ends after the soak unless `promote=True`.

@@ -31,6 +31,12 @@ def _refresh(admin: Any) -> None:
     refresh_brokers(admin)
 
 
+def _hidden_facts(reader: KafkaPython, visible: set[str]) -> dict[str, Any]:
+    """Returns the fields of a snapshot that say whether the user sees all topics."""
+    names = sorted(reader._hidden_topics(visible))
+    return {"topicNames": names, "unknown": [fact for fact in reader.unknown if fact["what"] == "hiddenTopics"]}
+
+
 class ProbeObserver:
     """Reads only the brokers and the topics that the probe uses, so that a step costs the same on any cluster."""
 
@@ -38,6 +44,7 @@ class ProbeObserver:
         self.watched: Collection[str] | None = ()
         """The applications' topics to read, or `None` for all."""
         self._constant: dict[str, Any] | None = None
+        self._hidden: dict[str, Any] = {}
 
     def snapshot(self, admin: Any) -> str:
         """Returns a snapshot. The published rule, and which brokers are cordoned, are read once."""
@@ -46,8 +53,10 @@ class ProbeObserver:
         self._constant = self._constant or reader.empty_log_dirs() | reader.rule({})
         names = None if self.watched is None else [PROBE_TOPIC, *COORDINATOR_TOPICS, *self.watched]
         topics = [topic for topic in admin.describe_topics(names) if topic["partitions"]]
+        if names is None:
+            self._hidden = self._hidden or _hidden_facts(reader, {topic["name"] for topic in topics})
         cluster = {"clusterId": reader._cluster["cluster_id"], "brokers": reader._cluster["brokers"]}
-        text: str = _native.call("snapshot", {**cluster, "topics": topics, **self._constant})
+        text: str = _native.call("snapshot", {**cluster, "topics": topics, **self._constant, **self._hidden})
         return text
 
 

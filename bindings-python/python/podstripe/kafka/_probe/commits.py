@@ -9,10 +9,10 @@ from collections.abc import Awaitable, Callable, Collection
 from typing import Any
 
 from kafka.errors import GroupAuthorizationFailedError
-from kafka.protocol.admin import ListGroupsRequest
+from kafka.protocol.admin import DescribeClusterRequest, ListGroupsRequest
 from kafka.protocol.consumer import OffsetFetchRequest
 
-from .._reader import PROBE_TOPIC
+from .._reader import PROBE_TOPIC, PROBES
 
 Watched = dict[str, list[int]]
 """The partition ids of each topic."""
@@ -22,6 +22,10 @@ MAX_GROUPS, MAX_OFFSETS = 100, 4_000
 SEARCHED_GROUPS, SEARCHED_OFFSETS = 50, 1_000
 """In each round, the search for more groups ends at the first of these limits."""
 LIST_SECONDS = 15
+COMMITTING = ("consumer", "streams", "")
+"""The protocol types of groups that commit offsets. A group without members that assigns partitions itself has none."""
+DESCRIBE = 8
+"""The code of that operation in Kafka's access control."""
 
 
 class Commits:
@@ -37,6 +41,11 @@ class Commits:
         """The coordinator of each group that this user may not describe."""
         self._is_full = False
         self._groups_left, self._offsets_left = 0, 0
+        self._shared: dict[int, int] = {}
+        """The number of share groups of each coordinator."""
+        self._may_be_hidden: bool | None = None
+        self.preferred: Collection[str] = ()
+        """The groups of the baseline. They are searched first, and replace others at the limit."""
 
     @property
     def problem(self) -> str | None:
@@ -44,7 +53,11 @@ class Commits:
         if self._denied:
             count = "1 group is" if len(self._denied) == 1 else f"{len(self._denied)} groups are"
             return f"{count} not watched: this user needs Describe on groups"
-        return f"only {len(self._followed)} groups are watched, which is the limit" if self._is_full else None
+        if self._may_be_hidden:
+            return "Kafka hides the groups that this user may not describe, so their progress is not watched"
+        if self._is_full:
+            return f"only {len(self._followed)} groups are watched, which is the limit"
+        return "share groups are not watched" if any(self._shared.values()) else None
 
     def plan(self, brokers: Collection[int]) -> list[int]:
         """Begins a round, and returns the brokers to call `read` for."""
@@ -79,11 +92,22 @@ class Commits:
         if response is None or response.error_code:
             return response is not None
         groups = [it for it in response.groups if not it.group_id.startswith(PROBE_TOPIC)]
-        groups.sort(key=lambda group: group.group_state == "Empty")
+        groups.sort(key=lambda group: (group.group_id not in self.preferred, group.group_state == "Empty"))
         self._relocate(broker, {group.group_id for group in groups})
-        self._unsearched[broker] = deque(it.group_id for it in groups if it.protocol_type in ("consumer", ""))
+        self._unsearched[broker] = deque(it.group_id for it in groups if it.protocol_type in COMMITTING)
+        self._shared[broker] = sum(it.protocol_type == "share" for it in groups)
         self._listed_at[broker] = time.monotonic()
+        if self._may_be_hidden is None:
+            self._may_be_hidden = await self._hides_groups(broker)
         return True
+
+    async def _hides_groups(self, broker: int) -> bool | None:
+        """Kafka lists all groups only to a user who may describe either the cluster or any group."""
+        response = await self._ask(broker, OffsetFetchRequest(group_id=PROBES[0], topics=[], max_version=7))
+        if response is None or response.error_code != GroupAuthorizationFailedError.errno:
+            return None if response is None else False
+        response = await self._ask(broker, DescribeClusterRequest(include_cluster_authorized_operations=True))
+        return response is None or DESCRIBE not in (response.authorized_operations or ())
 
     def _relocate(self, broker: int, listed: set[str]) -> None:
         """Records which groups a broker coordinates, and forgets those that it no longer lists."""
@@ -125,8 +149,13 @@ class Commits:
         return True
 
     def _follow(self, broker: int, group: str, topics: dict[str, int]) -> None:
-        others = [sum(each.values()) for id, (_, each) in self._followed.items() if id != group] if topics else []
-        if len(others) >= MAX_GROUPS or sum(others) + sum(topics.values()) > MAX_OFFSETS:
+        while topics:
+            others = {id: sum(each.values()) for id, (_, each) in self._followed.items() if id != group}
+            if len(others) < MAX_GROUPS and sum(others.values()) + sum(topics.values()) <= MAX_OFFSETS:
+                self._followed[group] = broker, topics
+                return
             self._is_full = True
-        elif topics:
-            self._followed[group] = broker, topics
+            spare = next((id for id in others if id not in self.preferred), None)
+            if spare is None or group not in self.preferred:
+                return
+            del self._followed[spare]

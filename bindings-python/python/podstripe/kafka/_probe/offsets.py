@@ -39,6 +39,7 @@ class Watcher:
         """Reads these partitions from the next round on."""
         is_first, self._addresses = self._work is None, addresses
         leaders = {it.topic: dict(zip(it.partitions, it.leaders, strict=True)) for it in work.topics}
+        self._commits.preferred = {group for it in work.topics for group in it.groups or ()}
         self._work = leaders, work.survey, work.interval_seconds
         if is_first:
             self._loop.start(self._read_forever)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 from collections.abc import Iterable
 
 from .... import ProbedBroker, ProbeVerdict
@@ -20,6 +21,8 @@ REASONS = {
     "writes": "writes fell",
     "reads": "a group stopped",
     "transactions": "open transaction",
+    "stopped": "an application stopped",
+    "lostEvidence": "lost evidence",
 }
 
 
@@ -47,6 +50,12 @@ def write_warnings(page: Page, warnings: Iterable[str]) -> None:
     """Writes what the verdict does not cover."""
     for warning in warnings:
         page.paragraph(f"warning: {warning}", Tone.WARNING)
+
+
+def hold_options(verdict: ProbeVerdict | None) -> str:
+    """Returns the options that end a hold, quoted for a shell, or an empty text without a hold."""
+    names = verdict.traffic.held or () if verdict is not None and verdict.traffic is not None else ()
+    return shlex.join(f"--disregard={name}" for name in names)
 
 
 def _millis(latency: int | None) -> Span:
