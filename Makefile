@@ -280,10 +280,14 @@ test-slow: $(VENV)/test.group python js
 	$(BIN)/pytest -q -m slow tests/parity
 
 # Live experiments, which together take hours. CLUSTERS_AT_ONCE clusters run side by side.
-.PHONY: kafka-builds kafka-enforce kafka-soaks kafka-containment kafka-upgrade synthetic-soaks
+.PHONY: kafka-applications kafka-builds kafka-enforce kafka-soaks kafka-containment kafka-upgrade synthetic-soaks
 CLUSTERS_AT_ONCE ?= 1
 LONG_RUN = $(BIN)/pytest --disable-warnings -n $(CLUSTERS_AT_ONCE)
-kafka-builds kafka-enforce kafka-soaks kafka-containment kafka-upgrade: $(VENV)/test.group python jvm
+kafka-applications kafka-builds kafka-enforce kafka-soaks kafka-containment kafka-upgrade: $(VENV)/test.group python jvm
+
+# RECORD_TRACES=1 also records tests/traces.
+kafka-applications:
+	$(LONG_RUN) -rP tests/live/long/test_applications.py
 
 kafka-builds:
 	$(LONG_RUN) tests/live/long/test_bad_builds.py
@@ -302,7 +306,7 @@ kafka-upgrade:
 
 # The error rates of the probe's verdict.
 synthetic-soaks:
-	APPLY_RUNS=10000 cargo test -q --release --test it execute::soaks -- --ignored --nocapture
+	APPLY_RUNS=10000 cargo test -q --release --test it -- execute::soaks execute::holds --ignored --nocapture
 
 # Builds and checks the packages for every platform. Nothing is uploaded.
 .PHONY: release-check msrv test-bundlers test-wheels

@@ -1,5 +1,6 @@
-"""Applications that run beside a deployment, on confluent-kafka. They ignore errors, and go on."""
+"""Applications that run beside a deployment, on confluent-kafka. Most ignore errors, and go on."""
 
+import itertools
 import os
 import random
 import threading
@@ -87,6 +88,34 @@ def reader(bootstrap, group, topic, commit_seconds=5, lifetime=float("inf"), dow
                     except KafkaException:
                         ended.wait(0.3)
             ended.wait(downtime)
+
+    return read
+
+
+def plain_writer(bootstrap, topic, partitions, client_id=CLIENT_ID):
+    """Writes ten records of zeros a second, to one partition after the other, and waits for each."""
+
+    def write(ended):
+        with producing(bootstrap, **{"client.id": client_id, "message.timeout.ms": 300_000}) as producer:
+            for partition in itertools.cycle(range(partitions)):
+                producer.produce(topic, bytes(1200), partition=partition)
+                while producer.flush(0.3) and not ended.is_set():
+                    pass
+                if ended.wait(0.1):
+                    return
+
+    return write
+
+
+def strict_reader(bootstrap, group, topic):
+    """Reads in a group, and exits at the first record that `plain_writer` did not write."""
+
+    def read(ended):
+        with closing(Consumer(settings(bootstrap) | {"group.id": group})) as consumer:
+            consumer.subscribe([topic])
+            while not ended.is_set():
+                if any(not it.error() and any(it.value()) for it in consumer.consume(1000, 0.3)):
+                    return
 
     return read
 

@@ -1,6 +1,7 @@
 """Bad builds, and a deployment of one with the default options."""
 
 import json
+import os
 import re
 import signal
 import time
@@ -34,6 +35,8 @@ class Build:
     connection: str = "--bootstrap-server $KAFKA"
     rejects: Any = None
     """Selects the requests that never reach the broker."""
+    faults: Any = None
+    """Selects the requests that `fault` applies to."""
     freezes: tuple = ()
     """For how many seconds the broker is frozen, and then runs."""
     has_application: bool = False
@@ -111,13 +114,26 @@ BUILDS = {
     ),
 }
 
+STOPPING = {
+    "writer": Build("rejects the writes of one client", "the writes to orders", rejects=of_client(CLIENT_ID, PRODUCE)),
+    "reader": Build(
+        "corrupts the fetches of one client",
+        "the reads of group billing on orders",
+        fault=flipping_a_bit,
+        faults=of_client(CLIENT_ID, FETCH),
+    ),
+}
+"""Builds that stop `plain_writer` or `strict_reader` on all partitions."""
+
 
 def settings_of(build, cluster, broker, proxies):
     """Returns what a build changes in a broker's configuration."""
     if broker not in build.brokers:
         return {}
     if build.fault or build.rejects:
-        port = proxies.enter_context(closing(Proxy(cluster.ports[broker], build.fault, build.rejects))).port
+        port = proxies.enter_context(
+            closing(Proxy(cluster.ports[broker], build.fault, build.rejects, build.faults))
+        ).port
     else:
         port = free_port() if build.has_closed_port else cluster.ports[broker]
     return build.settings | {"advertised.listeners": cluster.listeners(broker, port)}
@@ -137,25 +153,39 @@ def steps_in(file):
     return [json.loads(step) | {"at": float(at)} for at, step in lines]
 
 
-def deploy(shell, build, options="", status=1):
-    """Deploys a build with an undo command. Returns the steps, the restarted brokers, and when a signal was sent."""
+def held_by(step):
+    """Returns the topics and groups that hold a deployment."""
+    return ((step.get("evidence") or {}).get("traffic") or {}).get("held", [])
+
+
+def deploy(shell, build, options="", status=1, program="podstripe", interrupts=lambda _: False, proxies=None):
+    """Deploys a build with an undo command. Returns the steps, the restarted brokers, and when a signal was sent.
+
+    `interrupts` gets the steps so far, and returns whether to press Ctrl-C. The build's proxies end with the command,
+    unless `proxies` is an exit stack for them.
+    """
     cluster, log, restarted, signalled = shell.cluster, shell.folder / "steps", [], []
     commands = "--exec 'deploy-broker {broker} new' --undo 'deploy-broker {broker}'"
     stamp = "while read -r step; do printf '%s %s\\n' $EPOCHREALTIME \"$step\"; done"
 
     def serve():
-        for broker in shell.serve_restarts(lambda broker: settings_of(build, cluster, broker, proxies)):
+        for broker in shell.serve_restarts(lambda broker: settings_of(build, cluster, broker, proxies or own)):
             restarted.append(broker)
             if build.freezes and cluster.builds[broker]:
                 Thread(target=freeze_repeatedly, args=(cluster.processes[broker], *build.freezes), daemon=True).start()
-        is_soaking = any(step["message"] == "watching the canary pod" for step in steps_in(log))
+        steps = steps_in(log)
+        if steps and not signalled and interrupts(steps):
+            signalled.append(time.time())
+            os.kill(int(shell.read("pid")), signal.SIGINT)
+        is_soaking = any(step["message"] == "watching the canary pod" for step in steps)
         if build.signal and is_soaking and not signalled:
             signalled.append(time.time())
             cluster.disable(*build.brokers, by=build.signal)
 
-    with ExitStack() as proxies:
-        command = f"podstripe deploy {build.connection} {RULE} {commands} --yes --json {options} | {stamp} > steps"
-        shell(command, status=status, meanwhile=serve, seconds=900)
+    log.unlink(missing_ok=True)
+    with ExitStack() as own:
+        command = f"{program} deploy {build.connection} {RULE} {commands} --yes --json {options}"
+        shell(f"(echo $BASHPID > pid; exec {command}) | {stamp} > steps", status=status, meanwhile=serve, seconds=900)
     return steps_in(log), restarted, signalled
 
 

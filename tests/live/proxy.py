@@ -24,12 +24,13 @@ def read_frame(stream):
 class Proxy:
     """Passes each response through `fault(api_key, frame)`, which returns a frame, or `None` to disconnect.
 
-    A request for which `rejects(request)` holds never reaches the broker.
+    A request for which `rejects(request)` holds never reaches the broker. With `faults`, only the responses to the
+    requests that it matches are changed.
     """
 
-    def __init__(self, broker_port, fault=None, rejects=None):
+    def __init__(self, broker_port, fault=None, rejects=None, faults=None):
         self.broker_port, self.fault = broker_port, fault or (lambda _, frame: frame)
-        self.rejects = rejects or (lambda _: False)
+        self.rejects, self.faults = rejects or (lambda _: False), faults or (lambda _: True)
         self.listener = socket.create_server(("127.0.0.1", 0))
         self.port = self.listener.getsockname()[1]
         Thread(target=self.accept, daemon=True).start()
@@ -48,7 +49,11 @@ class Proxy:
                     if self.rejects(request := read_frame(requests)):
                         return
                     broker.sendall(request)
-                    if (response := self.fault(int.from_bytes(request[4:6]), read_frame(responses))) is None:
+                    response = read_frame(responses)
+                    if (
+                        self.faults(request)
+                        and (response := self.fault(int.from_bytes(request[4:6]), response)) is None
+                    ):
                         return
                     client.sendall(response)
 
@@ -64,9 +69,8 @@ def closing_on(api_key, share=1):
 
 
 def of_client(client_id, api_key):
-    """Matches one kind of request from one client."""
-    header = len(client_id).to_bytes(2) + client_id.encode()
-    return lambda request: int.from_bytes(request[4:6]) == api_key and request[12:].startswith(header)
+    """Matches one kind of request from the clients whose id starts like this."""
+    return lambda request: int.from_bytes(request[4:6]) == api_key and request[14:].startswith(client_id.encode())
 
 
 def delaying(seconds, share=1):

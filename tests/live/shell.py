@@ -70,6 +70,15 @@ class Shell:
         self(f"kafka-topics.sh --create --topic {topic} --replica-assignment {placed} --bootstrap-server $KAFKA")
         return placed
 
+    def create_striped(self, topic: str, partitions: int) -> None:
+        """Creates an isolated topic in which broker 4 leads partition 9, broker 5 partition 19, and so on."""
+        rows = [
+            [4 + (id // 10 + at) % 3 if id % 10 == 9 else 1 + (id + at) % 3 for at in range(3)]
+            for id in range(partitions)
+        ]
+        placed = ",".join(":".join(map(str, row)) for row in rows)
+        self(f"kafka-topics.sh --create --topic {topic} --replica-assignment {placed} --bootstrap-server $KAFKA")
+
     def delete(self, topics: list[str]) -> None:
         """Deletes topics, after clearing their configs.
 

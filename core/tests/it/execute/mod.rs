@@ -20,6 +20,7 @@ mod soaks;
 mod stalls;
 mod stops;
 mod stored;
+mod traces;
 mod traffic;
 mod undo;
 mod watched_deploy;
