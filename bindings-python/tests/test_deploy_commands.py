@@ -12,10 +12,12 @@ from types import SimpleNamespace
 
 import pytest
 from kafka_admins import kafka_python
+from prometheus_client import CollectorRegistry, Counter, start_http_server
 from test_cli import KAFKA, podstripe
 
 from podstripe import ClusterAction, deploy_step, probe_step, probe_verdict
 from podstripe.cli.framework.probe_options import Thresholds
+from podstripe.cli.reports.execution import DeployLog
 from podstripe.kafka import ExecutionError, deploy, read
 from podstripe.kafka._connection import environment
 from podstripe.kafka._connection.options import client_options
@@ -178,3 +180,35 @@ def test_every_threshold_option_is_one_of_the_core(name):
 def test_options_are_checked_before_connecting(arguments, problem):
     ended = podstripe("deploy", "--bootstrap-server", "127.0.0.1:1", "--exec", "true {broker}", *arguments)
     assert ended.code == 2 and problem in ended.err
+
+
+def test_the_example_check_fails_once_the_application_counts_an_error(root, tmp_path):
+    registry = CollectorRegistry()
+    errors = Counter("produce_errors", "Writes that failed.", ["topic"], registry=registry)
+    errors.labels("orders").inc(7)
+    server, _ = start_http_server(0, "127.0.0.1", registry)
+
+    def check(counter="produce_errors_total"):
+        example, url = root / "examples/python/check_errors.py", f"http://127.0.0.1:{server.server_port}/metrics"
+        ended = subprocess.run([sys.executable, example, url, counter, tmp_path / "n"], capture_output=True, text=True)
+        return ended.returncode, ended.stderr
+
+    with server:
+        assert check() == check() == (0, "")
+        assert check("other")[0] == 1
+        errors.labels("clicks").inc()
+        assert check() == (1, "produce_errors_total went from 7 to 8\n")
+        server.shutdown()
+    assert check()[0] == 1
+
+
+def test_a_hold_is_shown_once_with_the_options_that_end_it(capfd):
+    traffic = SimpleNamespace(held=["-orders", "billing $(x)"])
+    evidence = SimpleNamespace(traffic=traffic, brokers=())
+    step = SimpleNamespace(status="waiting", message="held", evidence=evidence, seconds_left=None, probing=None)
+    log = DeployLog(False)
+    log.write_progress(step)
+    log.write_progress(step)
+    undo, go_on = capfd.readouterr().err.splitlines()
+    assert "with --cancel, and with --undo COMMAND" in undo
+    assert go_on.endswith("with --disregard=-orders '--disregard=billing $(x)'")
