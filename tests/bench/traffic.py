@@ -53,6 +53,8 @@ class Simulated(Watcher):
                 return [row(partition_index=each.partition_index, offset=end) for each in it.partitions]
 
             return ListOffsetsResponse(topics=[topic(name=it.name, partitions=rows(it)) for it in request.topics])
+        if not request.group_id.isdigit():
+            return OffsetFetchResponse()
         number, topic = self.topics - 1 - int(request.group_id), OffsetFetchResponse.OffsetFetchResponseTopic
         row, offset = topic.OffsetFetchResponsePartition, self.second * number
         rows = [row(partition_index=id, committed_offset=offset, metadata="") for id in range(SIZE)]
