@@ -149,7 +149,7 @@ export interface AuditRequest {
   allowEmpty?: boolean | null;
   /** The disk use in percent above which a log directory is reported. Needs disk capacities. Defaults to 90. */
   maxDiskPercent?: number | null;
-  /** Whether to suggest no remedies. Testing them takes several times as long as the rest of the audit. */
+  /** Whether to suggest no remedies, which saves some time. */
   skipRemedies?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;

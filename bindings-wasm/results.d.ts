@@ -175,6 +175,7 @@ export type FindingCode =
   | "DIRECTORY_NEARLY_FULL"
   | "DIRECTORY_SKEW"
   | "DISK_FULL"
+  | "DISK_GROWTH"
   | "DISK_NEARLY_FULL"
   | "DISK_PEAK"
   | "DUPLICATE_REPLICA"
@@ -236,6 +237,7 @@ export type FindingCode =
   | "QUORUM_IN_POD"
   | "QUORUM_UNKNOWN"
   | "RACKS_NARROW"
+  | "RACKS_UNBALANCED"
   | "RACKS_UNKNOWN"
   | "REASSIGNMENT_IN_FLIGHT"
   | "REASSIGNMENT_STUCK"
@@ -252,6 +254,7 @@ export type FindingCode =
   | "RULE_UNKNOWN"
   | "RUN_UNFINISHED"
   | "SHARED_TOPIC_ISOLATED"
+  | "SHORTER_PLAN"
   | "SIMILAR_LABELS"
   | "SINGLE_REPLICA"
   | "SIZES_UNKNOWN"
@@ -261,6 +264,7 @@ export type FindingCode =
   | "TOPIC_MARKED_FOR_DELETION"
   | "UNAVAILABLE_BROKER"
   | "UNAVAILABLE_BROKER_KEPT"
+  | "UNDERUSED_BROKER"
   | "UNDER_MIN_ISR"
   | "UNDER_REPLICATED"
   | "UNKNOWN_BROKER"
@@ -1121,13 +1125,15 @@ export interface Cause {
   findings: Partial<Record<FindingCode, number>>;
   /** The recommended action, or `null` if none is known to work. */
   advice: string | null;
-  /** The call that plans the fix, or `null` if no plan clears the findings now without adding a worse one. */
+  /** The call that plans the fix, or `null` if no plan is known to help now without adding a worse finding. */
   remedy: Remedy | null;
+  /** Whether the remedy is proven to clear the findings, or `null` without a remedy. Otherwise, audit again after it. */
+  remedyProven?: boolean;
 }
 /** A suggested fix: a planning call and its arguments other than the brokers, current topics and rules. */
 export interface Remedy {
-  /** The call: `drain`, `fill`, `fix`, `isolate`, `changeReplicationFactor`, `balanceLeaders` or `elect`. */
-  call: "drain" | "fill" | "fix" | "isolate" | "changeReplicationFactor" | "balanceLeaders" | "elect";
+  /** The call: `drain`, `fill`, `fix`, `isolate`, `changeReplicationFactor`, `balanceLeaders`, `elect` or `rebalance`. */
+  call: "drain" | "fill" | "fix" | "isolate" | "changeReplicationFactor" | "balanceLeaders" | "elect" | "rebalance";
   /** The brokers to drain or fill, sorted by id. */
   brokerIds?: number[];
   /** The target replication factor, or `null` if the call takes none. */
@@ -1136,6 +1142,8 @@ export interface Remedy {
   topics?: string[];
   /** Whether to include internal topics. `null` uses the call's default. */
   internalTopics?: boolean;
+  /** Whether `rebalance` stops once the bytes are even. `null` uses the call's default. */
+  bytesOnly?: boolean;
 }
 /** A plan with the fewest moves. */
 export interface Reassigned {
@@ -1732,7 +1740,7 @@ export interface RecommendedChoice {
   podLoadPercentNumber: Percentage;
   /** The topics that are not exempt and get no canary partition, sorted. */
   topicsWithout: string[];
-  /** The first error or warning of each kind that `preflight` and `isolate` report for the choice. */
+  /** The first error or warning of each kind that `preflight` and `isolate` report for the choice, what it strains, and what `audit` reports about balance and disks after the plan. */
   findings: Finding[];
   /** The contents of `pods.json`, which assigns every broker to a pod. */
   podsJson: string;
@@ -1746,6 +1754,14 @@ export interface RecommendedChoice {
   coverage: Coverage;
   /** What the choice does better than the current pod and rule. Its cost is the data to copy. Empty without a current pod. */
   gains: string[];
+  /** The fullest disk today among those of known use, or `null` if there is none. */
+  fullestDiskBefore: FullestDisk | null;
+  /** The use of the fullest disk after the plan, as a percentage of today's. Without capacities, disks count as equal. */
+  peakLoadPercent: string;
+  /** `peakLoadPercent` as a number. */
+  peakLoadPercentNumber: Percentage;
+  /** How evenly the racks are used, or `null` unless at least two hold data. */
+  rackBalance: RackBalance | null;
 }
 /** The partitions that a bad build in the pod can reach. */
 export interface PodExposure {
@@ -1784,6 +1800,17 @@ export interface Coverage {
   topics: Share;
   /** The kinds of topic in the cluster of which none has a canary partition, sorted: `compacted`, `tiered`, `compression zstd` and the like, and `replication factor 2` and the like. */
   kindsWithout: string[];
+}
+/** The disk use of the fullest rack as a percentage of that of the emptiest. Without capacities, disks count as equal. */
+export interface RackBalance {
+  /** Today, over all brokers. */
+  beforePercent: string;
+  /** `beforePercent` as a number. */
+  beforePercentNumber: Percentage;
+  /** After the plan, over the brokers outside the pod. */
+  afterPercent: string;
+  /** `afterPercent` as a number. */
+  afterPercentNumber: Percentage;
 }
 /** Whether a pod size works with an interval. */
 export interface GridCell {

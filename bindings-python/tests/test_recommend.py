@@ -104,8 +104,14 @@ def test_nothing_works_only_if_exhaustive_search_agrees(first):
 def test_no_pod_of_the_same_size_copies_much_less(racks, seed):
     stock = Stock(seed, racks, use=0.2, voters=(1, 2, 3))
     best = load(stock.snapshot()).recommend().choices[0]
-    least = min(stock.bytes_to_copy(pod, best.interval) for pod in plausible_pods(stock, len(best.pod_brokers)))
-    assert least <= best.bytes_moved <= least * 1.05
+    pods = plausible_pods(stock, len(best.pod_brokers))
+    least, pod = min((stock.bytes_to_copy(pod, best.interval), list(pod)) for pod in pods)
+    assert least <= best.bytes_moved
+    # Copying more must buy an emptier disk.
+    cheapest = load(stock.snapshot()).recommend(include=pod, pod_size=len(pod), interval=best.interval).choices
+    assert best.bytes_moved <= least * 1.05 or all(
+        other.peak_load_percent_number > 1.03 * best.peak_load_percent_number for other in cheapest
+    )
 
 
 def test_a_large_cluster_gets_a_pod_without_warnings_and_alternatives():
@@ -115,7 +121,6 @@ def test_a_large_cluster_gets_a_pod_without_warnings_and_alternatives():
     inside, size = sum(weights[key] for key in weights if stock.is_canary(key, best.interval)), len(best.pod_brokers)
     assert 0.5 < inside / size / ((sum(weights.values()) - inside) / (60 - size)) < 1.1
     assert best.tradeoff == "evenLoad" and size > 3 and all(each.severity == "info" for each in best.findings)
-    assert len(best.pod_brokers) % 3 == 0
     assert others and len({(each.pod_brokers, each.interval) for each in [best, *others]}) == len(others) + 1
     for each in others:
         assert {
@@ -169,7 +174,7 @@ def test_it_says_which_brokers_to_add(racks, more, advice):
 def test_the_advised_exposure_works():
     cluster = load(Stock(3, (2, 2, 2), use=0.9).snapshot())
     found = cluster.recommend()
-    advice = re.search(r"disks.*add \d+ brokers? in rack.*accept (\d+)%", reason(found))
+    advice = re.search(r"disks.*add \d+ brokers? in each rack.*accept (\d+)%", reason(found))
     assert advice and found.nearest.after.partitions.part * 10 > found.nearest.after.partitions.whole
     assert {cell.obstacle for cell in found.grid} >= {"disks", "exposure", "replicationFactor"}
     assert cluster.recommend(max_exposure_percent=int(advice[1])).choices

@@ -33,6 +33,8 @@ RELEASED: dict[str, list[str]] = {
     for release in ("282523e7", "17026986", "900cf7f")
     for name, facts in json.loads((ROOT / f"tests/compat/releases/{release}/python.json").read_bytes()).items()
 }
+# The newest release has the positions of the arguments that were added since.
+NEWEST: dict[str, list[str]] = json.loads((ROOT / "tests/compat/releases/282523e7/python.json").read_bytes())
 SCALARS = {"integer": "int", "string": "str", "boolean": "bool", "null": "None"}
 # Types that are not generated. Broker and Group are also inputs, and accept more than results contain.
 MAPPED = {
@@ -132,6 +134,8 @@ def _class(core: Core, name: str) -> str:
     # Sizes are integers in Python, and need no second field.
     node, facts = without(core.types[name], "SafeInteger"), "\n".join(RELEASED.get(f"podstripe.{name}", ()))
     positions = {key: int(at) for key, at in re.findall(r"takes (\w+) at (\d+)", facts)}
+    newest = "\n".join(NEWEST.get(f"podstripe.{name}", ()))
+    order = {key: int(at) for key, at in re.findall(r"takes (\w+) at (\d+)", newest)}
     defaults = dict(re.findall(r"defaults (\w+)=(.*)", facts))
     properties = node["properties"] | (core.types["UnplacedTopic"]["properties"] if name == "ExplainedTopic" else {})
     inherited = core.types.get(BASES.get(name, ""), {}).get("properties", {})
@@ -154,7 +158,7 @@ def _class(core: Core, name: str) -> str:
             kind += " | None"
         if key not in inherited:
             line = f"    {own}: {kind}{default and ' = '}{default}\n{_docstring(schema, '    ')}"
-            fields.append((positions.get(own, len(positions) + bool(default) + is_number), line))
+            fields.append((order.get(own, len(order) + bool(default) + is_number), line))
     body = "".join(line for _, line in sorted(fields, key=lambda each: each[0]))
     is_result = name in (*map(target, core.calls.values()), "ClusterSummary")
     bases = ", ".join(filter(None, (BASES.get(name), "Answer" * is_result)))

@@ -256,6 +256,7 @@ from ._results.recommendation import (
     GridCell as GridCell,
     PodExposure as PodExposure,
     PropertiesFile as PropertiesFile,
+    RackBalance as RackBalance,
     Recommendation as Recommendation,
     RecommendedChoice as RecommendedChoice,
 )

@@ -157,6 +157,7 @@ HOMES = {
     "Published": "_results.common",
     "Quorum": "_results.document",
     "QuorumReach": "_results.blast_radius",
+    "RackBalance": "_results.recommendation",
     "RackSpread": "_results.audit",
     "RacksIncompleteError": "_errors",
     "RacksUnknownError": "_errors",

@@ -562,6 +562,7 @@ class Methods(Loaded):
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
+        bytes_only: bool | None = None,
     ) -> Reassigned:
         """Even out bytes and topics within each pod, within `max_moves` and `max_bytes`.
 
@@ -588,6 +589,8 @@ class Methods(Loaded):
                 of it.
             rules: Further isolation rules.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
+            bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
+                leaders.
         """
         result: Reassigned = call("rebalance", locals())
         return result
@@ -737,8 +740,7 @@ class Methods(Loaded):
             allow_empty: Whether to accept a listing without partitions, such as when a filter matched none.
             max_disk_percent: The disk use in percent above which a log directory is reported. Needs disk capacities.
                 Defaults to 90.
-            skip_remedies: Whether to suggest no remedies. Testing them takes several times as long as the rest of the
-                audit.
+            skip_remedies: Whether to suggest no remedies, which saves some time.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.

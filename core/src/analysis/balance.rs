@@ -1,23 +1,13 @@
-//! How evenly the brokers that may share the partitions do share them: for each set of brokers that rules make.
+//! Measures how evenly the brokers of each eligible set share its partitions.
 //!
-//! Brokers of different pods are not compared. A canary pod that carries less than the others is what was wanted; one
-//! canary broker that carries more than its neighbour is not.
+//! Brokers of different pods are not compared, and neither are those that are fenced, shutting down or cordoned.
 //!
-//! ```text
-//! brokers     1A  4A  2B  5B  3C        30 partitions, replication factor 3
-//! replicas    15  15  15  15  30        an even share: 18; 30 is 2 times 15, so: skewed
-//! ```
-//!
-//! # When a set is skewed
-//! The most loaded broker has more than twice the even share, or it has twice the least loaded one's and half as much
-//! again as the even share; and that is more than chance: where leaders are drawn, a broker's count strays from an even
-//! share `e` by about the root of `e`, and twice that is let pass. So 4 of 8 leaders on one of four brokers are no
-//! finding, and neither are all 3 on one of three brokers; 40 of 80 are.
-//!
-//! Brokers that are fenced, shutting down or cordoned are not compared: nothing new is placed there, or no leader. They
-//! are still in the table of least and most.
+//! A set is skewed if one broker has more than twice an even share, or 1.5 times that and twice as much as another. The
+//! difference must be more than chance, so 4 of 8 leaders on one of four brokers are no skew, but 40 of 80 are. It must
+//! also hold against the [fair shares](super::fair_share), so that a plan can remove it.
 
 use alloc::{
+    collections::BTreeMap,
     format,
     string::{String, ToString as _},
     vec,
@@ -27,7 +17,8 @@ use serde::Serialize;
 
 use super::{
     BrokerIndex, Finding, FindingCode, Judge, Severity, Share,
-    partitions::checks::{skewed, unavailable},
+    fair_share::{Group, Portion, fair_shares},
+    partitions::checks::skewed,
 };
 use crate::{
     cluster::{Broker, BrokerId},
@@ -116,24 +107,38 @@ pub(super) struct SetCount<'j> {
     members: &'j BrokerIndex,
     partitions: u64,
     carried: Vec<Carried>,
+    /// The partitions of which each broker has the only replica.
+    sole: Vec<u32>,
+    /// The number of partitions by their number of replicas in the set.
+    factors: Vec<u64>,
 }
 
 impl<'j> SetCount<'j> {
     pub(super) fn new(members: &'j BrokerIndex) -> Self {
-        Self { members, partitions: 0, carried: vec![Carried::default(); members.ids().len()] }
+        let count = members.ids().len();
+        let (carried, sole) = (vec![Carried::default(); count], vec![0; count]);
+        Self { members, partitions: 0, carried, sole, factors: Vec::new() }
     }
 
     /// A partition that may use the set. Says whether all its replicas are on the set's brokers.
     pub(super) fn add(&mut self, replicas: &[BrokerId]) -> bool {
         self.partitions += 1;
-        let mut inside = true;
+        let mut inside = 0;
         for (at, id) in replicas.iter().enumerate() {
-            match self.members.place(*id).and_then(|place| self.carried.get_mut(place)) {
-                Some(carried) => carried.add(at == 0),
-                None => inside = false,
+            let Some(place) = self.members.place(*id) else { continue };
+            if let Some((carried, sole)) = self.carried.get_mut(place).zip(self.sole.get_mut(place)) {
+                carried.add(at == 0);
+                *sole += u32::from(replicas.len() == 1);
+                inside += 1;
             }
         }
-        inside
+        if self.factors.len() <= inside {
+            self.factors.resize(inside + 1, 0);
+        }
+        if let Some(partitions) = self.factors.get_mut(inside) {
+            *partitions += 1;
+        }
+        inside == replicas.len()
     }
 
     fn brokers(&self) -> impl Iterator<Item = (BrokerId, Carried)> {
@@ -161,44 +166,128 @@ impl<'j> SetCount<'j> {
         }
     }
 
-    /// The brokers that take replicas and have less than an even share of them.
-    pub(super) fn least_loaded(&self, judge: &Judge<'_>) -> Vec<BrokerId> {
-        let looks_at = |id| judge.broker(id).is_some_and(|broker| unavailable(broker).is_none());
-        let even = self.replicas(looks_at).even();
-        let below =
-            self.brokers().filter(|(id, carried)| looks_at(*id) && u64::from(carried.replicas) < even);
-        below.map(|(id, _)| id).collect()
+    /// Returns a test for the brokers to compare. One without a pod that joins brokers with pods belongs nowhere yet.
+    fn compared(&self, judge: &Judge<'_>) -> impl Fn(BrokerId) -> bool {
+        let has_pod = |id| judge.broker(id).is_some_and(|broker| broker.pod.is_some());
+        let needs_pod = !judge.eligibility().active_rules().is_empty()
+            && self.brokers().all(|(id, carried)| carried.replicas == 0 || has_pod(id));
+        move |id| judge.takes_replicas(id) && (!needs_pod || has_pod(id))
     }
 
-    /// What is skewed. `several` says that there are other sets, so that this one has to be named. Says whether replicas are.
-    pub(super) fn skews(
-        &self,
-        judge: &Judge<'_>,
-        set: &EligibleSet,
-        several: bool,
-        findings: &mut Vec<Finding>,
-    ) -> bool {
-        let looks_at = |id| judge.broker(id).is_some_and(|broker| unavailable(broker).is_none());
-        for (extent, code, noun) in [
-            (self.preferred_leaders(looks_at), FindingCode::LeaderSkew, "preferred leaders"),
-            (self.replicas(looks_at), FindingCode::ReplicaSkew, "replicas"),
-        ] {
-            if !extent.is_skewed() {
-                continue;
+    /// Returns the replicas of each broker, with the share that its rack allows.
+    pub(super) fn replica_portions(&self, judge: &Judge<'_>, set: usize) -> Vec<Portion> {
+        let is_compared = self.compared(judge);
+        // The brokers that are compared, all brokers, and the replicas on those that are not compared.
+        let mut racks: BTreeMap<Option<u32>, (u64, usize, u64)> = BTreeMap::new();
+        for (id, carried) in self.brokers() {
+            let (compared, all, elsewhere) = racks.entry(judge.rack_number(id)).or_default();
+            *all += 1;
+            if is_compared(id) {
+                *compared += 1;
+            } else {
+                *elsewhere += u64::from(carried.replicas);
             }
-            let Extent { total, min: least, min_broker: least_at, max: most, max_broker: most_at, .. } =
-                extent;
-            let label = |id| label(id, judge.broker(id));
-            let times = match least {
-                0 => "none".into(),
-                least => format!("{} times as many as the {least}", times(most, least)),
-            };
-            let broker = format!("{}, {times} on broker {}", label(most_at), label(least_at));
-            let sentence = skewed(most, total, noun, broker, extent.even());
-            let message = format!("{}{sentence}", set_words(set, several));
-            findings.push(Finding::new(code, Severity::Warning, message).with_brokers([most_at].into()));
         }
-        self.replicas(looks_at).is_skewed()
+        let mut groups: Vec<Group> =
+            racks.values().map(|it| Group { brokers: it.0, ..Group::default() }).collect();
+        for (factor, partitions) in self.factors.iter().enumerate().filter(|(_, count)| **count > 0) {
+            let limit =
+                if factor <= racks.len() { 1 } else { judge.rack_limit(set, factor).unwrap_or(factor) };
+            let room: usize = racks.values().map(|(_, all, _)| limit.min(*all)).sum();
+            for (group, (_, all, _)) in groups.iter_mut().zip(racks.values()) {
+                let most = limit.min(*all).min(factor);
+                let least = (factor + most).saturating_sub(room).max((factor >= racks.len()).into());
+                group.least += partitions * least as u64;
+                group.most += partitions * most as u64;
+            }
+        }
+        for (group, (.., elsewhere)) in groups.iter_mut().zip(racks.values()) {
+            (group.least, group.most) =
+                (group.least.saturating_sub(*elsewhere), group.most.saturating_sub(*elsewhere));
+        }
+        let brokers = || self.brokers().filter(|(id, _)| is_compared(*id));
+        let total = brokers().map(|(_, carried)| u64::from(carried.replicas)).sum();
+        let shares: BTreeMap<_, _> = racks.keys().zip(fair_shares(&groups, total)).collect();
+        let portion = |(broker, carried): (BrokerId, Carried)| {
+            let fair = shares.get(&judge.rack_number(broker)).copied().unwrap_or(0);
+            Portion { broker, count: carried.replicas.into(), fair }
+        };
+        brokers().map(portion).collect()
+    }
+
+    /// Returns the preferred leaders of each broker, with the share that its replicas allow.
+    fn leader_portions(&self, judge: &Judge<'_>) -> Vec<Portion> {
+        let is_compared = self.compared(judge);
+        let brokers = || self.brokers().zip(&self.sole).filter(|((id, _), _)| is_compared(*id));
+        let groups: Vec<Group> = brokers()
+            .map(|((_, carried), sole)| Group {
+                brokers: 1,
+                least: (*sole).into(),
+                most: carried.replicas.into(),
+            })
+            .collect();
+        let total = brokers().map(|((_, carried), _)| u64::from(carried.preferred_leaders)).sum();
+        (brokers().zip(fair_shares(&groups, total)))
+            .map(|(((broker, carried), _), fair)| Portion {
+                broker,
+                count: carried.preferred_leaders.into(),
+                fair,
+            })
+            .collect()
+    }
+
+    /// Returns whether the replicas or leaders are far from even, whatever the reason.
+    pub(super) fn is_uneven(&self, judge: &Judge<'_>) -> bool {
+        self.replicas(|id| judge.takes_replicas(id)).is_skewed() || self.has_uneven_leaders(judge)
+    }
+
+    pub(super) fn has_uneven_leaders(&self, judge: &Judge<'_>) -> bool {
+        self.preferred_leaders(|id| judge.takes_replicas(id)).is_skewed()
+    }
+
+    /// Returns the skews of preferred leaders and of replicas.
+    pub(super) fn skews(&self, judge: &Judge<'_>, set: usize) -> impl Iterator<Item = Skew> {
+        [
+            Skew::new(FindingCode::LeaderSkew, self.leader_portions(judge)),
+            Skew::new(FindingCode::ReplicaSkew, self.replica_portions(judge, set)),
+        ]
+        .into_iter()
+        .flatten()
+    }
+}
+
+/// A broker that has far more leaders or replicas than it must.
+#[derive(Debug)]
+pub(super) struct Skew {
+    pub(super) code: FindingCode,
+    pub(super) most: Portion,
+    least: Portion,
+    /// Those of all brokers that are compared.
+    pub(super) portions: Vec<Portion>,
+}
+
+impl Skew {
+    fn new(code: FindingCode, portions: Vec<Portion>) -> Option<Self> {
+        let most = *portions.iter().rev().max_by_key(|it| it.ratio())?;
+        let least = *portions.iter().filter(|it| it.fair > 0).min_by_key(|it| it.ratio())?;
+        let is_uneven = Extent::of(portions.iter().map(|it| (it.broker, it.count))).is_skewed();
+        (is_uneven && most.is_far_above(least)).then_some(Self { code, most, least, portions })
+    }
+
+    pub(super) fn finding(&self, judge: &Judge<'_>, set: usize) -> Finding {
+        let Self { code, most, least, portions } = self;
+        let noun = if *code == FindingCode::LeaderSkew { "preferred leaders" } else { "replicas" };
+        let label = |id| label(id, judge.broker(id));
+        let times = match least.count {
+            0 => "none".into(),
+            least => format!("{} times as many as the {least}", times(most.count, least)),
+        };
+        let broker = format!("{}, {times} on broker {}", label(most.broker), label(least.broker));
+        let sentence = skewed(most.count, portions.iter().map(|it| it.count).sum(), noun, broker, most.fair);
+        let several = judge.eligibility().sets().len() > 1;
+        let whose = judge.set(set).map(|set| set_words(set, several)).unwrap_or_default();
+        Finding::new(*code, Severity::Warning, format!("{whose}{sentence}"))
+            .with_brokers([most.broker].into())
     }
 }
 
@@ -212,10 +301,8 @@ impl Extent {
     /// Returns whether the maximum is far enough above an even share to be reported.
     #[must_use]
     pub fn is_skewed(&self) -> bool {
-        let (even, most, least) = (self.even(), self.max, self.min);
-        let above = most.saturating_sub(even);
-        let is_chance = above.saturating_mul(above) <= 4 * even;
-        !is_chance && (most > 2 * even || most >= 2 * least && 2 * most >= 3 * even)
+        let portion = |count| Portion { count, fair: self.even(), ..Portion::default() };
+        portion(self.max).is_far_above(portion(self.min))
     }
 }
 

@@ -96,8 +96,8 @@ pub use crate::planning::place::run::{place, place_with};
 pub use crate::planning::place::topic::{TopicAnswer, TopicPlacement};
 pub use crate::planning::place::warning::{PlacementWarning, WarningCode};
 pub use crate::planning::recommend::result::{
-    Coverage, ExemptTopics, FullestDisk, GridCell, Obstacle, PodExposure, PropertiesFile, Recommendation,
-    RecommendedChoice, Tradeoff,
+    Coverage, ExemptTopics, FullestDisk, GridCell, Obstacle, PodExposure, PropertiesFile, RackBalance,
+    Recommendation, RecommendedChoice, Tradeoff,
 };
 pub use crate::planning::ruled_cluster::RuledCluster;
 pub use audit::current::{AuditRequest, audit};

@@ -1,15 +1,17 @@
 //! Plans in which no particular replica has to move: fill, rebalance and leader balancing.
 
-use alloc::vec::Vec;
-
 use super::{
-    answer::BalanceStep,
     change::{Change, Slot},
     goal::Access,
     leaders::Givers,
     level::{Share, level},
     planner::Planner,
-    search::{fill::fill, improve::Search, rebalance::rebalance, setup::Scope},
+    search::{
+        fill::fill,
+        improve::Search,
+        rebalance::{Rebalanced, rebalance},
+        setup::Scope,
+    },
     urgency::Urgency,
 };
 use crate::{
@@ -31,7 +33,7 @@ impl Planner<'_> {
         Ok(())
     }
 
-    pub(super) fn rebalance(&mut self) -> Result<Vec<BalanceStep>, Error> {
+    pub(super) fn rebalance(&mut self) -> Result<Rebalanced, Error> {
         self.collect_movable()?;
         // Copying would burden the few replicas that are in sync, for a move that can wait.
         self.changes.retain(|change| {
@@ -41,14 +43,15 @@ impl Planner<'_> {
             }
             is_healthy
         });
-        let spreads_large = self.limits.spread_topics;
-        let progress = self.search(Scope::WithinPods, |board| rebalance(board, spreads_large));
-        if self.fullness.has_sizes() {
+        let limits = self.limits;
+        let rebalanced = self.search(Scope::WithinPods, |board| rebalance(board, limits));
+        self.obstacles.remaining += rebalanced.remaining;
+        if self.fullness.has_sizes() && !limits.bytes_only {
             self.changes.iter_mut().for_each(|change| change.prefer_whole_logs(self.judge));
             self.weigh_leaders(self.sizes, Givers::Overloaded);
         }
         self.keep_changed();
-        Ok(progress)
+        Ok(rebalanced)
     }
 
     /// Reorders replicas to even out the preferred leaders. The sorted `demoted` brokers go last.

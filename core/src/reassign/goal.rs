@@ -24,6 +24,7 @@ pub enum Goal {
 /// Limits on the size and scope of a plan.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
+#[expect(clippy::struct_excessive_bools, reason = "they are independent options")]
 pub struct Limits {
     /// Maximum number of replica moves.
     pub max_moves: Option<u64>,
@@ -43,6 +44,8 @@ pub struct Limits {
     pub spread_topics: bool,
     /// With [`Goal::Drain`], the only brokers that may receive replicas. `None` means all that are live.
     pub to: Option<Vec<BrokerId>>,
+    /// Whether `rebalance` stops once the bytes are even.
+    pub bytes_only: bool,
 }
 
 /// Whether a plan may change a topic.

@@ -63,6 +63,7 @@ mod pools;
 mod replace;
 mod rollback;
 mod run;
+mod sample;
 mod search;
 mod urgency;
 
@@ -80,4 +81,5 @@ pub use election::{Elected, Election, election};
 pub use goal::{Goal, Limits};
 pub use rollback::{Rollback, rollback};
 pub(crate) use run::{PlanInput, broker_changes, execution_notes, plan};
+pub(crate) use sample::sample;
 pub(crate) use urgency::Urgency;

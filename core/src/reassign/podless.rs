@@ -11,6 +11,19 @@ use crate::{
     state::{ClusterState, Plan, PlanEntry},
 };
 
+/// Returns a finding if some live brokers have a pod and others do not. `rebalance` moves nothing between the two.
+pub(super) fn podless_bystanders(judge: &Judge<'_>) -> Option<Finding> {
+    let live = judge.index().ids().iter().copied().filter(|id| judge.takes_replicas(*id));
+    let (brokers, others): (Vec<_>, Vec<_>) =
+        live.partition(|id| judge.broker(*id).is_some_and(|broker| broker.pod.is_none()));
+    let message = format!(
+        "no pod is set for {}, and replicas move only within a pod. Set it, and plan again",
+        named(&brokers)
+    );
+    (!brokers.is_empty() && !others.is_empty())
+        .then(|| Finding::new(FindingCode::PodlessBrokers, Severity::Info, message).with_brokers(brokers))
+}
+
 /// Returns a finding if isolated partitions have replicas on brokers without a pod after a sorted plan.
 pub(super) fn podless_replicas(
     judge: &Judge<'_>,

@@ -102,8 +102,7 @@ impl<'j> Pools<'j> {
             let spread = RackCounts::new(judge, &judge.located(brokers.ids())).len();
             let mut pool = Pool { spread, ..Pool::default() };
             for broker in brokers.ids() {
-                let takes = judge.broker(*broker).is_some_and(|broker| broker.is_usable() && !broker.fenced);
-                if takes && excluded.binary_search(broker).is_err() {
+                if judge.takes_replicas(*broker) && excluded.binary_search(broker).is_err() {
                     let rack = judge.rack_number(*broker).unwrap_or_default();
                     pool.insert(rack, loads.of(*broker), *broker);
                     pool.brokers.push(*broker);
@@ -154,6 +153,15 @@ impl<'j> Pools<'j> {
             return vec![self.members.keys().copied().collect()];
         }
         self.by_set.iter().map(|pool| pool.brokers.clone()).collect()
+    }
+
+    /// Returns the brokers of each pod, whether or not it has a rule. Those without a pod form one more.
+    pub(super) fn pods(&self) -> Vec<Vec<BrokerId>> {
+        let mut pods: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        for id in self.members.keys() {
+            pods.entry(self.judge.broker(*id).map(|broker| &broker.pod)).or_default().push(*id);
+        }
+        pods.into_values().collect()
     }
 
     /// How many racks of these brokers a partition does not use, whatever a limit leaves of them.

@@ -246,19 +246,19 @@ impl<'a> Planner<'a> {
 }
 
 /// What a goal asks of a partition.
-struct Needs<'a> {
-    set: usize,
-    target: Cow<'a, [BrokerId]>,
+pub(super) struct Needs<'a> {
+    pub(super) set: usize,
+    pub(super) target: Cow<'a, [BrokerId]>,
     /// The replicas that may not stay.
-    goes: Vec<BrokerId>,
+    pub(super) goes: Vec<BrokerId>,
     /// How many there are to be.
-    wanted: usize,
+    pub(super) wanted: usize,
     /// Whether the goal is to fix partitions, and this one has duplicates or too few racks.
-    is_untidy: bool,
+    pub(super) is_untidy: bool,
 }
 
 impl<'a> Needs<'a> {
-    fn new(
+    pub(super) fn new(
         judge: &Judge<'_>,
         goal: &Goal,
         topic: &TopicState,
@@ -279,7 +279,7 @@ impl<'a> Needs<'a> {
         Ok(Self { set, target, goes, wanted, is_untidy })
     }
 
-    fn is_met(&self) -> bool {
+    pub(super) fn is_met(&self) -> bool {
         self.goes.is_empty() && self.wanted == self.target.len() && !self.is_untidy
     }
 }

@@ -12,14 +12,14 @@ use super::{
     load::Loads,
     obstacles::Obstacles,
     planner::Planner,
-    podless::podless_replicas,
+    podless::{podless_bystanders, podless_replicas},
     pools::Pools,
-    search::{removals::polish, setup::Scope},
+    search::{rebalance::Rebalanced, removals::polish, setup::Scope},
 };
 use crate::{
     analysis::{
         BrokerChange, Counts, CurrentUse, Diff, DiskLimits, Finding, FindingCode, Judge, KafkaVersion,
-        Ledger, PlanOptions, Review, Severity, Sizes, by_name, diff, leaders_left_skewed,
+        Ledger, PlanOptions, Review, Severity, Sizes, by_name, diff_totals, leaders_left_skewed,
     },
     cluster::BrokerId,
     error::{Error, are, count_of, named},
@@ -103,9 +103,9 @@ pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigne
         obstacles: Obstacles::default(),
         last_topic: None.into(),
     };
-    let mut progress = Vec::new();
+    let mut rebalanced = None;
     match goal {
-        _ if input.rebalances => progress = planner.rebalance()?,
+        _ if input.rebalances => rebalanced = Some(planner.rebalance()?),
         Goal::Fill(brokers) => planner.fill(brokers)?,
         Goal::BalanceLeaders => planner.balance_leaders(excluded, input.sizes)?,
         _ => {
@@ -116,14 +116,16 @@ pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigne
             }
         }
     }
-    let mut result = unchecked(planner);
+    let mut result = unchecked(planner, input.rebalances);
     let Diff { summary, brokers, .. } = compare(current, &result.plan);
     if input.counts_only {
         return Ok(Reassigned { summary, brokers, ..result });
     }
     let rows = result.plan.rows();
     let mut review = Review::new(&rows, Some(judge), Some(current), options)?;
-    if input.rebalances {
+    if let Some(rebalanced) = &rebalanced {
+        result.findings.extend(shorter_plan(rebalanced));
+        result.findings.extend(podless_bystanders(judge));
         let disks = CurrentUse::new(input.disks);
         review.findings.extend(disks.findings().filter(|finding| finding.code == FindingCode::DirectorySkew));
     }
@@ -147,13 +149,27 @@ pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigne
         causes,
         not_checked,
         disks,
-        progress,
+        progress: rebalanced.map(|it| it.progress).unwrap_or_default(),
         ..result
     })
 }
 
+/// Points to the plan for the bytes alone, if it has at most half of the moves.
+fn shorter_plan(rebalanced: &Rebalanced) -> Option<Finding> {
+    let (short, all) = (rebalanced.byte_moves, rebalanced.progress.last()?.moves);
+    let message = if short == 0 {
+        "the bytes are as even as moves can make them, so this plan only spreads topics".into()
+    } else {
+        format!(
+            "{short} of the {all} moves even out the bytes, and the others spread topics. Set bytesOnly \
+             (--bytes-only) to plan only those"
+        )
+    };
+    (all > 0 && 2 * short <= all).then(|| Finding::new(FindingCode::ShorterPlan, Severity::Info, message))
+}
+
 /// Returns the plan, its rollback, and what kept it from the goal.
-fn unchecked(planner: Planner<'_>) -> Reassigned {
+fn unchecked(planner: Planner<'_>, is_optional: bool) -> Reassigned {
     let Planner { judge, limits, pools, mut changes, obstacles, .. } = planner;
     let (unreachable, remaining) = (obstacles.unreachable(judge, &pools), obstacles.remaining);
     let mut findings = obstacles.findings(judge, &unreachable, limits.to.as_deref());
@@ -172,7 +188,8 @@ fn unchecked(planner: Planner<'_>) -> Reassigned {
         let message = format!(
             "no move fits the limits or the disks, with {left} left. Raise the limits, or add disk space"
         );
-        findings.push(Finding::new(FindingCode::LimitTooLow, Severity::Warning, message));
+        let severity = if is_optional { Severity::Info } else { Severity::Warning };
+        findings.push(Finding::new(FindingCode::LimitTooLow, severity, message));
     }
     changes.sort_unstable_by_key(|change| (change.topic_index, change.now.partition));
     let rollback =
@@ -248,5 +265,5 @@ fn compare(current: &ClusterState, plan: &Plan) -> Diff {
             removing: 0,
         })
         .collect();
-    diff(&rows, &plan.rows(), true)
+    diff_totals(&rows, &plan.rows())
 }

@@ -51,8 +51,9 @@ pub const NUMBER_FIELDS: &[(&str, &[Sibling])] = table! {
     PlanTime: seconds;
     PodDisk: bytes capacity % percent;
     PodExposure: bytes % bytesPercent;
+    RackBalance: % beforePercent afterPercent;
     Radius: bytesHosted bytesLed bytesTotal;
-    RecommendedChoice: bytesMoved % podLoadPercent;
+    RecommendedChoice: bytesMoved % podLoadPercent peakLoadPercent;
     ReplicaCopy: bytesFullLocal bytesLastTiered;
     ReplicaSize: size;
     SetRadius: bytesHosted bytesLed bytesTotal;

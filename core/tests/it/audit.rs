@@ -246,16 +246,12 @@ fn p01_the_lone_broker_of_a_rack_is_named_with_the_ratio() {
     let answer = audited(&json!({"brokers": case["brokers"], "current": current}));
     let replicas: Vec<[i64; 2]> = load(&answer).iter().map(|[id, _, replicas]| [*id, *replicas]).collect();
     assert_eq!(replicas, [[1, 15], [2, 15], [3, 30], [4, 15], [5, 15]]);
-    assert_eq!(codes(&answer), ["LEADER_SKEW", "REPLICA_SKEW"]);
-    let words = [
-        "12 of 30 preferred leaders on broker 3 (rack C), 3 times as many as the 4 on broker 1 (rack A); \
-         an even share would be 6",
-        "30 of 90 replicas on broker 3 (rack C), 2 times as many as the 15 on broker 1 (rack A); \
-         an even share would be 18",
-    ];
-    for (finding, words) in answer["findings"].as_array().expect("two").iter().zip(words) {
-        assert_eq!((&finding["message"], &finding["brokers"]), (&json!(words), &json!([3])));
-    }
+    // The racks force its replicas, but not its leaders.
+    assert_eq!(codes(&answer), ["LEADER_SKEW"]);
+    let words = "12 of 30 preferred leaders on broker 3 (rack C), 3 times as many as the 4 on broker 1 (rack A); \
+                 an even share would be 6";
+    let finding = &answer["findings"][0];
+    assert_eq!((&finding["message"], &finding["brokers"]), (&json!(words), &json!([3])));
     assert_eq!(answer["racks"], json!({"partitions": 30, "narrow": 0}));
     assert_eq!(
         answer["balance"][0]["replicas"],
@@ -845,7 +841,9 @@ proptest! {
             .collect();
         let said = [found_by(&audit(&before)), found_by(&checked)].concat();
         for finding in found_by(&audit(&applied)) {
-            prop_assert!(said.contains(&finding), "{} is new", finding);
+            // Emptying a broker is the purpose of some plans, so only an audit mentions it.
+            let is_emptied = finding[0] == "UNDERUSED_BROKER" || finding[0] == "PODLESS_BROKERS";
+            prop_assert!(said.contains(&finding) || is_emptied, "{} is new", finding);
         }
     }
 }

@@ -53,7 +53,7 @@ fn leaders_that_no_order_can_balance_are_still_found() {
     // Broker 1 has the only replica of each.
     let planned = call("balanceLeaders", &json!({"brokers": brokers(3), "current": rows(&[&[1][..]; 50])}));
     assert_eq!(replicas(&planned), []);
-    assert_eq!(planned["findings"][0]["code"], "LEADER_SKEW");
+    assert_eq!(planned["findings"][0]["code"], "REPLICA_SKEW");
     assert_eq!(planned["verdict"], "findings");
 }
 

@@ -295,7 +295,10 @@ class Cause:
     advice: str | None
     """The recommended action, or `None` if none is known to work."""
     remedy: Remedy | None
-    """The call that plans the fix, or `None` if no plan clears the findings now without adding a worse one."""
+    """The call that plans the fix, or `None` if no plan is known to help now without adding a worse finding."""
+    remedy_proven: bool | None = None
+    """Whether the remedy is proven to clear the findings, or `None` without a remedy. Otherwise, audit again after
+    it."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -303,7 +306,8 @@ class Remedy(_SnakeCaseCall):
     """A suggested fix: a planning call and its arguments other than the brokers, current topics and rules."""
 
     call: RemedyCall
-    """The call: `drain`, `fill`, `fix`, `isolate`, `change_replication_factor`, `balance_leaders` or `elect`."""
+    """The call: `drain`, `fill`, `fix`, `isolate`, `change_replication_factor`, `balance_leaders`, `elect` or
+    `rebalance`."""
     broker_ids: tuple[int, ...] = ()
     """The brokers to drain or fill, sorted by id."""
     replication_factor: int | None = None
@@ -312,6 +316,8 @@ class Remedy(_SnakeCaseCall):
     """The topics to change. Empty means all topics."""
     internal_topics: bool | None = None
     """Whether to include internal topics. `None` uses the call's default."""
+    bytes_only: bool | None = None
+    """Whether `rebalance` stops once the bytes are even. `None` uses the call's default."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -191,6 +191,7 @@ FindingCode = Literal[
     "DIRECTORY_NEARLY_FULL",
     "DIRECTORY_SKEW",
     "DISK_FULL",
+    "DISK_GROWTH",
     "DISK_NEARLY_FULL",
     "DISK_PEAK",
     "DUPLICATE_REPLICA",
@@ -252,6 +253,7 @@ FindingCode = Literal[
     "QUORUM_IN_POD",
     "QUORUM_UNKNOWN",
     "RACKS_NARROW",
+    "RACKS_UNBALANCED",
     "RACKS_UNKNOWN",
     "REASSIGNMENT_IN_FLIGHT",
     "REASSIGNMENT_STUCK",
@@ -268,6 +270,7 @@ FindingCode = Literal[
     "RULE_UNKNOWN",
     "RUN_UNFINISHED",
     "SHARED_TOPIC_ISOLATED",
+    "SHORTER_PLAN",
     "SIMILAR_LABELS",
     "SINGLE_REPLICA",
     "SIZES_UNKNOWN",
@@ -277,6 +280,7 @@ FindingCode = Literal[
     "TOPIC_MARKED_FOR_DELETION",
     "UNAVAILABLE_BROKER",
     "UNAVAILABLE_BROKER_KEPT",
+    "UNDERUSED_BROKER",
     "UNDER_MIN_ISR",
     "UNDER_REPLICATED",
     "UNKNOWN_BROKER",
@@ -290,7 +294,9 @@ FindingCode = Literal[
 Severity = Literal["info", "warning", "error"]
 """The severity of a finding."""
 
-RemedyCall = Literal["drain", "fill", "fix", "isolate", "change_replication_factor", "balance_leaders", "elect"]
+RemedyCall = Literal[
+    "drain", "fill", "fix", "isolate", "change_replication_factor", "balance_leaders", "elect", "rebalance"
+]
 """A call that plans a fix."""
 
 Verdict = Literal["fine", "findings"]

@@ -93,7 +93,8 @@ class RecommendedChoice:
     topics_without: tuple[str, ...]
     """The topics that are not exempt and get no canary partition, sorted."""
     findings: Rows[Finding]
-    """The first error or warning of each kind that `preflight` and `isolate` report for the choice."""
+    """The first error or warning of each kind that `preflight` and `isolate` report for the choice, what it strains,
+    and what `audit` reports about balance and disks after the plan."""
     pods_json: str
     """The contents of `pods.json`, which assigns every broker to a pod."""
     settings_toml: str
@@ -109,6 +110,15 @@ class RecommendedChoice:
     pod."""
     pod_load_percent_number: float = field(default=NOT_SET, compare=False, repr=False)
     """`pod_load_percent` as a number."""
+    fullest_disk_before: FullestDisk | None = NOT_SET
+    """The fullest disk today among those of known use, or `None` if there is none."""
+    peak_load_percent: str = NOT_SET
+    """The use of the fullest disk after the plan, as a percentage of today's. Without capacities, disks count as
+    equal."""
+    rack_balance: RackBalance | None = NOT_SET
+    """How evenly the racks are used, or `None` unless at least two hold data."""
+    peak_load_percent_number: float = field(default=NOT_SET, compare=False, repr=False)
+    """`peak_load_percent` as a number."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -176,3 +186,18 @@ class Coverage:
     kinds_without: tuple[str, ...]
     """The kinds of topic in the cluster of which none has a canary partition, sorted: `compacted`, `tiered`,
     `compression zstd` and the like, and `replication factor 2` and the like."""
+
+
+@dataclass(frozen=True, slots=True)
+class RackBalance:
+    """The disk use of the fullest rack as a percentage of that of the emptiest. Without capacities, disks count as
+    equal."""
+
+    before_percent: str
+    """Today, over all brokers."""
+    after_percent: str
+    """After the plan, over the brokers outside the pod."""
+    before_percent_number: float = field(default=NOT_SET, compare=False, repr=False)
+    """`before_percent` as a number."""
+    after_percent_number: float = field(default=NOT_SET, compare=False, repr=False)
+    """`after_percent` as a number."""

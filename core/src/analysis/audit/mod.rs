@@ -3,6 +3,8 @@
 pub(super) mod broker_tally;
 pub(super) mod health;
 pub(super) mod isolation;
+pub(super) mod relief;
 pub(super) mod report;
+mod skews;
 pub(super) mod throttles;
 pub(super) mod weak_spots;

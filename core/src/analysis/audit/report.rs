@@ -18,16 +18,19 @@ use super::{
     broker_tally::{Host, Hosts},
     health::HealthCount,
     isolation::Isolation,
+    relief::Relief,
+    skews,
     throttles::leftover_throttle,
     weak_spots::{idle_pods, single_replica},
 };
 use crate::{
     analysis::{
-        BrokerLoad, Cause, Condition, Counts, Feasibility, Finding, FindingCode, Health, Judge, KafkaVersion,
-        NotChecked, SetBalance, Severity, Verdict,
+        BrokerLoad, Cause, Condition, Counts, DiskLimits, Feasibility, Finding, FindingCode, Health, Judge,
+        KafkaVersion, Ledger, NotChecked, SetBalance, Severity, Sizes, Verdict,
         balance::SetCount,
         by_name, causes,
         causes::remedy::Aims,
+        failed_directories,
         partitions::{
             checks::{
                 About, PODLESS, VACUOUS, ignored_rules, mixed_factors, needs_all_replicas, pod_racks_narrow,
@@ -38,7 +41,7 @@ use crate::{
     },
     cluster::BrokerId,
     error::{Error, are, count_of, named},
-    state::{ClusterState, Leader, PartitionState, ReplicaCounts, Row, TopicState},
+    state::{ClusterState, Leader, NO_SIZES, PartitionState, ReplicaCounts, Row, TopicState},
     value::{Note, brief},
 };
 
@@ -120,22 +123,24 @@ pub struct Audit {
 /// # Errors
 /// Returns `CONFLICTING_POD_RULES` if the rules of two pods match the same partition.
 pub fn audit(state: &ClusterState, judge: &Judge<'_>, options: AuditOptions) -> Result<Audit, Error> {
-    audit_with(state, judge, options, None)
+    audit_with(state, judge, options, (None, &DiskLimits::default()))
 }
 
-/// Like [`audit`], with the finding about failed log directories, which may be the cause of others.
+/// Like [`audit`], with the log directories and their capacities.
 pub(crate) fn audit_with(
     state: &ClusterState,
     judge: &Judge<'_>,
     options: AuditOptions,
-    failed: Option<Finding>,
+    (sizes, disks): (Option<&Sizes>, &DiskLimits),
 ) -> Result<Audit, Error> {
-    let mut audit = Audit { findings: failed.into_iter().collect(), ..Audit::default() };
+    let mut audit = Audit { findings: failed_directories(sizes).into_iter().collect(), ..Audit::default() };
     let mut walk = Walk::new(judge, &mut audit);
     for topic in by_name(&state.topics) {
         walk.topic(topic, options)?;
     }
-    let aims = walk.end(options);
+    let sizes = sizes.unwrap_or(&NO_SIZES);
+    let ledger = &Ledger::new(&ClusterState::default(), sizes, disks);
+    let aims = walk.end(options, Relief { judge, current: state, sizes, ledger });
     audit.causes = causes(&mut audit.findings, Some(judge), Some(&aims));
     audit.counts = Counts::ordered(&mut audit.findings);
     audit.verdict = audit.counts.verdict();
@@ -312,15 +317,18 @@ impl<'a> Walk<'a> {
     }
 
     /// What there is to say of brokers and sets, when all partitions are counted.
-    fn end(mut self, options: AuditOptions) -> Aims {
+    fn end(mut self, options: AuditOptions, cluster: Relief<'_>) -> Aims {
         self.not_checked();
         if self.out.isolation.violations == 0 {
             self.out.findings.extend(idle_pods(self.judge, &self.ruled_replicas));
         }
-        let Audit { findings, load, balance, health, .. } = &mut *self.out;
+        let Audit { findings, load, balance, health, isolation, .. } = &mut *self.out;
         *health = self.health.health();
         let has_rules = !self.judge.eligibility().active_rules().is_empty();
+        let mut joined = Vec::new();
         for host in self.hosts.all(self.health.shows_leaders()) {
+            let is_new = host.first.is_none() && host.broker.is_some_and(|broker| broker.pod.is_none());
+            joined.extend((has_rules && is_new).then_some(host.load.broker));
             add_host(&host, has_rules, findings);
             load.push(host.load);
         }
@@ -333,12 +341,10 @@ impl<'a> Walk<'a> {
                 findings.push(Finding::new(FindingCode::PodRacksNarrow, Severity::Warning, message));
             }
         }
-        for (count, set) in self.sets.iter().zip(sets) {
-            if count.skews(self.judge, set, sets.len() > 1, findings) {
-                self.aims.least_loaded.extend(count.least_loaded(self.judge));
-            }
-            balance.push(count.balance(set));
-        }
+        let is_uneven = self.sets.iter().any(|count| count.is_uneven(self.judge));
+        findings.extend(skews::joined_without_pod(joined, is_uneven));
+        skews::check(cluster, &self.sets, isolation.violations == 0, findings, &mut self.aims);
+        balance.extend(self.sets.iter().zip(sets).map(|(count, set)| count.balance(set)));
         if self.electable > 0 {
             let message = format!(
                 "{} of {} {} not led by the preferred leader, though it is in sync",

@@ -50,7 +50,7 @@ use crate::{
 ///  "brokers": [3], "topics": 4, "partitions": 17,
 ///  "findings": {"OFFLINE_BROKER": 1, "UNDER_REPLICATED": 17},
 ///  "advice": "start the broker, or move its replicas to other brokers",
-///  "remedy": {"call": "drain", "brokerIds": [3]}}
+///  "remedy": {"call": "drain", "brokerIds": [3]}, "remedyProven": true}
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -74,15 +74,26 @@ pub struct Cause {
     pub findings: BTreeMap<FindingCode, u64>,
     /// The recommended action, or `None` if none is known to work.
     pub advice: Option<&'static str>,
-    /// The call that plans the fix, or `None` if no plan clears the findings now without adding a worse one.
+    /// The call that plans the fix, or `None` if no plan is known to help now without adding a worse finding.
     pub remedy: Option<Remedy>,
+    /// Whether the remedy is proven to clear the findings, or `None` without a remedy. Otherwise, audit again after it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub remedy_proven: Option<bool>,
 }
 
 impl Cause {
-    /// Removes the remedy, and the advice that describes it.
-    pub(crate) fn withdraw_remedy(&mut self) {
-        let is_down = matches!(self.code, FindingCode::BrokerFenced | FindingCode::BrokerNotRegistered);
-        (self.remedy, self.advice) = (None, is_down.then_some("start the broker"));
+    /// Records whether the remedy is proven. With `None`, removes it and the advice that describes it.
+    pub(crate) fn settle_remedy(&mut self, is_proven: Option<bool>) {
+        self.remedy_proven = is_proven;
+        if is_proven.is_some() {
+            return;
+        }
+        self.remedy = None;
+        self.advice = match self.code {
+            FindingCode::BrokerFenced | FindingCode::BrokerNotRegistered => Some("start the broker"),
+            FindingCode::DirectoryNearlyFull => Some("add brokers or disk space, or delete data"),
+            _ => None,
+        };
     }
 }
 
@@ -252,7 +263,10 @@ impl<'f> Group<'f> {
         if is_of_brokers
             || matches!(
                 self.code,
-                FindingCode::PodlessBroker | FindingCode::LeaderSkew | FindingCode::ReplicaSkew
+                FindingCode::PodlessBroker
+                    | FindingCode::LeaderSkew
+                    | FindingCode::ReplicaSkew
+                    | FindingCode::UnderusedBroker
             )
         {
             let at_fault = |id: &&BrokerId| {
@@ -288,6 +302,7 @@ impl<'f> Group<'f> {
             partitions: self.partitions.count,
             advice: advice(self.code),
             remedy: aims.and_then(|aims| remedy(self.code, &self.codes, &brokers, &self.topics, aims)),
+            remedy_proven: None,
             brokers,
             findings: self.codes,
         }

@@ -48,6 +48,7 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::MoveUnsafe => ("partition", "would fall below min.insync.replicas"),
         FindingCode::ThrottleLeftBehind => ("topic", "have throttled replicas but no reassignment"),
         FindingCode::SingleReplica => ("topic", "that many clients depend on have only one replica"),
+        FindingCode::UnderusedBroker => ("pod", "have brokers that hold almost nothing"),
         FindingCode::PodIdle => ("pod", "have too few replicas to test a build"),
         FindingCode::NoOp => ("partition", "in the plan are unchanged"),
         _ => return None,
@@ -112,7 +113,8 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::LeavesPod => "specify the canary pod and interval, or other rules",
         FindingCode::TopicMarkedForDeletion | FindingCode::NoOp => "leave them out of the plan",
         FindingCode::ObserversLost => "leave partitions with observers out of the plan",
-        FindingCode::DirectoryNearlyFull => "add disk space, or delete data",
+        FindingCode::DirectoryNearlyFull => "move replicas to brokers that have more room",
+        FindingCode::UnderusedBroker => "move replicas there, unless you are removing brokers",
         FindingCode::DirectorySkew => {
             "move replicas between the directories with kafka-reassign-partitions; no planner does"
         }

@@ -24,7 +24,7 @@ const USUAL_FACTOR: u64 = 3;
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct Remedy {
-    /// The call: `drain`, `fill`, `fix`, `isolate`, `changeReplicationFactor`, `balanceLeaders` or `elect`.
+    /// The call: `drain`, `fill`, `fix`, `isolate`, `changeReplicationFactor`, `balanceLeaders`, `elect` or `rebalance`.
     #[cfg_attr(feature = "schema", schemars(with = "RemedyCall"))]
     pub call: &'static str,
     /// The brokers to drain or fill, sorted by id.
@@ -39,11 +39,21 @@ pub struct Remedy {
     /// Whether to include internal topics. `None` uses the call's default.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub internal_topics: Option<bool>,
+    /// Whether `rebalance` stops once the bytes are even. `None` uses the call's default.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub bytes_only: Option<bool>,
+}
+
+impl Remedy {
+    /// Returns the remedy for a disk that is fuller than the others.
+    pub(crate) fn even_bytes() -> Self {
+        Self { call: "rebalance", bytes_only: Some(true), ..Self::default() }
+    }
 }
 
 crate::schema::named_schema!(struct RemedyCall, "RemedyCall", {
     "description": "A call that plans a fix.",
-    "enum": ["drain", "fill", "fix", "isolate", "changeReplicationFactor", "balanceLeaders", "elect"],
+    "enum": ["drain", "fill", "fix", "isolate", "changeReplicationFactor", "balanceLeaders", "elect", "rebalance"],
 });
 
 /// What an audit knows besides its findings.
@@ -53,8 +63,12 @@ pub(crate) struct Aims {
     pub(crate) replication_factor: Option<u64>,
     /// The highest `min.insync.replicas` of the topics whose writes need every replica.
     pub(crate) highest_min_isr: u64,
-    /// The brokers with less than an even share of replicas, where one has far more.
+    /// The brokers that can take replicas from one that has far more than its share.
     pub(crate) least_loaded: Vec<BrokerId>,
+    /// Whether that takes moves of internal topics.
+    pub(crate) fills_internal: bool,
+    /// Whether other replicas can take leaders from a broker that has far more than its share.
+    pub(crate) can_balance_leaders: bool,
     /// The number of registered brokers.
     pub(crate) brokers: u64,
 }
@@ -70,7 +84,8 @@ impl FindingCode {
             Self::ReplicationFactor | Self::MinIsrNeedsAllReplicas | Self::SingleReplica => {
                 "changeReplicationFactor"
             }
-            Self::ReplicaSkew => "fill",
+            Self::ReplicaSkew | Self::UnderusedBroker => "fill",
+            Self::DirectoryNearlyFull => "rebalance",
             Self::LeaderSkew => "balanceLeaders",
             Self::LeadersNotPreferred => "elect",
             _ => return None,
@@ -110,8 +125,15 @@ pub(crate) fn remedy(
                 ..call
             })
         }
-        FindingCode::ReplicaSkew => Some(Remedy { broker_ids: sorted(&aims.least_loaded), ..call }),
-        FindingCode::LeaderSkew => Some(Remedy { internal_topics: Some(true), ..call }),
+        FindingCode::ReplicaSkew => (!aims.least_loaded.is_empty()).then(|| Remedy {
+            broker_ids: sorted(&aims.least_loaded),
+            internal_topics: aims.fills_internal.then_some(true),
+            ..call
+        }),
+        FindingCode::UnderusedBroker => Some(Remedy { broker_ids: sorted(brokers), ..call }),
+        FindingCode::LeaderSkew => {
+            aims.can_balance_leaders.then_some(Remedy { internal_topics: Some(true), ..call })
+        }
         _ => Some(Remedy { internal_topics, ..call }),
     }
 }

@@ -41,6 +41,8 @@ codes! {
         DirectorySkew = "DIRECTORY_SKEW",
         /// The plan takes a broker's disk over its capacity, or over the given limit.
         DiskFull = "DISK_FULL",
+        /// A recommended pod leaves the fullest broker with much more data than today.
+        DiskGrowth = "DISK_GROWTH",
         /// The plan takes a broker's disk over 90%, or creates partitions on such a disk, and no limit is given.
         DiskNearlyFull = "DISK_NEARLY_FULL",
         /// The end state fits, but a disk could overflow if all moves run at once.
@@ -69,7 +71,7 @@ codes! {
         KeptReplicaUnavailable = "KEPT_REPLICA_UNAVAILABLE",
         /// Partitions are not led by their preferred leader, although it is in sync.
         LeadersNotPreferred = "LEADERS_NOT_PREFERRED",
-        /// A broker has far more preferred leaders than an even share.
+        /// A broker has far more preferred leaders than the most even share that the replicas allow.
         LeaderSkew = "LEADER_SKEW",
         /// Partitions move out of their current pod, and no rule is given.
         LeavesPod = "LEAVES_POD",
@@ -163,6 +165,8 @@ codes! {
         QuorumUnknown = "QUORUM_UNKNOWN",
         /// A partition uses fewer racks than it could, or has more replicas in one rack than necessary.
         RacksNarrow = "RACKS_NARROW",
+        /// A recommended pod leaves the brokers of one rack with much more data than those of another.
+        RacksUnbalanced = "RACKS_UNBALANCED",
         /// The racks of some or all brokers are unknown, so rack spread cannot be checked.
         RacksUnknown = "RACKS_UNKNOWN",
         /// A partition is being reassigned.
@@ -177,7 +181,7 @@ codes! {
         ReplicationFactor = "REPLICATION_FACTOR",
         /// The plan changes a partition's replication factor.
         ReplicationFactorChange = "REPLICATION_FACTOR_CHANGE",
-        /// A broker has far more replicas than an even share.
+        /// A broker has far more replicas than the most even share that the racks and rules allow.
         ReplicaSkew = "REPLICA_SKEW",
         /// The new topics and partitions do not fit into one request to Kafka.
         RequestTooLarge = "REQUEST_TOO_LARGE",
@@ -195,6 +199,8 @@ codes! {
         RunUnfinished = "RUN_UNFINISHED",
         /// The plan moves partitions of a topic that every pod depends on into an isolated pod.
         SharedTopicIsolated = "SHARED_TOPIC_ISOLATED",
+        /// A small part of a rebalance evens out the bytes. `bytesOnly` plans only that part.
+        ShorterPlan = "SHORTER_PLAN",
         /// Names of pods or racks are blank or look alike, but count as separate pods or racks.
         SimilarLabels = "SIMILAR_LABELS",
         /// A topic that all clients or a shared service depend on has only one replica.
@@ -213,6 +219,8 @@ codes! {
         UnavailableBroker = "UNAVAILABLE_BROKER",
         /// A fenced or stopping broker keeps the replica it has.
         UnavailableBrokerKept = "UNAVAILABLE_BROKER_KEPT",
+        /// Brokers hold less than a quarter of their share of the replicas, as new ones do.
+        UnderusedBroker = "UNDERUSED_BROKER",
         /// A partition is below min.insync.replicas and rejects writes with acks=all.
         UnderMinIsr = "UNDER_MIN_ISR",
         /// A partition has out-of-sync replicas but still accepts writes.
@@ -285,7 +293,13 @@ impl FindingCode {
             Self::NoIsolatedPartition => &[Error, Warning, Info],
             Self::DirectoriesUnknown
             | Self::MinIsrNeedsAllReplicas
+            | Self::DiskGrowth
+            | Self::LeaderSkew
+            | Self::LimitTooLow
             | Self::PodDependency
+            | Self::PodlessBrokers
+            | Self::RacksUnbalanced
+            | Self::ReplicaSkew
             | Self::RequestTooLarge
             | Self::RacksUnknown
             | Self::ReassignmentInFlight
@@ -300,7 +314,9 @@ impl FindingCode {
             | Self::NoSpareRack
             | Self::PlanWithheld
             | Self::PodIdle
+            | Self::ShorterPlan
             | Self::TieredFollowers
+            | Self::UnderusedBroker
             | Self::UnavailableBrokerKept => &[Info],
             _ => &[Warning],
         }

@@ -137,6 +137,11 @@ impl<'a> Judge<'a> {
         self.broker(id).is_some_and(|broker| !broker.fenced && !broker.in_controlled_shutdown)
     }
 
+    /// Returns whether a broker is live, and neither shutting down nor cordoned.
+    pub(crate) fn takes_replicas(&self, id: BrokerId) -> bool {
+        self.broker(id).is_some_and(|broker| broker.is_usable() && !broker.fenced)
+    }
+
     /// Returns the voters that are not known to be stopped or behind.
     pub(crate) fn healthy_voters(&self, current: &ClusterState, quorum: &Quorum) -> Vec<BrokerId> {
         let mut down: BTreeSet<BrokerId> = quorum.lagging.iter().flatten().copied().collect();

@@ -4,6 +4,7 @@ use alloc::{
     collections::{BTreeMap, BTreeSet},
     vec::Vec,
 };
+use core::cell::Cell;
 
 use crate::{
     cluster::BrokerId,
@@ -26,10 +27,34 @@ pub(crate) fn place_of(topic: &TopicState, id: i32) -> Option<usize> {
 }
 
 /// The topics there are, by name.
-pub(crate) type Topics<'a> = BTreeMap<&'a str, &'a TopicState>;
+#[derive(Debug, Default)]
+pub(crate) struct Topics<'a> {
+    by_name: BTreeMap<&'a str, &'a TopicState>,
+    /// The last topic that was found. Plans list their partitions topic by topic.
+    last: Cell<Option<&'a TopicState>>,
+}
+
+impl<'a> Topics<'a> {
+    #[cfg_attr(hot_paths, optimize(speed))]
+    pub(crate) fn get(&self, name: &str) -> Option<&'a TopicState> {
+        let last = self.last.get().filter(|last| last.name == name);
+        self.last.set(last.or_else(|| self.by_name.get(name).copied()));
+        self.last.get()
+    }
+
+    pub(crate) fn contains_key(&self, name: &str) -> bool {
+        self.get(name).is_some()
+    }
+
+    /// Returns the topics, sorted by name.
+    pub(crate) fn values(&self) -> impl Iterator<Item = &'a TopicState> {
+        self.by_name.values().copied()
+    }
+}
 
 pub(crate) fn topics_of(state: &ClusterState) -> Topics<'_> {
-    state.topics.iter().map(|topic| (topic.name.as_str(), topic)).collect()
+    let by_name = state.topics.iter().map(|topic| (topic.name.as_str(), topic)).collect();
+    Topics { by_name, last: Cell::new(None) }
 }
 
 /// The partition of a row as it is now, with its topic.

@@ -161,12 +161,26 @@ pub fn diff(before: &[Row<'_>], after: &[Row<'_>], after_is_plan: bool) -> Diff 
 }
 
 /// Like [`diff`], but lists every partition of the `recreated` topics as removed and added.
-#[cfg_attr(hot_paths, optimize(speed))]
 pub(crate) fn diff_with_recreated(
     before: &[Row<'_>],
     after: &[Row<'_>],
     after_is_plan: bool,
     recreated: &BTreeSet<&str>,
+) -> Diff {
+    compare_rows([before, after], after_is_plan, recreated, true)
+}
+
+/// Like [`diff`] for a plan, but does not list the changed partitions.
+pub(crate) fn diff_totals(before: &[Row<'_>], plan: &[Row<'_>]) -> Diff {
+    compare_rows([before, plan], true, &BTreeSet::new(), false)
+}
+
+#[cfg_attr(hot_paths, optimize(speed))]
+fn compare_rows(
+    [before, after]: [&[Row<'_>]; 2],
+    after_is_plan: bool,
+    recreated: &BTreeSet<&str>,
+    lists: bool,
 ) -> Diff {
     let mut diff = Diff::default();
     let index = BrokerIndex::new(before.iter().chain(after).flat_map(|row| row.replicas).copied());
@@ -192,7 +206,7 @@ pub(crate) fn diff_with_recreated(
         let stays = after_is_plan && after.is_none();
         diff.count_brokers(&index, before, if stays { before } else { after });
         match (before, after) {
-            (Some(before), Some(after)) => diff.compare(before, after),
+            (Some(before), Some(after)) => diff.compare(before, after, lists),
             (Some(before), None) => {
                 diff.summary.only_before += 1;
                 if !stays {
@@ -240,7 +254,7 @@ impl Diff {
     }
 
     /// A partition of both sides.
-    fn compare(&mut self, before: &Row<'_>, after: &Row<'_>) {
+    fn compare(&mut self, before: &Row<'_>, after: &Row<'_>, lists: bool) {
         let summary = &mut self.summary;
         summary.partitions += 1;
         let dir_of = |broker| {
@@ -273,6 +287,9 @@ impl Diff {
             summary.partitions_with_data_move += 1;
             ChangeKind::Moved
         };
+        if !lists {
+            return;
+        }
         let mut change = self.change(before, kind, reason(&adds, &removes, leader_change, &moves));
         change.before = Some(before.replicas.into());
         change.after = Some(after.replicas.into());

@@ -367,19 +367,18 @@ fn carried<'j>(
     Ok(sets)
 }
 
-/// Preferred leaders that are skewed when the plan has been executed, whether or not they are now.
+/// Returns a finding for each set whose preferred leaders are uneven after the plan: their skew, or else that of the
+/// replicas which forces it.
 pub(crate) fn leaders_left_skewed(
     plan: &[Row<'_>],
     judge: &Judge<'_>,
     current: &ClusterState,
 ) -> Result<Vec<Finding>, Error> {
     let sets = carried(plan, judge, current)?;
-    let mut findings = Vec::new();
-    for (carried, set) in sets.iter().zip(judge.eligibility().sets()) {
-        carried.after.skews(judge, set, sets.len() > 1, &mut findings);
-    }
-    findings.retain(|finding| finding.code == FindingCode::LeaderSkew);
-    Ok(findings)
+    let uneven = sets.iter().enumerate().filter(|(_, carried)| carried.after.has_uneven_leaders(judge));
+    let skews =
+        uneven.filter_map(|(set, carried)| Some(carried.after.skews(judge, set).next()?.finding(judge, set)));
+    Ok(skews.collect())
 }
 
 /// What is skewed when the plan has been executed, and is not now.
@@ -390,17 +389,12 @@ fn new_skew(
     findings: &mut Vec<Finding>,
 ) -> Result<(), Error> {
     let sets = carried(plan, judge, current)?;
-    let several = sets.len() > 1;
-    for (carried, set) in sets.iter().zip(judge.eligibility().sets()) {
-        let (mut known, mut found) = (Vec::new(), Vec::new());
-        carried.before.skews(judge, set, several, &mut known);
-        carried.after.skews(judge, set, several, &mut found);
-        for mut finding in found {
-            let is_same = |known: &Finding| known.code == finding.code && known.brokers == finding.brokers;
-            if !known.iter().any(is_same) {
-                finding.message.insert_str(0, "after the plan: ");
-                findings.push(finding);
-            }
+    for (set, carried) in sets.iter().enumerate() {
+        let known: Vec<_> = carried.before.skews(judge, set).map(|it| (it.code, it.most.broker)).collect();
+        for skew in carried.after.skews(judge, set).filter(|it| !known.contains(&(it.code, it.most.broker))) {
+            let mut finding = skew.finding(judge, set);
+            finding.message.insert_str(0, "after the plan: ");
+            findings.push(finding);
         }
     }
     Ok(())

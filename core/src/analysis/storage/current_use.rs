@@ -2,7 +2,7 @@
 
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
-use super::ledger::COMFORTABLE_PERCENT;
+use super::ledger::{BrokerDisk, COMFORTABLE_PERCENT};
 use crate::{
     analysis::{DiskLimits, Finding, FindingCode, Judge, NotChecked, Severity, Share},
     cluster::BrokerId,
@@ -62,6 +62,15 @@ impl<'a> CurrentUse<'a> {
                 None => (FindingCode::DirectoryNearlyFull, message),
             };
             Some(Finding::new(code, Severity::Warning, message).with_brokers([*id].into()))
+        })
+    }
+
+    /// Returns whether a directory would be above the limit if it got all that its broker gains by a plan.
+    pub(crate) fn may_fill_up(&self, disks: &[BrokerDisk]) -> bool {
+        disks.iter().any(|disk| {
+            let gain = disk.bytes_after.map_or(0, |after| after.get() - disk.bytes_before.get()).max(0);
+            let mut directories = self.brokers.get(&disk.broker).into_iter().flatten();
+            directories.any(|it| (it.used + gain) * 100 > it.total * i128::from(self.limit_percent))
         })
     }
 

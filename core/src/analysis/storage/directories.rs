@@ -126,6 +126,14 @@ impl Directories {
         Self(brokers)
     }
 
+    /// Returns the room on a broker's fullest volume times the number of volumes, if it has several.
+    pub(super) fn even_room(&self, id: BrokerId, percent: u32) -> Option<i128> {
+        let volumes = &self.0.get(&id)?.volumes;
+        let least =
+            volumes.iter().map(|volume| volume.total * i128::from(percent) / 100 - volume.used).min()?;
+        Some(least * volumes.len() as i128)
+    }
+
     /// Accounts for the reassignment of a partition. `paths` are the directories that the plan names, if any.
     pub(crate) fn reassign(
         &mut self,

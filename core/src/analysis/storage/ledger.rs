@@ -138,10 +138,21 @@ impl Ledger {
         Some((now + volumes.map_or(0, |volumes| volumes.other), volumes.map(|volumes| volumes.total)))
     }
 
+    /// Like [`usage`](Self::usage), without the files that are not replicas.
+    pub(crate) fn replica_usage(&self, broker: BrokerId) -> Option<(i128, Option<i128>)> {
+        self.accounts.get(&broker).map(|account| (account.now, account.volumes.map(|volumes| volumes.total)))
+    }
+
     /// Returns the bytes that a broker can receive before it passes `percent`, or `None` if that is unknown.
     pub(crate) fn room(&self, broker: BrokerId, percent: u32) -> Option<i128> {
         let (used, total) = self.usage(broker)?;
         Some(total? * i128::from(percent) / 100 - used)
+    }
+
+    /// Like [`room`](Self::room), if the bytes spread evenly over the broker's volumes and none may pass `percent`.
+    pub(crate) fn room_on_every_volume(&self, broker: BrokerId, percent: u32) -> Option<i128> {
+        let room = self.room(broker, percent)?;
+        Some(self.directories.even_room(broker, percent).map_or(room, |even| even.min(room)))
     }
 
     /// Returns whether no broker is known to pass `percent` when a transfer starts.

@@ -4,8 +4,7 @@ use alloc::vec::Vec;
 
 use crate::{
     analysis::{
-        self, Audit, CurrentUse, DiskLimits, Finding, InputFindings, KafkaVersion, Severity,
-        failed_directories, leftover_rates,
+        self, Audit, CurrentUse, DiskLimits, Finding, InputFindings, KafkaVersion, Severity, leftover_rates,
     },
     api::{
         model::{
@@ -30,7 +29,7 @@ options! {
         allow_empty: bool = FLAG,
         /// The disk use in percent above which a log directory is reported. Needs disk capacities. Defaults to 90.
         max_disk_percent: Option<u32> = DISK_PERCENT,
-        /// Whether to suggest no remedies. Testing them takes several times as long as the rest of the audit.
+        /// Whether to suggest no remedies, which saves some time.
         skip_remedies: bool = FLAG,
     }
 }
@@ -63,8 +62,8 @@ impl ClusterModel<'_> {
         Ok(audit)
     }
 
-    /// Like [`audit`](Self::audit), but its remedies have not been tried.
-    pub(super) fn inspect(&self, options: &AuditOptions) -> Result<Audit, Error> {
+    /// Like [`audit`](Self::audit), but its remedies have not been checked.
+    pub(in crate::api) fn inspect(&self, options: &AuditOptions) -> Result<Audit, Error> {
         let (current, cluster) = (self.current()?, self.ruled_brokers()?);
         let mut notes = self.notes_on(&PARTS);
         if let Err(error) = self.partitions() {
@@ -81,7 +80,7 @@ impl ClusterModel<'_> {
             kafka_version: self.kafka_version(),
         };
         let mut audit = cluster.judged(|judge| {
-            let mut audit = analysis::audit_with(current, judge, options, failed_directories(self.sizes()))?;
+            let mut audit = analysis::audit_with(current, judge, options, (self.sizes(), &limits))?;
             audit.not_checked.extend(disks.not_checked(judge));
             Ok(audit)
         })?;

@@ -1,89 +1,93 @@
-//! Tries the remedies of an audit, and withdraws those that do not work.
+//! Decides which remedies an audit suggests, in time that is linear in the size of the cluster.
 
-use core::num::NonZeroU16;
+use alloc::collections::BTreeSet;
 
 use super::current::AuditOptions;
 use crate::{
-    analysis::{Audit, Cause, Finding, FindingCode, Remedy, Severity},
-    api::{
-        model::cluster::ClusterModel,
-        options::{PlanOptions, PreflightOptions},
-        request::broker_set::Failing,
-    },
-    reassign::Reassigned,
+    analysis::{Audit, Cause, Finding, FindingCode, Ledger, Relief, Remedy, Severity},
+    api::{model::cluster::ClusterModel, options::PlanOptions},
+    reassign::{Goal, PlanInput, sample},
+    state::{ClusterState, NO_SIZES},
 };
 
-/// The largest cluster on which remedies are planned. Planning takes several times as long as the audit.
-const MAX_PLANNED_PARTITIONS: u64 = 50_000;
+/// The full disks for which moves are looked for.
+const MOST_DISKS: usize = 8;
 
 impl ClusterModel<'_> {
-    /// Keeps a remedy only if it is possible now, clears its cause, and adds no finding of a higher severity.
+    /// Keeps a remedy only if it is possible now and adds no finding of a higher severity. Marks whether it is proven to
+    /// clear its cause.
     pub(super) fn verify_remedies(&self, audit: &mut Audit, options: &AuditOptions) {
         let mut causes = core::mem::take(&mut audit.causes);
+        // A plan for balance would inherit the errors of the partitions that it touches, or block their writes.
+        let may_reorder = audit.counts.error == 0;
+        let may_copy = may_reorder && audit.health.under_min_isr_setting.unwrap_or(0) == 0;
         for cause in causes.iter_mut().filter(|cause| cause.code.remedy_call().is_some()) {
-            let works = cause.remedy.as_ref().is_some_and(|remedy| match remedy.call {
-                _ if options.skip_remedies => false,
-                // The finding counts only the partitions that an election changes.
-                "elect" => true,
-                _ if audit.health.partitions > MAX_PLANNED_PARTITIONS => self.has_no_obstacle(audit, cause),
-                _ => self.clears(remedy, cause, audit, options) == Some(true),
-            });
-            if !works {
-                cause.withdraw_remedy();
+            if cause.code == FindingCode::DirectoryNearlyFull && !options.skip_remedies {
+                cause.remedy = self.can_free_disk(&audit.findings, options).then(Remedy::even_bytes);
             }
+            let is_proven = cause.remedy.as_ref().and_then(|remedy| match remedy.call {
+                _ if options.skip_remedies => None,
+                // The finding counts only the partitions that an election changes.
+                "elect" => Some(true),
+                "balanceLeaders" => may_reorder.then_some(false),
+                "fill" | "rebalance" => may_copy.then_some(false),
+                _ => self.clears(remedy, cause, options),
+            });
+            cause.settle_remedy(is_proven);
         }
         audit.causes = causes;
     }
 
-    /// Plans a remedy and audits its result. Returns `None` if it cannot be planned.
-    fn clears(&self, remedy: &Remedy, cause: &Cause, before: &Audit, options: &AuditOptions) -> Option<bool> {
-        let planned = self.follow(remedy, options)?;
-        let is_harmful =
-            |it: &Finding| it.severity == Severity::Error || it.code == FindingCode::MoveBlocksWrites;
-        if planned.findings.iter().any(is_harmful) {
-            return None;
-        }
-        let after = self.after(&planned.plan).ok()?.inspect(options).ok()?;
-        let count = |audit: &Audit, code| audit.findings.iter().filter(|it| it.code == code).count();
-        let mut worse = after.causes.iter().filter(|other| other.severity > cause.severity);
-        let has_grown =
-            |other: &Cause| other.findings.keys().any(|code| count(&after, *code) > count(before, *code));
-        Some(after.causes.iter().all(|other| other.code != cause.code) && !worse.any(has_grown))
+    fn can_free_disk(&self, findings: &[Finding], options: &AuditOptions) -> bool {
+        let (Some(current), Some(sizes)) = (self.topics(), self.sizes()) else { return false };
+        let ledger =
+            &Ledger::new(&ClusterState::default(), sizes, &self.disk_limits(options.max_disk_percent));
+        let full = findings.iter().filter(|finding| finding.code == FindingCode::DirectoryNearlyFull);
+        let mut brokers = full.flat_map(|finding| &finding.brokers).take(MOST_DISKS);
+        let frees = self
+            .cluster
+            .judged(|judge| Ok(brokers.any(|id| Relief { judge, current, sizes, ledger }.frees_disk(*id))));
+        frees.unwrap_or(false)
     }
 
-    fn follow(&self, remedy: &Remedy, audit: &AuditOptions) -> Option<Reassigned> {
-        let options = PlanOptions::default()
+    /// Plans a remedy for one partition of each kind, and audits the result. Returns whether it clears the cause for all,
+    /// or `None` if it is impossible or harmful.
+    fn clears(&self, remedy: &Remedy, cause: &Cause, options: &AuditOptions) -> Option<bool> {
+        let goal = match remedy.call {
+            "drain" => Goal::Drain(remedy.broker_ids.clone()),
+            "fix" => Goal::Fix,
+            "isolate" => Goal::Isolate,
+            _ => Goal::ReplicationFactor(remedy.replication_factor?.try_into().ok()?),
+        };
+        let scope = PlanOptions::default()
             .topics((!remedy.topics.is_empty()).then(|| remedy.topics.clone()))
-            .internal_topics(remedy.internal_topics == Some(true))
-            .max_disk_percent(audit.max_disk_percent);
-        let brokers = Failing::Brokers(remedy.broker_ids.clone());
-        match remedy.call {
-            "drain" => self.drain(&brokers, &options),
-            "fill" => self.fill(&brokers, &options),
-            "fix" => self.fix(&options),
-            "isolate" => self.isolate(&options),
-            "balanceLeaders" => self.balance_leaders(None, &options),
-            "changeReplicationFactor" => {
-                let factor = NonZeroU16::new(remedy.replication_factor?.try_into().ok()?)?;
-                self.change_replication_factor(factor, &options)
-            }
-            _ => return None,
-        }
-        .ok()
-    }
-
-    /// Returns whether a large cluster shows none of the usual obstacles to a plan: other outages, moves, and pods that
-    /// are too small.
-    fn has_no_obstacle(&self, audit: &Audit, cause: &Cause) -> bool {
-        let is_outage = |it: &Finding| {
-            use FindingCode::{OfflineBroker, OfflinePartition, UnderMinIsr, UnderReplicated, UnknownBroker};
-            matches!(
-                it.code,
-                OfflineBroker | OfflinePartition | UnderMinIsr | UnderReplicated | UnknownBroker
+            .internal_topics(remedy.internal_topics == Some(true));
+        let (task, disks) = (self.task(goal, &scope).ok()?, self.disk_limits(options.max_disk_percent));
+        let input = PlanInput {
+            min_isr: self.min_isr,
+            ..PlanInput::new(
+                self.topics()?,
+                &task.goal,
+                &task.limits,
+                self.sizes().unwrap_or(&NO_SIZES),
+                &disks,
             )
         };
-        audit.health.moving == 0
-            && audit.findings.iter().all(|it| !is_outage(it) || it.cause == Some(cause.code))
-            && self.preflight(&PreflightOptions::default()).is_ok_and(|found| found.counts.error == 0)
+        let sample = self.cluster.judged(|judge| sample(judge, &input)).ok().filter(|sample| sample.fits)?;
+        let small = self.for_topics(sample.state);
+        let planned = small.run(&task).ok()?;
+        let is_harmful =
+            |it: &Finding| it.severity == Severity::Error || it.code == FindingCode::MoveBlocksWrites;
+        if planned.plan.entries.is_empty() || planned.findings.iter().any(is_harmful) {
+            return None;
+        }
+        let (before, after) =
+            (small.inspect(options).ok()?, small.after(&planned.plan).ok()?.inspect(options).ok()?);
+        let worse = |audit: &Audit| -> BTreeSet<_> {
+            let worse = audit.findings.iter().filter(|it| it.severity > cause.severity);
+            worse.map(|it| (it.code, it.topic.clone(), it.partition)).collect()
+        };
+        (worse(&after).is_subset(&worse(&before)))
+            .then(|| sample.is_complete && after.causes.iter().all(|other| other.code != cause.code))
     }
 }

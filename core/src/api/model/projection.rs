@@ -86,8 +86,13 @@ impl ClusterModel<'_> {
     #[must_use]
     pub fn for_placing<'n>(&self, names: impl IntoIterator<Item = &'n str>) -> ClusterModel<'static> {
         let topics = names.into_iter().filter_map(|name| self.topic(name).cloned()).collect();
+        self.for_topics(ClusterState { topics })
+    }
+
+    /// Returns the same brokers and rules with other topics, and without sizes or disks.
+    pub(crate) fn for_topics(&self, state: ClusterState) -> ClusterModel<'static> {
         let details = Arc::new(Snapshot { unknown: self.details.unknown.clone(), ..Snapshot::default() });
-        let model = self.with_topics(Some(Cow::Owned(ClusterState { topics })));
+        let model = self.with_topics(Some(Cow::Owned(state)));
         ClusterModel { by_name: Arc::default(), sizes: None, listing: None, details, ..model }
     }
 }

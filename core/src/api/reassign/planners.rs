@@ -69,6 +69,8 @@ options! {
         spread_topics: bool = FLAG,
         /// The only brokers to which `drain` may move replicas, such as a replacement. Defaults to all that are live.
         to: Option<Vec<BrokerId>> = IDS,
+        /// Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
+        bytes_only: bool = FLAG,
     }
 }
 
@@ -91,8 +93,10 @@ impl Options for NewFactor {
     }
 }
 
-/// The options of every planner, and those of `drain` alone.
-const COMMON_FIELDS: (&[Declared], &[Declared]) = PlanOptions::FIELDS.split_at(PlanOptions::FIELDS.len() - 1);
+/// The options of every planner, and the others.
+const COMMON_FIELDS: (&[Declared], &[Declared]) = PlanOptions::FIELDS.split_at(PlanOptions::FIELDS.len() - 2);
+/// The options of `drain` alone, and those of `rebalance` alone.
+const OWN_FIELDS: (&[Declared], &[Declared]) = COMMON_FIELDS.1.split_at(1);
 
 macro_rules! planner {
     ($what:literal $(, $own:expr $(; $last:expr)?)?) => {
@@ -108,11 +112,11 @@ macro_rules! planner {
 }
 
 pub(crate) const ISOLATE: Signature = planner!("an isolate request");
-pub(crate) const DRAIN: Signature = planner!("a drain request", parts::SELECTION; COMMON_FIELDS.1);
+pub(crate) const DRAIN: Signature = planner!("a drain request", parts::SELECTION; OWN_FIELDS.0);
 pub(crate) const FILL: Signature = planner!("a fill request", parts::SELECTION);
 pub(crate) const FIX: Signature = planner!("a fix request");
 pub(crate) const CHANGE_FACTOR: Signature = planner!("a changeReplicationFactor request", NEW_FACTOR);
-pub(crate) const REBALANCE: Signature = planner!("a rebalance request");
+pub(crate) const REBALANCE: Signature = planner!("a rebalance request", &[]; OWN_FIELDS.1);
 pub(crate) const BALANCE_LEADERS: Signature = Signature {
     what: "a balanceLeaders request",
     groups: &[
@@ -144,8 +148,8 @@ pub(super) const PARTS: [Part; 3] = [Part::Topics, Part::Brokers, Part::LogDirs]
 
 /// A goal and its limits, checked against the cluster.
 pub(crate) struct Task {
-    pub(super) goal: Goal,
-    pub(super) limits: Limits,
+    pub(in crate::api) goal: Goal,
+    pub(in crate::api) limits: Limits,
     /// The brokers to put last in every replica list, sorted.
     pub(super) demote: Vec<BrokerId>,
     pub(super) rebalances: bool,
@@ -245,7 +249,7 @@ impl ClusterModel<'_> {
         Ok(brokers.resolve(&self.listed_brokers()?.cluster, current)?.brokers)
     }
 
-    fn task(&self, goal: Goal, options: &PlanOptions) -> Result<Task, Error> {
+    pub(in crate::api) fn task(&self, goal: Goal, options: &PlanOptions) -> Result<Task, Error> {
         let (current, cluster) = (self.current()?, self.listed_brokers()?);
         if options.require_racks && cluster.rack_aware {
             check_racks(&cluster.cluster)?;
@@ -271,7 +275,12 @@ impl ClusterModel<'_> {
             partial: options.partial,
             spread_topics: options.spread_topics,
             to: options.to.clone(),
+            bytes_only: options.bytes_only,
         };
+        if options.bytes_only && options.spread_topics {
+            let message = format!("{} and {} exclude each other", Name("bytesOnly"), Name("spreadTopics"));
+            return Err(Error::new(ErrorCode::InvalidRequest, message).with_field(Name("bytesOnly")));
+        }
         self.check_byte_limit(options.max_bytes)?;
         Ok(Task {
             goal,
@@ -282,7 +291,7 @@ impl ClusterModel<'_> {
         })
     }
 
-    pub(super) fn run(
+    pub(in crate::api) fn run(
         &self,
         Task { goal, limits, demote, rebalances, max_disk_percent }: &Task,
     ) -> Result<Reassigned, Error> {

@@ -76,9 +76,9 @@ impl ClusterModel<'_> {
     /// Recommends the brokers of the canary pod and the interval, with alternatives.
     ///
     /// Every choice has been planned with [`isolate`](Self::isolate) and checked with [`preflight`](Self::preflight), and
-    /// has the figures of [`impact`](Self::impact). Among the choices that work, it prefers those that keep the exposure
-    /// limit for bytes too, then those without warnings, and then the most topics covered for the bytes copied. A pod and rule
-    /// that the cluster already has come first if they work.
+    /// has the figures of [`impact`](Self::impact). Among the safe choices, it weighs the fullest disk, the bytes
+    /// copied, the brokers set aside, coverage and a spare broker. A pod and rule that the cluster already has come first if
+    /// they work.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` without brokers or partitions, for a cluster with several rules, or for a required broker

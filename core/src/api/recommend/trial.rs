@@ -10,13 +10,13 @@ use core::cmp::Reverse;
 
 use crate::{
     analysis::{
-        BrokerDisk, Finding, FindingCode, Ledger, Severity, Share,
+        BrokerDisk, CurrentUse, Finding, FindingCode, Ledger, Severity, Share,
         impact::{BrokersReach, Impact},
         with_members,
     },
     api::{
         model::cluster::ClusterModel,
-        options::{ImpactOptions, PlanOptions, PreflightOptions},
+        options::{AuditOptions, ImpactOptions, PlanOptions, PreflightOptions},
     },
     cluster::{BrokerId, Cluster},
     error::Error,
@@ -31,7 +31,8 @@ use crate::{
             trial::Trial,
         },
     },
-    state::{ClusterState, NO_SIZES},
+    reassign::{PartitionMove, Reassigned},
+    state::{ClusterState, NO_SIZES, Sizes},
     value::Decimal,
 };
 
@@ -57,11 +58,11 @@ impl ClusterModel<'_> {
         let mut model = self.borrowed().with_rules(IsolationRules::new([rule.clone()].into())?);
         model.cluster.cluster = Cluster::new(with_members(self.brokers(), pod, members))?;
         let preflight = model.preflight(&PreflightOptions::default().max_disk_percent(max_disk_percent))?;
-        let planned = model.isolate(&PlanOptions::default().max_disk_percent(max_disk_percent))?;
+        let mut planned = model.isolate(&PlanOptions::default().max_disk_percent(max_disk_percent))?;
         let options = ImpactOptions::default().exposed_brokers(members.to_vec());
         let Impact { exposure, moves, bytes, .. } = model.costs(&planned.plan, &options)?;
         let exposure = exposure.unwrap_or_default();
-        let findings = summarized(planned.findings.into_iter().chain(preflight.findings));
+        let mut findings = summarized(planned.findings.drain(..).chain(preflight.findings));
         let without =
             preflight.exposure.into_iter().filter(|topic| !topic.exempt && topic.isolated.part == 0);
         let current = self.current()?;
@@ -71,6 +72,9 @@ impl ClusterModel<'_> {
         topics_without.sort_unstable();
         let failure =
             findings.iter().filter_map(|it| Some((obstacle(it)?, it.message.clone()))).min_by_key(|it| it.0);
+        if failure.is_none() {
+            model.agree_with_audit(&planned, max_disk_percent, &mut findings)?;
+        }
         let choice = RecommendedChoice {
             tradeoff: Tradeoff::EvenLoad,
             interval,
@@ -81,7 +85,11 @@ impl ClusterModel<'_> {
             replicas_moved: moves.replica_adds,
             bytes_moved: if moves.replica_adds == 0 { Some(Decimal::default()) } else { bytes.full_local },
             sizes_unknown: bytes.unknown.len() as u64,
-            fullest_disk: self.fullest(&planned.disks),
+            fullest_disk: self.fullest(&planned.disks, |it| it.bytes_after.zip(it.percent_after.as_ref())),
+            fullest_disk_before: self
+                .fullest(&planned.disks, |it| Some((it.bytes_before, it.percent_before.as_ref()?))),
+            peak_load_percent: String::new(),
+            rack_balance: None,
             pod_load_percent: String::new(),
             coverage: coverage(
                 current.topics.iter().filter(|topic| !setup.exemptions.contains(&topic.name)),
@@ -100,17 +108,58 @@ impl ClusterModel<'_> {
             ),
             rule,
         };
-        Ok(Trial { choice, failure })
+        Ok(Trial { choice, failure, added: self.added(&planned.moves), fullest: 0 })
     }
 
-    /// Returns the fullest disk after a plan.
-    fn fullest(&self, disks: &[BrokerDisk]) -> Option<FullestDisk> {
+    /// Replaces the findings about balance and disks with those that an audit has after the plan.
+    fn agree_with_audit(
+        &self,
+        planned: &Reassigned,
+        limit: Option<u32>,
+        findings: &mut Vec<Finding>,
+    ) -> Result<(), Error> {
+        use FindingCode::{DirectoryNearlyFull, DirectorySkew, LeaderSkew, PodIdle, ReplicaSkew};
+        let codes = [DirectoryNearlyFull, DirectorySkew, LeaderSkew, PodIdle, ReplicaSkew];
+        let options = AuditOptions::default().max_disk_percent(limit);
+        // Moving the sizes takes most of the time. They matter only for a skew, or for a disk that may be nearly full.
+        let mut audit = self.for_topics(self.current()?.after(&planned.plan)).inspect(&options)?;
+        let is_skewed = audit.causes.iter().any(|cause| [LeaderSkew, ReplicaSkew].contains(&cause.code));
+        if is_skewed || CurrentUse::new(&self.disk_limits(limit)).may_fill_up(&planned.disks) {
+            audit = self.after(&planned.plan)?.inspect(&options)?;
+        }
+        findings.retain(|finding| !codes.contains(&finding.code));
+        for cause in audit.causes.into_iter().filter(|cause| codes.contains(&cause.code)) {
+            let message = format!("after the plan: {}", cause.message);
+            findings.push(Finding::new(cause.code, cause.severity, message).with_brokers(cause.brokers));
+        }
+        Ok(())
+    }
+
+    /// Returns the weight that each broker gains or loses by these moves.
+    fn added(&self, moves: &[PartitionMove]) -> BTreeMap<BrokerId, i128> {
+        let (mean, mut added) = (self.sizes().and_then(Sizes::mean).unwrap_or(1), BTreeMap::new());
+        for change in moves.iter().filter(|change| !change.added.is_empty()) {
+            let size =
+                change.bytes.map_or(mean.into(), |bytes| bytes.get() / change.added.len() as i128).max(1);
+            change.added.iter().for_each(|id| *added.entry(*id).or_default() += size);
+            change.removed.iter().for_each(|id| *added.entry(*id).or_default() -= size);
+        }
+        added
+    }
+
+    /// Returns the fullest disk, given the bytes and the percentage of each.
+    fn fullest(
+        &self,
+        disks: &[BrokerDisk],
+        usage: impl Fn(&BrokerDisk) -> Option<(Decimal, &String)>,
+    ) -> Option<FullestDisk> {
         let sizes = self.sizes().unwrap_or(&NO_SIZES);
         let today = Ledger::new(&ClusterState::default(), sizes, &self.disk_limits(None));
         let known = disks.iter().filter_map(|disk| {
             let (used, capacity) = today.usage(disk.broker)?;
-            let share = Share::of_wide(used - disk.bytes_before.get() + disk.bytes_after?.get(), capacity?);
-            Some((share.part, FullestDisk { broker: disk.broker, percent: disk.percent_after.clone()? }))
+            let (bytes, percent) = usage(disk)?;
+            let share = Share::of_wide(used - disk.bytes_before.get() + bytes.get(), capacity?);
+            Some((share.part, FullestDisk { broker: disk.broker, percent: percent.clone() }))
         });
         known.min_by_key(|(share, _)| Reverse(*share)).map(|(_, disk)| disk)
     }

@@ -97,7 +97,7 @@ pub(super) fn review_creations(
     let topics: Vec<_> =
         rows.chunk_by(|left, right| left.topic == right.topic).map(|it| (it, with_details(it))).collect();
     let creations = topics.iter().map(|(rows, details)| {
-        let existing = rows.first().and_then(|row| observed.topics.get(row.topic)).copied();
+        let existing = rows.first().and_then(|row| observed.topics.get(row.topic));
         Creation { rows, existing, details }
     });
     let cluster = Controller {

@@ -54,7 +54,7 @@ pub(super) fn topic_of<'a>(
     name: &str,
     id: Option<&String>,
 ) -> Option<&'a TopicState> {
-    let topic = *observed.topics.get(name)?;
+    let topic = observed.topics.get(name)?;
     id.zip(topic.id.as_ref()).is_none_or(|(saved, now)| saved == now).then_some(topic)
 }
 

@@ -204,6 +204,10 @@ fn missing_brokers(survey: &Survey, pod_factor: usize, factor: usize) -> Vec<usi
 fn more_disks(survey: &Survey, group: DiskGroup) -> String {
     let room = (group.capacity * i128::from(survey.preferred_percent) / 100 / group.brokers.max(1)).max(1);
     let more = usize::try_from((group.used + room - 1) / room - group.brokers).unwrap_or(0).max(1);
+    if group.rack.is_none() && (2..=survey.usual_factor).contains(&survey.racks.len()) {
+        let each = count_of("broker", more.div_ceil(survey.racks.len()));
+        return format!("Add disk space, delete data, or add {each} in each rack");
+    }
     let racks =
         if group.rack.is_some() && survey.racks.len() > 1 { " and as many in each rack like it" } else { "" };
     format!("Add disk space, delete data, or add {}{racks}", brokers_in(survey, more, group.rack))

@@ -42,7 +42,7 @@ pub(crate) fn judge(problem: &Problem<'_>, mut trial: Trial) -> Trial {
 
 /// Puts the current pod first if it works and `is_allowed`, and keeps only the other choices that gain something.
 pub(crate) fn compare(found: &mut Recommendation, current: Trial, is_allowed: bool) {
-    let Trial { choice: current, failure } = current;
+    let Trial { choice: current, failure, .. } = current;
     for choice in &mut found.choices {
         choice.gains = gains(&current, choice);
     }

@@ -1,19 +1,12 @@
 //! Estimates the load, cost and disk use of a pod without planning it.
 
-use alloc::{vec, vec::Vec};
+use alloc::vec::Vec;
 
 use super::{
     exposure::breach,
     result::Obstacle,
-    survey::{Demand, Node, Survey},
+    survey::{Demand, FULL, Node, Survey, level},
 };
-use crate::analysis::{Extent, IDLE_PERCENT};
-
-/// Loads whose ratios differ by less than this many percentage points count as equally even.
-const EVENNESS_STEP: i128 = 10;
-
-/// If capacities are unknown, no broker should get more than this percentage of what the fullest one holds today.
-const BLIND_GROWTH_PERCENT: i128 = 150;
 
 /// A pod and interval, with estimates.
 #[derive(Clone, Debug)]
@@ -22,8 +15,8 @@ pub(super) struct Candidate {
     pub(super) pod: Vec<usize>,
     /// An index into [`Survey::demands`].
     pub(super) demand: usize,
-    /// The load of the pod's busiest or idlest broker relative to another broker, as a percentage of at least 100.
-    pub(super) imbalance: i128,
+    /// The level of the fullest disk after the plan. An estimate is rarely too high.
+    pub(super) fullest: i128,
     /// The weight to copy.
     pub(super) cost: i128,
     /// The brokers whose disks end up fullest, or `None` if no capacity is known.
@@ -32,27 +25,17 @@ pub(super) struct Candidate {
     pub(super) overflows: bool,
     /// How far the exposure of the topics that are not exempt is over the limit.
     pub(super) breach: i128,
-    /// The number of warnings that the pod's shape is expected to cause.
-    pub(super) warnings: usize,
-    /// Those of them that are about skew. The estimate is cautious, and a plan may avoid them.
-    pub(super) skew_warnings: usize,
-    /// By how many steps a broker grows more than is safe without knowing its disk.
-    strain: i128,
-    /// By how many steps the pod's busiest broker exceeds the load of another broker.
-    overload: i128,
-    /// The cost, divided by the square of the covered topics: a tenth more topics are worth a fifth more bytes.
-    price: i128,
+    /// The sum of its costs. Lower is better.
+    pub(super) score: i128,
 }
 
-/// Brokers that share data evenly: those of one side in one rack, or in all racks if the data can change racks.
+/// Brokers that share data evenly: those of one side, or those in one of its racks with the data that cannot leave it.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct DiskGroup {
     pub(super) is_pod: bool,
     pub(super) rack: Option<usize>,
     pub(super) brokers: i128,
     pub(super) used: i128,
-    /// The part of it that could go to another group.
-    loose: i128,
     pub(super) capacity: i128,
 }
 
@@ -65,44 +48,23 @@ impl DiskGroup {
 impl Candidate {
     pub(super) fn new(survey: &Survey, pod: Vec<usize>, at: usize, demand: &Demand) -> Self {
         let cost = demand.weight + pod.iter().map(|node| price(survey, demand, *node)).sum::<i128>();
-        let sides = [true, false].map(|is_pod| disk_groups(survey, &pod, demand, is_pod));
-        let overflows = sides.iter().any(|groups| {
-            let (used, capacity) =
-                groups.iter().fold((0, 0), |sum, it| (sum.0 + it.used, sum.1 + it.capacity));
-            let exceeds =
-                |used: i128, capacity: i128| used * 100 > capacity * i128::from(survey.allowed_percent);
-            exceeds(used, capacity)
-                || groups.iter().any(|it| !it.is_pod && exceeds(it.used - it.loose, it.capacity))
-        });
-        let tightest = sides.into_iter().flatten().max_by_key(DiskGroup::percent);
-        let inside = survey.per_rack(survey.members(&pod));
-        let outside: Vec<usize> =
-            survey.per_rack(&survey.nodes).iter().zip(&inside).map(|(all, inside)| all - inside).collect();
-        let sides = |own: i128, all: i128| {
-            (Spread::new(survey, &inside, own), Spread::new(survey, &outside, all - own))
-        };
-        let ((own, other), counts) =
-            (sides(demand.weight, survey.weight), sides(demand.replicas, survey.replicas));
-        let fullest = survey.nodes.iter().map(|node| node.weight * SCALE).max().unwrap_or(0).max(1);
-        let growth = if tightest.is_some() { 0 } else { own.most.max(other.most) * 100 / fullest };
-        let skew_warnings = 2 * usize::from(counts.0.is_skewed() || counts.1.is_skewed());
-        let is_idle = counts.0.mean * 100 < counts.1.mean * i128::from(IDLE_PERCENT);
-        let mut candidate = Self {
-            imbalance: (own.most * 100 / other.mean).max(other.mean * 100 / own.least),
-            breach: breach(survey, demand),
-            warnings: usize::from(is_idle || counts.0.mean > 2 * counts.1.mean) + skew_warnings,
-            skew_warnings,
-            strain: (growth - BLIND_GROWTH_PERCENT + EVENNESS_STEP - 1).max(0) / EVENNESS_STEP,
-            overload: (own.most * 100 / other.mean - 101).max(0) / EVENNESS_STEP,
-            price: (cost << 32) / i128::from(demand.topics.max(1)).pow(2),
-            pod,
-            demand: at,
-            cost,
-            tightest,
-            overflows,
-        };
-        candidate.warnings += usize::from(candidate.lacks_spare(survey));
-        candidate
+        let (mut fullest, mut tightest) = (0, None::<(i128, DiskGroup)>);
+        for is_pod in [true, false] {
+            let side = Side::new(survey, &pod, demand, is_pod);
+            fullest = side.floor.max(fullest);
+            for group in side.groups {
+                let level = level(group.used, group.capacity);
+                fullest = level.max(fullest);
+                if side.is_known && tightest.is_none_or(|(most, _)| level > most) {
+                    tightest = Some((level, group));
+                }
+            }
+        }
+        let overflows =
+            tightest.is_some_and(|(level, _)| level * 100 > FULL * i128::from(survey.allowed_percent));
+        let (tightest, breach) = (tightest.map(|(_, group)| group), breach(survey, demand));
+        let candidate = Self { pod, demand: at, fullest, cost, tightest, overflows, breach, score: 0 };
+        Self { score: candidate.score_at(survey, demand, fullest), ..candidate }
     }
 
     /// Returns whether the pod or the rest has no more brokers than its replication factor.
@@ -114,25 +76,9 @@ impl Candidate {
         self.tightest.map_or(0, |group| group.percent())
     }
 
-    /// Returns by how many percentage points the fullest disks exceed the preferred use.
+    /// Returns how far the fullest disk is above the preferred use.
     pub(super) fn excess(&self, survey: &Survey) -> i128 {
-        (self.disk_percent() - i128::from(survey.preferred_percent)).max(0)
-    }
-
-    /// Returns the order of preference, best first.
-    pub(super) fn rank(&self, survey: &Survey) -> impl Ord + use<> {
-        self.rank_with(survey, self.warnings)
-    }
-
-    /// Returns the order of preference if the candidate has this many warnings.
-    pub(super) fn rank_with(&self, survey: &Survey, warnings: usize) -> impl Ord + use<> {
-        let risks = (self.breach, self.excess(survey), self.strain, warnings, self.overload);
-        (risks, self.price, self.imbalance, self.demand)
-    }
-
-    /// Returns the order in which candidates are likely to work: room on the disks, even load, and then the fewest bytes.
-    pub(super) fn safety(&self, survey: &Survey) -> (i128, i128, i128, usize) {
-        (self.excess(survey), self.imbalance / EVENNESS_STEP, self.cost, self.demand)
+        survey.over_preferred(self.fullest)
     }
 }
 
@@ -158,75 +104,48 @@ pub(super) fn flaw(survey: &Survey, pod: &[usize]) -> Option<Obstacle> {
     }
 }
 
-/// The factor by which the loads of a [`Spread`] are scaled.
-const SCALE: i128 = 1000;
-
-/// The load per broker on one side. Each rack holds a fixed share of a partition's replicas, so a rack with fewer brokers
-/// has busier ones.
-struct Spread {
-    brokers: usize,
-    least: i128,
-    mean: i128,
-    most: i128,
+/// The disks of the pod, or of the other brokers, after the plan.
+///
+/// The planner fills the emptiest brokers first. So the fullest one either receives nothing, or is as full as its group.
+struct Side {
+    /// The highest level of a broker before it receives anything.
+    floor: i128,
+    groups: Vec<DiskGroup>,
+    /// Whether all capacities are known.
+    is_known: bool,
 }
 
-impl Spread {
-    fn new(survey: &Survey, per_rack: &[usize], load: i128) -> Self {
-        let counts = || per_rack.iter().copied().filter(|count| *count > 0);
-        let (factor, racks, brokers) = (survey.usual_factor, counts().count().max(1), counts().sum());
-        let per_broker = |load: i128, brokers: usize| (load * SCALE / brokers.max(1) as i128).max(1);
-        let in_rack = |replicas: usize, brokers: Option<usize>| {
-            per_broker(load * replicas as i128, factor * brokers.unwrap_or(1))
+impl Side {
+    fn new(survey: &Survey, pod: &[usize], demand: &Demand, is_pod: bool) -> Self {
+        let start = |used, rack| DiskGroup {
+            is_pod,
+            rack,
+            used: if is_pod { used } else { 0 },
+            ..DiskGroup::default()
         };
-        let mean = per_broker(load, brokers);
-        let most = mean.max(in_rack(factor / racks, counts().min()));
-        Self { brokers, least: mean.min(in_rack(factor.div_ceil(racks), counts().max())), mean, most }
-    }
-
-    /// Returns whether a report would call these replica counts skewed.
-    fn is_skewed(&self) -> bool {
-        let (brokers, count) =
-            (self.brokers as u64, |load: i128| u64::try_from(load / SCALE).unwrap_or(u64::MAX));
-        let total = count(self.mean) * brokers;
-        Extent { min: count(self.least), max: count(self.most), total, brokers, ..Extent::default() }
-            .is_skewed()
-    }
-}
-
-/// Returns the disk use of one side after the plan, or nothing if a capacity is unknown.
-fn disk_groups(survey: &Survey, pod: &[usize], demand: &Demand, is_pod: bool) -> Vec<DiskGroup> {
-    let mut groups = vec![DiskGroup { is_pod, ..DiskGroup::default() }; survey.racks.len()];
-    let mut members = pod.iter().peekable();
-    for (at, (node, canary)) in survey.nodes.iter().zip(&demand.on_node).enumerate() {
-        let (Node { rack, weight, loose, disk, .. }, is_member) = (node, members.next_if_eq(&&at).is_some());
-        let Some(group) = groups.get_mut(*rack) else { continue };
-        if is_member == is_pod {
-            let Some((used, capacity)) = disk else { return Vec::new() };
-            group.used += used - if is_pod { weight } else { canary };
-            (group.brokers, group.capacity, group.rack) =
-                (group.brokers + 1, group.capacity + capacity, Some(*rack));
-        } else if is_member {
-            group.used += weight - canary;
-            group.loose += loose.min(&(weight - canary));
+        let groups = (0..survey.racks.len()).map(|rack| start(demand.in_each_rack, Some(rack))).collect();
+        let (mut side, mut all) = (Self { floor: 0, groups, is_known: true }, start(demand.weight, None));
+        let mut members = pod.iter().peekable();
+        for (at, (node, (canary, floors))) in
+            survey.nodes.iter().zip(demand.on_node.iter().zip(&demand.floors)).enumerate()
+        {
+            let (Node { weight, loose, space: (used, capacity), .. }, is_member) =
+                (node, members.next_if_eq(&&at).is_some());
+            let Some(rack) = side.groups.get_mut(node.rack) else { continue };
+            if is_member == is_pod {
+                side.is_known &= node.disk.is_some();
+                side.floor = side.floor.max(if is_pod { floors.1 } else { floors.0 });
+                for group in [rack, &mut all] {
+                    group.used += used - if is_pod { weight } else { canary };
+                    (group.brokers, group.capacity) = (group.brokers + 1, group.capacity + capacity);
+                }
+            } else if is_member {
+                rack.used += (weight - canary - loose).max(0);
+                all.used += weight - canary;
+            }
         }
+        side.groups.push(all);
+        side.groups.retain(|group| group.brokers > 0);
+        side
     }
-    let racks = groups.iter().filter(|group| group.brokers > 0).count();
-    let arriving = if is_pod { demand.weight } else { 0 };
-    // With one rack per replica, data that leaves a broker stays in its rack.
-    if racks == survey.usual_factor && groups.iter().all(|group| group.brokers > 0 || group.used == 0) {
-        groups.retain(|group| group.brokers > 0);
-        for group in &mut groups {
-            group.used += arriving / racks as i128;
-        }
-        return groups;
-    }
-    let all = groups.iter().fold(DiskGroup { is_pod, used: arriving, ..DiskGroup::default() }, |sum, it| {
-        DiskGroup {
-            brokers: sum.brokers + it.brokers,
-            used: sum.used + it.used,
-            capacity: sum.capacity + it.capacity,
-            ..sum
-        }
-    });
-    vec![all]
 }

@@ -94,7 +94,8 @@ pub struct RecommendedChoice {
     pub pod_load_percent: String,
     /// The topics that are not exempt and get no canary partition, sorted.
     pub topics_without: Vec<String>,
-    /// The first error or warning of each kind that `preflight` and `isolate` report for the choice.
+    /// The first error or warning of each kind that `preflight` and `isolate` report for the choice, what it
+    /// strains, and what `audit` reports about balance and disks after the plan.
     pub findings: Vec<Finding>,
     /// The contents of `pods.json`, which assigns every broker to a pod.
     pub pods_json: String,
@@ -110,6 +111,24 @@ pub struct RecommendedChoice {
     pub coverage: Coverage,
     /// What the choice does better than the current pod and rule. Its cost is the data to copy. Empty without a current pod.
     pub gains: Vec<String>,
+    /// The fullest disk today among those of known use, or `None` if there is none.
+    pub fullest_disk_before: Option<FullestDisk>,
+    /// The use of the fullest disk after the plan, as a percentage of today's. Without capacities, disks count as equal.
+    pub peak_load_percent: String,
+    /// How evenly the racks are used, or `None` unless at least two hold data.
+    pub rack_balance: Option<RackBalance>,
+}
+
+/// The disk use of the fullest rack as a percentage of that of the emptiest. Without capacities, disks count as equal.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct RackBalance {
+    /// Today, over all brokers.
+    pub before_percent: String,
+    /// After the plan, over the brokers outside the pod.
+    pub after_percent: String,
 }
 
 /// How much of a cluster a canary rule tests. Exempt topics are not counted.
@@ -142,7 +161,7 @@ pub struct PropertiesFile {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub enum Tradeoff {
-    /// The best choice overall, of which even load is one criterion.
+    /// The choice with the best score.
     EvenLoad,
     /// The most topics get a canary partition.
     MostTopics,

@@ -1,6 +1,7 @@
 //! Finds the most promising pods for each size and interval.
 
 use alloc::{collections::BTreeMap, vec, vec::Vec};
+use core::cmp::Reverse;
 
 use super::{
     estimate::{Candidate, flaw, price},
@@ -9,7 +10,7 @@ use super::{
 };
 
 /// With at most this many optional brokers, every pod is considered.
-pub(super) const EXHAUSTIVE: usize = 12;
+const EXHAUSTIVE: usize = 12;
 
 /// Disks count as equal if their space is the same in this many steps of the largest.
 const SPACE_STEPS: i128 = 64;
@@ -44,7 +45,8 @@ pub(super) fn screen(survey: &Survey, pod_size: Option<u32>) -> Screened {
         }
     }
     for (at, demand) in survey.demands.iter().enumerate() {
-        let orders = (optional.len() > EXHAUSTIVE).then(|| orders(survey, demand, &required, &optional));
+        let orders = orders(survey, demand, &required, &optional);
+        let is_promising = !survey.is_over_limit(demand.exposure) && 2 * demand.topics >= survey.most_topics;
         let prices: Vec<i128> = (0..survey.nodes.len()).map(|node| price(survey, demand, node)).collect();
         for size in &sizes {
             let estimate = |pod| Candidate::new(survey, pod, at, demand);
@@ -52,10 +54,12 @@ pub(super) fn screen(survey: &Survey, pod_size: Option<u32>) -> Screened {
             let shapes = every_pod.get(size).into_iter().flat_map(BTreeMap::values);
             let mut found: Vec<Candidate> =
                 shapes.filter_map(|pods| pods.iter().min_by_key(cost)).cloned().map(estimate).collect();
-            for order in orders.iter().flatten().filter(|_| *size >= required.len()) {
+            for order in orders.iter().filter(|_| *size >= required.len()) {
                 let Some(mut pod) = order.get(..*size).map(<[usize]>::to_vec) else { continue };
                 pod.sort_unstable();
-                if found.iter().all(|other| other.pod != pod && other.excess(survey) > 0)
+                // An unlikely choice needs only one pod that fits.
+                let is_likely = is_promising && 2 * size <= survey.nodes.len();
+                if found.iter().all(|other| other.pod != pod && (is_likely || other.excess(survey) > 0))
                     && screened.admit(survey, &pod)
                 {
                     found.push(estimate(pod));
@@ -79,9 +83,9 @@ impl Screened {
     /// Keeps the preferred pod, and the safest and roomiest ones in case the planner cannot fit the first.
     fn keep_best(&mut self, survey: &Survey, found: &[Candidate]) {
         let best = [
-            found.iter().min_by_key(|it| it.rank(survey)),
+            found.iter().min_by_key(|it| it.rank(survey, i128::MAX)),
             found.iter().min_by_key(|it| it.safety(survey)),
-            found.iter().min_by_key(|it| (it.disk_percent(), it.safety(survey))),
+            found.iter().min_by_key(|it| (it.fullest, it.cost)),
         ];
         let is_best = |it: &&Candidate| best.iter().flatten().any(|best| best.pod == it.pod);
         self.candidates.extend(found.iter().filter(is_best).cloned());
@@ -119,20 +123,28 @@ fn subsets<'a>(required: &'a [usize], optional: &'a [usize]) -> impl Iterator<It
     })
 }
 
-/// Returns orders of the nodes, whose prefixes are pods: cheapest first, and then the fallbacks for the quorum and disks.
-fn orders(survey: &Survey, demand: &Demand, required: &[usize], optional: &[usize]) -> [Vec<usize>; 4] {
-    // Whether voters come last, and the sign of the capacity in the sort key.
-    [(false, 0), (true, 0), (true, -1), (true, 1)].map(|(avoids_voters, sign)| {
+/// Returns orders of the nodes, whose prefixes are pods: the cheapest first, with voters last, by the size of their disks,
+/// and the fullest first. In each turn, the largest rack gives a broker first.
+fn orders(survey: &Survey, demand: &Demand, required: &[usize], optional: &[usize]) -> Vec<Vec<usize>> {
+    let mut capacities = vec![0; survey.racks.len()];
+    for node in &survey.nodes {
+        capacities.get_mut(node.rack).into_iter().for_each(|sum| *sum += node.space.1);
+    }
+    // Whether voters come last, and the signs of the capacity and the level in the sort key.
+    let keys = [(false, 0, 0), (true, 0, 0), (true, -1, 0), (true, 1, 0), (true, 0, -1)];
+    let mut sorted = Vec::from(keys.map(|(avoids_voters, by_capacity, by_level)| {
         let mut sorted = optional.to_vec();
         sorted.sort_by_cached_key(|at| {
-            let first = survey
-                .nodes
-                .get(*at)
-                .map(|node| (avoids_voters && node.is_voter, sign * node.disk.map_or(0, |disk| disk.1)));
+            let first = survey.nodes.get(*at).zip(demand.floors.get(*at)).map(|(node, (level, _))| {
+                let rack = Reverse(capacities.get(node.rack));
+                (rack, avoids_voters && node.is_voter, by_capacity * node.space.1 + by_level * level)
+            });
             (first, price(survey, demand, *at))
         });
-        by_turns(survey, required, sorted)
-    })
+        sorted
+    }));
+    sorted.dedup();
+    sorted.into_iter().map(|sorted| by_turns(survey, required, sorted)).collect()
 }
 
 /// Lets the racks take turns. Nodes that the quorum or the other side cannot spare come last.

@@ -1,13 +1,15 @@
 //! Plans the most promising candidates until one works, and then looks for alternatives.
 
 use alloc::{collections::BTreeMap, vec::Vec};
+use core::cmp::min_by_key;
 
 use super::{
     advice::why_none,
     estimate::Candidate,
     grid::grid,
     result::{Obstacle, Recommendation, RecommendedChoice, Tradeoff},
-    screen::{EXHAUSTIVE, screen},
+    score::POINT,
+    screen::screen,
     survey::{Demand, Problem, Survey},
     trial::{Planner, Trial, Trials, complete},
 };
@@ -22,30 +24,22 @@ const PLANNING_BUDGET: u64 = 200_000;
 const FEWEST_ATTEMPTS: u64 = 4;
 const MOST_ATTEMPTS: u64 = 200;
 
-/// The attempts that go to avoiding an unexpected warning once a choice works, and to each alternative.
+/// The attempts that go to finding a better choice once one works, and to each alternative.
 const OPTIONAL_ATTEMPTS: u64 = 3;
 
-/// The attempts that go to pods which would be better without their estimated skew.
-const SKEW_ATTEMPTS: u64 = 12;
+/// By how many points a plan may miss its estimate before another candidate is planned.
+const TOLERATED_POINTS: i128 = 5;
+/// By how many points an alternative may score worse than the best choice, unless it adds a spare broker.
+const ALTERNATIVE_POINTS: i128 = 35;
 
 const ALTERNATIVES: [Tradeoff; 4] =
     [Tradeoff::MostTopics, Tradeoff::FewestBytes, Tradeoff::SpareBroker, Tradeoff::LowestExposure];
 const MOST_CHOICES: usize = 4;
 
-/// The warnings that depend on the choice, and that [`Candidate::warnings`] estimates.
-const AVOIDABLE: [FindingCode; 4] = [
-    FindingCode::NoSpareBroker,
-    FindingCode::PodOverloaded,
-    FindingCode::ReplicaSkew,
-    FindingCode::LeaderSkew,
-];
-
-/// How far exposure is over the limit, whether a disk is nearly full, and the number of avoidable warnings.
-type Standing = (i128, bool, usize);
-
 struct Search<'a> {
     survey: &'a Survey,
-    candidates: &'a [Candidate],
+    /// Those that have been planned have their real figures.
+    candidates: &'a mut [Candidate],
     planner: Planner<'a>,
     trials: Trials,
 }
@@ -54,31 +48,31 @@ struct Search<'a> {
 pub(crate) fn recommend(problem: &Problem<'_>, planner: Planner<'_>) -> Result<Recommendation, Error> {
     let survey = Survey::new(problem);
     let mut screened = screen(&survey, problem.pod_size);
-    screened.candidates.sort_by_cached_key(|candidate| candidate.rank(&survey));
     let mut search =
-        Search { survey: &survey, candidates: &screened.candidates, planner, trials: Trials::new() };
+        Search { survey: &survey, candidates: &mut screened.candidates, planner, trials: Trials::new() };
     let mut found = Recommendation::default();
     let attempts = (PLANNING_BUDGET / survey.partitions.max(1)).clamp(FEWEST_ATTEMPTS, MOST_ATTEMPTS);
     let viable = search.select(|it, demand| !it.overflows && !survey.is_over_limit(demand.exposure));
-    let mut best = search.first_working(&viable, attempts)?;
+    let mut best = search.best_of(&viable, attempts)?;
     if best.is_none() {
         // The preferences must not use up the attempts that would find any choice at all.
         let mut safest = viable.clone();
         safest.sort_by_key(|at| search.get(*at).map(|(it, _)| it.safety(&survey)));
         best = search.first_working(&safest, attempts)?;
     }
-    if let Some(mut best) = best {
-        if survey.nodes.len() <= EXHAUSTIVE {
-            best = search.despite_skew(best, &viable, attempts.min(SKEW_ATTEMPTS))?;
-        }
+    let nearest = if let Some(best) = best {
         found.choices = search.with_alternatives(best, &viable)?;
+        None
     } else {
-        let nearest = search.nearest()?;
-        let reason = why_none(problem, &survey, &screened, &search.trials, nearest);
+        search.nearest()?
+    };
+    let trials = search.trials;
+    if best.is_none() {
+        let reason = why_none(problem, &survey, &screened, &trials, nearest);
         found.findings.push(Finding::new(FindingCode::NoWorkingPod, Severity::Error, reason));
-        found.nearest = nearest.and_then(|at| search.trials.get(&at)).map(|trial| trial.choice.clone());
+        found.nearest = nearest.and_then(|at| trials.get(&at)).map(|trial| trial.choice.clone());
     }
-    found.grid = grid(&survey, &screened, &search.trials, &found.choices);
+    found.grid = grid(&survey, &screened, &trials, &found.choices);
     Ok(found)
 }
 
@@ -88,7 +82,7 @@ impl Search<'_> {
         Some((candidate, self.survey.demands.get(candidate.demand)?))
     }
 
-    /// Returns the wanted candidates that have a canary partition, best first.
+    /// Returns the wanted candidates that have a canary partition.
     fn select(&self, wanted: impl Fn(&Candidate, &Demand) -> bool) -> Vec<usize> {
         let is_wanted =
             |at: &usize| self.get(*at).is_some_and(|(it, demand)| demand.topics > 0 && wanted(it, demand));
@@ -103,62 +97,67 @@ impl Search<'_> {
             let pod: Vec<BrokerId> = survey.members(&candidate.pod).map(|node| node.id).collect();
             let mut trial = (self.planner)(&pod, demand.interval)?;
             complete(survey, demand, pod.len(), &mut trial);
+            let score = candidate.score_at(survey, demand, trial.fullest) - TOLERATED_POINTS * POINT;
+            if let Some(candidate) = self.candidates.get_mut(at).filter(|_| trial.failure.is_none()) {
+                (candidate.fullest, candidate.score) = (trial.fullest, score.max(candidate.score));
+            }
             self.trials.insert(at, trial);
         }
         self.trials.get(&at).ok_or_else(|| Error::internal("no such trial"))
     }
 
-    /// Returns the first candidate that works. One with more warnings than estimated gives way to a close follower that has
-    /// fewer.
-    fn first_working(&mut self, order: &[usize], mut attempts: u64) -> Result<Option<usize>, Error> {
-        let (mut best, mut failures) = (None::<(Standing, usize)>, BTreeMap::new());
-        for at in order.iter().copied() {
-            let Some((candidate, _)) = self.get(at).filter(|_| attempts > 0) else { break };
-            let (demand, breach) = (candidate.demand, candidate.breach);
-            let estimated = (breach, candidate.excess(self.survey) > 0, candidate.warnings);
-            if best.is_some_and(|(best, _)| best <= estimated) {
-                break;
-            }
-            // An error such as an offline canary partition follows the interval to every pod.
-            if failures.get(&demand).is_some_and(|count| *count >= OPTIONAL_ATTEMPTS) {
-                continue;
-            }
-            attempts -= 1;
-            let trial = self.trial(at)?;
-            match &trial.failure {
-                None => {
-                    let actual = standing(breach, trial);
-                    if actual <= estimated {
-                        return Ok(Some(at));
-                    } else if best.is_none_or(|(best, _)| actual < best) {
-                        (best, attempts) = (Some((actual, at)), attempts.min(OPTIONAL_ATTEMPTS));
-                    }
-                }
-                Some((Obstacle::Plan, _)) => *failures.entry(demand).or_insert(0_u64) += 1,
-                Some(_) => {}
-            }
+    /// Returns whether a candidate has not failed. An error such as an offline canary partition follows the interval to
+    /// every pod, so a few of those rule out the others.
+    fn may_work(&self, at: usize) -> bool {
+        let demand = |at: usize| self.candidates.get(at).map(|it| it.demand);
+        let is_like = |(other, trial): &(&usize, &Trial)| {
+            matches!(trial.failure, Some((Obstacle::Plan, _))) && demand(**other) == demand(at)
+        };
+        match self.trials.get(&at) {
+            Some(trial) => trial.failure.is_none(),
+            None => (self.trials.iter().filter(is_like).count() as u64) < OPTIONAL_ATTEMPTS,
         }
-        Ok(best.map(|(_, at)| at))
     }
 
-    /// Returns a better candidate whose estimated skew does not occur, or else `best`. On a small cluster, most pods have
-    /// one broker in some racks and two in others, which is right at the limit for skew.
-    fn despite_skew(&mut self, best: usize, viable: &[usize], attempts: u64) -> Result<usize, Error> {
-        let (survey, candidates) = (self.survey, self.candidates);
-        let Some(known) = candidates.get(best) else { return Ok(best) };
-        let limit = standing(known.breach, self.trial(best)?);
-        let hope = |it: &Candidate| it.rank_with(survey, it.warnings - it.skew_warnings);
-        let to_beat = known.rank_with(survey, limit.2.max(known.warnings - known.skew_warnings));
-        let others = viable.iter().filter_map(|at| Some((*at, candidates.get(*at)?)));
-        let mut order: Vec<_> = others.filter(|(_, it)| it.skew_warnings > 0 && hope(it) < to_beat).collect();
-        order.sort_by_cached_key(|(_, it)| hope(it));
-        for ((at, candidate), _) in order.into_iter().zip(0..attempts) {
-            let trial = self.trial(at)?;
-            if trial.failure.is_none() && standing(candidate.breach, trial) <= limit {
-                return Ok(at);
+    /// Returns the candidate that ranks first by the figures so far.
+    fn leader(&self, among: impl Iterator<Item = usize> + Clone) -> Option<usize> {
+        let survey = self.survey;
+        let among = among.filter_map(|at| Some((at, self.candidates.get(at)?)));
+        let mut by_size: BTreeMap<usize, &Candidate> = BTreeMap::new();
+        for (_, it) in among.clone() {
+            let best = by_size.entry(it.pod.len()).or_insert(it);
+            *best = min_by_key(*best, it, |it| it.rank(survey, i128::MAX));
+        }
+        let (_, lowest) = by_size.values().map(|it| (it.class(survey), it.fullest)).min()?;
+        among.min_by_key(|(_, it)| it.rank(survey, lowest)).map(|(at, _)| at)
+    }
+
+    /// Plans the leading candidate until it still leads with its real figures. Returns the best one that works.
+    fn best_of(&mut self, viable: &[usize], mut attempts: u64) -> Result<Option<usize>, Error> {
+        let mut open = viable.to_vec();
+        while let Some(at) = self.leader(open.iter().copied()).filter(|_| attempts > 0) {
+            if self.trials.contains_key(&at) {
+                return Ok(Some(at));
+            } else if self.trial(at)?.failure.is_none() {
+                attempts = attempts.min(OPTIONAL_ATTEMPTS + 1);
+            }
+            attempts -= 1;
+            let demand = |at: usize| self.candidates.get(at).map(|it| it.demand);
+            open.retain(|other| demand(*other) != demand(at) || self.may_work(*other));
+        }
+        Ok(self.leader(open.into_iter().filter(|at| self.trials.contains_key(at))))
+    }
+
+    fn first_working(&mut self, order: &[usize], mut attempts: u64) -> Result<Option<usize>, Error> {
+        for at in order.iter().copied() {
+            if attempts > 0 && self.may_work(at) {
+                attempts -= 1;
+                if self.trial(at)?.failure.is_none() {
+                    return Ok(Some(at));
+                }
             }
         }
-        Ok(best)
+        Ok(None)
     }
 
     /// Returns the best choice, and alternatives that are each clearly better at a trade-off than those before them.
@@ -169,16 +168,21 @@ impl Search<'_> {
             let score =
                 |at: usize| self.get(at).map_or(0, |(it, demand)| penalty(survey, tradeoff, it, demand));
             let least = chosen.iter().map(|(_, at)| score(*at)).min().unwrap_or(0);
+            // Each alternative costs a plan, so it must cover a tenth more or save a third.
+            let parts = if tradeoff == Tradeoff::MostTopics { 10 } else { 3 };
             let is_alternative = |at: &usize| {
                 self.get(*at).zip(self.get(best)).is_some_and(|((new, _), (best, _))| {
-                    (tradeoff == Tradeoff::SpareBroker || new.imbalance <= best.imbalance * 2)
-                        && (tradeoff == Tradeoff::MostTopics || new.breach <= best.breach)
-                        && new.excess(survey) <= best.excess(survey)
-                        && score(*at) < least - least.abs() / 10
+                    let ((is_most, breach, is_full), limit) = (new.class(survey), best.class(survey));
+                    (tradeoff == Tradeoff::SpareBroker
+                        || new.score <= best.score + ALTERNATIVE_POINTS * POINT)
+                        && (tradeoff == Tradeoff::MostTopics || breach <= limit.1)
+                        && (!is_most || limit.0)
+                        && (!is_full || limit.2)
+                        && score(*at) < least - least.abs() / parts
                 })
             };
             let mut order: Vec<usize> = viable.iter().copied().filter(is_alternative).collect();
-            order.sort_by_key(|at| score(*at));
+            order.sort_by_key(|at| (score(*at), self.get(*at).map(|(it, _)| it.score)));
             if chosen.len() < MOST_CHOICES {
                 chosen.extend(self.first_working(&order, OPTIONAL_ATTEMPTS)?.map(|at| (tradeoff, at)));
             }
@@ -205,16 +209,10 @@ impl Search<'_> {
     }
 }
 
-fn standing(breach: i128, trial: &Trial) -> Standing {
-    let count =
-        |codes: &[FindingCode]| trial.choice.findings.iter().filter(|it| codes.contains(&it.code)).count();
-    (breach, count(&[FindingCode::DiskNearlyFull]) > 0, count(&AVOIDABLE))
-}
-
 /// Returns how bad a candidate is at a trade-off.
 fn penalty(survey: &Survey, tradeoff: Tradeoff, candidate: &Candidate, demand: &Demand) -> i128 {
     match tradeoff {
-        Tradeoff::EvenLoad | Tradeoff::Current => candidate.imbalance,
+        Tradeoff::EvenLoad | Tradeoff::Current => candidate.score,
         Tradeoff::MostTopics => -i128::from(demand.topics),
         Tradeoff::FewestBytes => candidate.cost,
         Tradeoff::SpareBroker => candidate.lacks_spare(survey).into(),

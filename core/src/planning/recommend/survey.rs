@@ -12,6 +12,13 @@ use crate::{
 /// Every interval up to this one is tried. Above it, each is about 6% larger than the last.
 const DENSE_INTERVALS: u32 = 256;
 
+/// The level of a full disk.
+pub(super) const FULL: i128 = 1 << 30;
+
+pub(super) fn level(used: i128, capacity: i128) -> i128 {
+    (used.max(0).saturating_mul(FULL) / capacity.max(1)).min(FULL << 20)
+}
+
 /// A cluster, and the caller's constraints on its pod.
 #[derive(Clone, Copy)]
 pub(crate) struct Problem<'a> {
@@ -51,6 +58,8 @@ pub(super) struct Node {
     pub(super) loose: i128,
     /// The bytes in use and the capacity of its disks, if they are known.
     pub(super) disk: Option<(i128, i128)>,
+    /// The same, or else its weight and a typical capacity.
+    pub(super) space: (i128, i128),
 }
 
 /// The canary partitions of one interval.
@@ -69,6 +78,10 @@ pub(super) struct Demand {
     pub(super) weight: i128,
     /// The part of it that each node holds today.
     pub(super) on_node: Vec<i128>,
+    /// The weight that every rack must hold of them.
+    pub(super) in_each_rack: i128,
+    /// The level of each node before it receives anything, outside the pod and inside it.
+    pub(super) floors: Vec<(i128, i128)>,
 }
 
 /// The sums of a cluster. The weight of a replica is its size, or the mean if that is unknown, or 1 without any sizes.
@@ -101,6 +114,12 @@ pub(super) struct Survey {
     pub(super) max_exposure_percent: u32,
     pub(super) preferred_percent: u32,
     pub(super) allowed_percent: u32,
+    /// Whether the capacity of every node is known.
+    pub(super) has_capacities: bool,
+    /// The level of today's fullest disk, which is at least 1.
+    pub(super) fullest: i128,
+    /// The most topics that an interval within the exposure limit covers, or else the fewest that any covers.
+    pub(super) most_topics: u64,
 }
 
 impl Survey {
@@ -122,13 +141,15 @@ impl Survey {
             bytes: 0,
             weight: 0,
             on_node: vec![0; nodes.len()],
+            in_each_rack: 0,
+            floors: Vec::new(),
         };
         let mut demands: Vec<Demand> = intervals.into_iter().map(empty).collect();
         let (mean, mut weight, mut factors) = (sizes.mean().unwrap_or(1), 0, BTreeMap::new());
         // For each partition id, the demands that it is a canary of.
         let mut matching: BTreeMap<i32, Vec<usize>> = BTreeMap::new();
         let (mut replicas, mut ruled_partitions, mut ruled_bytes) = (0, 0, 0);
-        let mut counted = vec![usize::MAX; demands.len()];
+        let (mut counted, mut places) = (vec![usize::MAX; demands.len()], Vec::new());
         for (number, topic) in current.topics.iter().enumerate() {
             let (sizes, is_exempt) = (sizes.of(topic), exempt.contains(&topic.name));
             for now in &topic.partitions {
@@ -136,11 +157,13 @@ impl Survey {
                 let (size, bytes) =
                     (i128::from(known.unwrap_or(mean).max(1)), i128::from(known.unwrap_or(0)));
                 replicas += target.len() as i128;
-                let places: Vec<usize> = target.iter().filter_map(|id| place_of(&nodes, *id)).collect();
+                places.clear();
+                places.extend(target.iter().filter_map(|id| place_of(&nodes, *id)));
                 weight += size * target.len() as i128;
                 *factors.entry(target.len()).or_insert(0_u64) += 1;
-                let is_pinned = has_one_per_rack(&nodes, &places, racks.len());
+                let spans_racks = target.len() >= racks.len();
                 for place in &places {
+                    let is_pinned = spans_racks && is_alone_in_rack(&nodes, &places, *place);
                     let Some(node) = nodes.get_mut(*place) else { continue };
                     node.weight += size;
                     node.loose += if is_pinned { 0 } else { size };
@@ -160,6 +183,7 @@ impl Survey {
                     demand.bytes += bytes;
                     demand.topics += u64::from(core::mem::replace(last_topic, number) != number);
                     demand.weight += size * target.len() as i128;
+                    demand.in_each_rack += if spans_racks { size } else { 0 };
                     for place in &places {
                         demand.on_node.get_mut(*place).into_iter().for_each(|sum| *sum += size);
                     }
@@ -167,7 +191,11 @@ impl Survey {
             }
         }
         let voters: Vec<BrokerId> = nodes.iter().filter(|node| node.is_voter).map(|node| node.id).collect();
-        Self {
+        assume_capacities(&mut nodes, weight);
+        let mut survey = Self {
+            has_capacities: nodes.iter().all(|node| node.disk.is_some()),
+            fullest: nodes.iter().map(|node| level(node.space.0, node.space.1)).max().unwrap_or(0).max(1),
+            most_topics: 0,
             spare_voters: problem.quorum.map_or(0, |quorum| spare_voters(judge, current, quorum, &voters)),
             nodes,
             racks,
@@ -187,7 +215,33 @@ impl Survey {
             max_exposure_percent: problem.max_exposure_percent,
             preferred_percent: ledger.preferred_percent(),
             allowed_percent: ledger.allowed_percent(),
+        };
+        survey.complete_demands();
+        survey
+    }
+
+    fn complete_demands(&mut self) {
+        for demand in &mut self.demands {
+            let floor = |(node, canary): (&Node, &i128)| {
+                let (used, capacity) = node.space;
+                (level(used - canary, capacity), level(used - node.weight + canary, capacity))
+            };
+            demand.floors = self.nodes.iter().zip(&demand.on_node).map(floor).collect();
         }
+        let is_within = |demand: &&Demand| {
+            let limit = i128::from(self.max_exposure_percent);
+            i128::from(demand.exposure.part) * 100 <= i128::from(self.ruled_partitions) * limit
+                && demand.bytes * 100 <= self.ruled_bytes * limit
+        };
+        let covering = self.demands.iter().filter(|demand| demand.topics > 0);
+        let topics = |demand: &Demand| demand.topics;
+        let within = covering.clone().filter(is_within).map(topics).max();
+        self.most_topics = within.or(covering.map(topics).min()).unwrap_or(0);
+    }
+
+    /// Returns how far a level is above the preferred disk use, or 0 if a capacity is unknown.
+    pub(super) fn over_preferred(&self, level: i128) -> i128 {
+        if self.has_capacities { (level - FULL * i128::from(self.preferred_percent) / 100).max(0) } else { 0 }
     }
 
     /// Returns the racks that a set of brokers must span so that no partition of this factor loses one.
@@ -207,6 +261,11 @@ impl Survey {
     /// Returns the nodes at these indexes.
     pub(super) fn members<'s>(&'s self, pod: &'s [usize]) -> impl Iterator<Item = &'s Node> + Clone {
         pod.iter().filter_map(|at| self.nodes.get(*at))
+    }
+
+    /// Returns whether long topics would take an interval over the exposure limit.
+    pub(super) const fn lets_exposure_grow(&self, demand: &Demand) -> bool {
+        demand.interval.saturating_mul(self.max_exposure_percent) < 100
     }
 
     pub(super) fn is_over_limit(&self, exposure: Share) -> bool {
@@ -243,6 +302,7 @@ fn nodes_of(problem: &Problem<'_>, ledger: &Ledger) -> (Vec<Node>, Vec<Option<St
         is_voter: voters.contains(&broker.id),
         weight: 0,
         loose: 0,
+        space: (0, 1),
         disk: ledger.usage(broker.id).and_then(|(used, total)| Some((used, total?))),
     };
     let nodes = brokers.into_iter().filter(|broker| broker.is_usable() && !broker.fenced).map(node).collect();
@@ -253,15 +313,19 @@ fn place_of(nodes: &[Node], id: BrokerId) -> Option<usize> {
     nodes.binary_search_by_key(&id, |node| node.id).ok()
 }
 
-/// Returns whether these nodes are one from every rack.
-fn has_one_per_rack(nodes: &[Node], places: &[usize], racks: usize) -> bool {
-    let mut rest = places.iter().filter_map(|at| nodes.get(*at)).map(|node| node.rack);
-    while let Some(rack) = rest.next() {
-        if rest.clone().any(|other| other == rack) {
-            return false;
-        }
+/// Gives the nodes of unknown capacity the mean of the others, or else all the same.
+fn assume_capacities(nodes: &mut [Node], weight: i128) {
+    let known: Vec<i128> = nodes.iter().filter_map(|node| Some(node.disk?.1)).collect();
+    let typical = known.iter().sum::<i128>().checked_div(known.len() as i128).unwrap_or(weight);
+    for node in nodes {
+        node.space = node.disk.unwrap_or((node.weight, typical));
     }
-    places.len() == racks
+}
+
+/// Returns whether no other of these nodes is in the rack of the one at `place`.
+fn is_alone_in_rack(nodes: &[Node], places: &[usize], place: usize) -> bool {
+    let rack = |at: usize| nodes.get(at).map(|node| node.rack);
+    places.iter().all(|other| *other == place || rack(*other) != rack(place))
 }
 
 fn demands_of(demands: &[Demand], partition: i32) -> Vec<usize> {

@@ -5,6 +5,7 @@ use alloc::{collections::BTreeMap, format, string::String};
 use super::{
     exposure,
     result::{Obstacle, RecommendedChoice},
+    strain,
     survey::{Demand, Survey},
 };
 use crate::{
@@ -19,6 +20,10 @@ pub(crate) struct Trial {
     pub(crate) choice: RecommendedChoice,
     /// Why the choice does not work, if it does not.
     pub(crate) failure: Option<(Obstacle, String)>,
+    /// The weight that each broker gains or loses.
+    pub(crate) added: BTreeMap<BrokerId, i128>,
+    /// The level of the fullest disk after the plan, once the trial is complete.
+    pub(crate) fullest: i128,
 }
 
 /// Plans a pod, whose brokers are sorted, with an interval.
@@ -35,6 +40,7 @@ pub(super) fn complete(
     trial: &mut Trial,
 ) -> Option<String> {
     let (inside, outside) = (pod_size as i128, (survey.nodes.len() - pod_size) as i128);
+    trial.fullest = strain::measure(survey, &mut trial.choice, &trial.added);
     let choice = &mut trial.choice;
     choice.pod_load_percent =
         Share::of_wide(demand.weight * outside, (survey.weight - demand.weight) * inside).percent();
@@ -45,7 +51,7 @@ pub(super) fn complete(
         return Some(message);
     }
     choice.findings.extend(exposure::warning(survey, demand));
-    if trial.failure.is_none() && demand.interval.saturating_mul(survey.max_exposure_percent) < 100 {
+    if trial.failure.is_none() && survey.lets_exposure_grow(demand) {
         let message = format!(
             "exposure is low only because many topics are short or exempt. It approaches {}% as topics of {} or more \
              partitions are added",

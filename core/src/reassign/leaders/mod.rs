@@ -54,7 +54,8 @@ impl Planner<'_> {
         let weight =
             |size: Option<u64>| mean.map_or(0, |mean| size.unwrap_or(mean).saturating_add(BASE_BYTES));
         let at = |id: BrokerId| self.fullness.index(id);
-        let (groups, mut brokers) = (self.pools.groups(), vec![Broker::default(); self.fullness.disks.len()]);
+        let groups = if givers == Givers::Overloaded { self.pools.pods() } else { self.pools.groups() };
+        let mut brokers = vec![Broker::default(); self.fullness.disks.len()];
         let mut pods = vec![Pod::default(); groups.len()];
         for (group, pod) in groups.iter().zip(0..) {
             for id in group {

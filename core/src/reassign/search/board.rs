@@ -151,8 +151,9 @@ impl Board {
     pub(super) fn allows(&self, hop: Hop) -> bool {
         let (replica, partition) = (self.replicas.at(hop.replica), self.partition_of(hop.replica));
         let is_free = partition.replicas.of(&self.replicas).iter().all(|other| other.broker != hop.to);
-        let is_former = hop.to != replica.home && partition.current.of(&self.lists).contains(&hop.to);
-        is_free && !(is_former && replica.freedom == Freedom::Copy) && self.suits(hop)
+        // This comes last, because it is a cache miss.
+        let is_former = || hop.to != replica.home && partition.current.of(&self.lists).contains(&hop.to);
+        is_free && self.suits(hop) && !(replica.freedom == Freedom::Copy && is_former())
     }
 
     /// Like `allows`, but ignores whether the broker already has the partition.

@@ -248,18 +248,18 @@ fn give(search: &mut Search<'_>, deck: &mut Vec<Index>, to: Index) -> Result<(),
     Ok(())
 }
 
-/// Moves the largest replica of 1 to `bytes` bytes, or else the smallest one if the taker lacks replicas. The deck is sorted
+/// Moves the largest replica whose size is in `bytes`, or else the smallest one if the taker lacks replicas. The deck is sorted
 /// by descending size.
 fn give_missing(
     board: &mut Board,
     deck: &mut Vec<Index>,
-    bytes: Option<i128>,
+    bytes: Option<(i128, i128)>,
     shortage: &Shortage,
     to: Index,
 ) -> Result<(), Refusal> {
     let size = |replica: &Index| i128::from(board.partition_of(*replica).size);
-    let first = bytes.map_or(deck.len(), |bytes| deck.partition_point(|replica| size(replica) > bytes));
-    let end = deck.partition_point(|replica| size(replica) > 0).max(first);
+    let above = |bytes| deck.partition_point(|replica| size(replica) > bytes);
+    let (first, end) = bytes.map_or((0, 0), |(least, most)| (above(most), above(least)));
     let smallest = if shortage.lacks_replicas(to) { deck.len() } else { 0 };
     let hop = |at: usize| Hop { replica: deck.at(index(at)), to };
     let mut fitting = (first..end)

@@ -26,8 +26,16 @@ use crate::{
 /// Trials per move in small plans, up to `MAX_TRIALS` in all. Larger plans get at most one more per move.
 const TRIALS_PER_MOVE: usize = 300;
 const MAX_TRIALS: usize = 100_000;
+/// After this many trials, a search ends once a window of trials gains too little.
+const FEWEST_TRIALS: usize = 16_384;
+const WINDOW: usize = 4096;
+/// The gain that a window must have. A step gains 1, or `MAJOR_GAIN` if it evens out bytes or topics.
+const WINDOW_GAIN: usize = WINDOW / 2;
+const MAJOR_GAIN: usize = 32;
 /// The candidates for the second hop of one trial.
 const PARTNERS: usize = 6;
+/// The destinations that are drawn for a crowded replica.
+const DRAWS: usize = 16;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Aim {
@@ -53,6 +61,8 @@ pub(crate) struct Search<'b> {
     bands: Vec<(i128, i128)>,
     /// For each partition, the replicas of about its size. Empty until spreading starts.
     similar: Vec<(Index, Index)>,
+    /// The gain of the steps in the current window of trials.
+    gain: usize,
 }
 
 impl<'b> Search<'b> {
@@ -65,6 +75,7 @@ impl<'b> Search<'b> {
             emptiest,
             bands: Vec::new(),
             similar: Vec::new(),
+            gain: 0,
         }
     }
 
@@ -105,16 +116,43 @@ impl<'b> Search<'b> {
         self.similar = self.board.partitions.iter().map(|it| self.board.near_size(it.size.into())).collect();
         let is_optional = self.board.replicas.at(0).home != NONE;
         if is_optional && self.board.topic_replicas.rows().len() > 1 {
-            self.spread_by(Aim::Wander, usize::MAX);
+            self.spread_by(Aim::Wander);
         }
-        self.spread_by(Aim::Spread, 1);
+        // In a large plan, most trials would go to replicas whose topic is already spread.
+        if self.board.moved.iter().map(ReplicaSet::len).sum::<usize>() * TRIALS_PER_MOVE > MAX_TRIALS {
+            self.thin_out();
+        }
+        self.spread_by(Aim::Spread);
+    }
+
+    /// Passes over the moved replicas, and tries only brokers that have at least two fewer of their topic.
+    #[cfg_attr(hot_paths, optimize(speed))]
+    fn thin_out(&mut self) {
+        self.fix_bands();
+        let mut crowded: Vec<Index> = self.board.moved.iter().flat_map(ReplicaSet::iter).copied().collect();
+        crowded.sort_unstable();
+        let (moves, mut budget) = (crowded.len(), MAX_TRIALS + crowded.len());
+        while budget > 0 {
+            let mut steps = 0;
+            crowded.retain(|at| self.board.siblings(*at) > 1);
+            for &replica in crowded.iter().rev().take(budget) {
+                let (topic, has) = (self.board.partition_of(replica).topic, self.board.siblings(replica));
+                let first = (0..DRAWS).find_map(|_| {
+                    let hop = self.draw(replica, Aim::Spread)?;
+                    (has - self.board.topic_replicas.get(topic, hop.to) > 1 && self.board.allows(hop))
+                        .then_some(hop)
+                });
+                steps += usize::from(first.and_then(|first| self.try_hop(first, Aim::Spread)).is_some());
+            }
+            budget = if steps * 200 > moves { budget.saturating_sub(crowded.len()) } else { 0 };
+        }
     }
 
     #[cfg_attr(hot_paths, optimize(speed))]
-    fn spread_by(&mut self, aim: Aim, moves_per_trial: usize) {
+    fn spread_by(&mut self, aim: Aim) {
         self.fix_bands();
         let mut pending = Vec::new();
-        self.repeat(moves_per_trial, |search, trial| {
+        self.repeat(usize::MAX, |search, trial| {
             if pending.is_empty() {
                 pending.extend(search.board.moved.iter().flat_map(ReplicaSet::iter));
                 #[expect(clippy::stable_sort_primitive, reason = "it merges the brokers' sorted runs")]
@@ -122,7 +160,6 @@ impl<'b> Search<'b> {
             }
             let replica =
                 if trial % 4 == 3 { search.below(search.board.replicas.len()) } else { pending.pop()? };
-            (trial < MAX_TRIALS || search.board.siblings(replica) > 1).then_some(())?;
             search.trade_places(replica).or_else(|| search.trial(replica, aim))
         });
     }
@@ -163,7 +200,7 @@ impl<'b> Search<'b> {
         }
     }
 
-    /// Runs trials until the allowance is spent, or a quarter of it brings no improvement.
+    /// Runs trials until the allowance is spent, a quarter of it brings no improvement, or the gain has become small.
     #[cfg_attr(hot_paths, optimize(speed))]
     fn repeat(&mut self, moves_per_trial: usize, mut trial: impl FnMut(&mut Self, usize) -> Option<()>) {
         let moves: usize = self.board.moved.iter().map(ReplicaSet::len).sum();
@@ -175,13 +212,27 @@ impl<'b> Search<'b> {
             } else if at - improved > allowance / 4 {
                 break;
             }
+            if (at + 1) % WINDOW == 0 {
+                let gain = core::mem::take(&mut self.gain);
+                let has_tried = at + 1 >= FEWEST_TRIALS.max(moves / moves_per_trial);
+                if (gain < WINDOW_GAIN && has_tried) || (gain == 0 && moves >= WINDOW) {
+                    break;
+                }
+            }
         }
     }
 
-    /// Tries one destination for a replica, alone or with a second hop. Returns `Some` if it took a step.
+    /// Tries one destination for a replica. Returns `Some` if it took a step.
     #[cfg_attr(hot_paths, optimize(speed))]
     fn trial(&mut self, replica: Index, aim: Aim) -> Option<()> {
         let first = (0..4).find_map(|_| self.draw_hop(replica, aim))?;
+        self.try_hop(first, aim)
+    }
+
+    /// Tries a hop alone, and then with a second one.
+    #[cfg_attr(hot_paths, optimize(speed))]
+    fn try_hop(&mut self, first: Hop, aim: Aim) -> Option<()> {
+        let replica = first.replica;
         let (mover, partition) = (self.board.replicas.at(replica), self.board.partition_of(replica));
         let mut wanted = i128::from(partition.size);
         if let Aim::Topics { gap } = aim {
@@ -234,6 +285,12 @@ impl<'b> Search<'b> {
 
     #[cfg_attr(hot_paths, optimize(speed))]
     fn draw_hop(&mut self, at: Index, aim: Aim) -> Option<Hop> {
+        self.draw(at, aim).filter(|hop| self.board.allows(*hop))
+    }
+
+    /// Draws a destination for a replica, which may not be allowed.
+    #[cfg_attr(hot_paths, optimize(speed))]
+    fn draw(&mut self, at: Index, aim: Aim) -> Option<Hop> {
         let replica = self.board.replicas.at(at);
         let to = match replica.freedom {
             Freedom::Fixed => return None,
@@ -253,7 +310,7 @@ impl<'b> Search<'b> {
                 *self.emptiest.get(set)?.get(drawn as usize)?
             }
         };
-        Some(Hop { replica: at, to }).filter(|hop| self.board.allows(*hop))
+        Some(Hop { replica: at, to })
     }
 
     /// Applies a step if it serves the aim.
@@ -275,6 +332,8 @@ impl<'b> Search<'b> {
             Aim::Topics { .. } => crowding < 0 && self.is_in_band(&effect),
         };
         is_better.then(|| {
+            self.gain +=
+                if aim == Aim::Bytes || crowding < 0 { MAJOR_GAIN } else { (aim == Aim::Spread).into() };
             for hop in step {
                 self.board.apply(*hop);
             }

@@ -3,7 +3,7 @@
 //! A [`board::Board`] holds the replicas that a plan may move. `fill` constructs a first plan on it, and
 //! `improve` then applies steps of one or two relocations that lower the [`cost::Cost`]. Candidates are sampled from a
 //! stream with a fixed seed, over a canonical order, so the result depends on neither chance nor the order of the input.
-//! `rebalance` uses the board without sampling.
+//! A search ends when it gains little. `rebalance` uses the board without sampling.
 
 pub(super) mod board;
 mod cost;

@@ -16,11 +16,12 @@ use alloc::{
 };
 use core::cmp::Reverse;
 
-use super::board::{Board, Hop};
+use super::board::{Board, Hop, Span};
 use crate::reassign::{
     answer::BalanceStep,
     dense::{Index, Table as _, index},
     fullness::{Disk, EVEN},
+    goal::Limits,
 };
 
 /// The mean load of a pod, and the loads between which a broker needs no move.
@@ -46,25 +47,35 @@ pub(super) struct Rebalancer<'b> {
     budget: i64,
 }
 
-/// Makes the moves, and returns the balance along the way. Unless `spreads_large` is set, no partition above the median
-/// size moves for the sake of its topic.
-pub(crate) fn rebalance(board: &mut Board, spreads_large: bool) -> Vec<BalanceStep> {
-    let median = board.partitions.at(index(board.partitions.len() / 2)).size;
-    let first_small = if spreads_large { 0 } else { board.first_up_to(median.into()) };
+/// What a rebalance did, and what it left.
+pub(crate) struct Rebalanced {
+    /// The balance along the way.
+    pub(crate) progress: Vec<BalanceStep>,
+    /// The moves that even out the bytes. They come first.
+    pub(crate) byte_moves: u64,
+    /// The partitions that would also change without a budget.
+    pub(crate) remaining: u64,
+}
+
+/// Makes the moves that fit the budget.
+pub(crate) fn rebalance(board: &mut Board, limits: &Limits) -> Rebalanced {
     let mut rebalancer = Rebalancer::new(board);
-    while rebalancer.shed() {}
-    let byte_moves = rebalancer.moves();
-    // The widest gaps close first, in case the budget ends.
-    for gap in [8, 4] {
-        rebalancer.spread_topics(first_small, gap);
+    let byte_moves = rebalancer.run(limits);
+    let progress = rebalancer.progress(byte_moves);
+    let mut remaining = 0;
+    if limits.bound_moves() {
+        let mut whole = board.without_budget();
+        Rebalancer::new(&mut whole).run(limits);
+        let differs = |span: &Span| {
+            span.of(&board.replicas)
+                .iter()
+                .zip(span.of(&whole.replicas))
+                .any(|(now, then)| now.broker != then.broker)
+        };
+        remaining =
+            board.partitions.iter().map(|partition| partition.replicas).filter(differs).count() as u64;
     }
-    for _ in 0..MAX_ROUNDS {
-        let has_spread = rebalancer.spread_topics(first_small, 2);
-        if !rebalancer.shed() && !has_spread {
-            break;
-        }
-    }
-    rebalancer.progress(byte_moves)
+    Rebalanced { progress, byte_moves, remaining }
 }
 
 impl<'b> Rebalancer<'b> {
@@ -86,6 +97,28 @@ impl<'b> Rebalancer<'b> {
             }
         }
         Self { budget: board.moves_left, board, pods, means, steps: Vec::new() }
+    }
+
+    /// Evens out the bytes, and then the topics. Returns the number of moves for the bytes.
+    fn run(&mut self, limits: &Limits) -> u64 {
+        while self.shed() {}
+        let byte_moves = self.moves();
+        if limits.bytes_only {
+            return byte_moves;
+        }
+        let median = self.board.partitions.at(index(self.board.partitions.len() / 2)).size;
+        let first_small = if limits.spread_topics { 0 } else { self.board.first_up_to(median.into()) };
+        // The widest gaps close first, in case the budget ends.
+        for gap in [8, 4] {
+            self.spread_topics(first_small, gap);
+        }
+        for _ in 0..MAX_ROUNDS {
+            let has_spread = self.spread_topics(first_small, 2);
+            if !self.shed() && !has_spread {
+                break;
+            }
+        }
+        byte_moves
     }
 
     pub(super) const fn moves(&self) -> u64 {

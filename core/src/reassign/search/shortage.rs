@@ -11,12 +11,15 @@ use crate::reassign::dense::{Index, Table as _};
 
 /// A broker is clearly emptier than another if it is below it by one part in this many.
 const TOLERANCE_PARTS: i128 = 20;
+/// Brokers lack replicas if they are below their share by one part in this many.
+const COUNT_PARTS: i128 = 10;
 
-/// The number of brokers in a group, and of their replicas.
+/// The brokers of a group, their replicas, and their share of the data.
 #[derive(Clone, Copy, Debug, Default)]
 struct Total {
     brokers: u64,
     replicas: u64,
+    share: i128,
 }
 
 /// The brokers that lack replicas, whatever their bytes.
@@ -33,14 +36,20 @@ impl Shortage {
             for rack in [None, Some(node.rack)] {
                 let total = totals.entry((node.pod, rack, is_taker)).or_default();
                 total.brokers += 1;
+                total.share += node.disk.share;
                 total.replicas += u64::from(*count);
             }
         }
         let is_short = |pod, rack| {
             let [takers, others] =
                 [true, false].map(|is_taker| totals.get(&(pod, rack, is_taker)).copied().unwrap_or_default());
+            // Smaller disks are meant to hold fewer replicas, and `rebalance` leaves the counts a little uneven.
+            let [own, other] = [takers.replicas, others.replicas].map(i128::from);
+            let is_short_for_disks = own.saturating_mul(others.share).saturating_mul(COUNT_PARTS)
+                < other.saturating_mul(takers.share).saturating_mul(COUNT_PARTS - 1);
             others.replicas == 0
                 || (takers.replicas + takers.brokers) * others.brokers < others.replicas * takers.brokers
+                    && is_short_for_disks
         };
         let lacks = |pod, rack| !board.has_sizes || (is_short(pod, None) && is_short(pod, Some(rack)));
         Self(board.nodes.iter().map(|node| lacks(node.pod, node.rack)).collect())
@@ -51,9 +60,11 @@ impl Shortage {
     }
 }
 
-/// Returns the bytes that would make two brokers equally full, if the taker is clearly emptier than the giver.
-pub(super) fn missing_bytes(board: &Board, giver: Index, taker: Index) -> Option<i128> {
-    let level = board.level(giver);
+/// Returns the sizes between which a replica is worth moving, if the taker is clearly emptier than the giver. `rebalance`
+/// leaves smaller ones, and a larger one would make the taker the fuller of the two.
+pub(super) fn missing_bytes(board: &Board, giver: Index, taker: Index) -> Option<(i128, i128)> {
+    let (level, node) = (board.level(giver), board.nodes.at(giver));
+    let trifle = node.disk.used / (8 * i128::from(node.replicas)).max(200);
     (board.has_sizes && board.level(taker) < level - level / TOLERANCE_PARTS)
-        .then(|| board.surplus(giver, taker))
+        .then(|| (trifle, board.surplus(giver, taker)))
 }

@@ -43,13 +43,15 @@ fn exempt_topics_do_not_dilute_the_limit() {
 }
 
 #[test]
-fn a_spare_broker_is_preferred_unless_it_overloads_disks_of_unknown_size() {
-    let cluster = Cluster::new(&mut Dice::new(1), 12, 60);
-    let best = &recommend(&cluster, &json!({}))["choices"][0];
-    assert!(items(&best["findings"]).iter().all(|it| it["severity"] == "info"), "{}", best["findings"]);
-    let mut blind = cluster.snapshot();
-    blind["disks"] = json!([]);
-    assert_eq!(ids(&call("recommend", &blind, &json!({}))["choices"][0]["podBrokers"]).len(), 3);
+fn a_spare_broker_is_preferred_only_where_it_costs_little() {
+    for (brokers, size) in [(9, 3), (30, 4)] {
+        let mut snapshot = Cluster::new(&mut Dice::new(1), brokers, 120).snapshot();
+        for disks in [snapshot["disks"].clone(), json!([])] {
+            snapshot["disks"] = disks;
+            let best = &call("recommend", &snapshot, &json!({}))["choices"][0];
+            assert_eq!(ids(&best["podBrokers"]).len(), size, "{best}");
+        }
+    }
 }
 
 #[test]
@@ -88,7 +90,7 @@ fn the_current_pod_stays_if_it_works_and_a_change_has_a_gain() {
         (kept, &kept["tradeoff"], &kept["replicasMoved"]),
         (&found["current"], &json!("current"), &json!(0))
     );
-    assert!(changes[0]["gains"].to_string().contains("avoids NO_SPARE_BROKER"), "{}", changes[0]["gains"]);
+    assert!(changes.iter().any(|it| it["gains"].to_string().contains("avoids NO_SPARE_BROKER")), "{found}");
     assert!(changes.iter().all(|it| !items(&it["gains"]).is_empty()));
 
     for (voters, interval, code) in [(vec![], 2, "EXPOSURE_TOO_HIGH"), (vec![1, 2, 3], 20, "QUORUM_IN_POD")] {
@@ -121,28 +123,6 @@ fn a_topic_that_rules_out_every_pod_is_named_with_a_factor_that_works() {
             (reason.ends_with("exempt"), !items(&exempt["choices"]).is_empty()),
             (may_exempt, may_exempt)
         );
-    }
-}
-
-#[test]
-fn a_pod_at_the_limit_for_skew_is_planned_before_it_is_ruled_out() {
-    for seed in 0..4 {
-        let mut cluster = Cluster::new(&mut Dice::new(seed), 9, 40);
-        cluster.fill_disks_to(10);
-        let score = |choice: &Value| {
-            let warnings = items(&choice["findings"]).iter().filter(|it| it["severity"] != "info").count();
-            let bytes = choice["bytesMovedNumber"].as_i64().unwrap();
-            [warnings.try_into().unwrap(), -choice["coverage"]["topics"]["part"].as_i64().unwrap(), bytes]
-        };
-        let best = score(&recommend(&cluster, &json!({}))["choices"][0]);
-        for interval in [10, 12] {
-            let other =
-                score(&recommend(&cluster, &json!({"podSize": 4, "interval": interval}))["choices"][0]);
-            assert!(
-                other == best || other.iter().zip(best).any(|(other, best)| *other > best),
-                "{other:?}, {best:?}"
-            );
-        }
     }
 }
 

@@ -1,17 +1,21 @@
-//! Every remedy is possible now, clears its cause, and adds no finding that is worse.
+//! Every remedy is possible now and adds no finding that is worse. It clears its cause, or is marked as not proven to.
 
 use std::collections::BTreeSet;
 
 use podstripe::analysis::FindingCode;
 use serde_json::{Value, json};
 
-use super::{call, clusters::Cluster, items, warning};
+use super::{
+    call,
+    clusters::{Cluster, GB},
+    items, warning,
+};
 use crate::support::{Dice, quick_or_long};
 
 type Fault = fn(&mut Cluster, &mut Dice, &mut Value);
 
 /// Each fault changes a cluster, or the options of its audit.
-const FAULTS: [Fault; 12] = [
+const FAULTS: [Fault; 16] = [
     |cluster, _, _| {
         cluster.fenced.push(2);
         cluster.desync(2);
@@ -41,6 +45,15 @@ const FAULTS: [Fault; 12] = [
     },
     |cluster, _, _| cluster.topics[2].partitions[0].isr.reverse(),
     |cluster, _, _| cluster.fill_disks_to(88),
+    |cluster, _, _| cluster.brokers += 1,
+    |cluster, dice, _| {
+        for partition in &mut cluster.add(dice, "pinned", 12, 3).partitions {
+            (partition.replicas, partition.isr, partition.size) = (vec![1, 2, 3], vec![1, 2, 3], 8 * GB);
+        }
+        cluster.fill_disks_to(95);
+    },
+    |cluster, _, _| cluster.topics[3].partitions[0].isr.truncate(1),
+    |cluster, _, _| cluster.fill_disks_to(60),
 ];
 
 fn severity(it: &Value) -> usize {
@@ -67,18 +80,19 @@ fn follow(cluster: &Cluster, remedy: &Value, rule: &Value) -> Cluster {
         (&json!(0), None),
         "{remedy}"
     );
+    assert!(!items(&planned["moves"]).is_empty(), "{remedy}");
     cluster.after(&planned["plan"])
 }
 
 #[test]
 fn every_remedy_works_when_it_is_followed() {
     let (mut followed, mut withdrawn) = (BTreeSet::new(), 0);
-    for seed in (0..12).chain((12..120).step_by(quick_or_long(7, 1))) {
+    for seed in (0..16).chain((16..480).step_by(quick_or_long(29, 1))) {
         let dice = &mut Dice::new(seed);
         let (mut cluster, mut options) =
-            (Cluster::new(dice, [6, 6, 9][seed as usize / 12 % 3], 14), json!({}));
+            (Cluster::new(dice, [6, 6, 9][seed as usize / 16 % 3], 14), json!({}));
         let mut faults = BTreeSet::from([seed as usize % FAULTS.len()]);
-        faults.extend((0..seed / 40).map(|_| dice.below(FAULTS.len())));
+        faults.extend((0..seed.div_ceil(160).min(seed / 16)).map(|_| dice.below(FAULTS.len())));
         for fault in faults {
             FAULTS[fault](&mut cluster, dice, &mut options);
         }
@@ -90,10 +104,8 @@ fn every_remedy_works_when_it_is_followed() {
             let code = *FindingCode::ALL.iter().find(|code| cause["code"] == code.name()).unwrap();
             if cause["remedy"].is_null() {
                 let is_withdrawn = code.remedy_call().is_some();
-                assert!(
-                    !is_withdrawn || cause["advice"].is_null() || cause["advice"] == "start the broker",
-                    "{cause}"
-                );
+                let promises_plan = cause["advice"].as_str().is_some_and(|it| it.contains("replica"));
+                assert!(!(is_withdrawn && promises_plan) && cause["remedyProven"].is_null(), "{cause}");
                 withdrawn += u32::from(is_withdrawn);
                 continue;
             }
@@ -102,12 +114,10 @@ fn every_remedy_works_when_it_is_followed() {
             let worse = |audit: &Value| {
                 items(&audit["findings"]).iter().filter(|it| severity(it) > severity(cause)).count()
             };
-            assert!(
-                items(&after["causes"]).iter().all(|it| it["code"] != cause["code"]),
-                "seed {seed}: {cause}"
-            );
+            let is_cleared = items(&after["causes"]).iter().all(|it| it["code"] != cause["code"]);
+            assert!(is_cleared || cause["remedyProven"] == false, "seed {seed}: {cause}");
             assert!(worse(&after) <= worse(&before), "seed {seed}: {cause} leads to {}", after["causes"]);
-            followed.insert(code);
+            followed.extend(is_cleared.then_some(code));
         }
     }
     let with_remedy = FindingCode::ALL.iter().copied().filter(|code| code.remedy_call().is_some());

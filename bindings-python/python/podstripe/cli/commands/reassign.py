@@ -169,6 +169,9 @@ def rebalance(
     spread_topics: Annotated[
         bool, option("--spread-topics", "Also copy partitions above the median size to spread their topics.")
     ] = False,
+    bytes_only: Annotated[
+        bool, option("--bytes-only", "Stop once the bytes are even, without spreading topics or balancing leaders.")
+    ] = False,
 ) -> Result:
     """Even out bytes and topics within each pod.
 
@@ -177,9 +180,10 @@ def rebalance(
 
     \b
     Examples:
+      podstripe rebalance --bootstrap-server b:9092 --bytes-only
       podstripe rebalance --bootstrap-server b:9092 --max-bytes 500GB
     """
-    return _plan(run, options, Cluster.rebalance, spread_topics=spread_topics)
+    return _plan(run, options, Cluster.rebalance, spread_topics=spread_topics, bytes_only=bytes_only)
 
 
 @_planner(FEW_MOVES)

@@ -24,7 +24,7 @@ from ..layout.progress import working
 from .groups import Only, call, declaration, flag_of, options_of, typer_command
 from .options import OUTPUT, file, option
 from .run import Run
-from .warnings import UNKNOWN_POD, check_rules, say_remarks, write_remarks
+from .warnings import UNKNOWN_POD, UNSHOWN, check_rules, say_remarks, write_remarks
 
 if TYPE_CHECKING:
     from ... import Cause, Finding, Note, Placement, PlacementWarning
@@ -186,7 +186,7 @@ def _show(run: Run, result: Result, all_rows: bool) -> None:
         page = open_page(all_rows)
         with page.paged():
             result.report(page)
-            if notes or result.warnings:
+            if notes or any(it.code != UNSHOWN for it in result.warnings):
                 page.lines([BLANK])
             write_remarks(page, result.warnings, notes)
         return

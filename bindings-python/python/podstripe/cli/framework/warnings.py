@@ -11,6 +11,9 @@ from ..layout.page import Page, Tone, say
 UNKNOWN_POD = "RULE_IGNORED"
 """The core's code for a rule whose pod has no broker."""
 
+UNSHOWN = "NO_ISOLATED_PARTITION"
+"""Most topics are shorter than the canary interval, which needs no action. The JSON result keeps this warning."""
+
 
 def check_rules(warnings: Iterable[PlacementWarning | Cause | Finding | Note]) -> None:
     """Refuse an answer whose rule counts nowhere: most likely its pod is misspelt."""
@@ -33,5 +36,6 @@ def say_remarks(warnings: Iterable[PlacementWarning], notes: Iterable[Note]) -> 
 
 def _remarks(warnings: Iterable[PlacementWarning], notes: Iterable[Note]) -> list[tuple[str, str]]:
     """Returns the kind and text of each. A note that is also a warning is listed once."""
+    warnings = [it for it in warnings if it.code != UNSHOWN]
     warned, noted = ([f"{it.code}: {it.message}" for it in remarks] for remarks in (warnings, notes))
     return [("warning", line) for line in warned] + [("note", line) for line in noted if line not in warned]

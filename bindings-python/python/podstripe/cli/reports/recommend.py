@@ -84,14 +84,29 @@ def _coverage(choice: RecommendedChoice) -> str:
     return f"{topics.part} of {counted('topic', topics.whole)} ({topics.percent}%){lacks}"
 
 
+def _fullest(choice: RecommendedChoice) -> str:
+    before, after = choice.fullest_disk_before, choice.fullest_disk
+    if before and after:
+        return f"{after.percent}% on broker {after.broker} ({before.percent}% today)"
+    return f"unknown; the fullest broker holds {choice.peak_load_percent}% of what it does today"
+
+
+def _rack_balance(choice: RecommendedChoice) -> list[Fact]:
+    if not (racks := choice.rack_balance):
+        return []
+    text = f"the fullest rack is {racks.after_percent}% as full as the emptiest ({racks.before_percent}% today)"
+    return [Fact("racks", text)]
+
+
 def _facts(page: Page, found: Recommendation, choice: RecommendedChoice) -> list[Fact]:
-    disk, without, exempt = choice.fullest_disk, choice.topics_without, found.exempt
+    without, exempt = choice.topics_without, found.exempt
     exempted = [*["internal topics"] * exempt.internal, *exempt.topics, *(f"{each}*" for each in exempt.prefixes)]
     return [
         Fact("today", _exposure(choice.before)),
         Fact("after the plan", _exposure(choice.after), Tone.GOOD),
         Fact("to copy", _copied(page, choice)),
-        Fact("fullest disk", f"{disk.percent}% on broker {disk.broker}" if disk else "unknown"),
+        Fact("fullest disk", _fullest(choice)),
+        *_rack_balance(choice),
         Fact("pod load", f"a pod broker holds {choice.pod_load_percent}% of what another broker does"),
         Fact("coverage", _coverage(choice)),
         Fact("no canary", f"{counted('topic', len(without))}: {_some(without)}" if without else "none"),

@@ -123,7 +123,8 @@ def _severity(page: Page, row: Cause | Finding) -> Span:
 def _cause(cause: Cause) -> Span:
     """What it is, what to do, and the command that plans it; the command's inputs are those of this one."""
     advice = f"; {cause.advice}" if cause.advice else ""
-    remedy = f":\n{printable(_command(cause.remedy))}" if cause.remedy else ""
+    remedy = " (not proven to be enough, so audit again)" if cause.remedy_proven is False else ""
+    remedy += f":\n{printable(_command(cause.remedy))}" if cause.remedy else ""
     return Span(printable(cause.message + advice) + remedy)
 
 
@@ -134,5 +135,6 @@ def _command(remedy: Remedy) -> str:
         *([f"--replication-factor {remedy.replication_factor}"] if remedy.replication_factor else []),
         *(f"--topic {shlex.quote(topic)}" for topic in remedy.topics),
         *(["--internal-topics"] if remedy.internal_topics else []),
+        *(["--bytes-only"] if remedy.bytes_only else []),
     ]
     return " ".join(["podstripe", name, "...", *options])

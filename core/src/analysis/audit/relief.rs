@@ -1,0 +1,112 @@
+//! Checks whether moves exist that relieve an overloaded broker.
+//!
+//! The planners for balance choose their moves freely, so no bound proves their result. One greedy pass over the
+//! broker's partitions shows that such a plan is possible, at a small part of the cost of making it.
+
+use alloc::vec::Vec;
+
+use crate::{
+    analysis::{Condition, Judge, Ledger, Sizes},
+    cluster::BrokerId,
+    state::{ClusterState, PartitionState, TopicState, is_internal},
+};
+
+/// What a broker has too much of.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Burden {
+    Leaders,
+    Replicas,
+    Bytes,
+}
+
+/// A broker that may take load, with its room for leaders or replicas and for bytes.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Taker {
+    pub(super) broker: BrokerId,
+    pub(super) count: i128,
+    pub(super) bytes: i128,
+}
+
+/// The cluster in which load moves.
+#[derive(Clone, Copy)]
+pub(crate) struct Relief<'a> {
+    pub(crate) judge: &'a Judge<'a>,
+    pub(crate) current: &'a ClusterState,
+    pub(crate) sizes: &'a Sizes,
+    pub(crate) ledger: &'a Ledger,
+}
+
+impl Relief<'_> {
+    /// Returns whether moves within its pod can bring a broker's disk below the limit.
+    pub(crate) fn frees_disk(&self, giver: BrokerId) -> bool {
+        let (judge, limit) = (self.judge, self.ledger.preferred_percent());
+        let pod_of = |id| judge.broker(id).map(|broker| &broker.pod);
+        let is_peer = |id: &BrokerId| pod_of(*id) == pod_of(giver) && judge.takes_replicas(*id);
+        let peers = || judge.index().ids().iter().copied().filter(is_peer);
+        let taker =
+            |broker| Some(Taker { broker, count: i128::MAX, bytes: self.ledger.room(broker, limit)? });
+        // `rebalance` leaves a broker alone that is barely above the mean of its pod.
+        let spare: i128 = peers().filter_map(|id| self.ledger.room(id, limit.saturating_sub(2))).sum();
+        let surplus = self.ledger.room(giver, limit).map_or(0, |room| -room);
+        spare > 0
+            && surplus > 0
+            && is_peer(&giver)
+            && self.sheds(giver, (Burden::Bytes, surplus), peers().filter_map(taker).collect(), false)
+    }
+
+    /// Returns whether the takers can take `surplus` from a broker, without breaking a rule or losing a rack.
+    pub(super) fn sheds(
+        &self,
+        giver: BrokerId,
+        (burden, mut surplus): (Burden, i128),
+        mut takers: Vec<Taker>,
+        moves_internal: bool,
+    ) -> bool {
+        // `rebalance` does not shuffle tiny replicas.
+        let smallest = self.sizes.mean().filter(|_| burden == Burden::Bytes).map_or(0, |mean| mean / 8);
+        for topic in self.current.topics.iter().filter(|topic| moves_internal || !is_internal(&topic.name)) {
+            let is_held = |now: &&PartitionState| match burden {
+                Burden::Leaders => now.replicas.first() == Some(&giver),
+                Burden::Replicas | Burden::Bytes => now.replicas.contains(&giver),
+            };
+            for now in topic.partitions.iter().filter(is_held).filter(|now| self.is_free(topic, now)) {
+                let size = if burden == Burden::Leaders { None } else { self.sizes.of(topic).partition(now) };
+                let Ok(set) = self.judge.set_for(&topic.name, now.partition) else { continue };
+                let bytes = i128::from(size.unwrap_or(0));
+                let open = takers.iter_mut().filter(|taker| {
+                    taker.count > 0
+                        && taker.bytes >= bytes
+                        && self.suits(burden, set, now, giver, taker.broker)
+                });
+                let best = open.max_by_key(|it| if burden == Burden::Bytes { it.bytes } else { it.count });
+                let Some(taker) = best.filter(|_| bytes >= smallest.into()) else { continue };
+                (taker.count, taker.bytes) = (taker.count - 1, taker.bytes - bytes);
+                surplus -= if burden == Burden::Bytes { bytes } else { 1 };
+                if surplus <= 0 {
+                    return true;
+                }
+            }
+        }
+        false
+    }
+
+    /// Returns whether a partition is healthy, and every planner may change it.
+    fn is_free(&self, topic: &TopicState, now: &PartitionState) -> bool {
+        !topic.marked_for_deletion
+            && !now.is_moving()
+            && now.observers.is_empty()
+            && !now.replicas.iter().any(|id| self.judge.is_refused(*id))
+            && !Condition::of(now, 1, |id| self.judge.is_up(id)).under_replicated()
+    }
+
+    fn suits(&self, burden: Burden, set: usize, now: &PartitionState, from: BrokerId, to: BrokerId) -> bool {
+        let rack = |id| self.judge.rack_number(id);
+        let in_rack = |of| now.replicas.iter().filter(|id| rack(**id) == rack(of)).count();
+        self.judge.members(set).is_some_and(|members| members.place(to).is_some())
+            && if now.replicas.contains(&to) {
+                burden == Burden::Leaders
+            } else {
+                burden != Burden::Leaders && (rack(from) == rack(to) || in_rack(to) < in_rack(from))
+            }
+    }
+}
