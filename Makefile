@@ -334,7 +334,7 @@ test-wheels: wheels
 	$(BIN)/pytest -q tests/packaging/test_wheels.py
 
 # Benchmarks, on release builds, and other tools.
-.PHONY: moves bench bench-placement bench-wasm bench-cli bench-creating bench-traffic bench-fleet bench-calculator wasm-size lighthouse calculator-pictures fuzz
+.PHONY: moves bench bench-placement bench-wasm bench-cli bench-advice bench-creating bench-traffic bench-fleet bench-calculator wasm-size lighthouse calculator-pictures fuzz
 
 bench: bench-placement
 	cargo bench -p podstripe
@@ -360,6 +360,10 @@ bench-cli: python python-release js-release
 	$(WITH_RELEASE) $(BIN)/python tests/bench/large.py target/large
 	$(WITH_RELEASE) PATH="$(CURDIR)/$(BIN):$$PATH" $(BIN)/python tests/bench/cli.py target/large
 	$(WITH_RELEASE) PATH="$(CURDIR)/$(BIN):$$PATH" $(BIN)/python tests/bench/snapshots.py target/large $(PARTITIONS)
+
+# OLDER is a folder with another build of the Python package to compare with.
+bench-advice: python python-release
+	$(WITH_RELEASE) $(BIN)/python tests/bench/advice.py $(OLDER)
 
 bench-creating: python python-release
 	mkdir -p target/large
