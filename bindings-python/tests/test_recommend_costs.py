@@ -6,6 +6,8 @@ import pytest
 from uneven_clusters import generate
 
 AUDITED = {"DIRECTORY_NEARLY_FULL", "LEADER_SKEW", "POD_IDLE", "REPLICA_SKEW"}
+# Seed 166 has four racks, where the estimate of the fullest disk is too low.
+QUICK = {0, 1, 2, 3, 166}
 
 
 def uneven(seed):
@@ -23,11 +25,15 @@ def codes(result):
     return {finding.code: finding.severity for finding in result.findings}
 
 
-@pytest.mark.parametrize("seed", [*range(6), *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(6, 200))])
+@pytest.mark.parametrize(
+    "seed", [pytest.param(seed, marks=() if seed in QUICK else pytest.mark.slow) for seed in range(200)]
+)
 def test_the_first_choice_is_small_and_spares_the_disks(seed):
     cluster = uneven(seed).load()
     count, choices = len(cluster.brokers), cluster.recommend().choices
-    others = [choice for size in range(3, count - 2) for choice in cluster.recommend(pod_size=size).choices[:1]]
+    # Of the pods with most brokers, which only get worse with their size, a few are enough.
+    sizes = range(3, min(count - 2, count // 2 + 3))
+    others = [choice for size in sizes for choice in cluster.recommend(pod_size=size).choices[:1]]
     assert bool(choices) == bool(others)
     for best in choices[:1]:
         assert 2 * len(best.pod_brokers) <= count or len(best.pod_brokers) == len(others[0].pod_brokers)

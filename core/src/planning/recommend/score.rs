@@ -37,7 +37,7 @@ impl Candidate {
     /// Returns the order of preference, best first. `lowest` is the lowest fullest disk among the best pods of each size.
     pub(super) fn rank(&self, survey: &Survey, lowest: i128) -> impl Ord + use<> {
         let is_too_full = self.fullest * 100 > lowest.saturating_mul(FULLEST_LIMIT_PERCENT);
-        (self.class(survey), is_too_full, self.score, self.demand)
+        (self.class(survey), is_too_full.then_some(self.fullest), self.score, self.demand)
     }
 
     /// Returns the order in which candidates are likely to work: room on the disks, and then the fewest bytes.

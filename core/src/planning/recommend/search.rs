@@ -24,7 +24,9 @@ const PLANNING_BUDGET: u64 = 200_000;
 const FEWEST_ATTEMPTS: u64 = 4;
 const MOST_ATTEMPTS: u64 = 200;
 
-/// The attempts that go to finding a better choice once one works, and to each alternative.
+/// The attempts that go to finding the best choice, from the first one that works.
+const REFINING_ATTEMPTS: u64 = 10;
+/// The attempts that go to each alternative.
 const OPTIONAL_ATTEMPTS: u64 = 3;
 
 /// By how many points a plan may miss its estimate before another candidate is planned.
@@ -42,14 +44,21 @@ struct Search<'a> {
     candidates: &'a mut [Candidate],
     planner: Planner<'a>,
     trials: Trials,
+    /// Whether a plan has missed its estimate by far.
+    has_missed: bool,
 }
 
 /// Returns the choices, the grid, and the finding that explains why there is no choice.
 pub(crate) fn recommend(problem: &Problem<'_>, planner: Planner<'_>) -> Result<Recommendation, Error> {
     let survey = Survey::new(problem);
     let mut screened = screen(&survey, problem.pod_size);
-    let mut search =
-        Search { survey: &survey, candidates: &mut screened.candidates, planner, trials: Trials::new() };
+    let mut search = Search {
+        survey: &survey,
+        candidates: &mut screened.candidates,
+        planner,
+        trials: Trials::new(),
+        has_missed: false,
+    };
     let mut found = Recommendation::default();
     let attempts = (PLANNING_BUDGET / survey.partitions.max(1)).clamp(FEWEST_ATTEMPTS, MOST_ATTEMPTS);
     let viable = search.select(|it, demand| !it.overflows && !survey.is_over_limit(demand.exposure));
@@ -99,6 +108,7 @@ impl Search<'_> {
             complete(survey, demand, pod.len(), &mut trial);
             let score = candidate.score_at(survey, demand, trial.fullest) - TOLERATED_POINTS * POINT;
             if let Some(candidate) = self.candidates.get_mut(at).filter(|_| trial.failure.is_none()) {
+                self.has_missed |= trial.fullest * 100 > candidate.fullest * (100 + TOLERATED_POINTS);
                 (candidate.fullest, candidate.score) = (trial.fullest, score.max(candidate.score));
             }
             self.trials.insert(at, trial);
@@ -119,33 +129,38 @@ impl Search<'_> {
         }
     }
 
-    /// Returns the candidate that ranks first by the figures so far.
-    fn leader(&self, among: impl Iterator<Item = usize> + Clone) -> Option<usize> {
+    /// Returns the one of `among` that ranks first by the figures so far, in competition with all that are `open`.
+    fn leader(&self, open: &[usize], among: impl Iterator<Item = usize>) -> Option<usize> {
         let survey = self.survey;
-        let among = among.filter_map(|at| Some((at, self.candidates.get(at)?)));
         let mut by_size: BTreeMap<usize, &Candidate> = BTreeMap::new();
-        for (_, it) in among.clone() {
+        for it in open.iter().filter_map(|at| self.candidates.get(*at)) {
             let best = by_size.entry(it.pod.len()).or_insert(it);
-            *best = min_by_key(*best, it, |it| it.rank(survey, i128::MAX));
+            *best = if self.has_missed {
+                // Then any pod could turn out to be the best of its size.
+                min_by_key(*best, it, |it| (it.class(survey), it.fullest))
+            } else {
+                min_by_key(*best, it, |it| it.rank(survey, i128::MAX))
+            };
         }
         let (_, lowest) = by_size.values().map(|it| (it.class(survey), it.fullest)).min()?;
-        among.min_by_key(|(_, it)| it.rank(survey, lowest)).map(|(at, _)| at)
+        among.min_by_key(|at| self.candidates.get(*at).map(|it| it.rank(survey, lowest)))
     }
 
     /// Plans the leading candidate until it still leads with its real figures. Returns the best one that works.
     fn best_of(&mut self, viable: &[usize], mut attempts: u64) -> Result<Option<usize>, Error> {
         let mut open = viable.to_vec();
-        while let Some(at) = self.leader(open.iter().copied()).filter(|_| attempts > 0) {
+        while let Some(at) = self.leader(&open, open.iter().copied()).filter(|_| attempts > 0) {
             if self.trials.contains_key(&at) {
                 return Ok(Some(at));
             } else if self.trial(at)?.failure.is_none() {
-                attempts = attempts.min(OPTIONAL_ATTEMPTS + 1);
+                attempts = attempts.min(REFINING_ATTEMPTS);
             }
             attempts -= 1;
             let demand = |at: usize| self.candidates.get(at).map(|it| it.demand);
             open.retain(|other| demand(*other) != demand(at) || self.may_work(*other));
         }
-        Ok(self.leader(open.into_iter().filter(|at| self.trials.contains_key(at))))
+        let planned = open.iter().filter(|at| self.trials.contains_key(at));
+        Ok(self.leader(&open, planned.copied()))
     }
 
     fn first_working(&mut self, order: &[usize], mut attempts: u64) -> Result<Option<usize>, Error> {
