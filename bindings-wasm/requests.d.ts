@@ -1012,6 +1012,8 @@ export interface ReassignRequest {
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
+  /** Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders. */
+  bytesOnly?: boolean | null;
 }
 
 export interface RecommendRequest {

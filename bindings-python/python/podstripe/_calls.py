@@ -329,6 +329,7 @@ def isolate(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    bytes_only: bool | None = None,
     **unlisted: Never,
 ) -> Reassigned:
     """Make every partition satisfy the rules with the fewest moves. Compliant replicas stay, in order.
@@ -360,6 +361,7 @@ def isolate(
             it.
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
+        bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
 
     >>> brokers = [{"id": id, "rack": None, "pod": "canary" if id > 2 else "stable"} for id in range(1, 5)]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 3]}]}]
@@ -394,6 +396,7 @@ def drain(
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
     to: IdsLike | None = None,
+    bytes_only: bool | None = None,
     **unlisted: Never,
 ) -> Reassigned:
     """Move all replicas off the brokers selected by `broker_ids`, `rack` or `pod`.
@@ -426,6 +429,7 @@ def drain(
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         to: The only brokers to which `drain` may move replicas, such as a replacement. Defaults to all that are live.
+        bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
 
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 5)]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 3]}]}]
@@ -459,6 +463,7 @@ def fill(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    bytes_only: bool | None = None,
     **unlisted: Never,
 ) -> Reassigned:
     """Move replicas onto the selected brokers, such as new ones, until they have their share of each topic and of the
@@ -491,6 +496,7 @@ def fill(
             it.
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
+        bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
 
     >>> brokers = [{"id": id, "rack": None} for id in range(1, 4)]
     >>> rows = [{"partition": at, "replicas": [at % 2 + 1]} for at in range(6)]
@@ -522,6 +528,7 @@ def fix(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    bytes_only: bool | None = None,
     **unlisted: Never,
 ) -> Reassigned:
     """Replace duplicate replicas and those on unregistered brokers, and maximize rack spread.
@@ -550,6 +557,7 @@ def fix(
             it.
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
+        bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
 
     >>> brokers = [{"id": 1, "rack": "a"}, {"id": 2, "rack": "a"}, {"id": 3, "rack": "b"}]
     >>> fix(brokers, [{"name": "t", "partitions": [{"partition": 0, "replicas": [1, 2]}]}]).plan.partitions[0].replicas
@@ -580,6 +588,7 @@ def change_replication_factor(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    bytes_only: bool | None = None,
     **unlisted: Never,
 ) -> Reassigned:
     """Add or remove replicas without moving the rest.
@@ -609,6 +618,7 @@ def change_replication_factor(
             it.
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
+        bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing leaders.
 
     >>> brokers = [{"id": 1, "rack": "a"}, {"id": 2, "rack": "a"}, {"id": 3, "rack": "b"}]
     >>> current = [{"name": "t", "partitions": [{"partition": 0, "replicas": [1]}]}]

@@ -273,6 +273,7 @@ class Methods(Loaded):
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
+        bytes_only: bool | None = None,
     ) -> Reassigned:
         """Make every partition satisfy the rules with the fewest moves. Compliant replicas stay, in order.
 
@@ -300,6 +301,8 @@ class Methods(Loaded):
                 of it.
             rules: Further isolation rules.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
+            bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
+                leaders.
         """
         result: Reassigned = call("isolate", locals())
         return result
@@ -326,6 +329,7 @@ class Methods(Loaded):
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
         to: IdsLike | None = None,
+        bytes_only: bool | None = None,
     ) -> Reassigned:
         """Move all replicas off the brokers selected by `broker_ids`, `rack` or `pod`.
 
@@ -355,6 +359,8 @@ class Methods(Loaded):
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             to: The only brokers to which `drain` may move replicas, such as a replacement. Defaults to all that are
                 live.
+            bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
+                leaders.
         """
         result: Reassigned = call("drain", locals())
         return result
@@ -380,6 +386,7 @@ class Methods(Loaded):
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
+        bytes_only: bool | None = None,
     ) -> Reassigned:
         """Move replicas onto the selected brokers, such as new ones, until they have their share of each topic and of
         the bytes.
@@ -408,6 +415,8 @@ class Methods(Loaded):
                 of it.
             rules: Further isolation rules.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
+            bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
+                leaders.
         """
         result: Reassigned = call("fill", locals())
         return result
@@ -430,6 +439,7 @@ class Methods(Loaded):
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
+        bytes_only: bool | None = None,
     ) -> Reassigned:
         """Replace duplicate replicas and those on unregistered brokers, and maximize rack spread.
 
@@ -454,6 +464,8 @@ class Methods(Loaded):
                 of it.
             rules: Further isolation rules.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
+            bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
+                leaders.
         """
         result: Reassigned = call("fix", locals())
         return result
@@ -477,6 +489,7 @@ class Methods(Loaded):
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
+        bytes_only: bool | None = None,
     ) -> Reassigned:
         """Add or remove replicas without moving the rest.
 
@@ -502,6 +515,8 @@ class Methods(Loaded):
                 of it.
             rules: Further isolation rules.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
+            bytes_only: Whether `rebalance` stops once the bytes are even, without spreading topics or balancing
+                leaders.
         """
         result: Reassigned = call("changeReplicationFactor", locals())
         return result

@@ -7,7 +7,6 @@
 //! also hold against the [fair shares](super::fair_share), so that a plan can remove it.
 
 use alloc::{
-    collections::BTreeMap,
     format,
     string::{String, ToString as _},
     vec,
@@ -177,40 +176,43 @@ impl<'j> SetCount<'j> {
     /// Returns the replicas of each broker, with the share that its rack allows.
     pub(super) fn replica_portions(&self, judge: &Judge<'_>, set: usize) -> Vec<Portion> {
         let is_compared = self.compared(judge);
-        // The brokers that are compared, all brokers, and the replicas on those that are not compared.
-        let mut racks: BTreeMap<Option<u32>, (u64, usize, u64)> = BTreeMap::new();
+        let rack_of = |id| judge.rack_number(id).unwrap_or(0) as usize;
+        let numbers = self.members.ids().iter().map(|id| rack_of(*id) + 1).max().unwrap_or(0);
+        // For each rack, all its brokers, and the replicas on those that are not compared.
+        let (mut groups, mut racks) = (vec![Group::default(); numbers], vec![(0_usize, 0_u64); numbers]);
         for (id, carried) in self.brokers() {
-            let (compared, all, elsewhere) = racks.entry(judge.rack_number(id)).or_default();
+            let Some((group, (all, elsewhere))) = groups.get_mut(rack_of(id)).zip(racks.get_mut(rack_of(id)))
+            else {
+                continue;
+            };
             *all += 1;
             if is_compared(id) {
-                *compared += 1;
+                group.brokers += 1;
             } else {
                 *elsewhere += u64::from(carried.replicas);
             }
         }
-        let mut groups: Vec<Group> =
-            racks.values().map(|it| Group { brokers: it.0, ..Group::default() }).collect();
+        let count = racks.iter().filter(|(all, _)| *all > 0).count();
         for (factor, partitions) in self.factors.iter().enumerate().filter(|(_, count)| **count > 0) {
-            let limit =
-                if factor <= racks.len() { 1 } else { judge.rack_limit(set, factor).unwrap_or(factor) };
-            let room: usize = racks.values().map(|(_, all, _)| limit.min(*all)).sum();
-            for (group, (_, all, _)) in groups.iter_mut().zip(racks.values()) {
+            let limit = if factor <= count { 1 } else { judge.rack_limit(set, factor).unwrap_or(factor) };
+            let room: usize = racks.iter().map(|(all, _)| limit.min(*all)).sum();
+            for (group, (all, _)) in groups.iter_mut().zip(&racks) {
                 let most = limit.min(*all).min(factor);
-                let least = (factor + most).saturating_sub(room).max((factor >= racks.len()).into());
+                let least = (factor + most).saturating_sub(room).max((factor >= count).into());
                 group.least += partitions * least as u64;
                 group.most += partitions * most as u64;
             }
         }
-        for (group, (.., elsewhere)) in groups.iter_mut().zip(racks.values()) {
+        for (group, (_, elsewhere)) in groups.iter_mut().zip(&racks) {
             (group.least, group.most) =
                 (group.least.saturating_sub(*elsewhere), group.most.saturating_sub(*elsewhere));
         }
         let brokers = || self.brokers().filter(|(id, _)| is_compared(*id));
-        let total = brokers().map(|(_, carried)| u64::from(carried.replicas)).sum();
-        let shares: BTreeMap<_, _> = racks.keys().zip(fair_shares(&groups, total)).collect();
-        let portion = |(broker, carried): (BrokerId, Carried)| {
-            let fair = shares.get(&judge.rack_number(broker)).copied().unwrap_or(0);
-            Portion { broker, count: carried.replicas.into(), fair }
+        let shares = fair_shares(&groups, brokers().map(|(_, carried)| u64::from(carried.replicas)).sum());
+        let portion = |(broker, carried): (BrokerId, Carried)| Portion {
+            broker,
+            count: carried.replicas.into(),
+            fair: shares.get(rack_of(broker)).copied().unwrap_or(0),
         };
         brokers().map(portion).collect()
     }

@@ -157,11 +157,15 @@ impl<'j> Pools<'j> {
 
     /// Returns the brokers of each pod, whether or not it has a rule. Those without a pod form one more.
     pub(super) fn pods(&self) -> Vec<Vec<BrokerId>> {
-        let mut pods: BTreeMap<_, Vec<_>> = BTreeMap::new();
+        let pod_of = |id: &BrokerId| self.judge.broker(*id).map(|broker| &broker.pod);
+        let mut pods: Vec<Vec<BrokerId>> = Vec::new();
         for id in self.members.keys() {
-            pods.entry(self.judge.broker(*id).map(|broker| &broker.pod)).or_default().push(*id);
+            match pods.iter_mut().find(|pod| pod.first().and_then(pod_of) == pod_of(id)) {
+                Some(pod) => pod.push(*id),
+                None => pods.push(vec![*id]),
+            }
         }
-        pods.into_values().collect()
+        pods
     }
 
     /// How many racks of these brokers a partition does not use, whatever a limit leaves of them.

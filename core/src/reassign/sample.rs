@@ -3,11 +3,11 @@
 //! A planner treats two partitions alike if their rule, their topic's limits, and the state and racks of their replicas
 //! are alike. One partition of each kind therefore shows every obstacle except full disks, which a greedy pass checks.
 
-use alloc::{collections::BTreeSet, vec, vec::Vec};
+use alloc::{vec, vec::Vec};
 
 use super::{
-    change::RackCounts, dense::Table as _, fullness::Fullness, goal::Access, pools::Pool, replace::Needs,
-    run::PlanInput,
+    change::RackCounts, dense::Table as _, fullness::Fullness, goal::Access, load::Load, pools::Pool,
+    replace::Needs, run::PlanInput,
 };
 use crate::{
     analysis::{Judge, Ledger, min_isr},
@@ -42,7 +42,7 @@ pub(crate) fn sample(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Sample,
     let PlanInput { current, goal, limits, sizes, .. } = *input;
     let takers: Vec<RackCounts> =
         judge.all_members().map(|set| RackCounts::new(judge, &takers_of(judge, set.ids()))).collect();
-    let (mut kinds, mut kind) = (BTreeSet::new(), Vec::new());
+    let (mut kinds, mut kind) = (Vec::new(), Vec::new());
     let mut found = Sample { is_complete: true, ..Sample::default() };
     let (mut copies, mut freed) = (Vec::new(), vec![0; judge.index().ids().len()]);
     let checks_disks = !input.disks.capacities.is_empty();
@@ -58,10 +58,10 @@ pub(crate) fn sample(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Sample,
             }
             describe(judge, now, &needs, takers.get(needs.set), &mut kind);
             kind.extend(shared);
-            if !kinds.contains(&kind) {
+            if let Err(at) = kinds.binary_search(&kind) {
                 found.is_complete &= kinds.len() < MOST_KINDS;
                 if found.is_complete {
-                    kinds.insert(kind.clone());
+                    kinds.insert(at, kind.clone());
                     partitions.push(now.clone());
                 }
             }
@@ -149,15 +149,15 @@ fn fit(judge: &Judge<'_>, input: &PlanInput<'_>, mut copies: Vec<Copies>, freed:
         rooms.push(ledger.room_on_every_volume(*id, limit).map(|room| room + freed));
     }
     let rack = |id| judge.rack_number(id).unwrap_or_default();
+    let load = |fullness: &Fullness<'_>, id| Load { rank: fullness.rank(id), ..Load::default() };
     let pool_of = |brokers: Vec<BrokerId>| {
         let mut pool = Pool::default();
         for id in brokers {
-            pool.insert(rack(id), fullness.rank(id), id);
+            pool.insert(rack(id), load(&fullness, id), id);
         }
         pool
     };
-    let mut pools: Vec<Pool<u32>> =
-        judge.all_members().map(|set| pool_of(takers_of(judge, set.ids()))).collect();
+    let mut pools: Vec<Pool> = judge.all_members().map(|set| pool_of(takers_of(judge, set.ids()))).collect();
     copies.sort_by_key(|it| -it.size);
     for Copies { set, mut kept, count, size } in copies {
         for _ in 0..count {
@@ -166,13 +166,13 @@ fn fit(judge: &Judge<'_>, input: &PlanInput<'_>, mut copies: Vec<Copies>, freed:
                 break;
             };
             kept.push(id);
-            let (at, before) = (fullness.index(id), fullness.rank(id));
+            let (at, before) = (fullness.index(id), load(&fullness, id));
             fullness.add(id, size);
             rooms.update(at, |room| *room = room.map(|room| room - size));
             if size > 0 && rooms.at(at).is_some_and(|room| room < 0) {
                 return false;
             }
-            let after = fullness.rank(id);
+            let after = load(&fullness, id);
             for (pool, members) in pools.iter_mut().zip(judge.all_members()) {
                 if before != after && members.place(id).is_some() {
                     pool.remove(rack(id), before, id);

@@ -1,7 +1,5 @@
 //! Decides which remedies an audit suggests, in time that is linear in the size of the cluster.
 
-use alloc::collections::BTreeSet;
-
 use super::current::AuditOptions;
 use crate::{
     analysis::{Audit, Cause, Finding, FindingCode, Ledger, Relief, Remedy, Severity},
@@ -83,11 +81,12 @@ impl ClusterModel<'_> {
         }
         let (before, after) =
             (small.inspect(options).ok()?, small.after(&planned.plan).ok()?.inspect(options).ok()?);
-        let worse = |audit: &Audit| -> BTreeSet<_> {
-            let worse = audit.findings.iter().filter(|it| it.severity > cause.severity);
-            worse.map(|it| (it.code, it.topic.clone(), it.partition)).collect()
+        let is_known = |it: &Finding| {
+            let is_same =
+                |old: &Finding| (old.code, &old.topic, old.partition) == (it.code, &it.topic, it.partition);
+            before.findings.iter().any(is_same)
         };
-        (worse(&after).is_subset(&worse(&before)))
+        (after.findings.iter().all(|it| it.severity <= cause.severity || is_known(it)))
             .then(|| sample.is_complete && after.causes.iter().all(|other| other.code != cause.code))
     }
 }

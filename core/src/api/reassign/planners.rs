@@ -93,9 +93,9 @@ impl Options for NewFactor {
     }
 }
 
-/// The options of every planner, and the others.
+/// The first options of every planner, and the others.
 const COMMON_FIELDS: (&[Declared], &[Declared]) = PlanOptions::FIELDS.split_at(PlanOptions::FIELDS.len() - 2);
-/// The options of `drain` alone, and those of `rebalance` alone.
+/// The options of `drain` alone, and the later ones of every planner.
 const OWN_FIELDS: (&[Declared], &[Declared]) = COMMON_FIELDS.1.split_at(1);
 
 macro_rules! planner {
@@ -104,7 +104,7 @@ macro_rules! planner {
             what: $what,
             groups: &[
                 parts::BROKERS, parts::CURRENT, $($own,)? parts::KAFKA_VERSION, parts::MIN_ISR, parts::LOG_DIRS,
-                COMMON_FIELDS.0, parts::RULES, parts::RACK_AWARE, $($($last,)?)?
+                COMMON_FIELDS.0, parts::RULES, parts::RACK_AWARE, $($($last,)?)? OWN_FIELDS.1,
             ],
             required: &["brokers", "current", "replicationFactor"],
         }
@@ -116,7 +116,7 @@ pub(crate) const DRAIN: Signature = planner!("a drain request", parts::SELECTION
 pub(crate) const FILL: Signature = planner!("a fill request", parts::SELECTION);
 pub(crate) const FIX: Signature = planner!("a fix request");
 pub(crate) const CHANGE_FACTOR: Signature = planner!("a changeReplicationFactor request", NEW_FACTOR);
-pub(crate) const REBALANCE: Signature = planner!("a rebalance request", &[]; OWN_FIELDS.1);
+pub(crate) const REBALANCE: Signature = planner!("a rebalance request");
 pub(crate) const BALANCE_LEADERS: Signature = Signature {
     what: "a balanceLeaders request",
     groups: &[

@@ -31,7 +31,7 @@ impl RebalanceRequest {
         Self(self.0.with_log_dirs(log_dirs).with_disks(disks))
     }
 
-    /// Reads a request from plain data. It has the fields of a `fix` request, and `bytesOnly`.
+    /// Reads a request from plain data. It has the fields of a `fix` request.
     ///
     /// # Errors
     /// As [`ReassignRequest::from_value`].

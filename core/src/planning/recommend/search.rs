@@ -1,6 +1,6 @@
 //! Plans the most promising candidates until one works, and then looks for alternatives.
 
-use alloc::{collections::BTreeMap, vec::Vec};
+use alloc::{vec, vec::Vec};
 use core::cmp::min_by_key;
 
 use super::{
@@ -132,9 +132,9 @@ impl Search<'_> {
     /// Returns the one of `among` that ranks first by the figures so far, in competition with all that are `open`.
     fn leader(&self, open: &[usize], among: impl Iterator<Item = usize>) -> Option<usize> {
         let survey = self.survey;
-        let mut by_size: BTreeMap<usize, &Candidate> = BTreeMap::new();
+        let mut by_size: Vec<Option<&Candidate>> = vec![None; survey.nodes.len() + 1];
         for it in open.iter().filter_map(|at| self.candidates.get(*at)) {
-            let best = by_size.entry(it.pod.len()).or_insert(it);
+            let best = by_size.get_mut(it.pod.len())?.get_or_insert(it);
             *best = if self.has_missed {
                 // Then any pod could turn out to be the best of its size.
                 min_by_key(*best, it, |it| (it.class(survey), it.fullest))
@@ -142,7 +142,7 @@ impl Search<'_> {
                 min_by_key(*best, it, |it| it.rank(survey, i128::MAX))
             };
         }
-        let (_, lowest) = by_size.values().map(|it| (it.class(survey), it.fullest)).min()?;
+        let (_, lowest) = by_size.iter().flatten().map(|it| (it.class(survey), it.fullest)).min()?;
         among.min_by_key(|at| self.candidates.get(*at).map(|it| it.rank(survey, lowest)))
     }
 
