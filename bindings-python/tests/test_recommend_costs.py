@@ -6,8 +6,8 @@ import pytest
 from uneven_clusters import generate
 
 AUDITED = {"DIRECTORY_NEARLY_FULL", "LEADER_SKEW", "POD_IDLE", "REPLICA_SKEW"}
-# Seed 166 has four racks, where the estimate of the fullest disk is too low.
-QUICK = {0, 1, 2, 3, 166}
+# In 166, the estimate of the first choice is too low. In 106, that of a much larger pod is.
+QUICK = {0, 1, 2, 3, 106, 166}
 
 
 def uneven(seed):

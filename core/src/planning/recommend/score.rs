@@ -36,8 +36,12 @@ impl Candidate {
 
     /// Returns the order of preference, best first. `lowest` is the lowest fullest disk among the best pods of each size.
     pub(super) fn rank(&self, survey: &Survey, lowest: i128) -> impl Ord + use<> {
-        let is_too_full = self.fullest * 100 > lowest.saturating_mul(FULLEST_LIMIT_PERCENT);
-        (self.class(survey), is_too_full.then_some(self.fullest), self.score, self.demand)
+        (self.class(survey), self.is_too_full(lowest).then_some(self.fullest), self.score, self.demand)
+    }
+
+    /// Returns whether its fullest disk is so far above this level that no score makes up for it.
+    pub(super) const fn is_too_full(&self, lowest: i128) -> bool {
+        self.fullest * 100 > lowest.saturating_mul(FULLEST_LIMIT_PERCENT)
     }
 
     /// Returns the order in which candidates are likely to work: room on the disks, and then the fewest bytes.

@@ -1,7 +1,6 @@
 //! Plans the most promising candidates until one works, and then looks for alternatives.
 
 use alloc::{vec, vec::Vec};
-use core::cmp::min_by_key;
 
 use super::{
     advice::why_none,
@@ -31,6 +30,8 @@ const OPTIONAL_ATTEMPTS: u64 = 3;
 
 /// By how many points a plan may miss its estimate before another candidate is planned.
 const TOLERATED_POINTS: i128 = 5;
+/// The lead in points that an estimate needs over a rival to be trusted without a plan.
+const DOUBTFUL_POINTS: i128 = 15;
 /// By how many points an alternative may score worse than the best choice, unless it adds a spare broker.
 const ALTERNATIVE_POINTS: i128 = 35;
 
@@ -44,21 +45,14 @@ struct Search<'a> {
     candidates: &'a mut [Candidate],
     planner: Planner<'a>,
     trials: Trials,
-    /// Whether a plan has missed its estimate by far.
-    has_missed: bool,
 }
 
 /// Returns the choices, the grid, and the finding that explains why there is no choice.
 pub(crate) fn recommend(problem: &Problem<'_>, planner: Planner<'_>) -> Result<Recommendation, Error> {
     let survey = Survey::new(problem);
     let mut screened = screen(&survey, problem.pod_size);
-    let mut search = Search {
-        survey: &survey,
-        candidates: &mut screened.candidates,
-        planner,
-        trials: Trials::new(),
-        has_missed: false,
-    };
+    let mut search =
+        Search { survey: &survey, candidates: &mut screened.candidates, planner, trials: Trials::new() };
     let mut found = Recommendation::default();
     let attempts = (PLANNING_BUDGET / survey.partitions.max(1)).clamp(FEWEST_ATTEMPTS, MOST_ATTEMPTS);
     let viable = search.select(|it, demand| !it.overflows && !survey.is_over_limit(demand.exposure));
@@ -108,7 +102,6 @@ impl Search<'_> {
             complete(survey, demand, pod.len(), &mut trial);
             let score = candidate.score_at(survey, demand, trial.fullest) - TOLERATED_POINTS * POINT;
             if let Some(candidate) = self.candidates.get_mut(at).filter(|_| trial.failure.is_none()) {
-                self.has_missed |= trial.fullest * 100 > candidate.fullest * (100 + TOLERATED_POINTS);
                 (candidate.fullest, candidate.score) = (trial.fullest, score.max(candidate.score));
             }
             self.trials.insert(at, trial);
@@ -129,30 +122,53 @@ impl Search<'_> {
         }
     }
 
+    /// Returns the best of the `open` candidates for each pod size, by the figures so far.
+    fn leaders(&self, open: &[usize]) -> Vec<Option<(usize, &Candidate)>> {
+        let mut by_size = vec![None; self.survey.nodes.len() + 1];
+        for (at, it) in open.iter().filter_map(|at| Some((*at, self.candidates.get(*at)?))) {
+            let Some(best) = by_size.get_mut(it.pod.len()) else { continue };
+            if best.is_none_or(|(_, best): (_, &Candidate)| {
+                it.rank(self.survey, i128::MAX) < best.rank(self.survey, i128::MAX)
+            }) {
+                *best = Some((at, it));
+            }
+        }
+        by_size
+    }
+
     /// Returns the one of `among` that ranks first by the figures so far, in competition with all that are `open`.
     fn leader(&self, open: &[usize], among: impl Iterator<Item = usize>) -> Option<usize> {
         let survey = self.survey;
-        let mut by_size: Vec<Option<&Candidate>> = vec![None; survey.nodes.len() + 1];
-        for it in open.iter().filter_map(|at| self.candidates.get(*at)) {
-            let best = by_size.get_mut(it.pod.len())?.get_or_insert(it);
-            *best = if self.has_missed {
-                // Then any pod could turn out to be the best of its size.
-                min_by_key(*best, it, |it| (it.class(survey), it.fullest))
-            } else {
-                min_by_key(*best, it, |it| it.rank(survey, i128::MAX))
-            };
-        }
-        let (_, lowest) = by_size.iter().flatten().map(|it| (it.class(survey), it.fullest)).min()?;
+        let (_, lowest) =
+            self.leaders(open).iter().flatten().map(|(_, it)| (it.class(survey), it.fullest)).min()?;
         among.min_by_key(|at| self.candidates.get(*at).map(|it| it.rank(survey, lowest)))
+    }
+
+    /// Returns an unplanned leader of a pod size with a close rival whose disks are much emptier than those of `best`. If
+    /// that leader misses its estimate, the rival takes its place and rules out `best`.
+    fn doubtful_leader(&self, open: &[usize], best: usize) -> Option<usize> {
+        let (survey, leaders, best) = (self.survey, self.leaders(open), self.candidates.get(best)?);
+        let doubts = open.iter().filter_map(|at| {
+            let rival = self.candidates.get(*at)?;
+            let (at, leader) = (*leaders.get(rival.pod.len())?)?;
+            let gap = rival.score - leader.score;
+            (gap <= DOUBTFUL_POINTS * POINT
+                && best.is_too_full(rival.fullest)
+                && rival.class(survey) <= best.class(survey)
+                && !self.trials.contains_key(&at))
+            .then_some((gap, at))
+        });
+        doubts.min().map(|(_, at)| at)
     }
 
     /// Plans the leading candidate until it still leads with its real figures. Returns the best one that works.
     fn best_of(&mut self, viable: &[usize], mut attempts: u64) -> Result<Option<usize>, Error> {
         let mut open = viable.to_vec();
-        while let Some(at) = self.leader(&open, open.iter().copied()).filter(|_| attempts > 0) {
-            if self.trials.contains_key(&at) {
-                return Ok(Some(at));
-            } else if self.trial(at)?.failure.is_none() {
+        while let Some(best) = self.leader(&open, open.iter().copied()).filter(|_| attempts > 0) {
+            let next =
+                if self.trials.contains_key(&best) { self.doubtful_leader(&open, best) } else { Some(best) };
+            let Some(at) = next else { return Ok(Some(best)) };
+            if self.trial(at)?.failure.is_none() {
                 attempts = attempts.min(REFINING_ATTEMPTS);
             }
             attempts -= 1;
