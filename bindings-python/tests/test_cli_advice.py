@@ -47,3 +47,8 @@ def test_an_escape_in_the_version_key_of_a_snapshot_changes_nothing(snapshot):
     escaped = snapshot.replace("podstripeSnapshot", "podstripe\\u0053napshot")
     reports = [podstripe("rebalance", "--snapshot", "-", "--json", stdin=text).out for text in (snapshot, escaped)]
     assert json.loads(reports[0])["disks"] and reports[0] == reports[1]
+
+
+def test_rebalance_names_the_flags_that_exclude_each_other(snapshot):
+    ended = podstripe("rebalance", "--snapshot", "-", "--bytes-only", "--spread-topics", stdin=snapshot)
+    assert ended.code == 2 and "--bytes-only and --spread-topics exclude each other" in ended.err
