@@ -6,6 +6,11 @@ use serde::{Serialize, Serializer};
 use super::ClusterState;
 use crate::cluster::{Broker, BrokerId, Rack};
 
+/// Returns whether a broker is live, and neither shutting down nor cordoned.
+pub(crate) const fn takes_replicas(broker: &Broker) -> bool {
+    broker.is_usable() && !broker.fenced
+}
+
 /// Completes a list of live brokers: any other broker that holds a replica is added as fenced. Its rack and pod are
 /// those in `former`, or else unknown. Returns the ids of the added brokers.
 pub(crate) fn add_stopped_brokers(

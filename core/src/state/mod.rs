@@ -55,7 +55,7 @@ mod topic_filter;
 mod topic_id;
 
 pub(crate) use brokers::{
-    BrokerList, add_stopped_brokers, as_brokers, is_stopped_in_unknown_rack, unknown_broker,
+    BrokerList, add_stopped_brokers, as_brokers, is_stopped_in_unknown_rack, takes_replicas, unknown_broker,
 };
 pub(crate) use disk_log::SharedName;
 pub use disk_log::{DiskLog, Disks, IdOnDisk, MovedState, UnscannedDir};
@@ -82,7 +82,7 @@ pub(crate) use rule_data::RuleData;
 pub(crate) use rule_data::{as_rule, as_rules, rules_text};
 pub use settings::Settings;
 pub(crate) use settings::{lists_unread_rule, replacement_note};
-pub(crate) use sizes::{Log, NO_SIZES, Sizes, SizesBuilder, current_logs};
+pub(crate) use sizes::{BASE_BYTES, Log, NO_SIZES, Sizes, SizesBuilder, current_logs};
 pub use snapshot::{Fact, Part, Snapshot, Unknown};
 pub(crate) use topic::THROTTLED_REPLICAS;
 pub use topic::{ClusterState, Leader, PartitionState, TopicState};

@@ -15,6 +15,9 @@ use xxhash_rust::xxh3::xxh3_64;
 use super::{ClusterState, FailedLogDir, LogDir, LogDirs, Plan, ReplicaSize};
 use crate::{cluster::BrokerId, value::quoted};
 
+/// The weight of an empty partition, so that a few kilobytes in an idle cluster decide nothing.
+pub(crate) const BASE_BYTES: u64 = 1 << 20;
+
 /// The log of one replica.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Log {

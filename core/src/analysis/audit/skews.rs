@@ -12,13 +12,11 @@ use crate::{
     },
     cluster::BrokerId,
     error::named,
-    state::is_internal,
+    state::{BASE_BYTES, is_internal},
 };
 
 /// A skew of counts is harmless if the broker has at most this percentage of its share of the bytes.
 const EVEN_BYTES_PERCENT: i128 = 110;
-/// The weight of an empty partition, so that counts decide in an idle cluster.
-const BASE_BYTES: i128 = 1 << 20;
 
 /// Adds the findings about the balance of every eligible set, and what their remedies aim at.
 pub(super) fn check(
@@ -94,7 +92,7 @@ impl Relief<'_> {
         let usage = |peer: &Portion| {
             let (used, capacity) = self.ledger.replica_usage(peer.broker)?;
             Some((
-                used + i128::from(peer.count) * BASE_BYTES,
+                used + i128::from(peer.count) * i128::from(BASE_BYTES),
                 capacity.filter(|_| has_capacities).unwrap_or(1),
             ))
         };
@@ -113,7 +111,7 @@ impl Relief<'_> {
             for now in
                 topic.partitions.iter().filter(|it| self.judge.set_for(&topic.name, it.partition) == Ok(set))
             {
-                let size = i128::from(sizes.partition(now).unwrap_or(mean)) + BASE_BYTES;
+                let size = i128::from(sizes.partition(now).unwrap_or(mean)) + i128::from(BASE_BYTES);
                 all += size;
                 own += if now.target().first() == Some(&skew.most.broker) { size } else { 0 };
             }

@@ -13,7 +13,7 @@ use crate::{
     cluster::{Broker, BrokerId, Cluster},
     error::Error,
     placement::{Eligibility, EligibleSet},
-    state::{ClusterState, Quorum, is_stopped_in_unknown_rack},
+    state::{ClusterState, Quorum, is_stopped_in_unknown_rack, takes_replicas},
 };
 
 /// Up to so many replicas are compared with each other, more are sorted.
@@ -139,7 +139,7 @@ impl<'a> Judge<'a> {
 
     /// Returns whether a broker is live, and neither shutting down nor cordoned.
     pub(crate) fn takes_replicas(&self, id: BrokerId) -> bool {
-        self.broker(id).is_some_and(|broker| broker.is_usable() && !broker.fenced)
+        self.broker(id).is_some_and(takes_replicas)
     }
 
     /// Returns the voters that are not known to be stopped or behind.

@@ -22,7 +22,7 @@ use crate::{
     planning::place::checks::check_racks,
     reassign::{self, Goal, Limits, PlanInput, Reassigned},
     spelling::Name,
-    state::{NO_SIZES, Part},
+    state::{NO_SIZES, Part, takes_replicas},
     value::{Value, quoted},
 };
 
@@ -341,8 +341,7 @@ fn check_receivers(judge: &Judge<'_>, goal: &Goal, limits: &Limits) -> Result<()
         return reject(ErrorCode::BrokerIdNotRegistered, what, ids);
     }
     let Goal::Drain(drained) = goal else { return Ok(()) };
-    let is_down =
-        |id: &BrokerId| judge.broker(*id).is_some_and(|broker| broker.fenced || !broker.is_usable());
+    let is_down = |id: &BrokerId| judge.broker(*id).is_some_and(|broker| !takes_replicas(broker));
     for (ids, state) in [
         (those(&|id| drained.contains(id)), "also being drained"),
         (those(&is_down), "down, shutting down or cordoned"),

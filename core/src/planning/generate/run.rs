@@ -42,7 +42,7 @@ use crate::{
     },
     planning::{place::checks::checked_rules, ruled_cluster::RuledCluster},
     spelling::Name,
-    state::{ClusterState, Leader, PartitionState, PrintedPlan, Row, TopicState, ids_where},
+    state::{ClusterState, Leader, PartitionState, PrintedPlan, Row, TopicState, ids_where, takes_replicas},
     value::{Decimal, Note, brief, quoted},
 };
 
@@ -336,7 +336,7 @@ const TOPICS: Name<'_> = Name("topicsToMove");
 fn listed_brokers(request: &GenerateRequest) -> Result<Vec<Broker>, Error> {
     let all = &request.place.brokers;
     let Some(ids) = &request.broker_ids else {
-        return Ok(all.iter().filter(|broker| broker.is_usable() && !broker.fenced).cloned().collect());
+        return Ok(all.iter().filter(|broker| takes_replicas(broker)).cloned().collect());
     };
     let refused = |code, message: String, id: BrokerId| {
         Error::new(code, format_args!("{LIST}: {message}"))
@@ -439,7 +439,7 @@ fn warnings_of(request: &GenerateRequest, current: &ClusterState) -> Vec<Placeme
     let brokers = &request.place.brokers;
     let mut warnings: Vec<PlacementWarning> = PlacementWarning::about_brokers(
         WarningCode::UnavailableBrokersListed,
-        ids_where(brokers, |broker| broker.fenced || !broker.is_usable()),
+        ids_where(brokers, |broker| !takes_replicas(broker)),
         "fenced, shutting down or cordoned; the plan treats all listed brokers as live",
     )
     .into_iter()

@@ -3,7 +3,6 @@
 use alloc::vec::Vec;
 
 use super::{
-    exposure::breach,
     result::Obstacle,
     survey::{Demand, FULL, Node, Survey, level},
 };
@@ -62,7 +61,7 @@ impl Candidate {
         }
         let overflows =
             tightest.is_some_and(|(level, _)| level * 100 > FULL * i128::from(survey.allowed_percent));
-        let (tightest, breach) = (tightest.map(|(_, group)| group), breach(survey, demand));
+        let (tightest, breach) = (tightest.map(|(_, group)| group), survey.breach(demand));
         let candidate = Self { pod, demand: at, fullest, cost, tightest, overflows, breach, score: 0 };
         Self { score: candidate.score_at(survey, demand, fullest), ..candidate }
     }

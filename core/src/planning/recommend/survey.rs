@@ -6,7 +6,7 @@ use crate::{
     analysis::{DiskLimits, Judge, Ledger, QuorumReach, Share, largest_factor},
     cluster::{Broker, BrokerId},
     placement::{Exemptions, Matcher},
-    state::{ClusterState, Quorum, Sizes},
+    state::{ClusterState, Quorum, Sizes, takes_replicas},
 };
 
 /// Every interval up to this one is tried. Above it, each is about 6% larger than the last.
@@ -228,14 +228,9 @@ impl Survey {
             };
             demand.floors = self.nodes.iter().zip(&demand.on_node).map(floor).collect();
         }
-        let is_within = |demand: &&Demand| {
-            let limit = i128::from(self.max_exposure_percent);
-            i128::from(demand.exposure.part) * 100 <= i128::from(self.ruled_partitions) * limit
-                && demand.bytes * 100 <= self.ruled_bytes * limit
-        };
         let covering = self.demands.iter().filter(|demand| demand.topics > 0);
         let topics = |demand: &Demand| demand.topics;
-        let within = covering.clone().filter(is_within).map(topics).max();
+        let within = covering.clone().filter(|demand| self.breach(demand) == 0).map(topics).max();
         self.most_topics = within.or(covering.map(topics).min()).unwrap_or(0);
     }
 
@@ -268,6 +263,27 @@ impl Survey {
         demand.interval.saturating_mul(self.max_exposure_percent) < 100
     }
 
+    /// Returns the shares of the topics that are not exempt which an interval exposes, each with its unit.
+    pub(super) fn exposed(&self, demand: &Demand) -> [(&'static str, i128, i128); 2] {
+        [
+            ("partitions", demand.exposure.part.into(), self.ruled_partitions.into()),
+            ("bytes", demand.bytes, self.ruled_bytes),
+        ]
+    }
+
+    /// Returns by how many steps of half the exposure limit a share exceeds it, rounded up.
+    pub(super) fn steps_over_limit(&self, part: i128, whole: i128) -> i128 {
+        let allowed = whole * i128::from(self.max_exposure_percent);
+        ((part * 100 - allowed).max(0) * 2 + (allowed - 1).max(0)) / allowed.max(1)
+    }
+
+    /// Returns how far an interval exceeds the limit for the topics that are not exempt, or 0 if it keeps it.
+    pub(super) fn breach(&self, demand: &Demand) -> i128 {
+        let [partitions, bytes] =
+            self.exposed(demand).map(|(_, part, whole)| self.steps_over_limit(part, whole));
+        partitions.max(bytes)
+    }
+
     pub(super) fn is_over_limit(&self, exposure: Share) -> bool {
         exposure.part * 100 > exposure.whole * u64::from(self.max_exposure_percent)
     }
@@ -275,7 +291,7 @@ impl Survey {
 
 /// Returns whether a broker can take the replicas of a new pod.
 pub(crate) fn is_healthy(broker: &Broker, sizes: &Sizes) -> bool {
-    broker.is_usable() && !broker.fenced && sizes.failed.iter().all(|dir| dir.broker != broker.id)
+    takes_replicas(broker) && sizes.failed.iter().all(|dir| dir.broker != broker.id)
 }
 
 fn nodes_of(problem: &Problem<'_>, ledger: &Ledger) -> (Vec<Node>, Vec<Option<String>>) {
@@ -305,7 +321,7 @@ fn nodes_of(problem: &Problem<'_>, ledger: &Ledger) -> (Vec<Node>, Vec<Option<St
         space: (0, 1),
         disk: ledger.usage(broker.id).and_then(|(used, total)| Some((used, total?))),
     };
-    let nodes = brokers.into_iter().filter(|broker| broker.is_usable() && !broker.fenced).map(node).collect();
+    let nodes = brokers.into_iter().filter(|broker| takes_replicas(broker)).map(node).collect();
     (nodes, racks)
 }
 

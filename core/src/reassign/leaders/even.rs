@@ -21,8 +21,11 @@
 
 use alloc::{collections::BTreeSet, vec, vec::Vec};
 
-use super::state::{BASE_BYTES, BYTES_WEIGHT, Givers, Leaders, MAX_PASSES, MEAN, Partition};
-use crate::reassign::dense::{Index, NONE, Table as _, Tally, index};
+use super::state::{BYTES_WEIGHT, Givers, Leaders, MAX_PASSES, MEAN, Partition};
+use crate::{
+    reassign::dense::{Index, NONE, Table as _, Tally, index},
+    state::BASE_BYTES,
+};
 
 const TOLERANCE_PERCENT: i128 = 5;
 const TOLERANCE: i128 = MEAN * TOLERANCE_PERCENT / 100;

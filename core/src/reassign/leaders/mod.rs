@@ -13,13 +13,13 @@ pub(super) use state::Givers;
 use alloc::{vec, vec::Vec};
 use core::cmp::Reverse;
 
-use self::state::{BASE_BYTES, BYTES_WEIGHT, Broker, Leaders, MAX_PASSES, MEAN, Partition, Pod};
+use self::state::{BYTES_WEIGHT, Broker, Leaders, MAX_PASSES, MEAN, Partition, Pod};
 use super::{
     change::Slot,
     dense::{Index, NONE, Table as _, Tally, index},
     planner::Planner,
 };
-use crate::{analysis::Sizes, cluster::BrokerId};
+use crate::{analysis::Sizes, cluster::BrokerId, state::BASE_BYTES};
 
 const TOLERANCE: i128 = MEAN / 50;
 

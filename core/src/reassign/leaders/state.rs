@@ -11,8 +11,6 @@ use crate::reassign::{
 pub(super) const MEAN: i128 = 1 << 24;
 /// The cost of a deviation in bytes, relative to the same deviation in counts.
 pub(super) const BYTES_WEIGHT: i128 = 32;
-/// The weight of an empty partition, so that a few kilobytes in an idle cluster decide nothing.
-pub(super) const BASE_BYTES: u64 = 1 << 20;
 pub(super) const MAX_PASSES: usize = 100;
 
 /// The brokers that may give up leaders.

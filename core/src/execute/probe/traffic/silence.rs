@@ -6,7 +6,12 @@
 use alloc::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
-use super::{arithmetic::scaled, baseline::TopicBaseline, partitions::Partitions};
+use super::{
+    arithmetic::scaled,
+    baseline::TopicBaseline,
+    partitions::Partitions,
+    writes::{MIN_CONTROLS, QUIET_MILLIS},
+};
 use crate::{
     cluster::BrokerId,
     execute::{ProbeStatus, probe::trial::Trial},
@@ -19,10 +24,6 @@ const DOUBT_MILLIS: u64 = 24_000;
 const USUAL_FACTOR: u64 = 14;
 /// It also has this multiple of the longest one, because a few silences say little about the usual one.
 const LONGEST_FACTOR: u64 = 3;
-/// The control partitions that a bad verdict needs.
-const MIN_CONTROLS: usize = 4;
-/// A silence no longer delays the verdict once its topic has been quiet for so long.
-const QUIET_MILLIS: u64 = 15_000;
 
 /// The silences of one topic.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -35,10 +35,10 @@ const NOISE_FACTOR: u64 = 4;
 /// A control partition with this score, or with a surge in so many slices, makes its topic erratic.
 const SHIFT_SCORE: u64 = 3 * TOLERATED;
 const SHIFT_SURGES: u8 = 2;
-/// The control partitions that show what a usual share is.
-const MIN_CONTROLS: usize = 4;
-/// A shortfall no longer delays the verdict once its topic has been quiet for so long.
-const QUIET_MILLIS: u64 = 15_000;
+/// The control partitions that show what is usual, which a bad verdict needs.
+pub(super) const MIN_CONTROLS: usize = 4;
+/// A shortfall or silence no longer delays the verdict once its topic has been quiet for so long.
+pub(super) const QUIET_MILLIS: u64 = 15_000;
 
 /// The writes of one topic.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
