@@ -67,6 +67,7 @@ fn steps(criterion: &mut Criterion) {
         (snapshot_json(&snapshot), applying.journal.clone().expect("it is accepted").to_text());
     snapshot.log_dirs = None;
     let mut deploying = DeployRequest::new(snapshot.clone(), 0, "v2");
+    deploying.allow_uncontained = true;
     for _ in 0..2 {
         deploying.journal = deploy_step(&deploying).expect("it is valid").journal;
     }
@@ -81,13 +82,15 @@ fn steps(criterion: &mut Criterion) {
     group.bench_function("apply", |bencher| bencher.iter(|| apply_step(black_box(&applying))));
     group.bench_function("deploy", |bencher| bencher.iter(|| deploy_step(black_box(&deploying))));
     let deployment = deployment.to_text();
+    let mut step =
+        request(&[("cluster", &without_sizes), ("now", "0"), ("journal", &deployment), ("build", "v2")]);
+    if let [Value::Map(fields)] = &mut step {
+        fields.push(("allowUncontained".into(), Value::Bool(true)));
+    }
     for (name, arguments) in [
         ("audit", request(&[("brokers", &without_sizes), ("current", &without_sizes)])),
         ("applyStep", request(&[("cluster", &with_sizes), ("now", "0"), ("journal", &journal)])),
-        (
-            "deployStep",
-            request(&[("cluster", &without_sizes), ("now", "0"), ("journal", &deployment), ("build", "v2")]),
-        ),
+        ("deployStep", step),
     ] {
         group.bench_function(format!("{name} from a snapshot"), |bencher| {
             bencher.iter(|| call(name, black_box(&arguments)).expect("it answers").into_text());
