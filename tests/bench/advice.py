@@ -58,7 +58,7 @@ def with_rule(text: str) -> podstripe.Cluster:
     return podstripe.load(text, pods={id: "canary" if id < 6 else "stable" for id in range(60)}, canary=RULE)
 
 
-def milliseconds(call: Callable[[], object], rounds: int = ROUNDS) -> float:
+def milliseconds(call: Callable[[], object], rounds: int) -> float:
     """Returns the least CPU time of several calls."""
     times = []
     for _ in range(rounds):
@@ -69,14 +69,16 @@ def milliseconds(call: Callable[[], object], rounds: int = ROUNDS) -> float:
 
 
 def audits() -> None:
-    """Prints the time of `audit`, and its ratio to that with `skip_remedies`."""
+    """Prints the median time of `audit`, and its median ratio to that with `skip_remedies`. They run in turn."""
     print("| Partitions | Healthy | Skewed | Not yet isolated |")
     for partitions in (2_000, 20_000, 50_000, 200_000):
         healthy, skewed = (snapshot([20] * (partitions // 20), 60, skewed=it) for it in (False, True))
         cells = []
         for cluster in (podstripe.load(healthy), podstripe.load(skewed), with_rule(healthy)):
-            whole, plain = (milliseconds(partial(cluster.audit, skip_remedies=it)) for it in (False, True))
-            cells.append(f"{whole:.1f} ({whole / plain:.1f})")
+            calls = [partial(cluster.audit, skip_remedies=it) for it in (False, True)]
+            pairs = [[milliseconds(call, 1) for call in calls] for _ in range(2 * ROUNDS + 1)]
+            ratio = statistics.median(whole / plain for whole, plain in pairs)
+            cells.append(f"{statistics.median(whole for whole, _ in pairs):.1f} ({ratio:.1f})")
         print(f"| {partitions:,} | {' | '.join(cells)} |")
 
 
