@@ -49,7 +49,11 @@ def test_the_walk_through_a_canary_rollout(shell: Shell, thresholds: str) -> Non
     run(shell, create["commands"])
     deployed, outputs = [], {}
     bootstrap = shell.cluster.bootstrap
-    with Member(bootstrap, "billing", "orders"), Writer(bootstrap, [("orders", id) for id in range(20)]) as writer:
+    writer = Writer(bootstrap, [("orders", id) for id in range(20)])
+    # In an almost empty topic, a record on its way would change the share of the data in a partition.
+    writer.once(100)
+    writer.flush()
+    with Member(bootstrap, "billing", "orders"), writer:
         for step in steps:
             printed, brokers = run(shell, step["commands"], thresholds)
             deployed += brokers

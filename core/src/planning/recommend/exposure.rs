@@ -10,13 +10,8 @@ use crate::analysis::{Finding, FindingCode, Severity, Share};
 
 /// Returns the warning for an interval that exceeds the limit.
 pub(super) fn warning(survey: &Survey, demand: &Demand) -> Option<Finding> {
-    let over = survey
-        .exposed(demand)
-        .into_iter()
-        .filter(|(_, part, whole)| survey.steps_over_limit(*part, *whole) > 0);
-    let over: Vec<_> = over
-        .map(|(unit, part, whole)| format!("{}% of the {unit}", Share::of_wide(part, whole).percent()))
-        .collect();
+    let over = survey.exposed(demand).into_iter().filter(|(_, _, steps)| *steps > 0);
+    let over: Vec<_> = over.map(|(unit, share, _)| format!("{}% of the {unit}", share.percent())).collect();
     (!over.is_empty()).then(|| {
         let message = format!(
             "a bad build reaches {} of the topics that are not exempt, which is over the limit of {}%",

@@ -12,6 +12,10 @@ use crate::{
 /// Every interval up to this one is tried. Above it, each is about 6% larger than the last.
 const DENSE_INTERVALS: u32 = 256;
 
+/// The exposed bytes may exceed the limit by this percentage of it. Every tenth partition holds about a tenth of the data,
+/// so with an exact limit of 10%, the latest writes would decide the interval.
+const BYTES_TOLERANCE_PERCENT: i128 = 10;
+
 /// The level of a full disk.
 pub(super) const FULL: i128 = 1 << 30;
 
@@ -263,24 +267,23 @@ impl Survey {
         demand.interval.saturating_mul(self.max_exposure_percent) < 100
     }
 
-    /// Returns the shares of the topics that are not exempt which an interval exposes, each with its unit.
-    pub(super) fn exposed(&self, demand: &Demand) -> [(&'static str, i128, i128); 2] {
+    /// Returns the shares of the topics that are not exempt which an interval exposes. Each has its unit, and the number
+    /// of steps of half the exposure limit by which it exceeds that limit, rounded up.
+    pub(super) fn exposed(&self, demand: &Demand) -> [(&'static str, Share, i128); 2] {
+        let judge = |unit, part: i128, whole: i128, tolerance: i128| {
+            let allowed = whole * i128::from(self.max_exposure_percent);
+            let excess = (part * 100 - allowed - allowed * tolerance / 100).max(0);
+            (unit, Share::of_wide(part, whole), (excess * 2 + (allowed - 1).max(0)) / allowed.max(1))
+        };
         [
-            ("partitions", demand.exposure.part.into(), self.ruled_partitions.into()),
-            ("bytes", demand.bytes, self.ruled_bytes),
+            judge("partitions", demand.exposure.part.into(), self.ruled_partitions.into(), 0),
+            judge("bytes", demand.bytes, self.ruled_bytes, BYTES_TOLERANCE_PERCENT),
         ]
-    }
-
-    /// Returns by how many steps of half the exposure limit a share exceeds it, rounded up.
-    pub(super) fn steps_over_limit(&self, part: i128, whole: i128) -> i128 {
-        let allowed = whole * i128::from(self.max_exposure_percent);
-        ((part * 100 - allowed).max(0) * 2 + (allowed - 1).max(0)) / allowed.max(1)
     }
 
     /// Returns how far an interval exceeds the limit for the topics that are not exempt, or 0 if it keeps it.
     pub(super) fn breach(&self, demand: &Demand) -> i128 {
-        let [partitions, bytes] =
-            self.exposed(demand).map(|(_, part, whole)| self.steps_over_limit(part, whole));
+        let [(_, _, partitions), (_, _, bytes)] = self.exposed(demand);
         partitions.max(bytes)
     }
 

@@ -30,6 +30,37 @@ fn the_limit_holds_for_bytes_or_the_choice_warns() {
     assert!(warning(forced, "EXPOSURE_TOO_HIGH").unwrap().contains("% of the bytes"));
 }
 
+/// Returns six brokers with one topic of 20 partitions, which have these sizes.
+fn with_sizes(mut size: impl FnMut(usize) -> u64) -> Cluster {
+    let dice = &mut Dice::new(1);
+    let mut cluster = Cluster::new(dice, 6, 0);
+    cluster.add(dice, "orders", 20, 3);
+    cluster.partitions_mut().enumerate().for_each(|(id, it)| it.size = size(id));
+    cluster.fill_disks_to(20);
+    cluster
+}
+
+#[test]
+fn small_differences_in_size_do_not_decide_the_interval() {
+    for seed in 0..20 {
+        let dice = &mut Dice::new(seed);
+        let best = &recommend(&with_sizes(|_| 1000 + dice.below(80) as u64), &json!({}))["choices"][0];
+        assert_eq!(best["interval"], 10, "seed {seed}");
+        assert_eq!(warning(best, "EXPOSURE_TOO_HIGH"), None, "seed {seed}");
+    }
+}
+
+#[test]
+fn the_bytes_may_exceed_the_limit_by_a_tenth_of_it() {
+    // The other 18 partitions have 16,020 bytes, so two of 990 are 11% of all.
+    for (canary, is_over) in [(990, false), (991, true)] {
+        let cluster = with_sizes(|id| if id % 10 == 9 { canary } else { 890 });
+        let forced = &recommend(&cluster, &json!({"interval": 10}))["choices"][0];
+        assert_eq!(warning(forced, "EXPOSURE_TOO_HIGH").is_some(), is_over, "{forced}");
+        assert_eq!(recommend(&cluster, &json!({}))["choices"][0]["interval"] != 10, is_over);
+    }
+}
+
 #[test]
 fn exempt_topics_do_not_dilute_the_limit() {
     let dice = &mut Dice::new(1);
