@@ -39,6 +39,9 @@ const ALTERNATIVES: [Tradeoff; 4] =
     [Tradeoff::MostTopics, Tradeoff::FewestBytes, Tradeoff::SpareBroker, Tradeoff::LowestExposure];
 const MOST_CHOICES: usize = 4;
 
+/// For each pod size, the best candidate and its index.
+type Leaders<'a> = Vec<Option<(usize, &'a Candidate)>>;
+
 struct Search<'a> {
     survey: &'a Survey,
     /// Those that have been planned have their real figures.
@@ -123,7 +126,7 @@ impl Search<'_> {
     }
 
     /// Returns the best of the `open` candidates for each pod size, by the figures so far.
-    fn leaders(&self, open: &[usize]) -> Vec<Option<(usize, &Candidate)>> {
+    fn leaders(&self, open: &[usize]) -> Leaders<'_> {
         let mut by_size = vec![None; self.survey.nodes.len() + 1];
         for (at, it) in open.iter().filter_map(|at| Some((*at, self.candidates.get(*at)?))) {
             let Some(best) = by_size.get_mut(it.pod.len()) else { continue };
@@ -136,18 +139,17 @@ impl Search<'_> {
         by_size
     }
 
-    /// Returns the one of `among` that ranks first by the figures so far, in competition with all that are `open`.
-    fn leader(&self, open: &[usize], among: impl Iterator<Item = usize>) -> Option<usize> {
+    /// Returns the one of `among` that ranks first by the figures so far, in competition with the `leaders`.
+    fn leader(&self, leaders: &Leaders<'_>, among: impl Iterator<Item = usize>) -> Option<usize> {
         let survey = self.survey;
-        let (_, lowest) =
-            self.leaders(open).iter().flatten().map(|(_, it)| (it.class(survey), it.fullest)).min()?;
+        let (_, lowest) = leaders.iter().flatten().map(|(_, it)| (it.class(survey), it.fullest)).min()?;
         among.min_by_key(|at| self.candidates.get(*at).map(|it| it.rank(survey, lowest)))
     }
 
     /// Returns an unplanned leader of a pod size with a close rival whose disks are much emptier than those of `best`. If
     /// that leader misses its estimate, the rival takes its place and rules out `best`.
-    fn doubtful_leader(&self, open: &[usize], best: usize) -> Option<usize> {
-        let (survey, leaders, best) = (self.survey, self.leaders(open), self.candidates.get(best)?);
+    fn doubtful_leader(&self, leaders: &Leaders<'_>, open: &[usize], best: usize) -> Option<usize> {
+        let (survey, best) = (self.survey, self.candidates.get(best)?);
         let doubts = open.iter().filter_map(|at| {
             let rival = self.candidates.get(*at)?;
             let (at, leader) = (*leaders.get(rival.pod.len())?)?;
@@ -164,9 +166,14 @@ impl Search<'_> {
     /// Plans the leading candidate until it still leads with its real figures. Returns the best one that works.
     fn best_of(&mut self, viable: &[usize], mut attempts: u64) -> Result<Option<usize>, Error> {
         let mut open = viable.to_vec();
-        while let Some(best) = self.leader(&open, open.iter().copied()).filter(|_| attempts > 0) {
-            let next =
-                if self.trials.contains_key(&best) { self.doubtful_leader(&open, best) } else { Some(best) };
+        while attempts > 0 {
+            let leaders = self.leaders(&open);
+            let Some(best) = self.leader(&leaders, open.iter().copied()) else { break };
+            let next = if self.trials.contains_key(&best) {
+                self.doubtful_leader(&leaders, &open, best)
+            } else {
+                Some(best)
+            };
             let Some(at) = next else { return Ok(Some(best)) };
             if self.trial(at)?.failure.is_none() {
                 attempts = attempts.min(REFINING_ATTEMPTS);
@@ -176,7 +183,7 @@ impl Search<'_> {
             open.retain(|other| demand(*other) != demand(at) || self.may_work(*other));
         }
         let planned = open.iter().filter(|at| self.trials.contains_key(at));
-        Ok(self.leader(&open, planned.copied()))
+        Ok(self.leader(&self.leaders(&open), planned.copied()))
     }
 
     fn first_working(&mut self, order: &[usize], mut attempts: u64) -> Result<Option<usize>, Error> {
