@@ -81,8 +81,7 @@ impl ProbeWork {
             }
         }
         let mut groups: BTreeMap<_, Vec<&Broker>> = BTreeMap::new();
-        for broker in observed.brokers.iter().filter(|broker| takes_replicas(broker) && is_wanted(broker.id))
-        {
+        for broker in observed.brokers.iter().filter(|broker| is_probed(broker) && is_wanted(broker.id)) {
             groups.entry(group_of(broker.id)).or_default().push(broker);
         }
         // Kafka requires as many replicas in each new partition as the first has. So the smallest group comes first, and
@@ -158,6 +157,7 @@ fn partitions_of(snapshot: &Snapshot) -> &[PartitionState] {
     snapshot.topics.as_ref().and_then(|state| state.topic(PROBE_TOPIC)).map_or(&[], |topic| &topic.partitions)
 }
 
-const fn takes_replicas(broker: &Broker) -> bool {
+/// Returns whether a broker gets a partition of the probe's topic. One that is shutting down does, as it will be back.
+const fn is_probed(broker: &Broker) -> bool {
     !broker.fenced && !broker.cordoned
 }
