@@ -48,9 +48,12 @@ fn cluster() -> Snapshot {
     snapshot
 }
 
-fn request(fields: &[(&str, &str)]) -> [Value; 1] {
-    let fields = fields.iter().map(|(name, text)| ((*name).into(), Value::Text((*text).into())));
-    [Value::Map(fields.collect())]
+fn request<const N: usize>(fields: [(&str, Value); N]) -> [Value; 1] {
+    [Value::Map(fields.into_iter().map(|(name, value)| (name.into(), value)).collect())]
+}
+
+fn text(text: &str) -> Value {
+    Value::Text(text.into())
 }
 
 fn steps(criterion: &mut Criterion) {
@@ -81,15 +84,19 @@ fn steps(criterion: &mut Criterion) {
     group.bench_function("audit", |bencher| bencher.iter(|| audit(black_box(&auditing))));
     group.bench_function("apply", |bencher| bencher.iter(|| apply_step(black_box(&applying))));
     group.bench_function("deploy", |bencher| bencher.iter(|| deploy_step(black_box(&deploying))));
-    let deployment = deployment.to_text();
-    let mut step =
-        request(&[("cluster", &without_sizes), ("now", "0"), ("journal", &deployment), ("build", "v2")]);
-    if let [Value::Map(fields)] = &mut step {
-        fields.push(("allowUncontained".into(), Value::Bool(true)));
-    }
+    let step = request([
+        ("cluster", text(&without_sizes)),
+        ("now", text("0")),
+        ("journal", text(&deployment.to_text())),
+        ("build", text("v2")),
+        ("allowUncontained", Value::Bool(true)),
+    ]);
     for (name, arguments) in [
-        ("audit", request(&[("brokers", &without_sizes), ("current", &without_sizes)])),
-        ("applyStep", request(&[("cluster", &with_sizes), ("now", "0"), ("journal", &journal)])),
+        ("audit", request([("brokers", text(&without_sizes)), ("current", text(&without_sizes))])),
+        (
+            "applyStep",
+            request([("cluster", text(&with_sizes)), ("now", text("0")), ("journal", text(&journal))]),
+        ),
         ("deployStep", step),
     ] {
         group.bench_function(format!("{name} from a snapshot"), |bencher| {
