@@ -6,6 +6,10 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use crate::names::snake_case;
 
+/// Precedes each field name in an exception's `_marked`, so that the command can replace it with a flag. It is a
+/// noncharacter in Unicode.
+const NAME_MARK: char = '\u{fdd1}';
+
 /// Runs the core without the interpreter's lock. A panic, which is a bug, becomes an error like any other: Python code
 /// that guards against `Exception` must be able to go on.
 pub(crate) fn guarded<T: Send>(
@@ -33,6 +37,8 @@ pub(crate) fn exception<'py>(py: Python<'py>, error: &Error) -> PyResult<Bound<'
     let class = py.import("podstripe._errors")?.getattr(class_of(error.code()))?;
     let exception = class.call1((error.to_json(), own.message(), own.field()))?;
     exception.setattr("_without_field", own.message_without_field())?;
+    let marked = error.clone().with_spelling(|name| format!("{NAME_MARK}{}", snake_case(name)));
+    exception.setattr("_marked", marked.message())?;
     exception.setattr("_needs", own.needs())?;
     Ok(exception)
 }

@@ -52,3 +52,11 @@ def test_an_escape_in_the_version_key_of_a_snapshot_changes_nothing(snapshot):
 def test_rebalance_names_the_flags_that_exclude_each_other(snapshot):
     ended = podstripe("rebalance", "--snapshot", "-", "--bytes-only", "--spread-topics", stdin=snapshot)
     assert ended.code == 2 and "--bytes-only and --spread-topics exclude each other" in ended.err
+
+
+def test_an_error_names_the_flag_that_needs_a_missing_input(tmp_path):
+    (brokers := tmp_path / "brokers.txt").write_text("1,2,3\n")
+    current = json.dumps({"version": 1, "partitions": [{"topic": "orders", "partition": 0, "replicas": [1, 2]}]})
+    options = ["--disable-rack-aware", "--max-bytes", "1GB"]
+    ended = podstripe("rebalance", "--brokers", brokers, "--current", "-", *options, stdin=current)
+    assert ended.code == 2 and "because --max-bytes needs replica sizes (--log-dirs)" in ended.err

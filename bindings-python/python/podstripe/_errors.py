@@ -14,6 +14,7 @@ class PlacementError(ValueError):
 
     # Set by `_native` for the command, which names files and options instead of request fields.
     _without_field: str | None = None
+    _marked: str | None = None
     _needs: str | None = None
 
     def __init__(self, details: str, message: str | None = None, field: str | None = None) -> None:

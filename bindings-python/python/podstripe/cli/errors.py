@@ -75,6 +75,12 @@ OPTIONS = {
 EMPTY = '""'
 """How the core shows an empty text."""
 
+NAME_MARK = "\ufdd1"
+"""Precedes each field name in an error's `_marked`."""
+
+FIELD_NAME = re.compile(rf"(?<!\S){NAME_MARK}(\w+)(?![\w.:\[])")
+"""A field name that is not part of a path, and is not the subject that a message begins with."""
+
 CURES = {
     "EMPTY_METADATA": "pass --allow-empty-metadata to allow this",
     "RACKS_UNKNOWN": "pass --racks FILE, or --disable-rack-aware to place without racks",
@@ -146,7 +152,7 @@ def naming(names: Mapping[str, str], when_empty: str = "") -> Iterator[None]:
 
 @contextmanager
 def suggesting(flags: Mapping[str, str]) -> Iterator[None]:
-    """Adds the option to the core's message about a field. `flags` has the command's options by parameter name."""
+    """Names options in the core's message about a field. `flags` has the command's options by parameter name."""
     try:
         yield
     except InternalError:
@@ -154,7 +160,14 @@ def suggesting(flags: Mapping[str, str]) -> Iterator[None]:
     except PlacementError as error:
         field = re.sub(r"\[\d+\]", "[]", error.field or "")
         hint = CURES.get(error.code) or OPTIONS.get(field) or flags.get(field.removesuffix("[]"))
+        message = with_flags(error, flags)
         # Kafka's own messages name no field.
-        if hint is None or error._without_field is None:
-            raise
-        raise CommandError(f"{error} ({hint})") from error
+        if hint is not None and error._without_field is not None:
+            message += f" ({hint})"
+        raise CommandError(message) from error
+
+
+def with_flags(error: PlacementError, flags: Mapping[str, str]) -> str:
+    """Returns the message of an error, with flags for the fields that its sentence names. Field paths are kept."""
+    named = FIELD_NAME.sub(lambda name: flags.get(name[1], name[1]), error._marked or str(error))
+    return named.replace(NAME_MARK, "")

@@ -183,8 +183,6 @@ def rebalance(
       podstripe rebalance --bootstrap-server b:9092 --bytes-only
       podstripe rebalance --bootstrap-server b:9092 --max-bytes 500GB
     """
-    if bytes_only and spread_topics:
-        raise CommandError("--bytes-only and --spread-topics exclude each other")
     return _plan(run, options, Cluster.rebalance, spread_topics=spread_topics, bytes_only=bytes_only)
 
 
