@@ -25,6 +25,8 @@ from shell import Shell
 def cluster(tmp_path_factory) -> Iterator[Cluster]:
     # As for Ctrl-C: what is below ends the cluster then too.
     signal.signal(signal.SIGTERM, signal.default_int_handler)
+    # A background job ignores SIGINT. Without a handler here, the commands under test would ignore it too.
+    signal.signal(signal.SIGINT, signal.default_int_handler)
     with ExitStack() as stack:
         # Clusters that start together on a small machine miss their deadlines.
         with open(tmp_path_factory.getbasetemp().parent / "cluster.lock", "w") as lock:
