@@ -3,6 +3,7 @@
 import csv
 import json
 import shutil
+import zipfile
 from pathlib import Path
 
 import pytest
@@ -24,6 +25,11 @@ def with_snapshot_version_2(root, tmp_path, monkeypatch):
 @pytest.fixture
 def with_published_rule(root, tmp_path, monkeypatch):
     monkeypatch.chdir(shutil.copytree(root / "tests/compat/stored-282523e7", tmp_path / "version-3"))
+
+
+@pytest.fixture
+def with_topics_file(root, tmp_path, monkeypatch):
+    monkeypatch.chdir(shutil.copytree(root / "tests/compat/stored-14222c16", tmp_path / "topics-file"))
 
 
 def stored(name):
@@ -108,3 +114,20 @@ def test_the_records_of_the_rule_topic_give_the_rule_and_a_free_lease(with_publi
 def test_an_applied_plan_is_recognised_as_done(with_published_rule, name):
     step = apply_step(Path("cluster.json"), 0, plan=Path(name), first=True)
     assert (step.status, list(step.actions)) == ("done", [])
+
+
+def test_a_topics_file_and_the_setting_balance_are_read_whole(with_topics_file):
+    assert json.loads(load(Path("cluster.json")).to_json()) == stored("cluster.json")
+    assert settings()["--balance"] == "true"
+    topic = load(stored("cluster.json")["brokers"]).place(Path("topics.yaml")).topics["prices"]
+    assert (topic.partitions, topic.replication_factor, topic.partition_bytes) == (10, 3, 100_000)
+    assert topic.configs == stored("creation.json")["topicConfigs"]["prices"]
+
+
+@pytest.mark.parametrize("name", ["plan.json", "rollback.json"])
+def test_the_plans_of_a_calculator_task_are_read_whole(with_topics_file, name):
+    def rows(text):
+        return [(row["topic"], row["partition"], row["replicas"]) for row in json.loads(text)["partitions"]]
+
+    text = zipfile.Path("calculator-plan.zip", name).read_text()
+    assert rows(podstripe("convert", "-", "--to", "reassignment", stdin=text).out) == rows(text) != []
