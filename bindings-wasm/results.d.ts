@@ -98,7 +98,8 @@ export type NoteCode =
   | "RULE_REPLACED"
   | "RULES_DIFFER"
   | "RULE_UNKNOWN"
-  | "CONFIGS_UNKNOWN";
+  | "CONFIGS_UNKNOWN"
+  | "TOPICS_FILTERED";
 /** A Kafka placement algorithm. */
 export type Algorithm = "striped" | "classic" | "balanced";
 /** How partitions are passed to the placer: `"controller"` restarts it for each consecutive run, as Kafka does, and `"grouped"` places all partitions of a broker set together. */

@@ -106,6 +106,8 @@ codes! {
         RuleUnknown = "RULE_UNKNOWN",
         /// Configs in a topics file are not compared with those of existing topics, because no input shows them.
         ConfigsUnknown = "CONFIGS_UNKNOWN",
+        /// The input was made for one topic, so the other topics of the cluster are unknown.
+        TopicsFiltered = "TOPICS_FILTERED",
     }
 }
 

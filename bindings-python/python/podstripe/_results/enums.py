@@ -52,6 +52,7 @@ NoteCode = Literal[
     "RULES_DIFFER",
     "RULE_UNKNOWN",
     "CONFIGS_UNKNOWN",
+    "TOPICS_FILTERED",
 ]
 """A stable code to match on. See docs/codes.md."""
 

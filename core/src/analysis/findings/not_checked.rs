@@ -37,6 +37,9 @@ impl NotChecked {
     /// Whether a plan changes what there is, and can finish.
     pub(crate) const CURRENT: Self =
         Self { what: "what the plan changes, and whether it can finish", needs: "the current assignment" };
+    /// The same for the partitions that a partial listing omits.
+    pub(crate) const UNLISTED: Self =
+        Self { what: "what the plan changes in unlisted partitions", needs: "the current assignment" };
     /// Whether replicas change their log directory.
     pub(crate) const DIRECTORIES: Self = Self {
         what: "moves between log directories",

@@ -36,6 +36,8 @@ pub(crate) struct Creation<'a> {
 pub(crate) struct Controller<'a> {
     pub(crate) judge: Option<&'a Judge<'a>>,
     pub(crate) current: Option<&'a ClusterState>,
+    /// Whether a topic that `current` lacks is known not to exist.
+    pub(crate) has_all_topics: bool,
     /// The brokers' `min.insync.replicas`.
     pub(crate) min_isr: Option<u32>,
     pub(crate) version: Option<KafkaVersion>,
@@ -139,7 +141,8 @@ fn own_min_isr(creation: &Creation<'_>) -> Option<Option<u32>> {
 
 /// Returns the id that Kafka would give a partition, and the other one that it has, for the first such partition.
 fn first_gap(creation: &Creation<'_>, cluster: Controller<'_>) -> Option<(i32, i32)> {
-    let count = creation.existing.map_or(cluster.current.map(|_| 0), TopicState::known_partition_count);
+    let count =
+        creation.existing.map_or(cluster.has_all_topics.then_some(0), TopicState::known_partition_count);
     let ids = count.unwrap_or(creation.rows.first()?.partition)..=i32::MAX;
     ids.zip(creation.rows).map(|(id, row)| (id, row.partition)).find(|(id, partition)| id != partition)
 }

@@ -50,6 +50,15 @@ impl Review {
         Ok(review)
     }
 
+    /// Lists the partitions that the topics lack as not checked, because the topics may not be all.
+    pub(crate) fn allow_unlisted(&mut self) {
+        let count = self.findings.len();
+        self.findings.retain(|finding| finding.code != FindingCode::UnknownPartition);
+        if self.findings.len() < count {
+            self.not_checked.push(NotChecked::UNLISTED);
+        }
+    }
+
     /// Checks the new partitions of the plan. Their findings replace those that assume a reassignment.
     pub(crate) fn check_creations(
         &mut self,

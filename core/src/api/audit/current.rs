@@ -65,7 +65,7 @@ impl ClusterModel<'_> {
     /// Like [`audit`](Self::audit), but its remedies have not been checked.
     pub(in crate::api) fn inspect(&self, options: &AuditOptions) -> Result<Audit, Error> {
         let (current, cluster) = (self.current()?, self.ruled_brokers()?);
-        let mut notes = self.notes_on(&PARTS);
+        let mut notes = self.notes_needing(self.default_needs(), &PARTS);
         if let Err(error) = self.partitions() {
             if !options.allow_empty {
                 return Err(error);

@@ -11,6 +11,7 @@ use crate::{
         model::{
             cluster::ClusterModel,
             options::{COUNT, FLAG, Kind, NATURAL, PERCENT, Reading, options},
+            unknowns::Needs,
         },
         request::{adapter::adapter, declared::Signature, parts},
     },
@@ -78,7 +79,7 @@ impl ClusterModel<'_> {
     /// Returns `INVALID_REQUEST` without brokers or partitions; `CONFLICTING_POD_RULES`.
     pub fn rollout(&self, options: &RolloutOptions) -> Result<Rollout, Error> {
         let (_, cluster, current) = (self.current()?, self.ruled_brokers()?, self.partitions()?);
-        let mut notes = [self.notes_on(&PARTS), cluster.ignored_rules()?].concat();
+        let mut notes = [self.notes_needing(Needs::AllTopics, &PARTS), cluster.ignored_rules()?].concat();
         if current.topics.iter().any(|topic| topic.partial)
             || notes.iter().any(|note| note.code == NoteCode::PartitionsMissing)
         {

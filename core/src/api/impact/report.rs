@@ -171,7 +171,7 @@ impl ClusterModel<'_> {
         if !options.cancel {
             self.add_review(input, options, &mut found)?;
         }
-        found.notes.splice(..0, self.notes_on(&Part::ALL));
+        found.notes.splice(..0, self.notes_on_plan(input.plan, &Part::ALL));
         (found.verdict, found.counts) =
             InputFindings::take(&mut found.notes, input.cluster).add_to(&mut found.findings);
         Ok(found)

@@ -12,4 +12,4 @@ pub(super) mod options;
 mod projection;
 pub(super) mod read;
 mod saved;
-mod unknowns;
+pub(super) mod unknowns;

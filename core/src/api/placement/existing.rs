@@ -196,7 +196,8 @@ impl ClusterModel<'_> {
     /// Returns what the checks of a creation need to know.
     pub(crate) fn controller<'c>(&'c self, judge: Option<&'c Judge<'c>>) -> Controller<'c> {
         let version = self.known_version().map(|_| self.kafka_version());
-        Controller { judge, current: self.topics(), min_isr: self.min_isr, version }
+        let has_all_topics = self.topics().is_some() && !self.scope.has_implied_topics;
+        Controller { judge, current: self.topics(), has_all_topics, min_isr: self.min_isr, version }
     }
 
     /// Places more partitions of an existing topic, with its replication factor. The topics of `options` are ignored.

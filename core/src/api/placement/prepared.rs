@@ -139,7 +139,7 @@ impl ClusterModel<'_> {
         let mut notes = self.notes_on(if uses_topics { &[Part::Topics, Part::LogDirs] } else { &[] });
         notes.retain(|note| match note.code {
             NoteCode::RuleReplaced | NoteCode::RuleUnknown => true,
-            NoteCode::PartialView | NoteCode::BrokerErrors => uses_topics,
+            NoteCode::PartialView | NoteCode::BrokerErrors | NoteCode::TopicsFiltered => uses_topics,
             _ => false,
         });
         notes.extend_from_slice(&options.file_notes);
@@ -221,25 +221,31 @@ fn needs_model(request: &Value) -> bool {
         || matches!(topics, Value::List(items) if items.iter().any(|topic| has(topic, &FULL_TOPIC_FIELDS)))
 }
 
-/// Leaves out the stopped brokers in unknown racks, unless their pod needs them. The placer would treat them as one more
-/// rack, and favour them as followers.
+/// Leaves out the stopped brokers that the input does not list, where Kafka's placer would misuse them.
 fn omit_stopped(request: &mut PlaceRequest) -> Option<Note> {
     let brokers = &request.brokers;
+    let peers = |stopped: &Broker, counts: fn(&Broker) -> bool| {
+        brokers.iter().filter(|it| counts(it) && (stopped.pod.is_none() || it.pod == stopped.pod)).count()
+    };
     let factor =
         request.topics.iter().map(|topic| usize::try_from(topic.replication_factor).unwrap_or(0)).max()?;
-    let is_spare = |stopped: &Broker| {
-        let is_peer = |it: &&Broker| {
-            it.is_usable()
-                && !is_stopped_in_unknown_rack(it)
-                && (stopped.pod.is_none() || it.pod == stopped.pod)
-        };
-        is_stopped_in_unknown_rack(stopped)
-            && brokers.iter().filter(is_peer).nth(factor.saturating_sub(1)).is_some()
+    let (omitted, reason) = match request.algorithm {
+        // This placer has no notion of fencing, so it would even make them leaders. A pod without a live broker keeps
+        // its members, because its rule would otherwise be ignored.
+        Algorithm::Classic => {
+            (ids_where(brokers, |broker| broker.fenced && peers(broker, |it| !it.fenced) > 0), "stopped")
+        }
+        // This placer would treat an unknown rack as one more rack, and favour its brokers as followers.
+        Algorithm::Striped => {
+            let has_racks = request.rack_aware && brokers.iter().any(|broker| broker.rack.name().is_some());
+            let is_spare = |broker: &Broker| {
+                is_stopped_in_unknown_rack(broker)
+                    && peers(broker, |it| it.is_usable() && !is_stopped_in_unknown_rack(it)) >= factor.max(1)
+            };
+            (ids_where(brokers, |broker| has_racks && is_spare(broker)), "stopped in an unknown rack")
+        }
     };
-    let has_racks = request.rack_aware && brokers.iter().any(|broker| broker.rack.name().is_some());
-    let omitted = ids_where(brokers, |broker| has_racks && is_spare(broker));
     request.brokers.retain(|broker| omitted.binary_search(&broker.id).is_err());
-    let message =
-        format_args!("{}: stopped in an unknown rack, so no replica is placed there", named(&omitted));
+    let message = format_args!("{}: {reason}, so no replica is placed there", named(&omitted));
     (!omitted.is_empty()).then(|| Note::new(NoteCode::FencedBrokersMissing, message))
 }

@@ -5,8 +5,8 @@ use serde::Serialize;
 
 use crate::{
     analysis::{
-        BrokerDisk, BrokerLoad, Cause, Counts, Creation, DiskLimits, Finding, InputFindings, Judge,
-        KafkaVersion, Ledger, NotChecked, PlanOptions, Review, Verdict,
+        BrokerDisk, BrokerLoad, Cause, Counts, Creation, DiskLimits, Finding, FindingCode, InputFindings,
+        Judge, KafkaVersion, Ledger, NotChecked, PlanOptions, Review, Verdict,
     },
     api::{
         model::{
@@ -81,7 +81,7 @@ pub(crate) fn read<'a>(
 ) -> Result<(ClusterModel<'a>, (Plan, ValidateOptions)), Error> {
     let (mut model, (Detailed(plan, details), mut options)): (_, (_, ValidateOptions)) =
         base.with_request(&SIGNATURE, request)?;
-    options.creates = options.creates.or(Some(model.scope.has_implied_topics || details.is_creation));
+    options.creates = options.creates.or(Some(details.is_creation));
     options.details = details;
     if request.at("plan").is_some_and(has_text_before_json) {
         let message = "the plan file has a comment, a byte order mark or other text before its JSON, so \
@@ -166,17 +166,30 @@ impl ClusterModel<'_> {
             self.sizes().zip(self.topics()).and_then(|(sizes, current)| sizes.shown_for(plan, current));
         let check = |judge: Option<&Judge<'_>>| {
             let mut review = Review::new(&rows, judge, shown.as_ref().or(self.topics()), options)?;
+            if self.scope.has_implied_topics {
+                review.allow_unlisted();
+            }
             check_disks(&mut review, judge)?;
             Ok((review.causes(judge), review))
         };
-        let (mut causes, Review { mut findings, not_checked, disks }) = if self.brokers().is_empty() {
+        let (mut causes, Review { mut findings, mut not_checked, disks }) = if self.brokers().is_empty() {
             check(None)?
         } else {
             self.cluster.judged(|judge| check(Some(judge)))?
         };
-        let (brokers, mut notes) = (&self.cluster.cluster, self.notes_on(&PARTS));
+        let mut unknowns = self.unknowns_of(Some(&rows));
+        // A caller that gives only brokers has not asked for the checks that need the topics' configs.
+        if self.scope.has_implied_topics
+            && let Some(at) = unknowns.iter().position(|it| it.code == FindingCode::MinIsrUnknown)
+        {
+            unknowns.remove(at);
+            if !not_checked.contains(&NotChecked::MIN_ISR) {
+                not_checked.push(NotChecked::MIN_ISR);
+            }
+        }
+        let (brokers, mut notes) = (&self.cluster.cluster, self.notes_on_plan(plan, &PARTS));
         let (verdict, counts) = InputFindings::take(&mut notes, brokers)
-            .with(self.unknowns_of(Some(&rows)))
+            .with(unknowns)
             .explained_in(&mut causes)
             .add_to(&mut findings);
         let load = BrokerLoad::of_plan(plan, brokers);
@@ -216,6 +229,8 @@ adapter! {
         pub creates: bool = false => options.creates == Some(true),
         /// The details of the placement that the plan comes from.
         pub details: PlacementDetails = PlacementDetails::NONE => options.details,
+        /// Whether the topics only came along with the brokers.
+        has_implied_topics: bool = false => model.scope.has_implied_topics,
     }
 
     /// Creates a request to check a plan on its own.
@@ -273,7 +288,9 @@ pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
         creates: Some(request.creates),
         details: request.details.clone(),
     };
-    request.facts().model().validate(&request.plan, &options)
+    let mut model = request.facts().model();
+    model.scope.has_implied_topics = request.has_implied_topics;
+    model.validate(&request.plan, &options)
 }
 
 /// Returns whether the input is a plan file that Kafka's JSON parser rejects. That parser ignores trailing text.

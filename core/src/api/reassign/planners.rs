@@ -9,6 +9,7 @@ use crate::{
         model::{
             cluster::ClusterModel,
             options::{BYTES, COUNT, DISK_PERCENT, FACTOR, FLAG, IDS, NAMES, Options, Reading, options},
+            unknowns::Needs,
         },
         request::{
             broker_set::Failing,
@@ -311,7 +312,12 @@ impl ClusterModel<'_> {
             check_receivers(judge, goal, limits)?;
             reassign::plan(judge, &input)
         })?;
-        planned.notes.splice(..0, self.notes_on(&PARTS));
+        let needs = match goal {
+            _ if limits.topics.is_some() => Needs::ChosenTopics,
+            Goal::Drain(_) => Needs::AllTopics,
+            _ => self.default_needs(),
+        };
+        planned.notes.splice(..0, self.notes_needing(needs, &PARTS));
         (planned.verdict, planned.counts) = InputFindings::take(&mut planned.notes, &cluster.cluster)
             .with(failed_directories(self.sizes()).filter(|_| *goal == Goal::Fix))
             .with(self.unknowns_of(Some(&planned.plan.rows())))

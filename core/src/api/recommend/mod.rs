@@ -123,7 +123,7 @@ impl ClusterModel<'_> {
             (self.details.quorum.is_none(), NotChecked::QUORUM),
         ];
         found.not_checked = lacks.into_iter().filter(|(lacks, _)| *lacks).map(|(_, check)| check).collect();
-        found.notes = self.notes_on(&[Part::Topics, Part::Brokers, Part::LogDirs]);
+        found.notes = self.notes_needing(self.default_needs(), &[Part::Topics, Part::Brokers, Part::LogDirs]);
         (found.verdict, found.counts) = InputFindings::take(&mut found.notes, &ruled.cluster)
             .with(self.unknowns_of(None))
             .with(

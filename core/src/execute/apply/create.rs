@@ -103,6 +103,7 @@ pub(super) fn review_creations(
     let cluster = Controller {
         judge: Some(judge),
         current: Some(observed.state),
+        has_all_topics: true,
         min_isr: request.cluster.settings.min_insync_replicas,
         version: Some(observed.version),
     };

@@ -241,8 +241,8 @@ fn cluster_id_in(value: &Value) -> Option<String> {
 }
 
 /// The notes of a result that say what its source could not show. They still hold if its topics were filtered.
-const LASTING_NOTES: [NoteCode; 3] =
-    [NoteCode::RacksUnknown, NoteCode::FencedBrokersMissing, NoteCode::NotRead];
+const LASTING_NOTES: [NoteCode; 4] =
+    [NoteCode::RacksUnknown, NoteCode::FencedBrokersMissing, NoteCode::NotRead, NoteCode::TopicsFiltered];
 
 /// Reads every part that an object has.
 fn read_object(field: &Field<'_>, shape: Shape, hints: Hints) -> Result<Input, Error> {

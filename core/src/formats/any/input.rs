@@ -86,10 +86,12 @@ impl Input {
             if note.code == NoteCode::FencedBrokersMissing {
                 facts.lists_live_brokers(&note.message);
             }
-            let is_about_brokers =
-                matches!(note.code, NoteCode::FencedBrokersMissing | NoteCode::RacksUnknown);
-            let part = if is_about_brokers { Some(Part::Brokers) } else { hints.part.or(main) };
-            facts.notes.of(part.unwrap_or(Part::Topics)).push(note);
+            let part = match note.code {
+                NoteCode::FencedBrokersMissing | NoteCode::RacksUnknown => Part::Brokers,
+                NoteCode::TopicsFiltered => Part::Topics,
+                _ => hints.part.or(main).unwrap_or(Part::Topics),
+            };
+            facts.notes.of(part).push(note);
         }
         self
     }

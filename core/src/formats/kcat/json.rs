@@ -63,7 +63,8 @@ pub(crate) fn metadata_from(
         let what = format_args!("{id} is given twice; broker ids must be unique");
         return Err(invalid(&format!("{}[{at}].id", list.path()), what, id).with_number("broker", *id));
     }
-    kcat_notes(notes);
+    let asked_for = field.value().at("query").and_then(|query| query.text_at("topic"));
+    kcat_notes(asked_for.is_some_and(|topic| topic != "*"), notes);
     let state = match root.get("topics")? {
         Some(topics) => topics_from(&topics, &FieldNames::KCAT, notes)?,
         None => ClusterState::default(),

@@ -12,7 +12,7 @@
 //! ```
 //!
 //! What it announces is counted: a paste that was cut off is refused. Partitions come in any order. The broker that
-//! answered may be shown as -1 in the first line, which is not looked at.
+//! answered may be shown as -1 in the first line. With `-t`, that line names the topic.
 
 use alloc::{format, vec::Vec};
 
@@ -73,6 +73,7 @@ pub fn parse_kcat_text(
     // The topic whose partitions follow, and how many were found.
     let mut current: Option<(&str, Announced<'_>, usize)> = None;
     let mut faults: Vec<(u32, &str)> = Vec::new();
+    let mut is_filtered = false;
     for line in Line::all(source, text) {
         let mut line_fault = None;
         if let Some(rest) = line.text.strip_prefix("partition ") {
@@ -95,7 +96,9 @@ pub fn parse_kcat_text(
             announce(&mut brokers_announced, &line, "brokers", count)?;
         } else if let Some(count) = line.text.strip_suffix(" topics:") {
             announce(&mut topics_announced, &line, "topics", count)?;
-        } else if !line.text.starts_with("Metadata for ") {
+        } else if let Some(subject) = line.text.strip_prefix("Metadata for ") {
+            is_filtered = !subject.starts_with("all topics");
+        } else {
             skipped.add(&line);
         }
         if let Some(fault) = line_fault {
@@ -111,7 +114,7 @@ pub fn parse_kcat_text(
     }
     let state = topics.finish()?;
     skipped.note(notes);
-    kcat_notes(notes);
+    kcat_notes(is_filtered, notes);
     if !faults.is_empty() {
         let faults = listed(faults.iter().map(|(line, fault)| format!("line {line}: {}", brief(fault))));
         notes.push(Note::new(NoteCode::BrokerErrors, format_args!("brokers returned errors: {faults}")));

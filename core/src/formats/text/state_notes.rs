@@ -13,9 +13,15 @@ use crate::{
 };
 
 /// What kcat cannot show of brokers: it prints Kafka's Metadata response, from which fenced brokers are missing.
-pub(crate) fn kcat_notes(notes: &mut Vec<Note>) {
+/// `is_filtered` tells whether it ran with `-t`.
+pub(crate) fn kcat_notes(is_filtered: bool, notes: &mut Vec<Note>) {
     notes.push(Note::new(NoteCode::RacksUnknown, "kcat shows no racks, so racks are unknown"));
     notes.push(live_brokers_note("kcat"));
+    if is_filtered {
+        let message =
+            "kcat listed one topic, so the other topics are unknown; run it without -t to include them";
+        notes.push(Note::new(NoteCode::TopicsFiltered, message));
+    }
 }
 
 /// What no tool can show that asks for Kafka's metadata.

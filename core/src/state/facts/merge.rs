@@ -164,6 +164,7 @@ impl ClusterFacts<'_> {
     fn update(&mut self, later: &mut Self, part: Part, conflicts: &mut Vec<String>) {
         let is_complete =
             part == Part::Brokers && (self.has_all_brokers_of(later) || later.has_all_brokers_of(self));
+        let stays_filtered = self.notes.has_topic_filter() && later.notes.has_topic_filter();
         self.add_unknown(later.take_unknown(part));
         self.notes.of(part).append(later.notes.of(part));
         let (scope, other) = (&mut self.scope, later.scope);
@@ -188,6 +189,9 @@ impl ClusterFacts<'_> {
                 }
             }
             Part::Topics => {
+                if !stays_filtered {
+                    self.notes.of(part).retain(|note| note.code != NoteCode::TopicsFiltered);
+                }
                 if other.topics == Origin::Snapshot {
                     scope.topics = Origin::Snapshot;
                 }

@@ -8,7 +8,7 @@ use crate::{
     cluster::{Broker, BrokerId},
     placement::IsolationRules,
     state::{ClusterState, DeclaredRule, Disks, Fact, LogDirs, Part, Published, Sizes, Snapshot, Unknown},
-    value::Note,
+    value::{Note, NoteCode},
 };
 
 /// What one or more inputs say about a cluster. The large parts are shared with the model that they come from.
@@ -137,6 +137,11 @@ impl PartNotes {
             Part::LogDirs => &mut self.log_dirs,
             Part::Groups => &mut self.groups,
         }
+    }
+
+    /// Returns whether the input of the topics says that it lists only some of them.
+    pub(crate) fn has_topic_filter(&self) -> bool {
+        self.topics.iter().any(|note| note.code == NoteCode::TopicsFiltered)
     }
 
     /// Returns the notes of these parts, in their order. An input that holds two parts has its notes listed once.

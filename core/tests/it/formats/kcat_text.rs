@@ -81,12 +81,13 @@ fn one_topic_without_controller_pasted_between_log_lines() {
         "LINES_SKIPPED",
         "RACKS_UNKNOWN",
         "FENCED_BROKERS_MISSING",
+        "TOPICS_FILTERED",
         "BROKER_ERRORS",
         "PARTITIONS_OFFLINE",
         "MIXED_REPLICATION_FACTORS",
     ];
     assert_eq!(codes(&notes), wanted);
-    assert_eq!(notes[3].message, "brokers returned errors: line 7: Broker: Leader not available");
+    assert_eq!(notes[4].message, "brokers returned errors: line 7: Broker: Leader not available");
 }
 
 #[test]

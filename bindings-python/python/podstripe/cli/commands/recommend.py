@@ -63,7 +63,8 @@ def recommend(
     rule that the cluster already has come first if they work. In every choice, both pods span the racks and hold every
     replication factor, the disks fit, and the quorum keeps its majority without the pod.
 
-    If nothing works, it says what would help. --canary-interval limits the search to one interval.
+    If nothing works, it says what would help. --canary-interval limits the search to one interval, and 0
+    ignores the current rule.
     The warnings of the shown choice set the exit code only if you pass --fail-on.
     Internal and shared topics are always exempt. Use - as a FILE to read standard input.
 
@@ -81,8 +82,9 @@ def recommend(
         check_outputs({"--output": run.output, "--write": PODS}, ())
         check_outputs({"--output": run.output, "--write": DEFAULT}, ())
     rules = options.rules
-    # Either option alone only narrows the search.
-    has_rule = rules.canary_name is not None and rules.canary_interval is not None
+    # Either option alone only narrows the search. As in every command, an interval of 0 says that there is no rule.
+    drops_rule = rules.canary_interval == 0
+    has_rule = drops_rule or (rules.canary_name is not None and rules.canary_interval is not None)
     cluster = options.load(
         run, ("brokers", "topics"), also=("log_dirs",), rules=None if has_rule else {}, voters=voters
     )
@@ -91,7 +93,7 @@ def recommend(
         include=include,
         exclude=exclude,
         pod=rules.canary_name,
-        interval=rules.canary_interval if is_typed("--canary-interval") else None,
+        interval=rules.canary_interval if is_typed("--canary-interval") and not drops_rule else None,
         pod_size=pod_size,
         also_exempt=rules.exempt.exemptions(),
         max_disk_percent=max_disk_percent,

@@ -1,0 +1,105 @@
+"""Inputs that omit topics, a stopped broker or the rule fail only the calls that depend on what they omit."""
+
+import json
+from pathlib import Path
+
+import pytest
+from test_cli import podstripe
+
+from podstripe import Canary, InvalidReplicationFactorError, Topic, load, parse
+
+FILES = Path(__file__).parents[2] / "tests/compat/partial-inputs"
+BROKERS, DESCRIBE, STOPPED = FILES / "brokers.json", FILES / "describe.txt", FILES / "kcat-stopped.txt"
+RACKS = {id: "abc"[id % 3] for id in range(1, 7)}
+NODES = [{"id": id} for id in (1, 2, 3)]
+HEARTBEAT = {"topic": "heartbeat", "partitions": [{"partition": 0, "leader": 1, "replicas": NODES, "isrs": NODES}]}
+KCAT_JSON = {"controllerid": 1, "brokers": [{"id": id, "name": "k"} for id in RACKS], "topics": [HEARTBEAT]}
+
+
+@pytest.fixture(params=["text", "json", "parsed"])
+def one_topic(request):
+    """The output of `kcat -L -t heartbeat`."""
+    if request.param == "json":
+        return json.dumps({"query": {"topic": "heartbeat"}} | KCAT_JSON)
+    text = (FILES / "kcat-one-topic.txt").read_text()
+    return parse(text) if request.param == "parsed" else text
+
+
+def plan(topic, partition, replicas):
+    return {"version": 1, "partitions": [{"topic": topic, "partition": partition, "replicas": replicas}]}
+
+
+def codes(remarks):
+    return [it.code for it in remarks]
+
+
+@pytest.mark.parametrize(("topic", "partition"), [("heartbeat", 0), ("heartbeat", 4), ("orders", 0), ("orders", 5)])
+def test_the_topics_beside_the_brokers_do_not_make_a_move_a_creation(one_topic, topic, partition):
+    found = load(brokers=one_topic, racks=RACKS).validate(plan(topic, partition, [4, 5, 6]))
+    assert found.verdict == "fine" and "TOPIC_EXISTS" not in codes(found.notes)
+    is_listed = (topic, partition) == ("heartbeat", 0)
+    assert any("unlisted" in it.what for it in found.not_checked) != is_listed
+
+
+def test_such_a_plan_is_still_checked_against_what_is_known(one_topic):
+    cluster = load(brokers=one_topic, racks=RACKS)
+    assert "UNKNOWN_BROKER" in codes(cluster.validate(plan("orders", 5, [4, 5, 9])).findings)
+    assert "PLAN_CHANGES_NOTHING" in codes(cluster.validate(plan("heartbeat", 0, [1, 2, 3])).findings)
+    named = load(brokers=BROKERS, current=one_topic)
+    assert "UNKNOWN_PARTITION" in codes(named.validate(plan("orders", 5, [4, 5, 6])).findings)
+
+
+def test_an_unlisted_topic_may_grow(one_topic):
+    cluster = load(brokers=one_topic, racks=RACKS)
+    grown = cluster.place([Topic("orders", 6, 3, start_partition=6)], seed=1)
+    assert (codes(grown.warnings), cluster.validate(grown).verdict) == ([], "fine")
+
+
+def test_one_topic_does_not_pass_for_the_cluster(one_topic):
+    implied, named = load(brokers=one_topic, racks=RACKS), load(brokers=BROKERS, current=one_topic)
+    for result in (implied.audit(), implied.fix(), implied.recommend(), named.drain(broker_ids=[1]), named.rollout()):
+        assert "PARTIAL_VIEW" in codes(result.findings)
+    for result in (named.audit(), named.fix(), implied.drain(broker_ids=[1], topics=["heartbeat"])):
+        assert "PARTIAL_VIEW" not in codes(result.findings) and "TOPICS_FILTERED" in codes(result.notes)
+
+
+def test_a_full_listing_lifts_the_filter(one_topic):
+    full = json.dumps({"query": {"topic": "*"}} | KCAT_JSON)
+    for cluster in (load(full), load(one_topic, full), load(full, one_topic), load(brokers=one_topic, current=full)):
+        assert "TOPICS_FILTERED" not in codes(cluster.notes)
+
+
+@pytest.mark.parametrize("racks", [{}, {"rack_aware": False}, {"racks": RACKS}, {"racks": RACKS | {7: "b"}}])
+def test_the_classic_placer_uses_only_the_listed_brokers(racks):
+    def placed(cluster, factor=3):
+        return cluster.place([Topic("new", 8, factor)], seed=1, algorithm="classic").to_replica_assignment()
+
+    cluster = load(brokers=STOPPED, **racks)
+    assert placed(cluster) == placed(load([broker for broker in cluster.brokers if broker.id != 7]))
+    with pytest.raises(InvalidReplicationFactorError):
+        placed(cluster, 7)
+
+
+def test_the_classic_placer_keeps_the_rule_of_a_stopped_pod():
+    cluster = load(brokers=STOPPED, pods={"stable": list(RACKS), "canary": [7]}, canary=Canary("canary", 2))
+    placed = cluster.place([Topic("new", 2, 1)], seed=1, algorithm="classic")
+    assert placed.topics["new"].replicas[1] == [7] and "CREATION_REJECTED" in codes(placed.warnings)
+
+
+@pytest.mark.parametrize("call", ["validate", "batches", "impact"])
+@pytest.mark.parametrize(("replicas", "warns"), [([2, 1, 3], False), ([4, 2, 3], True), ([1, 2], True)])
+def test_an_unknown_rule_matters_only_if_the_brokers_of_a_partition_change(call, replicas, warns):
+    result = getattr(load(BROKERS, DESCRIBE), call)(plan("orders", 0, replicas))
+    assert ("RULE_UNKNOWN" in codes(result.findings)) == warns
+
+
+@pytest.mark.parametrize("command", ["audit", "fix", "rollout", "preflight", "recommend", "validate -", "batches -"])
+def test_an_interval_of_zero_goes_on_without_the_rule(command):
+    def findings(*options):
+        ended = podstripe(*command.split(), *options, "--json", stdin=json.dumps(plan("orders", 0, [4, 2, 3])))
+        assert ended.code in (0, 1), ended.err
+        return [it["code"] for it in json.loads(ended.out)["findings"]]
+
+    inputs = ("--current", DESCRIBE, *(() if command.endswith("-") else ("--brokers", BROKERS)))
+    assert "RULE_UNKNOWN" in findings(*inputs)
+    assert "RULE_UNKNOWN" not in findings(*inputs, "--canary-interval", 0)
