@@ -3,15 +3,15 @@
 //! The pod rule is our reading of the KIP, which no Kafka release implements.
 //!
 //! ```
-//! use podstripe::api::{PlaceRequest, TopicRequest, place};
+//! use podstripe::api::{ClusterModel, TopicRequest, options::PlaceOptions};
 //! use podstripe::{cluster::Broker, placement::CanarySpec};
 //!
 //! // KIP-1095's example: six brokers, two pods, every tenth partition a canary.
-//! let brokers = (1..=6).map(|id| Broker::new(id).with_pod(if id <= 3 { "stable" } else { "canary" }));
-//! let placed = place(&PlaceRequest {
-//!     canary: Some(CanarySpec { pod: "canary".into(), interval: 10 }),
-//!     ..PlaceRequest::new(brokers.collect(), vec![TopicRequest::new("orders", 20, 3)], 42)
-//! })?;
+//! let cluster = ClusterModel::from_brokers((1..=6).map(Broker::new))?
+//!     .with_pod("stable", [1, 2, 3])?
+//!     .with_pod("canary", [4, 5, 6])?
+//!     .with_canary(CanarySpec { pod: "canary".into(), interval: 10 })?;
+//! let placed = cluster.place(&PlaceOptions::default().topics([TopicRequest::new("orders", 20, 3)]).seed(42))?;
 //! let orders = placed.topic("orders").expect("it was asked for");
 //! assert_eq!(orders.assignment.partitions().nth(9), Some((9, [6, 4, 5].as_slice())));
 //! # Ok::<(), podstripe::Error>(())

@@ -1,11 +1,13 @@
 //! Creates topics through the typed interface. The Python tests cover the behaviour in detail.
 
 use podstripe::{
+    ErrorCode,
     analysis::FindingCode,
     api::{
-        ClusterModel, PlaceRequest,
+        ClusterModel, PlaceRequest, TopicRequest, WarningCode, WarningKind,
         options::{PlaceOptions, ValidateOptions},
     },
+    cluster::Broker,
     execute::SavedPlan,
     formats::parse_topics_files,
     state::DesiredTopic,
@@ -49,4 +51,26 @@ fn a_request_for_kafkas_placer_rejects_what_it_cannot_hold() {
             "{fields}"
         );
     }
+}
+
+#[test]
+fn a_warning_has_its_own_kind_and_keeps_its_older_code() {
+    let cluster = ClusterModel::load([file("cluster.json").as_str()]).unwrap();
+    let options =
+        PlaceOptions::default().topics([TopicRequest::new("new", 1, 3)]).max_disk_percent(1).seed(1);
+    let warning = &cluster.place(&options).unwrap().warnings[0];
+    assert_eq!((warning.kind, warning.name()), (WarningKind::DiskFull, "DISK_FULL"));
+    assert_eq!(warning.code, WarningCode::UnavailableBrokersListed);
+}
+
+#[test]
+fn brokers_and_pods_as_values_equal_those_as_text() {
+    let typed = ClusterModel::from_brokers((1..=3).map(Broker::new)).unwrap();
+    let typed = typed.with_pod("stable", [1, 2]).unwrap().with_pod("canary", [3]).unwrap();
+    let read = ClusterModel::load([r#"[{"id": 1}, {"id": 2}, {"id": 3}]"#]).unwrap();
+    assert_eq!(typed.brokers(), read.with_pods(r#"{"stable": [1, 2], "canary": [3]}"#).unwrap().brokers());
+    assert_eq!(typed.clone().with_pod("canary", [4]).unwrap_err().code(), ErrorCode::BrokerIdNotRegistered);
+    assert_eq!(typed.with_pod("canary", [1]).unwrap_err().code(), ErrorCode::InvalidRequest);
+    let twice = ClusterModel::from_brokers([1, 1].map(Broker::new));
+    assert_eq!(twice.unwrap_err().code(), ErrorCode::InvalidRequest);
 }

@@ -2,18 +2,19 @@
 
 use podstripe::{
     Error,
-    api::{PlaceRequest, TopicRequest, place},
+    api::{ClusterModel, TopicRequest, options::PlaceOptions},
     cluster::Broker,
     placement::CanarySpec,
 };
 
 fn main() -> Result<(), Error> {
-    let brokers = (1..=6).map(|id| Broker::new(id).with_pod(if id <= 3 { "stable" } else { "canary" }));
-    let placed = place(&PlaceRequest {
-        canary: Some(CanarySpec { pod: "canary".into(), interval: 10 }),
-        rack_aware: false,
-        ..PlaceRequest::new(brokers.collect(), vec![TopicRequest::new("orders", 20, 3)], 42)
-    })?;
+    let cluster = ClusterModel::from_brokers((1..=6).map(Broker::new))?
+        .with_pod("stable", [1, 2, 3])?
+        .with_pod("canary", [4, 5, 6])?
+        .with_rack_aware(false)
+        .with_canary(CanarySpec { pod: "canary".into(), interval: 10 })?;
+    let placed =
+        cluster.place(&PlaceOptions::default().topics([TopicRequest::new("orders", 20, 3)]).seed(42))?;
 
     for (name, topic) in placed.placed() {
         for exposure in placed.exposure(topic) {

@@ -33,7 +33,8 @@ use crate::{
 /// let topics = "Topic: t\tPartition: 0\tLeader: 2\tReplicas: 2\tIsr: 2\n\
 ///               Topic: t\tPartition: 1\tLeader: 2\tReplicas: 2\tIsr: 2";
 /// let cluster = ClusterModel::load([brokers, topics])?
-///     .with_pods(r#"{"stable": [1], "canary": [2]}"#)?
+///     .with_pod("stable", [1])?
+///     .with_pod("canary", [2])?
 ///     .with_canary(CanarySpec { pod: "canary".into(), interval: 2 })?;
 /// let planned = cluster.isolate(&PlanOptions::default().max_moves(10))?;
 /// assert_eq!((planned.moves[0].partition, &planned.moves[0].after[..]), (0, &[1][..]));

@@ -14,13 +14,13 @@ use crate::{
         object::text_or_json,
         parts,
     },
-    cluster::Broker,
+    cluster::{Broker, BrokerId},
     error::{Error, ErrorCode},
     formats::{Input, refused},
     limits::MAX_NAME_BYTES,
     placement::CanarySpec,
     planning::place::checks::checked_rules,
-    state::{ClusterFacts, Part, Scope, Settings, Sizes, Snapshot, as_brokers, lists_unread_rule},
+    state::{ClusterFacts, Labels, Part, Scope, Settings, Sizes, Snapshot, as_brokers, lists_unread_rule},
     value::{Field, Note, NoteCode, Value},
 };
 
@@ -93,6 +93,18 @@ pub struct ClusterSummary {
 }
 
 impl ClusterModel<'static> {
+    /// Creates a cluster of which only the brokers are known.
+    ///
+    /// # Errors
+    /// Returns `INVALID_REQUEST` for a negative or repeated id, or `LIMIT_EXCEEDED`.
+    pub fn from_brokers(brokers: impl IntoIterator<Item = Broker>) -> Result<Self, Error> {
+        let brokers = Some(brokers.into_iter().collect());
+        Self::default().changed(|facts| {
+            facts.snapshot.brokers = brokers;
+            Ok(())
+        })
+    }
+
     /// Loads snapshots and tool outputs in any format, oldest first, and merges them field by field.
     ///
     /// # Errors
@@ -180,6 +192,18 @@ impl ClusterModel<'_> {
     /// Returns a format error, `BROKER_ID_NOT_REGISTERED`, or `INVALID_REQUEST` if the map contradicts the inputs.
     pub fn with_racks(self, map: &str) -> Result<Self, Error> {
         self.changed(|facts| add_labels(facts, "racks", map))
+    }
+
+    /// Puts brokers in a pod. Other brokers keep their pods.
+    ///
+    /// # Errors
+    /// Returns `BROKER_ID_NOT_REGISTERED`, or `INVALID_REQUEST` if a broker already declares another pod.
+    pub fn with_pod(self, pod: &str, brokers: impl IntoIterator<Item = BrokerId>) -> Result<Self, Error> {
+        let names = brokers.into_iter().map(|id| (id, Some(pod.into()))).collect();
+        self.changed(|facts| {
+            facts.pending.pods.push(Labels { names, is_by_id: true });
+            Ok(())
+        })
     }
 
     /// Sets the brokers' pods from a map in any format that [`parse_name_map`](crate::formats::parse_name_map) reads. A rule in `server.properties`

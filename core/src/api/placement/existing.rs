@@ -18,7 +18,7 @@ use crate::{
         request::{Partitions, PlaceRequest},
         result::Placement,
         run::place,
-        warning::{LaterCode, PlacementWarning, WarningCode},
+        warning::{PlacementWarning, WarningKind},
     },
     state::{ClusterState, Row, Sizes, SizesBuilder},
     value::Value,
@@ -90,7 +90,7 @@ impl ClusterModel<'_> {
         placement.existing = options.is_desired_state().then_some(fitted.comparison.existing);
         placement.notes = fitted.notes;
         // The selection may have left out the only pod that has a rule.
-        placement.warnings.retain(|it| it.code != WarningCode::PodsWithoutRule || self.rules().is_empty());
+        placement.warnings.retain(|it| it.kind != WarningKind::PodsWithoutRule || self.rules().is_empty());
         placement.warnings.splice(..0, fitted.warnings);
         self.check_placement(&mut placement, options)?;
         Ok(placement)
@@ -180,7 +180,7 @@ impl ClusterModel<'_> {
             .filter(|id| self.drained().contains(id))
             .collect();
         warnings.extend(PlacementWarning::about_brokers(
-            WarningCode::UnavailableBrokersListed,
+            WarningKind::UnavailableBrokersListed,
             used.into_iter().collect(),
             "drained, but assigned replicas",
         ));
@@ -263,5 +263,5 @@ fn narrow(judge: &Judge<'_>, rows: &[Row<'_>]) -> Option<PlacementWarning> {
         "the brokers that are excluded, stopping or cordoned leave too few racks for {}, so replicas share a rack",
         count_of("partition", count)
     );
-    (count > 0).then(|| PlacementWarning::later(LaterCode::RACKS_NARROW, message))
+    (count > 0).then(|| PlacementWarning::new(WarningKind::RacksNarrow, message))
 }

@@ -21,7 +21,7 @@ use crate::{
     planning::place::{
         request::{Algorithm, BALANCED, OnError, PlaceRequest},
         selection::specs_within,
-        warning::{LaterCode, PlacementWarning},
+        warning::{PlacementWarning, WarningKind},
     },
     state::{Fact, Part, ids_where, is_stopped_in_unknown_rack},
     value::{Field, Note, NoteCode, Top, Value},
@@ -123,7 +123,7 @@ impl ClusterModel<'_> {
         let mut notes = self.notes_for(options);
         let unknown = notes.iter().filter(|note| note.code == NoteCode::RuleUnknown);
         let unknown =
-            unknown.map(|note| PlacementWarning::later(LaterCode::RULE_UNKNOWN, note.message.clone()));
+            unknown.map(|note| PlacementWarning::new(WarningKind::RuleUnknown, note.message.clone()));
         fitted.warnings.splice(..0, unknown);
         notes.append(&mut fitted.notes);
         let unplaceable = self.apply_selection(options, &mut request)?;

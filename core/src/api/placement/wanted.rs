@@ -13,7 +13,7 @@ use crate::{
     planning::place::{
         desired::Comparison,
         request::{Partitions, TopicRequest},
-        warning::{LaterCode, PlacementWarning},
+        warning::{PlacementWarning, WarningKind},
     },
     spelling::Name,
     state::{DesiredTopic, TopicConfigs, TopicState},
@@ -151,7 +151,7 @@ impl ClusterModel<'_> {
             );
             fitted
                 .warnings
-                .push(PlacementWarning::later(LaterCode::TOPIC_MISSING, message).with_topics(absent));
+                .push(PlacementWarning::new(WarningKind::TopicMissing, message).with_topics(absent));
         }
         Ok(fitted)
     }

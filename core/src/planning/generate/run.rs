@@ -38,7 +38,7 @@ use crate::{
         request::{Algorithm, PlaceRequest, TopicRequest, spread_name},
         result::Placement,
         run::{Program, Source, place_as},
-        warning::{PlacementWarning, WarningCode},
+        warning::{PlacementWarning, WarningKind},
     },
     planning::{place::checks::checked_rules, ruled_cluster::RuledCluster},
     spelling::Name,
@@ -157,7 +157,7 @@ pub(crate) fn propose(request: &mut GenerateRequest) -> Result<Generated, Error>
     })?;
     proposed.seed = Some(place.seed);
     for warning in &mut proposed.warnings {
-        let pod = warning.pod.as_deref().filter(|_| warning.code == WarningCode::RuleIgnored);
+        let pod = warning.pod.as_deref().filter(|_| warning.kind == WarningKind::RuleIgnored);
         if let Some(pod) = pod.filter(|pod| all.values().any(|broker| broker.pod.as_deref() == Some(pod))) {
             warning.message = format!(
                 "pod {}: the plan uses none of its brokers, so its rule is ignored{}",
@@ -184,7 +184,7 @@ pub(crate) fn propose(request: &mut GenerateRequest) -> Result<Generated, Error>
         );
         let mut topics: Vec<String> = left_out.iter().map(|(topic, _)| topic.clone()).collect();
         topics.dedup();
-        warnings.push(PlacementWarning::new(WarningCode::CannotFinish, message).with_topics(topics));
+        warnings.push(PlacementWarning::new(WarningKind::CannotFinish, message).with_topics(topics));
     }
     Ok(Generated {
         current,
@@ -438,7 +438,7 @@ fn factor_of(topic: &TopicState) -> Result<i16, Error> {
 fn warnings_of(request: &GenerateRequest, current: &ClusterState) -> Vec<PlacementWarning> {
     let brokers = &request.place.brokers;
     let mut warnings: Vec<PlacementWarning> = PlacementWarning::about_brokers(
-        WarningCode::UnavailableBrokersListed,
+        WarningKind::UnavailableBrokersListed,
         ids_where(brokers, |broker| !takes_replicas(broker)),
         "fenced, shutting down or cordoned; the plan treats all listed brokers as live",
     )
@@ -453,20 +453,20 @@ fn warnings_of(request: &GenerateRequest, current: &ClusterState) -> Vec<Placeme
         }
     };
     about(
-        WarningCode::ReassignmentInFlight,
+        WarningKind::ReassignmentInFlight,
         "partitions are being reassigned; replicas being removed are ignored, and the plan would replace that \
          reassignment",
         &PartitionState::is_moving,
     );
     about(
-        WarningCode::ObserversLost,
+        WarningKind::ObserversLost,
         "partitions have observers, which a plan turns into ordinary replicas",
         &|partition| !partition.observers.is_empty(),
     );
     if let Some(factor) = request.replication_factor {
         let factor = usize::try_from(factor).unwrap_or(0);
         about(
-            WarningCode::ReplicationFactorChange,
+            WarningKind::ReplicationFactorChange,
             &format!("the replication factor becomes {factor}"),
             &|partition| partition.target_count() != factor,
         );
@@ -481,14 +481,14 @@ fn warnings_of(request: &GenerateRequest, current: &ClusterState) -> Vec<Placeme
         let message =
             format!("{}: marked for deletion, so the plan copies data that will be deleted", listed(&doomed));
         warnings
-            .push(PlacementWarning::new(WarningCode::TopicMarkedForDeletion, message).with_topics(doomed));
+            .push(PlacementWarning::new(WarningKind::TopicMarkedForDeletion, message).with_topics(doomed));
     }
     let ruled = request.place.canary.as_ref().is_some_and(|canary| canary.interval > 0)
         || !request.place.rules.is_empty();
     let pods: BTreeSet<&str> = brokers.iter().filter_map(|broker| broker.pod.as_deref()).collect();
     if pods.len() > 1 && !ruled && request.place.algorithm == Algorithm::Striped {
         warnings.push(PlacementWarning::new(
-            WarningCode::PodsWithoutRule,
+            WarningKind::PodsWithoutRule,
             "the listed brokers are in several pods and no canary or other rule is given, so the plan mixes the \
              pods; rules apply only at topic creation",
         ));

@@ -12,7 +12,7 @@ use super::{
     run::{check_steps, topic_placement},
     selection::{Selection, specs_within},
     topic::TopicAnswer,
-    warning::{PlacementWarning, WarningCode},
+    warning::{PlacementWarning, WarningKind},
 };
 use crate::{
     analysis::{Judge, Ledger, Sizes},
@@ -80,7 +80,7 @@ pub(crate) fn place_balanced(
     let topics: Vec<TopicAnswer> = topics.into_iter().map(|(_, topic)| topic).collect();
     let mut warnings = of_cluster(request, judge.cluster(), cluster.rules);
     // The warnings below name the stopping brokers that do get replicas.
-    warnings.retain(|warning| warning.code != WarningCode::UnusableBrokers);
+    warnings.retain(|warning| warning.kind != WarningKind::UnusableBrokers);
     warnings.extend(of_placement(request, eligibility, &topics));
     warnings.extend(pods_without_rule(request));
     warnings.extend(forced(judge, &topics));
@@ -110,5 +110,5 @@ fn forced(judge: &Judge<'_>, topics: &[TopicAnswer]) -> Option<PlacementWarning>
     let replicas = topics.iter().flat_map(|topic| &topic.outcome).flat_map(|placed| placed.assignment.flat());
     let down: BTreeSet<BrokerId> = replicas.copied().filter(|id| !judge.is_active(*id)).collect();
     let what = "down or stopping, but the rules and racks leave no other broker; those partitions start under-replicated";
-    PlacementWarning::about_brokers(WarningCode::UnavailableBrokersListed, down.into_iter().collect(), what)
+    PlacementWarning::about_brokers(WarningKind::UnavailableBrokersListed, down.into_iter().collect(), what)
 }

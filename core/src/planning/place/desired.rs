@@ -9,7 +9,7 @@ use alloc::{
 
 use super::{
     report::{ExistingTopic, TopicDifference},
-    warning::{LaterCode, PlacementWarning},
+    warning::{PlacementWarning, WarningKind},
 };
 use crate::{
     error::{listed, plural},
@@ -65,7 +65,7 @@ impl Comparison {
                 listed(&self.growing)
             );
             warnings.push(
-                PlacementWarning::later(LaterCode::KEYS_MOVE, message).with_topics(self.growing.clone()),
+                PlacementWarning::new(WarningKind::KeysMove, message).with_topics(self.growing.clone()),
             );
         }
         for ExistingTopic { name, differences } in
@@ -77,7 +77,7 @@ impl Comparison {
             let message =
                 format!("topic {name}: {}; this is left as it is", listed(differences.iter().map(describe)));
             warnings.push(
-                PlacementWarning::later(LaterCode::TOPIC_DIFFERS, message).with_topics([name.clone()].into()),
+                PlacementWarning::new(WarningKind::TopicDiffers, message).with_topics([name.clone()].into()),
             );
         }
         warnings

@@ -6,7 +6,7 @@ use super::{
     request::{Algorithm, PlaceRequest},
     topic::TopicAnswer,
     uneven_racks::uneven_racks,
-    warning::{PlacementWarning, WarningCode},
+    warning::{PlacementWarning, WarningKind},
 };
 use crate::{
     analysis::{BrokerIndex, VACUOUS, brokers_by_pod, unknown_name},
@@ -26,7 +26,7 @@ pub(crate) fn of_cluster(
     let mut warnings = Vec::new();
     if request.rack_aware && cluster.racks_unknown() {
         warnings.push(PlacementWarning::new(
-            WarningCode::RacksUnknown,
+            WarningKind::RacksUnknown,
             "racks are unknown: this input does not include them, so replicas of one partition may share a rack",
         ));
     }
@@ -37,21 +37,21 @@ pub(crate) fn of_cluster(
     };
     if is_striped && request.rack_aware && cluster.brokers().iter().any(has_rack) {
         about(
-            WarningCode::RacksIncomplete,
+            WarningKind::RacksIncomplete,
             &|broker| !has_rack(broker),
             "no rack; brokers without a rack count as one additional rack",
         );
     }
     if is_striped {
         about(
-            WarningCode::UnusableBrokers,
+            WarningKind::UnusableBrokers,
             &|broker| !broker.is_usable(),
             "shutting down or cordoned, so no replica is placed there",
         );
     }
     if !rules.as_slice().is_empty() {
         about(
-            WarningCode::PodlessBrokers,
+            WarningKind::PodlessBrokers,
             &|broker| broker.pod.is_none() && (broker.is_usable() || !is_striped),
             "no pod, and therefore part of every pod; isolation is partial",
         );
@@ -73,10 +73,10 @@ pub(crate) fn of_placement(
         } else {
             format!("a rule is ignored: {}", unknown_name("pod", &rule.pod, &pods))
         };
-        warnings.push(PlacementWarning::new(WarningCode::RuleIgnored, message).with_pod(&rule.pod));
+        warnings.push(PlacementWarning::new(WarningKind::RuleIgnored, message).with_pod(&rule.pod));
     }
     if eligibility.is_vacuous() {
-        warnings.push(PlacementWarning::new(WarningCode::VacuousIsolation, VACUOUS));
+        warnings.push(PlacementWarning::new(WarningKind::VacuousIsolation, VACUOUS));
     }
     let (mut empty, mut unmatched) = (Vec::new(), Vec::new());
     for topic in topics {
@@ -91,9 +91,9 @@ pub(crate) fn of_placement(
         unmatched.clear();
     }
     for (code, names, what) in [
-        (WarningCode::EmptyTopic, empty, "no partitions; Kafka rejects such a topic"),
+        (WarningKind::EmptyTopic, empty, "no partitions; Kafka rejects such a topic"),
         (
-            WarningCode::NoIsolatedPartition,
+            WarningKind::NoIsolatedPartition,
             unmatched,
             "no partition matches a rule, so none is placed in an isolated pod",
         ),
@@ -126,7 +126,7 @@ pub(crate) fn on_fenced(cluster: &Cluster, topics: &[TopicAnswer]) -> Option<Pla
         }
     }
     PlacementWarning::about_brokers(
-        WarningCode::UnavailableBrokersListed,
+        WarningKind::UnavailableBrokersListed,
         fenced.ids().iter().zip(used).filter(|(_, used)| *used).map(|(id, _)| *id).collect(),
         "fenced, but assigned replicas; those partitions start under-replicated",
     )
@@ -140,7 +140,7 @@ pub(crate) fn pods_without_rule(request: &PlaceRequest) -> Option<PlacementWarni
     let first = pods.next()?;
     (!has_rule && pods.any(|pod| pod != first)).then(|| {
         PlacementWarning::new(
-            WarningCode::PodsWithoutRule,
+            WarningKind::PodsWithoutRule,
             "the brokers are in several pods and no canary or other rule is given, so partitions are placed in all of them",
         )
     })

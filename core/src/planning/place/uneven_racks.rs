@@ -6,7 +6,7 @@ use alloc::{format, string::String, vec::Vec};
 use super::{
     request::{Algorithm, PlaceRequest},
     topic::TopicAnswer,
-    warning::{PlacementWarning, WarningCode},
+    warning::{PlacementWarning, WarningKind},
 };
 use crate::{
     analysis::{BrokerIndex, brokers_by_rack, set_words, times},
@@ -76,7 +76,7 @@ pub(crate) fn uneven_racks(
         rack_of(*most_at),
         plural(usize::try_from(partitions).unwrap_or(usize::MAX)),
     );
-    let warning = PlacementWarning::new(WarningCode::UnevenRacks, message).with_brokers(few);
+    let warning = PlacementWarning::new(WarningKind::UnevenRacks, message).with_brokers(few);
     Some(match &set.pod {
         Some(pod) => warning.with_pod(pod),
         None => warning,

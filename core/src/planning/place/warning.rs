@@ -10,9 +10,41 @@ use crate::{
     error::named,
 };
 
-codes! {
-    /// The code of a placement warning.
-    pub enum WarningCode {
+/// Defines [`WarningKind`], and the part of it that is [`WarningCode`]. Each later kind names its closest code.
+macro_rules! warning_kinds {
+    (
+        codes { $(#[doc = $what:literal] $Code:ident = $name:literal,)+ }
+        later { $(#[doc = $later_what:literal] $Later:ident = $later_name:literal as $Closest:ident,)+ }
+    ) => {
+        codes! {
+            /// The kinds of warning that the first releases had. Match on [`WarningKind`] instead, which has all of them.
+            pub enum WarningCode {
+                $(#[doc = $what] $Code = $name,)+
+            }
+        }
+
+        codes! {
+            /// The kind of a placement warning.
+            #[non_exhaustive]
+            pub enum WarningKind {
+                $(#[doc = $what] $Code = $name,)+
+                $(#[doc = $later_what] $Later = $later_name,)+
+            }
+        }
+
+        impl WarningKind {
+            const fn closest_code(self) -> WarningCode {
+                match self {
+                    $(Self::$Code => WarningCode::$Code,)+
+                    $(Self::$Later => WarningCode::$Closest,)+
+                }
+            }
+        }
+    };
+}
+
+warning_kinds! {
+    codes {
         /// No broker has rack information, so replicas of a partition may share a rack.
         RacksUnknown = "RACKS_UNKNOWN",
         /// Only some brokers have a rack. The others count as one additional rack.
@@ -46,6 +78,28 @@ codes! {
         /// Brokers are in pods and no rule is given, so partitions are placed in every pod.
         PodsWithoutRule = "PODS_WITHOUT_RULE",
     }
+    later {
+        /// The cluster may have a published rule that was not read, so the placement may break it.
+        RuleUnknown = "RULE_UNKNOWN" as RuleIgnored,
+        /// Kafka would reject the creation or growth of a topic.
+        CreationRejected = "CREATION_REJECTED" as CannotFinish,
+        /// New partitions would reject writes with acks=all.
+        CannotTakeWrites = "CANNOT_TAKE_WRITES" as CannotFinish,
+        /// A topic has too many new partitions for one request to Kafka.
+        RequestTooLarge = "REQUEST_TOO_LARGE" as CannotFinish,
+        /// New partitions are on disks that are over the given limit, or too small for the expected bytes.
+        DiskFull = "DISK_FULL" as UnavailableBrokersListed,
+        /// New partitions are on disks that are over 90% full.
+        DiskNearlyFull = "DISK_NEARLY_FULL" as UnavailableBrokersListed,
+        /// Replicas share a rack, because the brokers of other racks are excluded or cannot be used.
+        RacksNarrow = "RACKS_NARROW" as UnusableBrokers,
+        /// A topic of a file grows, which changes the partition of existing keys.
+        KeysMove = "KEYS_MOVE" as ReplicationFactorChange,
+        /// An existing topic differs from its file in a way that the placement does not change.
+        TopicDiffers = "TOPIC_DIFFERS" as ReplicationFactorChange,
+        /// A topic to grow does not exist, so the placement creates it.
+        TopicMissing = "TOPIC_MISSING" as EmptyTopic,
+    }
 }
 
 /// A warning about a placement.
@@ -54,13 +108,13 @@ codes! {
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct PlacementWarning {
-    /// The machine-readable code. A warning without a variant of its own has the closest one; see [`name`](Self::name).
+    /// For older programs, the closest of the kinds that they know. Use [`kind`](Self::kind) instead.
     #[serde(skip)]
     pub code: WarningCode,
     /// The machine-readable code.
     #[serde(rename = "code")]
     #[cfg_attr(feature = "schema", schemars(with = "WarningName"))]
-    name: &'static str,
+    pub kind: WarningKind,
     /// A human-readable description.
     pub message: String,
     /// The affected pod, or `None` if the warning is not specific to one.
@@ -74,77 +128,24 @@ pub struct PlacementWarning {
     pub brokers: Vec<BrokerId>,
 }
 
-/// A code that was added after [`WarningCode`] was released, which cannot get a new variant.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct LaterCode {
-    name: &'static str,
-    closest: WarningCode,
-    #[cfg(feature = "schema")]
-    what: &'static str,
-}
-
-/// Defines each code with its closest [`WarningCode`].
-macro_rules! later_codes {
-    ($(#[doc = $what:literal] $name:ident: $closest:ident,)+) => {
-        impl LaterCode {
-            $(pub(crate) const $name: Self = Self {
-                name: stringify!($name),
-                closest: WarningCode::$closest,
-                #[cfg(feature = "schema")]
-                what: $what.trim_ascii_start(),
-            };)+
-            const ALL: &[Self] = &[$(Self::$name),+];
-        }
-    };
-}
-
-later_codes! {
-    /// The cluster may have a published rule that was not read, so the placement may break it.
-    RULE_UNKNOWN: RuleIgnored,
-    /// Kafka would reject the creation or growth of a topic.
-    CREATION_REJECTED: CannotFinish,
-    /// New partitions would reject writes with acks=all.
-    CANNOT_TAKE_WRITES: CannotFinish,
-    /// A topic has too many new partitions for one request to Kafka.
-    REQUEST_TOO_LARGE: CannotFinish,
-    /// New partitions are on disks that are over the given limit, or too small for the expected bytes.
-    DISK_FULL: UnavailableBrokersListed,
-    /// New partitions are on disks that are over 90% full.
-    DISK_NEARLY_FULL: UnavailableBrokersListed,
-    /// Replicas share a rack, because the brokers of other racks are excluded or cannot be used.
-    RACKS_NARROW: UnusableBrokers,
-    /// A topic of a file grows, which changes the partition of existing keys.
-    KEYS_MOVE: ReplicationFactorChange,
-    /// An existing topic differs from its file in a way that the placement does not change.
-    TOPIC_DIFFERS: ReplicationFactorChange,
-    /// A topic to grow does not exist, so the placement creates it.
-    TOPIC_MISSING: EmptyTopic,
-}
-
 crate::schema::named_schema!(struct WarningName, "WarningCode", {
     "description": "A stable code to match on. See docs/codes.md.",
-    "oneOf": WarningCode::ALL.iter()
-        .map(|code| (code.name(), code.what()))
-        .chain(LaterCode::ALL.iter().map(|code| (code.name, code.what)))
-        .map(|(name, what)| serde_json::json!({"const": name, "description": what}))
+    "oneOf": WarningKind::ALL.iter()
+        .map(|kind| serde_json::json!({"const": kind.name(), "description": kind.what()}))
         .collect::<serde_json::Value>(),
 });
 
 impl PlacementWarning {
-    /// Returns the code as it appears in results. It is more precise than `code` for newer warnings.
+    /// Returns the kind as it appears in results.
     #[must_use]
     pub const fn name(&self) -> &'static str {
-        self.name
-    }
-
-    pub(crate) fn later(code: LaterCode, message: impl Into<String>) -> Self {
-        Self { name: code.name, ..Self::new(code.closest, message) }
+        self.kind.name()
     }
 
     /// Converts an error or warning of the checks of a creation.
     pub(crate) fn of_finding(finding: &Finding) -> Option<Self> {
-        let code = LaterCode::ALL.iter().find(|code| code.name == finding.code.name());
-        let warning = Self::later(code.copied().unwrap_or(LaterCode::CREATION_REJECTED), &finding.message);
+        let kind = WarningKind::ALL.iter().find(|kind| kind.name() == finding.code.name());
+        let warning = Self::new(kind.copied().unwrap_or(WarningKind::CreationRejected), &finding.message);
         let warning = warning
             .with_topics(finding.topic.iter().cloned().collect())
             .with_brokers(finding.brokers.clone());
@@ -152,10 +153,10 @@ impl PlacementWarning {
     }
 
     /// One that is about nothing else.
-    pub(crate) fn new(code: WarningCode, message: impl Into<String>) -> Self {
+    pub(crate) fn new(kind: WarningKind, message: impl Into<String>) -> Self {
         Self {
-            code,
-            name: code.name(),
+            code: kind.closest_code(),
+            kind,
             message: message.into(),
             pod: None,
             topics: Vec::new(),
@@ -164,9 +165,9 @@ impl PlacementWarning {
     }
 
     /// One about these brokers, if there are any.
-    pub(crate) fn about_brokers(code: WarningCode, brokers: Vec<BrokerId>, what: &str) -> Option<Self> {
+    pub(crate) fn about_brokers(kind: WarningKind, brokers: Vec<BrokerId>, what: &str) -> Option<Self> {
         let message = format!("{}: {what}", named(&brokers));
-        (!brokers.is_empty()).then(|| Self::new(code, message).with_brokers(brokers))
+        (!brokers.is_empty()).then(|| Self::new(kind, message).with_brokers(brokers))
     }
 
     /// Names the pod.
