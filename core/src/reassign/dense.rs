@@ -5,14 +5,21 @@ use alloc::vec::Vec;
 /// A position in a table. Input limits keep every table below 2^32 rows.
 pub(super) type Index = u32;
 
-/// An index that no table has.
+/// The index of something that has no row, such as a broker that is not registered.
 pub(super) const NONE: Index = Index::MAX;
 
 pub(super) fn index(position: usize) -> Index {
+    debug_assert!(position < NONE as usize, "position {position} is over the input limits");
     Index::try_from(position).unwrap_or(NONE)
 }
 
-/// Access that cannot panic: a missing row reads as the default and ignores updates.
+/// Checks that an index is in a table or is [`NONE`]. Tests and fuzzing panic otherwise, and release builds go on.
+#[cfg_attr(debug_assertions, track_caller)]
+fn check(index: Index, rows: usize) {
+    debug_assert!(index == NONE || (index as usize) < rows, "no row {index} in a table of {rows}");
+}
+
+/// Access by index. [`NONE`] reads as the default and ignores updates. Any other missing row is a bug; see [`check`].
 pub(super) trait Table<T> {
     fn at(&self, index: Index) -> T
     where
@@ -21,14 +28,18 @@ pub(super) trait Table<T> {
 }
 
 impl<T> Table<T> for [T] {
+    #[cfg_attr(debug_assertions, track_caller)]
     fn at(&self, index: Index) -> T
     where
         T: Copy + Default,
     {
+        check(index, self.len());
         self.get(index as usize).copied().unwrap_or_default()
     }
 
+    #[cfg_attr(debug_assertions, track_caller)]
     fn update(&mut self, index: Index, change: impl FnOnce(&mut T)) {
+        check(index, self.len());
         if let Some(row) = self.get_mut(index as usize) {
             change(row);
         }
@@ -70,6 +81,7 @@ impl Tally {
 
     #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn get(&self, row: Index, column: Index) -> i32 {
+        check(row, self.0.len());
         let Some(row) = self.0.get(row as usize) else { return 0 };
         row.find(column).map_or(0, |at| row.cells.at(index(at)).1)
     }
@@ -83,5 +95,31 @@ impl Tally {
                 row.present |= 1_u64.checked_shl(column).unwrap_or(0);
             }
         });
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn none_has_no_row() {
+        let mut table = [7];
+        table.update(NONE, |row| *row = 8);
+        assert_eq!((table, table.at(NONE)), ([7], 0));
+    }
+
+    #[test]
+    #[cfg_attr(debug_assertions, should_panic = "no row 1 in a table of 1")]
+    fn reading_a_missing_row_fails_in_debug_builds() {
+        assert_eq!([7].at(1), 0);
+    }
+
+    #[test]
+    #[cfg_attr(debug_assertions, should_panic = "no row 1 in a table of 1")]
+    fn updating_a_missing_row_fails_in_debug_builds() {
+        let mut table = [7];
+        table.update(1, |row| *row = 8);
+        assert_eq!(table, [7]);
     }
 }

@@ -175,6 +175,7 @@ impl<'j> Balancer<'j> {
                 ranks.update(at, |it| *it = next);
             }
         }
+        debug_assert_eq!(replicas.len(), count * topic.factor, "a missing replica would become broker 0");
         replicas
     }
 

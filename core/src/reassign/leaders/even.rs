@@ -142,8 +142,7 @@ impl<'a> Balancer<'a> {
         };
         let mut fixed: Vec<i128> = leaders.brokers.iter().map(|broker| broker.bytes).collect();
         let mut movable = vec![0; fixed.len()];
-        let topics = leaders.partitions.iter().map(|partition| partition.topic as usize + 1).max();
-        let mut topic_sizes = Tally::new(topics.unwrap_or(0));
+        let mut topic_sizes = Tally::new(leaders.by_topic.rows().len());
         let mut shares = Vec::with_capacity(leaders.partitions.len());
         for Partition { topic, size, leader, .. } in &leaders.partitions {
             let share = share(*leader, i128::from(*size)).unwrap_or(0);

@@ -67,14 +67,14 @@ pub(crate) fn fill(board: &mut Board, is_limited: bool) -> usize {
     let deferred = adopt(board, &whole);
     if deferred > 0 {
         let is_empty = board.moved.iter().all(ReplicaSet::is_empty);
-        top_up(board, if is_empty { Shortage::new } else { |_, _| Shortage::default() });
+        top_up(board, if is_empty { Shortage::new } else { |board, _| Shortage::none(board) });
     }
     blocked + deferred
 }
 
 /// Returns whether the disk of some taker has no room for the largest replica.
 fn is_nearly_full(board: &Board) -> bool {
-    let largest = board.partitions.at(0).size.into();
+    let largest = board.partitions.first().map_or(0, |partition| partition.size.into());
     board.takers.iter().flatten().any(|taker| board.nodes.at(*taker).disk.excess(largest) > 0)
 }
 

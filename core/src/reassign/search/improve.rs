@@ -114,7 +114,7 @@ impl<'b> Search<'b> {
 
     pub(crate) fn spread(&mut self) {
         self.similar = self.board.partitions.iter().map(|it| self.board.near_size(it.size.into())).collect();
-        let is_optional = self.board.replicas.at(0).home != NONE;
+        let is_optional = self.board.replicas.first().is_none_or(|replica| replica.home != NONE);
         if is_optional && self.board.topic_replicas.rows().len() > 1 {
             self.spread_by(Aim::Wander);
         }

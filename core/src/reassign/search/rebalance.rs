@@ -106,7 +106,7 @@ impl<'b> Rebalancer<'b> {
         if limits.bytes_only {
             return byte_moves;
         }
-        let median = self.board.partitions.at(index(self.board.partitions.len() / 2)).size;
+        let median = self.board.partitions.get(self.board.partitions.len() / 2).map_or(0, |it| it.size);
         let first_small = if limits.spread_topics { 0 } else { self.board.first_up_to(median.into()) };
         // The widest gaps close first, in case the budget ends.
         for gap in [8, 4] {

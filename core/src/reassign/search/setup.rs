@@ -206,7 +206,9 @@ impl Setup<'_> {
     fn write(&self, replicas: &[Replica], change: &mut Change<'_>) {
         let id = |replica: &Replica| self.judge.index().ids().at(replica.broker);
         if self.scope == Scope::Leaders {
-            change.promote(id(&replicas.at(0)));
+            if let Some(leader) = replicas.first() {
+                change.promote(id(leader));
+            }
             return;
         }
         for (slot, replica) in change.slots.iter_mut().zip(replicas) {
@@ -214,8 +216,10 @@ impl Setup<'_> {
             *slot = if is_new { Slot::New(Some(id(replica))) } else { Slot::Kept(id(replica)) };
         }
         // The preferred leader may have left its slot and come back in another.
-        if change.may_choose {
-            change.promote(change.now.target().at(0));
+        if change.may_choose
+            && let Some(&leader) = change.now.target().first()
+        {
+            change.promote(leader);
         }
     }
 }

@@ -23,10 +23,15 @@ struct Total {
 }
 
 /// The brokers that lack replicas, whatever their bytes.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct Shortage(Vec<bool>);
 
 impl Shortage {
+    /// Returns that no broker lacks replicas.
+    pub(super) fn none(board: &Board) -> Self {
+        Self(alloc::vec![false; board.nodes.len()])
+    }
+
     /// Compares the takers with the other brokers, both in their pod and in their rack of that pod.
     pub(super) fn new(board: &Board, counts: &[u32]) -> Self {
         let mut is_taker = alloc::vec![false; board.nodes.len()];
