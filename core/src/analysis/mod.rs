@@ -24,6 +24,7 @@ mod share;
 mod special_topics;
 mod storage;
 mod strays;
+pub(crate) mod tolerance;
 pub(crate) mod unknowns;
 mod what_if;
 

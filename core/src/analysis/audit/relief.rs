@@ -6,7 +6,10 @@
 use alloc::vec::Vec;
 
 use crate::{
-    analysis::{Condition, Judge, Ledger, Sizes},
+    analysis::{
+        Condition, Judge, Ledger, Sizes,
+        tolerance::{ABOVE_MEAN_PARTS, TYPICAL_REPLICA_PARTS},
+    },
     cluster::BrokerId,
     state::{ClusterState, PartitionState, TopicState, is_internal},
 };
@@ -46,24 +49,30 @@ impl Relief<'_> {
         let taker =
             |broker| Some(Taker { broker, count: i128::MAX, bytes: self.ledger.room(broker, limit)? });
         // `rebalance` leaves a broker alone that is barely above the mean of its pod.
-        let spare: i128 = peers().filter_map(|id| self.ledger.room(id, limit.saturating_sub(2))).sum();
+        let highest_mean = limit.saturating_sub(100_u32.div_ceil(ABOVE_MEAN_PARTS));
+        let spare: i128 = peers().filter_map(|id| self.ledger.room(id, highest_mean)).sum();
         let surplus = self.ledger.room(giver, limit).map_or(0, |room| -room);
         spare > 0
             && surplus > 0
             && is_peer(&giver)
-            && self.sheds(giver, (Burden::Bytes, surplus), peers().filter_map(taker).collect(), false)
+            && self.sheds(giver, Burden::Bytes, surplus, peers().filter_map(taker).collect(), false)
     }
 
     /// Returns whether the takers can take `surplus` from a broker, without breaking a rule or losing a rack.
     pub(super) fn sheds(
         &self,
         giver: BrokerId,
-        (burden, mut surplus): (Burden, i128),
+        burden: Burden,
+        mut surplus: i128,
         mut takers: Vec<Taker>,
         moves_internal: bool,
     ) -> bool {
         // `rebalance` does not shuffle tiny replicas.
-        let smallest = self.sizes.mean().filter(|_| burden == Burden::Bytes).map_or(0, |mean| mean / 8);
+        let smallest = if burden == Burden::Bytes {
+            self.sizes.mean().unwrap_or(0) / u64::from(TYPICAL_REPLICA_PARTS)
+        } else {
+            0
+        };
         for topic in self.current.topics.iter().filter(|topic| moves_internal || !is_internal(&topic.name)) {
             let is_held = |now: &&PartitionState| match burden {
                 Burden::Leaders => now.replicas.first() == Some(&giver),
@@ -73,13 +82,16 @@ impl Relief<'_> {
                 let size = if burden == Burden::Leaders { None } else { self.sizes.of(topic).partition(now) };
                 let Ok(set) = self.judge.set_for(&topic.name, now.partition) else { continue };
                 let bytes = i128::from(size.unwrap_or(0));
+                if bytes < smallest.into() {
+                    continue;
+                }
                 let open = takers.iter_mut().filter(|taker| {
                     taker.count > 0
                         && taker.bytes >= bytes
                         && self.suits(burden, set, now, giver, taker.broker)
                 });
                 let best = open.max_by_key(|it| if burden == Burden::Bytes { it.bytes } else { it.count });
-                let Some(taker) = best.filter(|_| bytes >= smallest.into()) else { continue };
+                let Some(taker) = best else { continue };
                 (taker.count, taker.bytes) = (taker.count - 1, taker.bytes - bytes);
                 surplus -= if burden == Burden::Bytes { bytes } else { 1 };
                 if surplus <= 0 {

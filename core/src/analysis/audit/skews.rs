@@ -83,7 +83,7 @@ impl Relief<'_> {
         let Portion { broker, count, fair } = skew.most;
         let burden = if skew.code == FindingCode::LeaderSkew { Burden::Leaders } else { Burden::Replicas };
         let surplus = i128::from(count) - (3 * i128::from(fair) - 1) / 2;
-        self.sheds(broker, (burden, surplus), self.takers(skew).collect(), moves_internal)
+        self.sheds(broker, burden, surplus, self.takers(skew).collect(), moves_internal)
     }
 
     /// Returns a broker's replica bytes as a percentage of its share by capacity, or `None` if some are unknown.

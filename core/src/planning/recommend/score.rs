@@ -26,12 +26,27 @@ const EXPOSURE_CAN_GROW: i128 = 10;
 /// A choice ranks last in its class if its fullest disk is over this percentage of that of the best pod of any size.
 const FULLEST_LIMIT_PERCENT: i128 = 119;
 
-/// What no score makes up for: a pod with most brokers, exposure over the limit, and a nearly full disk.
-pub(super) type Class = (bool, i128, bool);
+/// For `safety`, the use of today's fullest disk is divided into this many steps, within which disks count as equal.
+const FULLNESS_STEPS: i128 = 20;
+/// A pod is overloaded if its brokers have this many times the replicas of the others.
+const OVERLOAD_FACTOR: i128 = 2;
+
+/// The drawbacks that no score makes up for, the worst first. The least class is the best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Class {
+    pub(super) has_most_brokers: bool,
+    /// How far the exposure is over the limit.
+    pub(super) breach: i128,
+    pub(super) has_nearly_full_disk: bool,
+}
 
 impl Candidate {
     pub(super) fn class(&self, survey: &Survey) -> Class {
-        (2 * self.pod.len() > survey.nodes.len(), self.breach, self.excess(survey) > 0)
+        Class {
+            has_most_brokers: 2 * self.pod.len() > survey.nodes.len(),
+            breach: self.breach,
+            has_nearly_full_disk: self.excess(survey) > 0,
+        }
     }
 
     /// Returns the order of preference, best first. `lowest` is the lowest fullest disk among the best pods of each size.
@@ -45,8 +60,8 @@ impl Candidate {
     }
 
     /// Returns the order in which candidates are likely to work: room on the disks, and then the fewest bytes.
-    pub(super) fn safety(&self, survey: &Survey) -> (i128, i128, usize) {
-        (self.fullest * 20 / survey.fullest, self.cost, self.demand)
+    pub(super) fn safety(&self, survey: &Survey) -> impl Ord + use<> {
+        (self.fullest * FULLNESS_STEPS / survey.fullest, self.cost, self.demand)
     }
 
     /// Returns the sum of the costs, if the fullest disk ends at this level. Lower is better.
@@ -57,7 +72,7 @@ impl Candidate {
         let most_topics = i128::from(survey.most_topics);
         let drawbacks = [
             (NO_SPARE_BROKER, self.lacks_spare(survey)),
-            (OVERLOADED_POD, own > 2 * other),
+            (OVERLOADED_POD, own > OVERLOAD_FACTOR * other),
             (IDLE_POD, own * 100 < other * i128::from(IDLE_PERCENT)),
             (EXPOSURE_CAN_GROW, survey.lets_exposure_grow(demand)),
         ];

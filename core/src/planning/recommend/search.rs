@@ -210,12 +210,12 @@ impl Search<'_> {
             let parts = if tradeoff == Tradeoff::MostTopics { 10 } else { 3 };
             let is_alternative = |at: &usize| {
                 self.get(*at).zip(self.get(best)).is_some_and(|((new, _), (best, _))| {
-                    let ((is_most, breach, is_full), limit) = (new.class(survey), best.class(survey));
+                    let (class, limit) = (new.class(survey), best.class(survey));
                     (tradeoff == Tradeoff::SpareBroker
                         || new.score <= best.score + ALTERNATIVE_POINTS * POINT)
-                        && (tradeoff == Tradeoff::MostTopics || breach <= limit.1)
-                        && (!is_most || limit.0)
-                        && (!is_full || limit.2)
+                        && (tradeoff == Tradeoff::MostTopics || class.breach <= limit.breach)
+                        && (!class.has_most_brokers || limit.has_most_brokers)
+                        && (!class.has_nearly_full_disk || limit.has_nearly_full_disk)
                         && score(*at) < least - least.abs() / parts
                 })
             };

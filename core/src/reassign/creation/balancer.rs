@@ -15,6 +15,18 @@ use crate::{
     state::{TopicState, is_stopped_in_unknown_rack},
 };
 
+/// The bits of a seed that count, as in Kafka's placer.
+const SEED_MASK: u64 = (1 << 48) - 1;
+/// The random amounts for one partition reach this percentage of the range of the brokers' values. Over 100, any broker
+/// can win.
+const NOISE_PERCENT: u64 = 150;
+/// The number of random amounts that remain for a very large topic, so that ties still break at random.
+const MIN_NOISE: u64 = 2;
+/// A disk of median size gets at most this many of a topic's replicas in a round, however small another disk is.
+const MAX_REPLICAS_PER_ROUND: i128 = 4;
+/// The units of one leader, so that a random amount can be a fraction of it.
+const LEADER_UNITS: u64 = 1 << 10;
+
 /// The new partitions of one topic.
 pub(crate) struct NewPartitions<'a> {
     pub(crate) name: &'a str,
@@ -72,7 +84,7 @@ impl<'j> Balancer<'j> {
         drained: &'j [BrokerId],
         seed: i64,
     ) -> Self {
-        Self { load, candidates, drained, seed: seed.cast_unsigned() & ((1 << 48) - 1) }
+        Self { load, candidates, drained, seed: seed.cast_unsigned() & SEED_MASK }
     }
 
     /// Places a topic. Each set that it uses must have enough candidates, one of them live.
@@ -184,7 +196,7 @@ impl<'j> Balancer<'j> {
         let open = members.iter().filter(|id| self.objection(**id, topic.stated) == Objection::None);
         let mut shares: Vec<i128> = open.map(|id| self.load.disks.at(self.load.index(*id)).share).collect();
         shares.sort_unstable();
-        let median = shares.get(shares.len() / 2).map_or(0, |median| median / 4);
+        let median = shares.get(shares.len() / 2).map_or(0, |median| median / MAX_REPLICAS_PER_ROUND);
         shares.first().map_or(1, |least| median.max(*least))
     }
 
@@ -213,7 +225,6 @@ impl<'j> Balancer<'j> {
 
     /// Puts a leader first in each row, and brokers that are down last.
     fn order(&self, replicas: &mut [BrokerId], members: &[BrokerId], topic: &mut Placing<'_>) {
-        const SCALE: u64 = 1 << 10;
         let (judge, rows) = (self.load.judge, replicas.len() / topic.factor.max(1));
         let live: Vec<BrokerId> = members.iter().copied().filter(|id| judge.is_active(*id)).collect();
         let led = || live.iter().map(|id| u64::from(self.load.counts.of(*id).leaders));
@@ -223,7 +234,7 @@ impl<'j> Balancer<'j> {
             let candidate = Candidate {
                 is_drained: self.drained.contains(id),
                 of_topic: topic.counts.of(*id).leaders,
-                of_cluster: led * SCALE + topic.dice.below(spread(range * SCALE, rows)),
+                of_cluster: led * LEADER_UNITS + topic.dice.below(spread(range * LEADER_UNITS, rows)),
             };
             candidates.update(self.load.index(*id), |it| *it = Some(candidate));
         }
@@ -238,5 +249,5 @@ impl<'j> Balancer<'j> {
 
 /// Returns the bound of the random amounts for values that differ by `range`.
 fn spread(range: u64, partitions: usize) -> u64 {
-    range * 3 / 2 / partitions.max(1) as u64 + 2
+    range * NOISE_PERCENT / 100 / partitions.max(1) as u64 + MIN_NOISE
 }

@@ -17,6 +17,7 @@ use alloc::{
 use core::cmp::Reverse;
 
 use super::board::{Board, Hop, Span};
+use crate::analysis::tolerance::{ABOVE_MEAN_PARTS, BROKER_DATA_PARTS, TYPICAL_REPLICA_PARTS};
 use crate::reassign::{
     answer::BalanceStep,
     dense::{Index, Table as _, index},
@@ -26,10 +27,12 @@ use crate::reassign::{
 
 /// The mean load of a pod, and the loads between which a broker needs no move.
 const MEAN: i128 = EVEN as i128;
-const HIGHEST: i128 = MEAN + MEAN / 80;
+const HIGHEST: i128 = MEAN + MEAN / ABOVE_MEAN_PARTS as i128;
 const LOWEST: i128 = MEAN - MEAN / 20;
 /// Data moves only to a broker that is at least this much emptier.
 const MIN_GAP: i128 = MEAN / 100;
+/// A step copies less than this many bytes for each byte by which it lowers the fuller broker.
+const MAX_COPIED_PER_RELIEF: i128 = 8;
 /// The takers per rack, the takers in all, and the replicas on either side of the ideal size that a move is chosen from.
 const TAKERS_PER_RACK: usize = 3;
 const TAKERS: usize = 12;
@@ -211,7 +214,9 @@ impl<'b> Rebalancer<'b> {
                 // Shuffling tiny replicas around one that is too large to move would take many moves for nothing.
                 let typical = effect.peak.0 / i128::from(board.nodes.at(giver).replicas.max(1));
                 let copied = board.level(giver) - board.nodes.at(giver).disk.level(-size);
-                if effect.unevenness < 0 && relief > (typical / 8).min(effect.peak.0 / 200).max(copied / 8) {
+                let tiny = (typical / i128::from(TYPICAL_REPLICA_PARTS))
+                    .min(effect.peak.0 / i128::from(BROKER_DATA_PARTS));
+                if effect.unevenness < 0 && relief > tiny.max(copied / MAX_COPIED_PER_RELIEF) {
                     let rank = (board.replicas.at(replica).is_kept_leader, size > 2 * needed);
                     steps.push((rank, effect.unevenness, replica, to, step));
                 }

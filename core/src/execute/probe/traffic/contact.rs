@@ -18,10 +18,19 @@ use crate::{
     execute::probe::trial::{Phase, Trial},
 };
 
-/// How long the first contact of a flow stays open at least, and the readings in which the flow must use the broker.
-const FIRST: (u64, u64) = (20_000, 3);
-/// The same for the other brokers, which have the same build.
-const LATER: (u64, u64) = (6_000, 2);
+/// What it takes for a contact to close.
+#[derive(Clone, Copy)]
+struct Proof {
+    /// How long the contact stays open at least.
+    millis: u64,
+    /// The readings in which the flow must use the broker.
+    uses: u64,
+}
+
+/// The proof for the first broker that a flow meets.
+const FIRST: Proof = Proof { millis: 20_000, uses: 3 };
+/// The proof for the other brokers, which have the same build.
+const LATER: Proof = Proof { millis: 6_000, uses: 2 };
 /// A broker may serve clients this much earlier than a driver notices.
 const NOTICE_MILLIS: u64 = 6_000;
 /// A partition that is too quiet to judge is given the time of this many records.
@@ -92,7 +101,7 @@ impl Contact {
     }
 
     pub(super) const fn is_used(&self) -> bool {
-        self.uses >= LATER.1
+        self.uses >= LATER.uses
     }
 }
 
@@ -102,8 +111,10 @@ impl Contacts {
     pub(super) fn take(
         &mut self,
         served: &[Served<'_>],
-        (flow, pulse): (&mut Flow, &Pulse),
-        (period, is_steady): (u64, bool),
+        flow: &mut Flow,
+        pulse: &Pulse,
+        period: u64,
+        is_steady: bool,
         trial: Trial<'_>,
     ) {
         let (now, is_running) = (trial.now, pulse.ran == Some(trial.now));
@@ -118,7 +129,7 @@ impl Contacts {
         for (broker, own) in by_broker {
             let Some(busiest) = own.iter().rev().max_by_key(|it| it.base.records) else { continue };
             let contact = self.0.entry(broker).or_insert_with(|| Contact::new(busiest, trial));
-            let (grace, needed) = if flow.passed.is_empty() { FIRST } else { LATER };
+            let proof = if flow.passed.is_empty() { FIRST } else { LATER };
             let (pause, longest) = (flow.pause_millis(), flow.possible_pause_millis());
             contact.is_judged = own.iter().any(|it| it.base.is_judged());
             contact.uses = contact.uses.saturating_add(own.iter().map(|it| it.uses).max().unwrap_or(0));
@@ -136,7 +147,7 @@ impl Contacts {
                 }
                 continue;
             }
-            let after = |millis: u64| contact.latest.saturating_add(grace).saturating_add(millis);
+            let after = |millis: u64| contact.latest.saturating_add(proof.millis).saturating_add(millis);
             let time_of = |uses: u64, records: u64| period.saturating_mul(uses).checked_div(records);
             let expected = own.iter().filter_map(|it| it.base.expected()).max().filter(|_| is_steady);
             let due = time_of(STEADY_USES, expected.unwrap_or(0))
@@ -148,7 +159,8 @@ impl Contacts {
             };
             let is_expired = !contact.is_judged && now >= after(quiet.unwrap_or(0));
             let written = own.iter().filter_map(|it| it.seen.written).min().unwrap_or(0);
-            let is_proven = contact.uses >= needed && now >= after(0).max(written.saturating_add(grace));
+            let is_proven =
+                contact.uses >= proof.uses && now >= after(0).max(written.saturating_add(proof.millis));
             contact.due = due;
             if is_running && (is_proven || is_expired) {
                 self.0.remove(&broker);
@@ -164,5 +176,5 @@ impl Contacts {
 
 /// Returns the uses that a commit at `offset` shows: all that are needed if it covers records of the new build.
 pub(super) fn uses_of_commit(seen: &Seen, offset: u64) -> u64 {
-    if seen.met.is_some_and(|met| offset >= met.saturating_add(FIRST.1)) { FIRST.1 } else { 1 }
+    if seen.met.is_some_and(|met| offset >= met.saturating_add(FIRST.uses)) { FIRST.uses } else { 1 }
 }

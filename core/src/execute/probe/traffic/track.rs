@@ -104,7 +104,7 @@ impl Track {
         if let Some(TopicBaseline { partitions, writes: Some(flow), .. }) = base {
             let uses = |_, seen: &Seen| Some((seen.grown > 0 && seen.written.is_some()).into());
             let served = served(&self.partitions, partitions, uses);
-            contacts.take(&served, (flow, pulse), (period, !self.writes.erratic), trial);
+            contacts.take(&served, flow, pulse, period, !self.writes.erratic, trial);
         }
     }
 
@@ -143,7 +143,7 @@ impl Track {
                     0
                 })
             });
-            contacts.take(&served, (flow, pulse), (period, !self.writes.erratic), trial);
+            contacts.take(&served, flow, pulse, period, !self.writes.erratic, trial);
         }
     }
 
