@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import io
 import json
+import re
 import shutil
 import subprocess
 import tarfile
@@ -102,3 +103,10 @@ def test_licences_are_those_of_all_that_is_installed() -> None:
 def test_every_licence_of_an_expression_must_be_allowed() -> None:
     assert release.is_allowed(release.installed_with(["prometheus-client"])["prometheus-client"])
     assert not any(map(release.is_allowed, ("MIT AND GPL-3.0-only", "MIT OR GPL-3.0-only", "none named")))
+
+
+def test_every_workflow_runs_make_on_a_node_that_the_live_tests_accept():
+    root = Path(__file__).parents[1]
+    needed = int(re.search(r"nodejs>=(\d+)", (root / "tools/node-current").read_text())[1])
+    workflows = "".join(path.read_text() for path in (root / ".github/workflows").glob("*.yml"))
+    assert min(map(int, re.findall(r"node-version: (\d+)", workflows))) >= needed

@@ -31,13 +31,13 @@ jobs:
       - uses: actions/setup-python@v6
         with: { python-version: "3.11" }
       - uses: actions/setup-node@v5
-        with: { node-version: 20, package-manager-cache: false }
+        with: { node-version: 22, package-manager-cache: false }
       - run: rustup toolchain install --no-self-update
       - run: |
           sudo apt-get update -q
           sudo apt-get install -q -y --no-install-recommends musl gcc-mingw-w64-x86-64-win32
       - run: make release-check
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with: { name: packages, path: dist/publish, if-no-files-found: error }
 
   # Each job below skips what is already published, so it can be run again after a partial upload.
@@ -48,7 +48,7 @@ jobs:
     environment: release
     permissions: { id-token: write }
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with: { name: packages }
       - uses: pypa/gh-action-pypi-publish@release/v1
         with: { packages-dir: pypi, skip-existing: true }
@@ -60,7 +60,7 @@ jobs:
     environment: release
     permissions: { id-token: write }
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with: { name: packages }
       # Trusted publishing needs npm 11.5.1, which Node 24 includes.
       - uses: actions/setup-node@v5
