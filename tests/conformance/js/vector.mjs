@@ -10,11 +10,11 @@ const CODES = {
   IllegalStateException: "CONFLICTING_POD_RULES",
 };
 
-/** JSON of a file. Numbers of more digits than JSON.parse is sure of become text, but for what looks like one inside a text. */
+/** Parses JSON. An integer that a number cannot hold exactly becomes a string. */
 export const parse = (text) =>
   JSON.parse(
     text.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\d.])-?\d{16,}(?![\d.])/g, (all) =>
-      all[0] === '"' ? all : `"${all}"`,
+      all[0] === '"' || Number.isSafeInteger(Number(all)) ? all : `"${all}"`,
     ),
   );
 
