@@ -10,13 +10,11 @@ use pyo3::{
     types::{PyString, PyType},
 };
 use serde::Serialize;
-use std::sync::Arc;
 
 use crate::{
     answer::{Recorded, taped},
     convert::value_of,
     errors::guarded,
-    placed::Placed,
     placement::Placement,
     tape::Tape,
 };
@@ -70,18 +68,14 @@ pub(crate) fn plan_json(py: Python<'_>, plan: &Bound<'_, PyAny>) -> PyResult<Str
 /// Places topics. The request is the JSON form as Python objects: see `podstripe.place`.
 #[pyfunction]
 pub(crate) fn place(py: Python<'_>, request: &Bound<'_, PyAny>) -> PyResult<Placement> {
-    placed(py, value_of(request)?)
+    let request = value_of(request)?;
+    guarded(py, move || api::place_input(&request)).map(Placement::new)
 }
 
 /// Places topics from a request in JSON text.
 #[pyfunction]
-pub(crate) fn place_json(py: Python<'_>, request: &str) -> PyResult<Placement> {
-    placed(py, guarded(py, || Value::from_json("request", request))?)
-}
-
-fn placed(py: Python<'_>, request: Value) -> PyResult<Placement> {
-    let answer = guarded(py, || api::place_input(&request))?;
-    Ok(Placement::new(Arc::new(Placed { method: None, request, answer })))
+pub(crate) fn place_text(py: Python<'_>, request: &str) -> PyResult<Placement> {
+    guarded(py, || api::place_input(&Value::from_json("request", request)?)).map(Placement::new)
 }
 
 /// Takes the answers of core's calls.

@@ -5,12 +5,12 @@
 mod answer;
 mod call;
 mod convert;
+mod deprecated;
 mod errors;
 mod files;
 mod model;
 mod names;
 mod partitioner;
-mod placed;
 mod placement;
 mod replay;
 mod replicas;
@@ -24,13 +24,15 @@ mod _native {
     #[pymodule_export]
     use crate::answer::Rows;
     #[pymodule_export]
-    use crate::call::{AnswerJson, call, place, place_json, plan_json};
+    use crate::call::{AnswerJson, call, place, place_text, plan_json};
+    #[pymodule_export]
+    use crate::deprecated::place_json;
     #[pymodule_export]
     use crate::model::Model;
     #[pymodule_export]
     use crate::partitioner::Partitioner;
     #[pymodule_export]
-    use crate::placement::{Placement, TopicPlacement, topic_at};
+    use crate::placement::{Placement, TopicPlacement, restore_placement, topic_at};
     #[pymodule_export]
     use crate::replicas::Replicas;
     #[pymodule_export]

@@ -2,16 +2,12 @@
 
 use podstripe::api::ClusterModel;
 use pyo3::prelude::*;
-use std::sync::Arc;
 
-use crate::{
-    answer::object_of, call::call_on, convert::value_of, errors::guarded, placed::Placed,
-    placement::Placement,
-};
+use crate::{answer::object_of, call::call_on, convert::value_of, errors::guarded, placement::Placement};
 
 /// A cluster that has been parsed. It never changes, so threads may share it.
 #[pyclass(frozen, module = "podstripe._native")]
-pub(crate) struct Model(Arc<ClusterModel<'static>>);
+pub(crate) struct Model(ClusterModel<'static>);
 
 #[pymethods]
 impl Model {
@@ -19,7 +15,7 @@ impl Model {
     #[new]
     fn new(py: Python<'_>, request: &Bound<'_, PyAny>) -> PyResult<Self> {
         let request = value_of(request)?;
-        guarded(py, move || ClusterModel::from_value(&request)).map(|model| Self(model.into()))
+        guarded(py, move || ClusterModel::from_value(&request)).map(Self)
     }
 
     /// Calls a core function by name, with this cluster's facts as the defaults of its request.
@@ -37,20 +33,13 @@ impl Model {
     /// Returns the cluster that `after` or `adopt` derives.
     fn derive(&self, py: Python<'_>, name: &str, argument: &Bound<'_, PyAny>) -> PyResult<Self> {
         let argument = value_of(argument)?;
-        guarded(py, move || self.0.derive(name, &argument)).map(|model| Self(model.into()))
+        guarded(py, move || self.0.derive(name, &argument)).map(Self)
     }
 
     /// Runs `place` or `addPartitions`.
-    fn place(&self, py: Python<'_>, name: String, request: &Bound<'_, PyAny>) -> PyResult<Placement> {
+    fn place(&self, py: Python<'_>, name: &str, request: &Bound<'_, PyAny>) -> PyResult<Placement> {
         let request = value_of(request)?;
-        guarded(py, move || {
-            let answer = self.0.place_value(&name, &request)?;
-            Ok(Placement::new(Arc::new(Placed {
-                method: Some((Arc::clone(&self.0), name)),
-                request,
-                answer,
-            })))
-        })
+        guarded(py, move || self.0.place_value(name, &request)).map(Placement::new)
     }
 
     /// Returns the topics, or `None` if no input lists them.

@@ -1,6 +1,6 @@
 //! The result of `place`.
 
-use podstripe::{api, value::ToJson as _};
+use podstripe::api;
 use pyo3::{
     exceptions::PyKeyError,
     prelude::*,
@@ -12,9 +12,14 @@ use std::sync::Arc;
 use crate::{
     answer::{Yielder, object_of},
     errors::{exception, guarded},
-    placed::Placed,
     replicas::Replicas,
 };
+
+/// Restores a copied or pickled placement.
+#[pyfunction]
+pub(crate) fn restore_placement(py: Python<'_>, version: u32, text: &str) -> PyResult<Placement> {
+    guarded(py, || api::Placement::from_stored(version, text)).map(Placement::new)
+}
 
 /// Returns the topic at an index in the request. Used to copy and unpickle topics.
 #[pyfunction]
@@ -25,7 +30,7 @@ pub(crate) fn topic_at(placement: &Placement, at: usize) -> TopicPlacement {
 /// The result of `place`. Attributes are computed on first access and cached.
 #[pyclass(frozen, module = "podstripe")]
 pub(crate) struct Placement {
-    placed: Arc<Placed>,
+    placed: Arc<api::Placement>,
     topics: Kept,
     errors: Kept,
     warnings: Kept,
@@ -33,13 +38,13 @@ pub(crate) struct Placement {
 }
 
 impl Placement {
-    pub(crate) fn new(placed: Arc<Placed>) -> Self {
+    pub(crate) fn new(placed: api::Placement) -> Self {
         let (topics, errors, warnings, load) = (Kept::new(), Kept::new(), Kept::new(), Kept::new());
-        Self { placed, topics, errors, warnings, load }
+        Self { placed: placed.into(), topics, errors, warnings, load }
     }
 
     fn answer(&self) -> &api::Placement {
-        &self.placed.answer
+        &self.placed
     }
 }
 
@@ -207,23 +212,10 @@ impl Placement {
         self.answer().seed.unwrap_or_default()
     }
 
-    /// Rebuilds copies and pickles from the request, which includes the seed.
-    fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<(Bound<'py, PyAny>, Bound<'py, PyTuple>)> {
-        let request = guarded(py, || Ok(self.placed.request.to_json()))?;
-        let Some((cluster, name)) = &self.placed.method else {
-            return Ok((
-                py.import("podstripe._native")?.getattr("place_json")?,
-                PyTuple::new(py, [request])?,
-            ));
-        };
-        let snapshot = guarded(py, || {
-            // Unless the load matters, a small part of the cluster gives the same result.
-            let part = cluster.for_placing(self.answer().topics.iter().map(|topic| topic.name.as_str()));
-            let is_same = part.place_value(name, &self.placed.request).is_ok_and(|it| it == *self.answer());
-            Ok(if is_same { &part } else { cluster }.to_exact_json())
-        })?;
-        let arguments = PyTuple::new(py, [&snapshot, name, &request])?;
-        Ok((py.import("podstripe._place")?.getattr("place_again")?, arguments))
+    /// Copies and pickles hold the result, so that no later release changes it.
+    fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<(Bound<'py, PyAny>, (u32, String))> {
+        let restore = py.import("podstripe._native")?.getattr("restore_placement")?;
+        Ok((restore, (api::Placement::STORED_VERSION, guarded(py, || self.answer().to_stored())?)))
     }
 
     fn __repr__(&self) -> String {
@@ -235,7 +227,7 @@ impl Placement {
 /// The replicas of one topic's new partitions.
 #[pyclass(frozen, module = "podstripe")]
 pub(crate) struct TopicPlacement {
-    placed: Arc<Placed>,
+    placed: Arc<api::Placement>,
     at: usize,
     replicas: Kept,
     specs: Kept,
@@ -243,14 +235,14 @@ pub(crate) struct TopicPlacement {
 }
 
 impl TopicPlacement {
-    pub(crate) fn new(placed: &Arc<Placed>, at: usize) -> Self {
+    pub(crate) fn new(placed: &Arc<api::Placement>, at: usize) -> Self {
         let placed = Arc::clone(placed);
         Self { placed, at, replicas: Kept::new(), specs: Kept::new(), exposure: Kept::new() }
     }
 
     fn topic(&self) -> PyResult<(&str, &api::TopicPlacement)> {
         // Made only for topics that are there and were placed.
-        let topic = self.placed.answer.topics.get(self.at);
+        let topic = self.placed.topics.get(self.at);
         topic
             .and_then(|topic| Some((topic.name.as_str(), topic.outcome.as_ref().ok()?)))
             .ok_or_else(|| PyKeyError::new_err(self.at))
@@ -329,9 +321,9 @@ impl TopicPlacement {
     fn specs<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         self.specs.get(py, || {
             let (class, mut yielder) = (py.import("podstripe")?.getattr("Spec")?, Yielder::default());
-            let sets = self.placed.answer.eligible.iter().map(|set| PyTuple::new(py, &set.brokers));
+            let sets = self.placed.eligible.iter().map(|set| PyTuple::new(py, &set.brokers));
             let sets = sets.collect::<PyResult<Vec<_>>>()?;
-            let specs = self.placed.answer.specs(self.topic()?.1).map(|spec| {
+            let specs = self.placed.specs(self.topic()?.1).map(|spec| {
                 yielder.take(py)?;
                 class.call1((spec.start, spec.count, spec.pod, sets.get(spec.eligible)))
             });
@@ -343,7 +335,7 @@ impl TopicPlacement {
     #[getter]
     fn exposure<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         let placed = self.topic()?.1;
-        self.exposure.get(py, || object_of(py, || self.placed.answer.exposure(placed)))
+        self.exposure.get(py, || object_of(py, || self.placed.exposure(placed)))
     }
 
     fn __eq__(&self, other: &Self) -> PyResult<bool> {
@@ -356,7 +348,7 @@ impl TopicPlacement {
 
     fn __reduce__<'py>(&self, py: Python<'py>) -> PyResult<(Bound<'py, PyAny>, (Placement, usize))> {
         let topic_at = py.import("podstripe._native")?.getattr("topic_at")?;
-        Ok((topic_at, (Placement::new(Arc::clone(&self.placed)), self.at)))
+        Ok((topic_at, (Placement::new(self.placed.only_topic(self.at)), 0)))
     }
 
     fn __repr__(&self) -> PyResult<String> {

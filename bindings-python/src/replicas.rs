@@ -1,5 +1,6 @@
 //! A topic's replicas as a buffer of 32-bit integers, shared with whoever asks.
 
+use podstripe::api;
 use pyo3::{
     exceptions::{PyBufferError, PyValueError},
     ffi,
@@ -12,8 +13,6 @@ use std::{
     sync::Arc,
 };
 
-use crate::placed::Placed;
-
 /// The callable and arguments that pickle uses to rebuild an object.
 type Reduced<'py> = (Bound<'py, PyAny>, (Py<PyAny>, &'static str));
 
@@ -23,7 +22,7 @@ type Reduced<'py> = (Bound<'py, PyAny>, (Py<PyAny>, &'static str));
 /// `(partitions, replication_factor)` for one row per partition.
 #[pyclass(frozen, module = "podstripe", sequence)]
 pub(crate) struct Replicas {
-    placed: Arc<Placed>,
+    placed: Arc<api::Placement>,
     at: usize,
     /// The `TopicPlacement` from which copies and pickles are rebuilt.
     topic: Py<PyAny>,
@@ -35,14 +34,14 @@ pub(crate) struct Replicas {
 const ITEM: isize = size_of::<i32>().cast_signed();
 
 impl Replicas {
-    pub(crate) fn new(placed: Arc<Placed>, at: usize, topic: Py<PyAny>) -> Self {
+    pub(crate) fn new(placed: Arc<api::Placement>, at: usize, topic: Py<PyAny>) -> Self {
         let mut made = Self { placed, at, topic, shape: [0], strides: [ITEM] };
         made.shape = [made.ids().len().cast_signed()];
         made
     }
 
     fn ids(&self) -> &[i32] {
-        let topics = &self.placed.answer.topics;
+        let topics = &self.placed.topics;
         topics
             .get(self.at)
             .and_then(|topic| topic.outcome.as_ref().ok())

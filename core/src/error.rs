@@ -119,18 +119,18 @@ impl ErrorCode {
 
 /// The error returned by a failed call. A failed call has no partial effects.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Error(Box<Body>);
+pub struct Error(pub(crate) Box<Body>);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Body {
-    code: ErrorCode,
-    message: Sentence,
-    field: Option<Sentence>,
-    value: Option<String>,
-    topic: Option<String>,
-    needs: Option<&'static str>,
-    pods: Vec<String>,
-    numbers: Vec<(&'static str, i64)>,
+pub(crate) struct Body {
+    pub(crate) code: ErrorCode,
+    pub(crate) message: Sentence,
+    pub(crate) field: Option<Sentence>,
+    pub(crate) value: Option<String>,
+    pub(crate) topic: Option<String>,
+    pub(crate) needs: Option<&'static str>,
+    pub(crate) pods: Vec<String>,
+    pub(crate) numbers: Vec<(&'static str, i64)>,
 }
 
 impl Error {

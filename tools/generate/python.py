@@ -62,9 +62,9 @@ BASES = {
 OTHER_NAMES = {
     "_clients": ["TopicPartition"],
     "_cluster": ["Cluster"],
-    "_native": ["Placement", "Replicas", "TopicPlacement", "place_json"],
+    "_native": ["Placement", "Replicas", "TopicPlacement"],
     "_partitioner": ["Partitioner", "partitioner"],
-    "_place": ["place_request"],
+    "_place": ["place_json", "place_request"],
     "_records": ["records"],
     "_results.explanation": ["FailedTopic"],
     "_types": ["UNKNOWN", "Counts"],
@@ -75,6 +75,7 @@ from dataclasses import dataclass, field
 from typing import Any, Literal
 from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._mixins import WithPlan, _Fraction, _PlanExports, _SnakeCaseCall, _WithProposed
+from .._pickles import with_added_fields
 from .._types import UNKNOWN, Broker, Counts, Exemptions, Group, Rule, Unknown
 """
 
@@ -162,7 +163,7 @@ def _class(core: Core, name: str) -> str:
     body = "".join(line for _, line in sorted(fields, key=lambda each: each[0]))
     is_result = name in (*map(target, core.calls.values()), "ClusterSummary")
     bases = ", ".join(filter(None, (BASES.get(name), "Answer" * is_result)))
-    decorators = "@with_rows\n" * (": Rows[" in body)
+    decorators = "@with_added_fields\n" + "@with_rows\n" * (": Rows[" in body)
     decorators += f"@dataclass(frozen=True{', repr=False' if is_result else ', slots=True'})\n"
     return f"{decorators}class {name}({bases}):\n{_docstring(node, '    ')}\n{body}\n"
 

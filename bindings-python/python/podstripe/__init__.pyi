@@ -69,19 +69,14 @@ from ._errors import (
     UnexpectedFormatError as UnexpectedFormatError,
     UnknownTopicOrPartitionError as UnknownTopicOrPartitionError,
 )
-from ._native import (
-    Placement as Placement,
-    Replicas as Replicas,
-    TopicPlacement as TopicPlacement,
-    place_json as place_json,
-)
+from ._native import Placement as Placement, Replicas as Replicas, TopicPlacement as TopicPlacement
 from ._partitioner import (
     Partitioner as Partitioner,
     key_growth as key_growth,
     partition_for as partition_for,
     partitioner as partitioner,
 )
-from ._place import place_request as place_request
+from ._place import place_json as place_json, place_request as place_request
 from ._read import read_brokers as read_brokers, read_metadata as read_metadata
 from ._records import records as records
 from ._replication import (

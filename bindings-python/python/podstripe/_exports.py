@@ -249,7 +249,7 @@ HOMES = {
     "partition_for": "_partitioner",
     "partitioner": "_partitioner",
     "place": "_calls",
-    "place_json": "_native",
+    "place_json": "_place",
     "place_request": "_place",
     "preflight": "_calls",
     "probe_step": "_calls",

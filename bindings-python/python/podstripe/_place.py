@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import os
 from collections.abc import Mapping
 from typing import Any
@@ -23,6 +22,11 @@ def place_request(request: Mapping[str, Any]) -> _native.Placement:
     return _native.place(request)
 
 
+def place_json(request: str) -> _native.Placement:
+    """Place topics from a request in JSON text."""
+    return _native.place_text(request)
+
+
 def place_again(snapshot: str, method: str, request: str) -> _native.Placement:
-    """Restores a pickled result of a cluster's method."""
-    return _native.Model({"inputs": [snapshot]}).place(method, json.loads(request))
+    """Loads a placement that version 0.4 or earlier has pickled. Those pickles refer to this function by its name."""
+    return _native.place_json(request, method, snapshot)

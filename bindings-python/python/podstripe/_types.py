@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any, Final, Literal
 
 from ._ids import IdsLike
+from ._pickles import with_added_fields
 
 Counts = dict[str, int]
 """The number of findings, by severity."""
@@ -26,6 +27,7 @@ UNKNOWN: Final[Literal[Unknown.UNKNOWN]] = Unknown.UNKNOWN
 """An unspecified value. `rack=None` means no rack; `rack=UNKNOWN` means the rack is not known."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Broker:
     """A broker. As in Kafka, `""` is a valid rack or pod name; `None` means no rack or pod."""
@@ -38,6 +40,7 @@ class Broker:
     cordoned: bool = False
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Topic:
     """A topic to place. To add partitions, set `start_partition` to the current count, and either `partitions` to the
@@ -54,6 +57,7 @@ class Topic:
     expected_bytes: int | None = None
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Exemptions:
     """Topics that stay entirely out of a rule's pod: by name, by prefix, and Kafka's internal topics."""
@@ -63,6 +67,7 @@ class Exemptions:
     internal: bool | None = None
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Canary:
     """The canary rule: every `interval`th partition of each topic goes to the pod, all others stay out of it."""
@@ -72,6 +77,7 @@ class Canary:
     exempt: Exemptions | Mapping[str, Any] | None = None
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Rule:
     """An isolation rule: exactly one of `interval`, `ranges` (first, end) and `partitions`."""
@@ -83,6 +89,7 @@ class Rule:
     exempt: Exemptions | Mapping[str, Any] | None = None
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Spec:
     """Consecutive partitions that were placed together over one set of brokers."""
@@ -93,6 +100,7 @@ class Spec:
     eligible_brokers: tuple[int, ...]
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Group:
     """A group and its subscribed topics. `type` is "consumer", "share", "streams" or "classic"; `client_rack` is
@@ -104,6 +112,7 @@ class Group:
     client_rack: bool | None = None
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Member:
     """A consumer group member. `topics` defaults to all topics; `partitions` is its current assignment, by topic.
@@ -119,6 +128,7 @@ class Member:
     generation: int | None = None
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class PartitionLog:
     """A partition's log on its leader: offsets, bytes, and bytes per second.

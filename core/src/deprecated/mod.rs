@@ -1,4 +1,4 @@
-//! Aliases for the names of earlier releases. Each submodule is re-exported by the public module of the same name.
+//! What the programs and files of earlier releases need. Aliases are re-exported by the public module of the same name.
 //!
 //! `CHANGELOG.md` lists the changes that an alias cannot cover.
 
@@ -13,5 +13,7 @@ macro_rules! renamed {
 
 pub(crate) mod analysis;
 pub(crate) mod api;
+#[cfg(not(target_arch = "wasm32"))]
+mod balance;
 pub(crate) mod formats;
 pub(crate) mod reports;

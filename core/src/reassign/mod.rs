@@ -76,7 +76,7 @@ pub use batches::{
     limits::{BatchLimits, Turn},
     split::{Batch, batches},
 };
-pub(crate) use creation::{Balancer, ClusterLoad, NewPartitions};
+pub(crate) use creation::{BalanceFn, BalanceRequest, Balanced, NewPartitions, balance};
 pub use election::{Elected, Election, election};
 pub use goal::{Goal, Limits};
 pub use rollback::{Rollback, rollback};

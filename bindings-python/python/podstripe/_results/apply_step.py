@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
     BrokerDisk,
@@ -20,6 +21,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class ApplyStep(Answer):
@@ -60,6 +62,7 @@ class ApplyStep(Answer):
     change."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class ApplyProgress:
@@ -84,6 +87,7 @@ class ApplyProgress:
     """Up to three moves in progress: first those that make no progress, then those with the most bytes left."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class MoveProgress:
     """The progress of one move."""

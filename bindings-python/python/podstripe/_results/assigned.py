@@ -4,12 +4,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .common import (
     Note,
     Share,
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Assigned(Answer):
@@ -25,6 +27,7 @@ class Assigned(Answer):
     """Notes about the result."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class AssignedMember:
     """A member and its partitions."""
@@ -43,6 +46,7 @@ class AssignedMember:
     """The partitions, by topic."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ClientRadius:
     """The blast radius of a faulty canary client build, for producers and consumers."""
@@ -53,6 +57,7 @@ class ClientRadius:
     """The impact if canary consumers fail to process records."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ClientReach:
     """The partitions, keys and members affected by faulty clients."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
     BrokerLoad,
@@ -18,6 +19,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Audit(Answer):
@@ -48,6 +50,7 @@ class Audit(Answer):
     """Notes about the input."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Isolation:
     """Compliance with the isolation rules."""
@@ -65,6 +68,7 @@ class Isolation:
     in effect, a broker with replicas has no pod, or the input may lack partitions."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Health:
     """Partition counts by state. A count is `None` if the input lacks the data for it."""
@@ -88,6 +92,7 @@ class Health:
     """Number of partitions being reassigned."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class RackSpread:
     """The spread of partitions across racks."""
@@ -98,6 +103,7 @@ class RackSpread:
     """Number of partitions that span fewer racks than they could, or `None` if none was checked."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class SetBalance:
     """The load balance within one set of eligible brokers."""
@@ -114,6 +120,7 @@ class SetBalance:
     """Replicas per broker."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Extent:
     """The minimum and maximum load per broker. Ties go to the lowest broker id."""

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._mixins import WithPlan
+from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
     BrokerDisk,
@@ -19,6 +20,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Batches(Answer):
@@ -42,6 +44,7 @@ class Batches(Answer):
     """The data and disk use of each broker that reported its log directories."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Batch(WithPlan):
     """One part of a plan."""

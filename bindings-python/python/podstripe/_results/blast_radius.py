@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .common import (
     Note,
     Share,
@@ -15,6 +16,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class BlastRadius(Answer):
@@ -44,6 +46,7 @@ class BlastRadius(Answer):
     """What the selected brokers affect through coordinators and the quorum, or `None` if none were selected."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class FailingSet:
     """The brokers assumed to fail."""
@@ -56,6 +59,7 @@ class FailingSet:
     """The brokers, sorted by id."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Radius:
     """The blast radius of a set of brokers. Shares are relative to all partitions unless stated otherwise."""
@@ -94,6 +98,7 @@ class Radius:
     """Size in bytes of all replicas in the cluster, or `None` if no sizes are given."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class SetRadius(Radius):
     """The blast radius of a pod or rack. Shares are relative to all partitions unless stated otherwise."""
@@ -104,6 +109,7 @@ class SetRadius(Radius):
     """The brokers, sorted by id."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class TouchedTopic:
     """A topic with a replica on the failing brokers."""
@@ -118,6 +124,7 @@ class TouchedTopic:
     """Number of partitions in the topic."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class TopicConditions:
     """The health of a topic's partitions, as parallel lists with one entry per partition."""
@@ -136,6 +143,7 @@ class TopicConditions:
     """Whether a selected broker leads each partition."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class GroupCoordinator:
     """The coordinator of a group."""
@@ -150,6 +158,7 @@ class GroupCoordinator:
     """The coordinator's pod, or `None` if it has none or is unknown."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class IndirectReach:
     """What failing brokers affect through coordinators and the controller quorum."""
@@ -166,6 +175,7 @@ class IndirectReach:
     """The controller quorum, or `None` if its voters are unknown."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class CoordinatorReach:
     """The effect on the coordinators of one internal topic. The shares do not overlap."""
@@ -178,6 +188,7 @@ class CoordinatorReach:
     """Coordinators whose partition is already offline or below min ISR."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class GroupReach:
     """The effect on the known groups. Each list is sorted by id."""
@@ -192,6 +203,7 @@ class GroupReach:
     """Groups that already cannot commit."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class QuorumReach:
     """The effect on the controller quorum."""

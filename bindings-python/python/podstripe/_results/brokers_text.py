@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .._types import Broker
 from .common import (
     Note,
@@ -11,6 +12,7 @@ from .common import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class BrokersText(Answer):

@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._mixins import _Fraction, _PlanExports, _SnakeCaseCall
+from .._pickles import with_added_fields
 from .._types import UNKNOWN, Rule, Unknown
 from .enums import (
     ActionKind,
@@ -20,6 +21,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Exposure:
     """A topic's exposure to a pod."""
@@ -37,6 +39,7 @@ class Exposure:
     topic."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class PlacementWarning:
     """A warning about a placement."""
@@ -53,6 +56,7 @@ class PlacementWarning:
     """The affected brokers."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class BrokerLoad:
     """The load on one broker."""
@@ -71,6 +75,7 @@ class BrokerLoad:
     """Number of partitions that the broker currently leads, or `None` if leaders are unknown."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class BrokerDisk:
     """The data and disk use of one broker, before and after a plan."""
@@ -97,6 +102,7 @@ class BrokerDisk:
     """`percent_after` as a number."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class PlacementBalance:
@@ -111,6 +117,7 @@ class PlacementBalance:
     """The disk use of each broker that reported its log directories. It grows only by the bytes that topics expect."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class ExistingTopic:
@@ -122,6 +129,7 @@ class ExistingTopic:
     """The differences from the file that the placement does not remove."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class TopicDifference:
     """A setting in which a topic differs from its file."""
@@ -134,6 +142,7 @@ class TopicDifference:
     """The value in the file."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Note:
     """A note about an input, such as skipped lines or missing information."""
@@ -144,6 +153,7 @@ class Note:
     """A human-readable message."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class Settings:
@@ -159,6 +169,7 @@ class Settings:
     """What the cluster itself declares, or `None` if it has neither the rule topic nor the configs of KIP-1095."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class Published:
@@ -180,6 +191,7 @@ class Published:
     """Why the rules are unknown, or `None` if they are known."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class TopicState:
@@ -203,6 +215,7 @@ class TopicState:
     """Whether the topic is marked for deletion."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class PartitionState:
     """The current state of a partition."""
@@ -229,6 +242,7 @@ class PartitionState:
     """The log directory of each replica, or "any". `None` if the input has no directories."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class Plan(_PlanExports):
@@ -240,6 +254,7 @@ class Plan(_PlanExports):
     """The format version."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class PlanPartition:
     """One partition of a plan."""
@@ -254,6 +269,7 @@ class PlanPartition:
     """The log directory of each replica, or "any". `None` if the input has no directories."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Finding:
     """A problem or observation reported by a check."""
@@ -274,6 +290,7 @@ class Finding:
     """The code of the finding's cause, or `None` if the result has no causes."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Cause:
     """A common cause of findings."""
@@ -301,6 +318,7 @@ class Cause:
     it."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Remedy(_SnakeCaseCall):
     """A suggested fix: a planning call and its arguments other than the brokers, current topics and rules."""
@@ -320,6 +338,7 @@ class Remedy(_SnakeCaseCall):
     """Whether `rebalance` stops once the bytes are even. `None` uses the call's default."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class DiffSummary:
     """Change counts across all partitions."""
@@ -350,6 +369,7 @@ class DiffSummary:
     """Number of partitions only in the second assignment."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class BrokerChange:
     """The load on a broker before and after a change."""
@@ -366,6 +386,7 @@ class BrokerChange:
     """Number of replicas after the change."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class NotChecked:
     """A check that was skipped because of missing input."""
@@ -376,6 +397,7 @@ class NotChecked:
     """The input that the check requires."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Share(_Fraction):
     """A part of a whole."""
@@ -390,6 +412,7 @@ class Share(_Fraction):
     """`percent` as a number."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class WhatIf:
     """One choice of interval and pod size."""
@@ -412,6 +435,7 @@ class WhatIf:
     """Whether this row loads brokers inside and outside the pod most evenly, among those that fit and have a canary."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class PodDisk:
     """The data that a pod holds once every partition follows the rules."""
@@ -430,6 +454,7 @@ class PodDisk:
     """`percent` as a number."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class RolloutStep:
@@ -459,6 +484,7 @@ class RolloutStep:
     """Whether this is the last step of a pod, and so a good time to check the new build."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class PartitionAt:
     """A partition."""
@@ -469,6 +495,7 @@ class PartitionAt:
     """The partition's id."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class BlockedCreation:
     """Partitions that cannot be created while the brokers of a step shut down."""
@@ -481,6 +508,7 @@ class BlockedCreation:
     """Number of remaining eligible brokers."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class BrokerTime:
     """The minimum time that a broker spends sending or receiving."""
@@ -493,6 +521,7 @@ class BrokerTime:
     """The time in seconds, rounded up. `None` if the copy never finishes because new writes use the whole throttle."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class ClusterAction:
@@ -522,6 +551,7 @@ class ClusterAction:
     """The configs of a new topic."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class RuleRecord:
     """A record to write to the rule topic."""
@@ -532,6 +562,7 @@ class RuleRecord:
     """The value, or `None` for a tombstone."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class ProbeWork:
@@ -551,6 +582,7 @@ class ProbeWork:
     """The features to test on each broker, if the driver tests any."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class ProbeVerdict(Answer):
@@ -570,6 +602,7 @@ class ProbeVerdict(Answer):
     """What the verdict does not cover, such as features that were not tested."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class TrafficWork:
@@ -583,6 +616,7 @@ class TrafficWork:
     """The time between two readings."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ProbeTarget:
     """A broker and its partition of the probe's topic."""
@@ -595,6 +629,7 @@ class ProbeTarget:
     """Whether the broker leads the partition. Start probing once it does, and go on while it is listed."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class FeatureTarget:
     """A broker to test with every codec and a large record, and with the ids that are given."""
@@ -611,6 +646,7 @@ class FeatureTarget:
     """Whether its tests count for the new build. When this becomes true, the run waits for a test of each feature."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ProbedBroker:
     """The verdict on one broker with the new build."""
@@ -627,6 +663,7 @@ class ProbedBroker:
     """Its figures."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ProbeFigures:
     """A summary of samples."""
@@ -645,6 +682,7 @@ class ProbeFigures:
     """The 90th percentile of the same."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class TrafficVerdict:
@@ -668,6 +706,7 @@ class TrafficVerdict:
     `disregard`."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class WatchedTopic:
     """The partitions of a topic whose offsets a driver must read."""
@@ -682,6 +721,7 @@ class WatchedTopic:
     """The groups that read the topic in the baseline. A driver that limits its groups must prefer these."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class TrafficProblem:
     """A partition on a broker with the new build whose traffic is worse than on the old build, has stopped, or is

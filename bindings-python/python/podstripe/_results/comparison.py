@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .common import (
     Note,
     PodDisk,
@@ -15,6 +16,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Comparison(Answer):
@@ -38,6 +40,7 @@ class Comparison(Answer):
     """Notes about the input."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ComparedChoice:
     """A choice and its outcome."""
@@ -61,6 +64,7 @@ class ComparedChoice:
     """The error that prevented an outcome, or `None` on success."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class ChoiceOutcome:

@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .common import (
     ClusterAction,
     Finding,
@@ -13,6 +14,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class CreateStep(Answer):
@@ -26,6 +28,7 @@ class CreateStep(Answer):
     """The topics, in the order of the placement. Empty if it is rejected."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class TopicStep:

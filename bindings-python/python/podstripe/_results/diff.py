@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .common import (
     BrokerChange,
     DiffSummary,
@@ -15,6 +16,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Diff(Answer):
@@ -32,6 +34,7 @@ class Diff(Answer):
     """Notes about the input."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class PartitionChange:
     """A partition that differs."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .._types import Broker, Group
 from .common import (
     Note,
@@ -18,6 +19,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Document(Answer):
@@ -75,6 +77,7 @@ class Document(Answer):
     """Set if the format is `snapshot`, but the topics come from a tool's output and so may not be all."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class PartitionCondition:
     """A partition in an abnormal state."""
@@ -87,6 +90,7 @@ class PartitionCondition:
     """The states that apply: the worst health problem first, then any reassignment."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class LogDirs:
@@ -103,6 +107,7 @@ class LogDirs:
     """The replicas, in input order."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class BrokerSet:
     """A Cruise Control broker set."""
@@ -115,6 +120,7 @@ class BrokerSet:
     """The set's description, or `None` if it has none."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Proposal:
     """A Cruise Control proposal for one partition."""
@@ -129,6 +135,7 @@ class Proposal:
     """The proposed replicas, preferred leader first."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class DiskCapacity:
     """The capacity of the volume that holds a log directory. Directories on the same volume report the same figures."""
@@ -143,6 +150,7 @@ class DiskCapacity:
     """The free space on the volume, in bytes."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Quorum:
     """The controller quorum. A cluster that uses `ZooKeeper` has no voters."""
@@ -155,6 +163,7 @@ class Quorum:
     """The voters that are down or behind the leader, or `None` if unknown."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class BrokerThrottle:
     """A broker's replication throttles, in bytes per second. `None` means that the throttle is not set."""
@@ -169,6 +178,7 @@ class BrokerThrottle:
     """`replica.alter.log.dirs.io.max.bytes.per.second` in bytes per second, or `None` if not set."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class UnknownFact:
     """A fact that could not be read from the cluster."""
@@ -179,6 +189,7 @@ class UnknownFact:
     """The reason reported by the client or broker."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Configs:
     """Configs of topics and brokers that an input does not list itself."""
@@ -189,6 +200,7 @@ class Configs:
     """Those configs of each broker that podstripe uses, by broker id. The empty id has the cluster's defaults."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class LogDir:
     """A log directory of a broker."""
@@ -199,6 +211,7 @@ class LogDir:
     """The directory."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class FailedLogDir:
     """A log directory that its broker could not read."""
@@ -211,6 +224,7 @@ class FailedLogDir:
     """The error class reported by the broker."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ReplicaSize:
     """A replica in a log directory."""

@@ -4,11 +4,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .common import (
     Note,
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Election(Answer):
@@ -20,6 +22,7 @@ class Election(Answer):
     """Notes about the result."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Elected:
     """A partition to elect a leader for."""

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from .._answer import Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .common import (
     Note,
     PlacementWarning,
@@ -15,6 +16,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Explanation(Answer):
@@ -36,6 +38,7 @@ class Explanation(Answer):
     """Notes about the cluster."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ExplainedBroker:
     """A broker as seen by the placer."""
@@ -50,6 +53,7 @@ class ExplainedBroker:
     """Whether the broker is fenced."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class ExplainedTopic:
@@ -69,6 +73,7 @@ class ExplainedTopic:
     """The placement error."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ExplainedSpec:
     """Consecutive partitions that were placed together."""
@@ -85,6 +90,7 @@ class ExplainedSpec:
     """Number of racks with eligible brokers."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class ExplainedPartition:
@@ -100,6 +106,7 @@ class ExplainedPartition:
     """The replicas, the preferred leader first."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Resonance:
     """How evenly other seeds would place the partitions of one set of brokers."""
@@ -122,6 +129,7 @@ class Resonance:
     """A human-readable description."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ExplainedReplica:
     """A replica and the reason for its placement."""
@@ -134,6 +142,7 @@ class ExplainedReplica:
     """The reason that this broker was chosen."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Distribution:
     """The distribution of broker load across seeds."""
@@ -148,6 +157,7 @@ class Distribution:
     """The maximum."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Seeds:
     """Consecutive seeds."""

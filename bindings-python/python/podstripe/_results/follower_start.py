@@ -4,11 +4,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer
+from .._pickles import with_added_fields
 from .enums import (
     StartRule,
 )
 
 
+@with_added_fields
 @dataclass(frozen=True, repr=False)
 class FollowerStart(Answer):
     """A follower's start position with and without fetching from the last tiered offset."""
@@ -23,6 +25,7 @@ class FollowerStart(Answer):
     """Bytes saved by fetching from the last tiered offset, or `None` if unknown."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Start:
     """The position from which a follower starts fetching."""

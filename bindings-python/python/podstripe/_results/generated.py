@@ -5,6 +5,7 @@ from dataclasses import dataclass
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._mixins import _WithProposed
+from .._pickles import with_added_fields
 from .common import (
     Cause,
     Finding,
@@ -18,6 +19,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Generated(_WithProposed, Answer):

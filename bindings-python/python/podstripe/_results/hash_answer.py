@@ -4,8 +4,10 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer
+from .._pickles import with_added_fields
 
 
+@with_added_fields
 @dataclass(frozen=True, repr=False)
 class HashAnswer(Answer):
     """A topic hash or group hash."""

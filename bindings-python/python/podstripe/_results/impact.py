@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
     BrokerDisk,
@@ -20,6 +21,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Impact(Answer):
@@ -67,6 +69,7 @@ class Impact(Answer):
     """The data and disk use of each broker that reported its log directories."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class Moves:
@@ -90,6 +93,7 @@ class Moves:
     """Every replica that is added."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class LeaderChanges:
     """The leader changes that a plan causes."""
@@ -106,6 +110,7 @@ class LeaderChanges:
     """Number of forced leader changes in `__share_group_state`. Each moves a share coordinator."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class CopiedBytes:
@@ -127,6 +132,7 @@ class CopiedBytes:
     """Partitions of unknown size that gain or lose a replica."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class PlanTime:
@@ -138,6 +144,7 @@ class PlanTime:
     """The longest time of any broker in seconds, or `None` if a copy never finishes."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class HashChange:
     """A topic whose hash (KIP-1101) changes during or after a plan."""
@@ -152,6 +159,7 @@ class HashChange:
     """The hash after the plan, or `None` if the topic id is unknown."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class GroupImpact:
     """Whether a plan triggers a group rebalance."""
@@ -177,6 +185,7 @@ class GroupImpact:
     """Subscribed topics that do not exist, sorted by name."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ExposureChange:
     """The blast radius of a broker set before and after a plan."""
@@ -189,6 +198,7 @@ class ExposureChange:
     """The blast radius after the plan."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class CanaryChange:
     """Compliance with the isolation rules before and after a plan."""
@@ -201,6 +211,7 @@ class CanaryChange:
     """Brokers without a pod, sorted by id."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class DirectoryMove:
     """A replica move between log directories, throttled by `--replica-alter-log-dirs-throttle`. It does not affect
@@ -220,6 +231,7 @@ class DirectoryMove:
     """Bytes to copy, or `None` if a size is unknown."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class DirectoryCost:
@@ -232,6 +244,7 @@ class DirectoryCost:
     unknown."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class DiskChange:
@@ -247,6 +260,7 @@ class DiskChange:
     """Brokers without enough free space."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class StrayLeft:
     """A removed replica that remains on disk because its broker is offline."""
@@ -261,6 +275,7 @@ class StrayLeft:
     """The size in bytes, or `None` if unknown."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ReplicaCopy:
     """A replica that the plan adds, and how much it copies."""
@@ -279,6 +294,7 @@ class ReplicaCopy:
     """Bytes to copy when fetching from the last tiered offset, or `None` if the size or offset is unknown."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ReplicaAt:
     """A replica."""
@@ -291,6 +307,7 @@ class ReplicaAt:
     """The broker."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ThinReplica:
     """A new replica whose local log starts later than its leader's: reads of older data there go to remote storage."""
@@ -307,6 +324,7 @@ class ThinReplica:
     """The replica's first local offset."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class BrokersReach:
     """The blast radius of a broker set. All replicas are assumed to be in sync, because the future ISR is unknown."""
@@ -327,6 +345,7 @@ class BrokersReach:
     """Number of partitions that go offline if the broker set fails, because it has all their live in-sync replicas."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class CanaryCheck:
@@ -340,6 +359,7 @@ class CanaryCheck:
     """Ordinary partitions with a replica in an isolated pod."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class DirectoryPeak:
     """The data added to a log directory before any source log is removed."""
@@ -352,6 +372,7 @@ class DirectoryPeak:
     """Bytes added, or `None` if a size is unknown."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class DiskOver:
     """A broker without enough free space for its incoming replicas."""
@@ -364,6 +385,7 @@ class DiskOver:
     """Free space in bytes."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class BytesReach:
     """The blast radius in bytes on the leaders' disks, for partitions of known size."""

@@ -4,12 +4,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .common import (
     Note,
     Share,
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class KeyGrowth(Answer):
@@ -25,6 +27,7 @@ class KeyGrowth(Answer):
     """Notes about partition counts at which the rule does not split the topic."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class SetGrowth:
     """The effect of adding partitions on the keys of one kind of traffic."""

@@ -4,12 +4,14 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .common import (
     Note,
     Share,
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class KeyPartitions(Answer):

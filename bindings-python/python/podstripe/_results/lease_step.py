@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .common import (
     RuleRecord,
 )
@@ -12,6 +13,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class LeaseStep(Answer):

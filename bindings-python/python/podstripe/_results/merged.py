@@ -5,12 +5,14 @@ from dataclasses import dataclass
 from typing import Any
 
 from .._answer import Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .common import (
     Note,
     Plan,
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Merged(Answer):
@@ -34,6 +36,7 @@ class Merged(Answer):
     """Notes about the inputs together, such as about one that contradicts an earlier one."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class MergedInput:

@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
     Finding,
@@ -20,6 +21,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Preflight(Answer):
@@ -54,6 +56,7 @@ class Preflight(Answer):
     """The data that each pod holds under the rules. Empty without rules, current topics or replica sizes."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class PodReadiness:
     """Broker counts for a pod, or for the brokers without one."""
@@ -74,6 +77,7 @@ class PodReadiness:
     """The pod's share of all brokers."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class FactorFit:
     """Whether a set of eligible brokers supports a replication factor."""
@@ -96,6 +100,7 @@ class FactorFit:
     """The smallest partition count at which topic creation fails, or `None` if it never fails."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Scenario:
     """The outcome of placing new partitions for one state of a pod's brokers."""
@@ -112,6 +117,7 @@ class Scenario:
     """A human-readable description."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class TopicExposure:
     """How much of a topic is isolated."""
@@ -130,6 +136,7 @@ class TopicExposure:
     """Whether every rule in effect exempts the topic."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class PodLoad:
     """The expected load on a set of eligible brokers."""
@@ -146,6 +153,7 @@ class PodLoad:
     """The mean number of replicas per broker, rounded down and up."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class Even:
@@ -159,6 +167,7 @@ class Even:
     """The pod size with the most even load for the current interval and cluster size, or `None` if none fits."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Range:
     """An inclusive range."""
@@ -169,6 +178,7 @@ class Range:
     """The maximum."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class IntervalLoad:
     """The load inside and outside the pod for one interval."""

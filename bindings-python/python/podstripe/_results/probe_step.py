@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer
+from .._pickles import with_added_fields
 from .common import (
     ProbeVerdict,
     ProbeWork,
@@ -14,6 +15,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @dataclass(frozen=True, repr=False)
 class ProbeStep(Answer):
     """The next step of a probe."""

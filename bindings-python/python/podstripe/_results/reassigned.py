@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
 from .._mixins import WithPlan
+from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
     BrokerChange,
@@ -21,6 +22,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Reassigned(WithPlan, Answer):
@@ -59,6 +61,7 @@ class Reassigned(WithPlan, Answer):
     """One row per partition of the plan, for tables and data frames."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Unreachable:
     """Partitions with too few eligible brokers to reach the goal."""
@@ -73,6 +76,7 @@ class Unreachable:
     """Number of affected partitions."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class BalanceStep:
     """The balance that part of a rebalance achieves."""
@@ -89,6 +93,7 @@ class BalanceStep:
     """`percent_above_mean` as a number."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class PartitionMove:
     """The change that a plan makes to one partition."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .._types import Counts, Rule
 from .common import (
     Finding,
@@ -18,6 +19,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Recommendation(Answer):
@@ -50,6 +52,7 @@ class Recommendation(Answer):
     meet the request's constraints. Otherwise their findings say why they do not work."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ExemptTopics:
     """The topics that a canary rule does not apply to, in the form that its `exempt` accepts."""
@@ -62,6 +65,7 @@ class ExemptTopics:
     """Whether Kafka's internal topics are exempt."""
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
 class RecommendedChoice:
@@ -121,6 +125,7 @@ class RecommendedChoice:
     """`peak_load_percent` as a number."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class GridCell:
     """Whether a pod size works with an interval."""
@@ -139,6 +144,7 @@ class GridCell:
     """The topics with a canary partition, of those that are not exempt."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class PodExposure:
     """The partitions that a bad build in the pod can reach."""
@@ -155,6 +161,7 @@ class PodExposure:
     """`bytes_percent` as a number."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class FullestDisk:
     """The broker whose disk is fullest."""
@@ -167,6 +174,7 @@ class FullestDisk:
     """`percent` as a number."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class PropertiesFile:
     """Lines to add to a `server.properties` file."""
@@ -177,6 +185,7 @@ class PropertiesFile:
     """The contents."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class Coverage:
     """How much of a cluster a canary rule tests. Exempt topics are not counted."""
@@ -188,6 +197,7 @@ class Coverage:
     `compression zstd` and the like, and `replication factor 2` and the like."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class RackBalance:
     """The disk use of the fullest rack as a percentage of that of the emptiest. Without capacities, disks count as

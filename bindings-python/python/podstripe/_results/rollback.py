@@ -5,12 +5,14 @@ from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
 from .._mixins import WithPlan
+from .._pickles import with_added_fields
 from .common import (
     Note,
     Plan,
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Rollback(WithPlan, Answer):

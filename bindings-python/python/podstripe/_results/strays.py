@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .common import (
     Note,
 )
@@ -13,6 +14,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Strays(Answer):
@@ -37,6 +39,7 @@ class Strays(Answer):
     """Notes about the input."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class FoundLog:
     """A log on a broker's disk."""
@@ -59,6 +62,7 @@ class FoundLog:
     """The state of a log that the broker has renamed, or `None` if it is not renamed."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class UnscannedDir:
     """A log directory that could not be read."""
@@ -71,6 +75,7 @@ class UnscannedDir:
     """The error reported by the broker."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class MissingReplica:
     """An assigned replica with no log on disk."""

@@ -4,11 +4,13 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .common import (
     Note,
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class TopicHashes(Answer):
@@ -22,6 +24,7 @@ class TopicHashes(Answer):
     """Notes about the input."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class TopicHash:
     """A topic's hash, as computed by Kafka 4.1 and later."""
@@ -38,6 +41,7 @@ class TopicHash:
     """The hash as 16 hexadecimal digits, or `None` if the topic id is unknown."""
 
 
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class GroupHash:
     """The metadata hash that Kafka stores for a group."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
     BrokerDisk,
@@ -18,6 +19,7 @@ from .enums import (
 )
 
 
+@with_added_fields
 @with_rows
 @dataclass(frozen=True, repr=False)
 class Validation(Answer):

@@ -6,12 +6,14 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any
 
+from .._pickles import with_added_fields
 from ._columns import Row
 
 ASKED = ("interval", "pod_size", "replication_factor", "seed", "best_of", "spread", "plan")
 """The columns that tell a choice."""
 
 
+@with_added_fields
 @dataclass(slots=True)
 class ClusterView:
     """Summary of one cluster across all choices.

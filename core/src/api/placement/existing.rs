@@ -20,6 +20,7 @@ use crate::{
         run::place,
         warning::{PlacementWarning, WarningKind},
     },
+    reassign::{self, BalanceFn},
     state::{ClusterState, Row, Sizes, SizesBuilder},
     value::Value,
 };
@@ -67,9 +68,16 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns `INVALID_REQUEST` without brokers or a seed, and the errors of [`place`](place()).
     pub fn place(&self, options: &PlaceOptions) -> Result<Placement, Error> {
+        self.place_using(options, reassign::balance)
+    }
+
+    fn place_using(&self, options: &PlaceOptions, balance: BalanceFn) -> Result<Placement, Error> {
         let Prepared { request, fitted, unplaceable } = self.prepare(options)?;
-        let placed =
-            if options.balance { self.balanced(&request, &fitted.topics, options) } else { place(&request) };
+        let placed = if options.balance {
+            self.balanced(&request, &fitted.topics, options, balance)
+        } else {
+            place(&request)
+        };
         // The index of a topic in the request is not that in its file.
         let mut placement = placed.map_err(|it| {
             if options.is_desired_state() && it.topic().is_some() { it.with_field("topics") } else { it }
@@ -101,6 +109,7 @@ impl ClusterModel<'_> {
         request: &PlaceRequest,
         topics: &[NewTopic],
         options: &PlaceOptions,
+        balance: BalanceFn,
     ) -> Result<Placement, Error> {
         let none = ClusterState::default();
         let (current, sizes) = (self.topics().unwrap_or(&none), &*self.sizes_or_directories());
@@ -114,6 +123,7 @@ impl ClusterModel<'_> {
                 &known,
                 &options.selection(),
                 Loaded { judge, rules, current, sizes, ledger, drained },
+                balance,
             )
         })
     }
@@ -211,9 +221,19 @@ impl ClusterModel<'_> {
         partitions: Partitions,
         options: &PlaceOptions,
     ) -> Result<Placement, Error> {
+        self.place(&self.growing(topic, partitions, options)?)
+    }
+
+    /// Returns the options with the growth of an existing topic as their only topic.
+    fn growing(
+        &self,
+        topic: &str,
+        partitions: Partitions,
+        options: &PlaceOptions,
+    ) -> Result<PlaceOptions, Error> {
         self.current()?;
         let state = self.topic(topic).ok_or_else(|| no_such_topic("topic", topic))?;
-        self.place(&options.clone().desired([]).topics([growth(state, partitions, partition_count(state)?)]))
+        Ok(options.clone().desired([]).topics([growth(state, partitions, partition_count(state)?)]))
     }
 
     /// Runs `place` or `addPartitions` on plain data.
@@ -221,16 +241,25 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns their errors, with the field path.
     pub fn place_value(&self, name: &str, request: &Value) -> Result<Placement, Error> {
+        self.place_value_using(name, request, reassign::balance)
+    }
+
+    pub(crate) fn place_value_using(
+        &self,
+        name: &str,
+        request: &Value,
+        balance: BalanceFn,
+    ) -> Result<Placement, Error> {
         if name != "addPartitions" {
             return match self.read_placement(&PLACE, request)? {
                 Asked::Plain(request) => place(&request),
-                Asked::OnCluster(asked) => asked.0.place(&asked.1),
+                Asked::OnCluster(asked) => asked.0.place_using(&asked.1, balance),
             };
         }
         let (model, options) = self.read_options(&ADD_PARTITIONS, request)?;
         ADD_PARTITIONS.open(request, |object| {
             let topic = topic_name(&object.required("topic", "the name of an existing topic")?)?;
-            model.add_partitions(topic, partitions_in(&object)?, &options)
+            model.place_using(&model.growing(topic, partitions_in(&object)?, &options)?, balance)
         })
     }
 

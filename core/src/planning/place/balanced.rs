@@ -1,7 +1,6 @@
 //! Places topics by the cluster's load.
 
 use alloc::{collections::BTreeSet, vec::Vec};
-use core::cmp::Reverse;
 
 use super::{
     checks::{check_racks, check_topics},
@@ -19,7 +18,7 @@ use crate::{
     cluster::BrokerId,
     error::Error,
     placement::{EligibleSet, IsolationRules, Spread},
-    reassign::{Balancer, ClusterLoad, NewPartitions},
+    reassign::{BalanceFn, BalanceRequest, Balanced, NewPartitions},
     state::{ClusterState, TopicState},
 };
 
@@ -43,6 +42,7 @@ pub(crate) fn place_balanced(
     known: &[(Option<&TopicState>, Option<u64>)],
     selection: &Selection,
     cluster: Loaded<'_>,
+    balance: BalanceFn,
 ) -> Result<Placement, Error> {
     let (judge, eligibility) = (cluster.judge, cluster.judge.eligibility());
     check_size(request)?;
@@ -60,24 +60,32 @@ pub(crate) fn place_balanced(
     let stated: Vec<u128> = known.iter().filter_map(|(_, bytes)| bytes.map(u128::from)).collect();
     let mean =
         stated.iter().sum::<u128>().checked_div(stated.len() as u128).and_then(|it| it.try_into().ok());
-    let load = ClusterLoad::new(judge, cluster.current, cluster.sizes, cluster.ledger, mean);
-    let (before, mut balancer) =
-        (load.rows(), Balancer::new(load, &candidates, cluster.drained, request.seed));
-    let mut work: Vec<_> = request.topics.iter().zip(known).zip(plans).enumerate().collect();
-    // Small partitions can even out what large ones leave.
-    work.sort_by_key(|(_, ((_, (_, bytes)), _))| Reverse(*bytes));
-    let mut topics = Vec::new();
-    for (index, ((topic, &(existing, bytes)), plan)) in work {
+    let mut placeable = Vec::new();
+    for ((topic, &(existing, bytes)), plan) in request.topics.iter().zip(known).zip(&plans) {
         let (name, replication_factor) = (topic.name.as_str(), topic.replication_factor);
-        let outcome = plan.map(|specs| {
-            let assignment =
-                balancer.place(&NewPartitions { name, existing, specs: &specs, replication_factor, bytes });
-            topic_placement(topic, specs, assignment, eligibility)
-        });
-        topics.push((index, TopicAnswer { name: name.into(), outcome }));
+        if let Ok(specs) = plan {
+            placeable.push(NewPartitions { name, existing, specs, replication_factor, bytes });
+        }
     }
-    topics.sort_by_key(|(index, _)| *index);
-    let topics: Vec<TopicAnswer> = topics.into_iter().map(|(_, topic)| topic).collect();
+    let Balanced { assignments, before, after } = balance(BalanceRequest {
+        topics: &placeable,
+        expected_mean: mean,
+        judge,
+        current: cluster.current,
+        sizes: cluster.sizes,
+        ledger: cluster.ledger,
+        candidates: &candidates,
+        drained: cluster.drained,
+        seed: request.seed,
+    });
+    let (mut assignments, mut topics) = (assignments.into_iter(), Vec::new());
+    for (topic, plan) in request.topics.iter().zip(plans) {
+        let outcome = plan.and_then(|specs| {
+            let assignment = assignments.next().ok_or_else(|| Error::internal("a topic was not balanced"))?;
+            Ok(topic_placement(topic, specs, assignment, eligibility))
+        });
+        topics.push(TopicAnswer { name: topic.name.clone(), outcome });
+    }
     let mut warnings = of_cluster(request, judge.cluster(), cluster.rules);
     // The warnings below name the stopping brokers that do get replicas.
     warnings.retain(|warning| warning.kind != WarningKind::UnusableBrokers);
@@ -91,7 +99,7 @@ pub(crate) fn place_balanced(
         eligible: eligible
             .map(|(set, ids)| EligibleSet { pod: set.pod.clone(), brokers: ids.clone() })
             .collect(),
-        balance: Some(Balance { before, after: balancer.load.rows(), disks: Vec::new() }),
+        balance: Some(Balance { before, after, disks: Vec::new() }),
         brokers: judge.cluster().clone(),
         ..Placement::new(request, eligibility, topics, warnings)
     })

@@ -11,6 +11,8 @@ pub(crate) mod request;
 pub(crate) mod result;
 pub(crate) mod run;
 pub(crate) mod selection;
+#[cfg(not(target_arch = "wasm32"))]
+mod stored;
 pub(crate) mod topic;
 pub(crate) mod uneven_racks;
 pub(crate) mod warning;

@@ -1,18 +1,20 @@
 //! Picks the replicas of new partitions.
 
 use alloc::{collections::BTreeMap, vec, vec::Vec};
+use core::cmp::Reverse;
 use xxhash_rust::xxh3::xxh3_64_with_seed;
 
 use super::{
     leaders::{Candidate, choose_leaders},
     load::ClusterLoad,
     mixing::{Dice, mix},
+    request::{BalanceRequest, Balanced, NewPartitions},
 };
 use crate::{
     cluster::BrokerId,
-    placement::{Assignment, TopicSpecs},
+    placement::Assignment,
     reassign::{change::RackCounts, dense::Table as _, load::Loads, pools::Pool},
-    state::{TopicState, is_stopped_in_unknown_rack},
+    state::is_stopped_in_unknown_rack,
 };
 
 /// The bits of a seed that count, as in Kafka's placer.
@@ -27,15 +29,20 @@ const MAX_REPLICAS_PER_ROUND: i128 = 4;
 /// The units of one leader, so that a random amount can be a fraction of it.
 const LEADER_UNITS: u64 = 1 << 10;
 
-/// The new partitions of one topic.
-pub(crate) struct NewPartitions<'a> {
-    pub(crate) name: &'a str,
-    /// The topic, if it exists.
-    pub(crate) existing: Option<&'a TopicState>,
-    pub(crate) specs: &'a TopicSpecs,
-    pub(crate) replication_factor: i16,
-    /// The stated size of each replica.
-    pub(crate) bytes: Option<u64>,
+/// Places the topics with the largest partitions first, because small ones can even out what those leave.
+pub(crate) fn balance(request: BalanceRequest<'_>) -> Balanced {
+    let BalanceRequest { topics, expected_mean, judge, current, sizes, ledger, candidates, drained, seed } =
+        request;
+    let load = ClusterLoad::new(judge, current, sizes, ledger, expected_mean);
+    let before = load.rows();
+    let mut balancer = Balancer { load, candidates, drained, seed: seed.cast_unsigned() & SEED_MASK };
+    let mut assignments = vec![Assignment::default(); topics.len()];
+    let mut work: Vec<_> = topics.iter().zip(&mut assignments).collect();
+    work.sort_by_key(|(topic, _)| Reverse(topic.bytes));
+    for (topic, assignment) in work {
+        *assignment = balancer.place(topic);
+    }
+    Balanced { assignments, before, after: balancer.load.rows() }
 }
 
 /// Why a broker is used only if the rules and racks leave no other, from the mildest reason to the worst.
@@ -60,8 +67,8 @@ struct Rank {
 
 /// Places topics one after another, each on the load that the earlier ones leave.
 #[derive(Debug)]
-pub(crate) struct Balancer<'j> {
-    pub(crate) load: ClusterLoad<'j>,
+struct Balancer<'j> {
+    load: ClusterLoad<'j>,
     /// The brokers that may get replicas, for each eligible set.
     candidates: &'j [Vec<BrokerId>],
     drained: &'j [BrokerId],
@@ -77,18 +84,8 @@ struct Placing<'j> {
     dice: Dice,
 }
 
-impl<'j> Balancer<'j> {
-    pub(crate) const fn new(
-        load: ClusterLoad<'j>,
-        candidates: &'j [Vec<BrokerId>],
-        drained: &'j [BrokerId],
-        seed: i64,
-    ) -> Self {
-        Self { load, candidates, drained, seed: seed.cast_unsigned() & SEED_MASK }
-    }
-
-    /// Places a topic. Each set that it uses must have enough candidates, one of them live.
-    pub(crate) fn place(&mut self, topic: &NewPartitions<'_>) -> Assignment {
+impl Balancer<'_> {
+    fn place(&mut self, topic: &NewPartitions<'_>) -> Assignment {
         let NewPartitions { name, existing, specs, replication_factor, bytes } = *topic;
         let mut assignment = Assignment::zeroed(specs.start, specs.partitions(), replication_factor);
         let mut placing = Placing {

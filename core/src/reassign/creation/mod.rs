@@ -7,6 +7,7 @@ mod balancer;
 mod leaders;
 mod load;
 mod mixing;
+mod request;
 
-pub(crate) use balancer::{Balancer, NewPartitions};
-pub(crate) use load::ClusterLoad;
+pub(crate) use balancer::balance;
+pub(crate) use request::{BalanceFn, BalanceRequest, Balanced, NewPartitions};

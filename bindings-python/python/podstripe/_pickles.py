@@ -1,0 +1,27 @@
+"""Loads the pickles of a dataclass that has gained fields."""
+
+from __future__ import annotations
+
+from dataclasses import MISSING, fields
+from typing import Any, TypeVar
+
+AnyClass = TypeVar("AnyClass", bound=type[Any])
+
+
+def with_added_fields(cls: AnyClass) -> AnyClass:
+    """Gives the fields that an older pickle lacks their defaults. It must be applied after `dataclass`."""
+    cls.__setstate__ = _set_state
+    return cls
+
+
+def _set_state(self: Any, state: dict[str, Any] | list[Any] | tuple[None, dict[str, Any]]) -> None:
+    defaults = {field.name: field.default for field in fields(self)}
+    if isinstance(state, list):
+        # A frozen class with slots pickles its fields by position. New fields are added last.
+        values = dict(zip(defaults, state, strict=False))
+    else:
+        # Any other class with slots pickles a pair, whose second half has them by name.
+        values = state[1] if isinstance(state, tuple) else state
+    for name, value in (defaults | values).items():
+        if value is not MISSING:
+            object.__setattr__(self, name, value)

@@ -1,0 +1,87 @@
+"""A pickle opens with the same content, also in a later release."""
+
+import dataclasses
+import json
+import pickle
+from pathlib import Path
+
+import pytest
+
+from podstripe import Broker, Canary, ParseError, Rule, Topic, load, place
+
+COMPAT = Path(__file__).parents[2] / "tests/compat"
+
+
+def unpickled(name):
+    return pickle.loads((COMPAT / name).read_bytes())
+
+
+def placements():
+    """Returns results that together use every field."""
+    cluster = load(COMPAT / "stored-14222c16/cluster.json")
+    file = """
+    - {name: orders, partitions: 30, replicationFactor: 2, configs: {x: y}}
+    - {name: new, partitions: 10, replicationFactor: 3, expectedBytes: 900000000000000, configs: {retention.ms: 1}}
+    """
+    brokers = [Broker(1, "a", "x"), Broker(2, None, "y"), Broker(3, fenced=True), Broker(4, "", cordoned=True)]
+    topics = [Topic("good", 1, 1), Topic("empty", 0, 1), Topic("wide", 1, 9), Topic("conflict", 6, 1)]
+    topics += [Topic("shrunk", None, 1, 5, 2), Topic("none", 1, 0)]
+    rules = [Rule("x", 2), Rule("y", 3)]
+    return [
+        cluster.place(file, balance=True, seed=-(2**63)),
+        place(brokers, topics, rules=rules, errors="report", seed=1),
+        place(brokers, topics, algorithm="classic", spread="grouped", errors="report", seed=1),
+        place([Broker(1, fenced=True)], topics, errors="report", seed=1),
+    ]
+
+
+def test_a_placement_keeps_every_field():
+    for placed in placements():
+        assert pickle.loads(pickle.dumps(placed)) == placed
+
+
+def test_a_pickle_holds_the_replicas_and_does_not_place_again():
+    stored = pickle.dumps(place([Broker(1), Broker(2)], [Topic("t", 1, 1)], seed=1, broker_ids=[1]))
+    assert pickle.loads(stored.replace(b'"replicas":[1]', b'"replicas":[2]')).topics["t"].replicas == [[2]]
+
+
+def test_the_pickle_of_one_topic_leaves_out_the_others():
+    placed = place([Broker(1, pod="a"), Broker(2)], [Topic("other", 4, 1), Topic("own", 4, 1)], canary=Canary("a", 2))
+    own = placed.topics["own"]
+    again = pickle.loads(stored := pickle.dumps(own))
+    assert (again, again.specs, again.exposure) == (own, own.specs, own.exposure) and b"other" not in stored
+
+
+def test_a_newer_or_damaged_pickle_is_rejected():
+    restore, (version, text) = placements()[0].__reduce__()
+    with pytest.raises(ParseError, match="expected version 1, got 2"):
+        restore(version + 1, text)
+    with pytest.raises(ParseError, match="damaged"):
+        restore(version, text.replace('"factor":3', '"factor":7'))
+
+
+def test_placements_of_version_1_open_whole():
+    stored = unpickled("placements-1.pickle")
+    assert len(stored) == 4
+    for placed, text in stored:
+        assert json.loads(placed.to_json()).items() >= json.loads(text).items()
+
+
+def test_balanced_placements_that_were_pickled_as_requests_keep_their_replicas():
+    assignment = (COMPAT / "stored-14222c16/placement.txt").read_text().strip()
+    assert unpickled("stored-14222c16/placement.pickle").to_replica_assignment() == assignment
+    # Results of the function and of both methods, with uneven racks, mixed disks, and stopped and drained brokers.
+    stored = unpickled("stored-14222c16/balanced.pickle")
+    assert len(stored) > 20
+    for placed, replicas in stored:
+        assert {name: topic.replicas for name, topic in placed.topics.items()} == replicas
+
+
+def test_older_objects_get_the_defaults_of_their_new_fields():
+    stored = unpickled("stored-282523e7/objects.pickle")
+    assert (stored["topic"], stored["canary"]) == (Topic("orders", 4, 2), Canary("canary", 10))
+    assert stored["placement"].to_replica_assignment() == stored["assignment"]
+    # `asdict` reads every field at every depth.
+    audit, found, document = (dataclasses.asdict(stored[name]) for name in ("audit", "recommendation", "document"))
+    assert audit["causes"][0]["remedy_proven"] is None and found["choices"][0]["rack_balance"] is None
+    assert not document["throttles"] and document["brokers"][0]["id"] == 1
