@@ -44,7 +44,7 @@ LAYERS: dict[str, list[tuple[str, ...]]] = {
     ],
     "podstripe": [
         ("schema",),
-        ("codes", "limits", "setter", "spelling"),
+        ("codes", "limits", "setter", "sorting", "spelling"),
         ("error",),
         ("placement_error",),
         ("value",),

@@ -57,6 +57,7 @@ mod planning;
 pub mod reassign;
 mod schema;
 mod setter;
+mod sorting;
 mod spelling;
 pub mod state;
 pub mod value;

@@ -6,6 +6,7 @@ use core::cmp::Reverse;
 use super::{Cause, Counts, Finding, FindingCode, Severity, Verdict, causes, similar_labels};
 use crate::{
     cluster::Cluster,
+    sorting::OrderBy as _,
     value::{Note, NoteCode},
 };
 
@@ -41,7 +42,7 @@ impl InputFindings {
     /// Adds the warnings' causes to those of a report.
     pub(crate) fn explained_in(mut self, report: &mut Vec<Cause>) -> Self {
         report.splice(..0, causes(&mut self.0, None, None));
-        report.sort_by_key(|cause| Reverse(cause.severity));
+        report.order_by_key(|cause| Reverse(cause.severity));
         self
     }
 

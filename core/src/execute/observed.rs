@@ -12,6 +12,7 @@ use crate::{
     error::{Error, ErrorCode, are, count_of, named},
     formats::nothing,
     planning::ruled_cluster::RuledCluster,
+    sorting::CollectByInsertion as _,
     state::{
         BrokerThrottle, ClusterState, Fact, PartitionState, Settings, Snapshot, TopicState, ids_where,
         lists_unread_rule,
@@ -84,7 +85,8 @@ impl<'a> Observed<'a> {
     /// Returns the observed brokers under the rules, pods and racks of `labels`.
     pub(super) fn labelled(&self, labels: Option<&RuledCluster>) -> Result<RuledCluster, Error> {
         let given = labels.iter().flat_map(|labels| labels.cluster.brokers());
-        let given: BTreeMap<BrokerId, &Broker> = given.map(|broker| (broker.id, broker)).collect();
+        let given: BTreeMap<BrokerId, &Broker> =
+            given.map(|broker| (broker.id, broker)).collect_by_insertion();
         let mut brokers = self.brokers.to_vec();
         for broker in &mut brokers {
             let Some(label) = given.get(&broker.id) else { continue };

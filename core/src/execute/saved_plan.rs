@@ -10,6 +10,7 @@ use crate::{
     formats::{SAVED_PLAN, TOPIC_CONFIGS, details_from, is_placement, placed_rows, plan_from, topic_name},
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     reassign::rollback,
+    sorting::OrderBy as _,
     state::{ClusterState, PlacementDetails, Plan, Row},
     value::{Field, Object, ToJson, Value, quoted},
 };
@@ -57,7 +58,8 @@ pub struct SavedPlan {
 
 impl SavedPlan {
     pub(super) fn of(cluster_id: Option<String>, mut partitions: Vec<Target>) -> Self {
-        partitions.sort_by(|left, right| (&left.topic, left.partition).cmp(&(&right.topic, right.partition)));
+        partitions
+            .order_by(|left, right| (&left.topic, left.partition).cmp(&(&right.topic, right.partition)));
         Self { version: 1, podstripe_plan: 1, cluster_id, partitions, topic_configs: BTreeMap::new() }
     }
 

@@ -19,6 +19,7 @@ use super::{
 use crate::{
     error::{Error, ErrorCode},
     limits::MAX_PARTITIONS,
+    sorting::OrderBy as _,
     state::{ClusterState, Leader, PartitionState, Plan, PlanEntry, Row, TopicState},
     value::{Field, Note, quoted},
 };
@@ -72,7 +73,7 @@ pub(crate) fn partitions_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Resul
     ignored.note(notes);
     let mut state = ClusterState::default();
     for (name, mut partitions) in topics {
-        partitions.sort_by_key(|(_, partition)| partition.partition);
+        partitions.order_by_key(|(_, partition)| partition.partition);
         let mut same_id = partitions.chunk_by(|(_, left), (_, right)| left.partition == right.partition);
         if let Some([_, (at, twice), ..]) = same_id.find(|same| same.len() > 1) {
             return Err(partition_twice(&format!("{}[{at}]", field.path()), name, twice.partition));

@@ -11,6 +11,7 @@ use crate::{
     analysis::{BrokerStatus, Feasibility, KafkaVersion, by_name, is_electable},
     cluster::BrokerId,
     error::count_of,
+    sorting::OrderBy as _,
     state::{ClusterState, Leader, PartitionState, Plan, Row},
     value::{Note, NoteCode},
 };
@@ -54,7 +55,7 @@ pub fn election(
 ) -> Election {
     let mut targets: Option<Vec<_>> = plan.map(Plan::rows);
     if let Some(rows) = &mut targets {
-        rows.sort_by_key(Row::key);
+        rows.order_by_key(Row::key);
     }
     let mut found = Election::default();
     let mut unknown = 0_u64;

@@ -13,6 +13,7 @@ use crate::{
     analysis::{Judge, Ledger, min_isr},
     cluster::BrokerId,
     error::Error,
+    sorting::OrderBy as _,
     state::{ClusterState, Leader, PartitionState, TopicState, is_internal},
 };
 
@@ -158,7 +159,7 @@ fn fit(judge: &Judge<'_>, input: &PlanInput<'_>, mut copies: Vec<Copies>, freed:
         pool
     };
     let mut pools: Vec<Pool> = judge.all_members().map(|set| pool_of(takers_of(judge, set.ids()))).collect();
-    copies.sort_by_key(|it| -it.size);
+    copies.order_by_key(|it| -it.size);
     for Copies { set, mut kept, count, size } in copies {
         for _ in 0..count {
             let Some(id) = pools.get(set).and_then(|pool| pool.pick(&RackCounts::new(judge, &kept), &kept))

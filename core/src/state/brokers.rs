@@ -4,7 +4,10 @@ use alloc::{collections::BTreeSet, vec::Vec};
 use serde::{Serialize, Serializer};
 
 use super::ClusterState;
-use crate::cluster::{Broker, BrokerId, Rack};
+use crate::{
+    cluster::{Broker, BrokerId, Rack},
+    sorting::OrderBy as _,
+};
 
 /// Returns whether a broker is live, and neither shutting down nor cordoned.
 pub(crate) const fn takes_replicas(broker: &Broker) -> bool {
@@ -28,7 +31,7 @@ pub(crate) fn add_stopped_brokers(
         brokers.push(Broker { fenced: true, ..known.unwrap_or_else(|| unknown_broker(id)) });
     }
     if !stopped.is_empty() {
-        brokers.sort_by_key(|broker| broker.id);
+        brokers.order_by_key(|broker| broker.id);
     }
     stopped.into_iter().collect()
 }

@@ -3,7 +3,7 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use crate::{cluster::BrokerId, value::as_decimal};
+use crate::{cluster::BrokerId, sorting::OrderBy as _, value::as_decimal};
 
 /// The log directories reported by brokers, and the replicas in them.
 ///
@@ -79,6 +79,6 @@ impl LogDirs {
         }
         self.brokers.sort_unstable();
         self.failed.sort_unstable();
-        self.sizes.sort_by(|left, right| place(left).cmp(&place(right)));
+        self.sizes.order_by(|left, right| place(left).cmp(&place(right)));
     }
 }

@@ -2,7 +2,7 @@
 
 use alloc::{string::String, vec::Vec};
 
-use crate::{cluster::BrokerId, setter::setter};
+use crate::{cluster::BrokerId, setter::setter, sorting::OrderBy as _};
 
 /// The configs of a topic, sorted by name.
 pub(crate) type TopicConfigs = Vec<(String, String)>;
@@ -77,7 +77,7 @@ impl PlacementDetails {
         topics.retain(|(_, it)| {
             !it.configs.is_empty() || it.partition_bytes.is_some() || !it.existing_replicas.is_empty()
         });
-        topics.sort_unstable_by(|left, right| left.0.cmp(&right.0));
+        topics.order_by(|left, right| left.0.cmp(&right.0));
         Self { topics, is_creation }
     }
 

@@ -4,7 +4,7 @@ use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use serde::{Serialize, Serializer};
 
 use super::{Plan, PlanEntry, Row, missing};
-use crate::cluster::BrokerId;
+use crate::{cluster::BrokerId, sorting::OrderBy as _};
 
 /// The topics of a cluster, in input order.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
@@ -136,7 +136,7 @@ impl ClusterState {
     #[must_use]
     pub fn from_plan(plan: &Plan) -> Self {
         let mut entries: Vec<&PlanEntry> = plan.entries.iter().collect();
-        entries.sort_by_key(|entry| entry.key());
+        entries.order_by_key(|entry| entry.key());
         let partition = |entry: &&PlanEntry| PartitionState {
             partition: entry.partition,
             replicas: entry.replicas.clone(),

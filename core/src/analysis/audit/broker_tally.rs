@@ -5,6 +5,7 @@ use alloc::{collections::BTreeMap, vec, vec::Vec};
 use crate::{
     analysis::{BrokerLoad, Judge, balance::Carried},
     cluster::{Broker, BrokerId},
+    sorting::OrderBy as _,
     state::Leader,
 };
 
@@ -81,7 +82,7 @@ impl<'a> Hosts<'a> {
         let registered = registered.map(|((id, carried), first)| host(*id, carried, *first));
         let strangers = self.strangers.iter().map(|(id, (carried, first))| host(*id, carried, Some(*first)));
         let mut all: Vec<_> = registered.chain(strangers).collect();
-        all.sort_by_key(|host| host.load.broker);
+        all.order_by_key(|host| host.load.broker);
         all
     }
 }

@@ -5,6 +5,7 @@ use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
 use crate::{
     cluster::{Broker, BrokerId},
     error::listed,
+    sorting::OrderBy as _,
     value::{brief, quoted},
 };
 
@@ -53,7 +54,7 @@ fn by_name(brokers: &[Broker], name: fn(&Broker) -> Option<&str>) -> Vec<NamedBr
         groups.push(NamedBrokers { name: None, brokers: nameless });
     }
     for group in &mut groups {
-        group.brokers.sort_by_key(|broker| broker.id);
+        group.brokers.order_by_key(|broker| broker.id);
     }
     groups
 }

@@ -15,7 +15,10 @@ use alloc::{
 };
 use core::cmp::Reverse;
 
-use crate::cluster::{Broker, BrokerId};
+use crate::{
+    cluster::{Broker, BrokerId},
+    sorting::OrderBy as _,
+};
 
 /// The brokers of a pod of this size, ascending; none if fewer can take replicas.
 fn choose_pod(brokers: &[Broker], pod: &str, size: usize) -> Option<Vec<BrokerId>> {
@@ -27,7 +30,7 @@ fn choose_pod(brokers: &[Broker], pod: &str, size: usize) -> Option<Vec<BrokerId
     let mut ranked = Vec::with_capacity(brokers.len());
     for rack in racks.values_mut() {
         let in_rack = rack.len();
-        rack.sort_by_key(|broker| (!is_member(broker), broker.fenced, broker.id));
+        rack.order_by_key(|broker| (!is_member(broker), broker.fenced, broker.id));
         for (turn, broker) in rack.iter().enumerate() {
             ranked.push((!is_member(broker), broker.fenced, turn, Reverse(in_rack), broker.id));
         }

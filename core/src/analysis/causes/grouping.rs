@@ -40,6 +40,7 @@ use crate::{
     analysis::{Finding, FindingCode, Judge, Severity},
     cluster::BrokerId,
     error::{are, count_of, named},
+    sorting::OrderBy as _,
 };
 
 /// A common cause of findings.
@@ -149,7 +150,7 @@ pub(crate) fn causes(findings: &mut [Finding], judge: Option<&Judge<'_>>, aims: 
             group.add(finding, judge);
         }
     }
-    groups.sort_by_key(|group| (Reverse((group.severity, group.count)), group.code));
+    groups.order_by_key(|group| (Reverse((group.severity, group.count)), group.code));
     groups.into_iter().map(|group| group.into_cause(aims)).collect()
 }
 
@@ -292,7 +293,7 @@ impl<'f> Group<'f> {
     fn into_cause(self, aims: Option<&Aims>) -> Cause {
         let mut brokers: Vec<(BrokerId, u64)> =
             self.brokers.iter().map(|(id, count)| (*id, *count)).collect();
-        brokers.sort_by_key(|(_, count)| Reverse(*count));
+        brokers.order_by_key(|(_, count)| Reverse(*count));
         let brokers: Vec<BrokerId> = brokers.into_iter().map(|(id, _)| id).collect();
         Cause {
             code: self.code,

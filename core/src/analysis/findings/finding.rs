@@ -7,7 +7,9 @@ use alloc::{
 use core::{cmp::Reverse, fmt};
 use serde::Serialize;
 
-use crate::{analysis::FindingCode, analysis::Severity, cluster::BrokerId, setter::setter};
+use crate::{
+    analysis::FindingCode, analysis::Severity, cluster::BrokerId, setter::setter, sorting::OrderBy as _,
+};
 
 /// A problem or observation reported by a check.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -77,7 +79,7 @@ pub struct Counts {
 impl Counts {
     /// Puts findings in the order of every answer, the most severe first and otherwise as they were found, and counts them.
     pub(crate) fn ordered(findings: &mut [Finding]) -> Self {
-        findings.sort_by_key(|finding| Reverse(finding.severity));
+        findings.order_by_key(|finding| Reverse(finding.severity));
         let mut counts = Self::default();
         for finding in findings {
             match finding.severity {

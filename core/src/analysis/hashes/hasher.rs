@@ -26,6 +26,7 @@ use super::racks::{RackNames, utf16};
 use crate::{
     error::{Error, ErrorCode},
     java::compare_strings,
+    sorting::OrderBy as _,
     state::{TopicId, TopicState},
 };
 
@@ -92,7 +93,7 @@ pub fn topic_hash(id: TopicId, name: &str, racks: &[Vec<&str>]) -> i64 {
 #[must_use]
 pub fn group_hash(hashes: &[(&str, i64)]) -> i64 {
     let mut hashes = hashes.to_vec();
-    hashes.sort_by(|(left, _), (right, _)| compare_strings(left, right));
+    hashes.order_by(|(left, _), (right, _)| compare_strings(left, right));
     let bytes: Vec<u8> = hashes.iter().flat_map(|(_, hash)| hash.to_le_bytes()).collect();
     if bytes.is_empty() { 0 } else { xxh3_64(&bytes).cast_signed() }
 }

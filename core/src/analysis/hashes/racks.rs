@@ -9,6 +9,7 @@ use crate::{
     analysis::BrokerIndex,
     cluster::{BrokerId, Cluster},
     java::compare_strings,
+    sorting::OrderBy as _,
 };
 
 /// Racks by number, from 1 on, in the order in which they are hashed; 0 is none.
@@ -22,7 +23,7 @@ pub(crate) struct RackNames<'a> {
 impl<'a> RackNames<'a> {
     pub(crate) fn new(names: impl Iterator<Item = &'a str>) -> Self {
         let mut names: Vec<&str> = names.collect();
-        names.sort_by(|left, right| compare_strings(left, right));
+        names.order_by(|left, right| compare_strings(left, right));
         names.dedup();
         let hashed = |name: &&str| {
             let text = utf16(name);

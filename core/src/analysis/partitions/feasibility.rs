@@ -25,6 +25,7 @@ use crate::{
     analysis::{Completed, FindingCode, KafkaVersion, Reassignment},
     cluster::{Broker, BrokerId},
     error::{are, listed, named, plural},
+    sorting::CollectByInsertion as _,
     state::{Leader, PartitionState, missing},
 };
 
@@ -57,7 +58,8 @@ impl BrokerStatus {
 
     /// Those of the brokers in a list. Without any, every broker counts as live.
     pub(crate) fn among(brokers: &[Broker]) -> impl Fn(BrokerId) -> Self {
-        let by_id: BTreeMap<BrokerId, &Broker> = brokers.iter().map(|broker| (broker.id, broker)).collect();
+        let by_id: BTreeMap<BrokerId, &Broker> =
+            brokers.iter().map(|broker| (broker.id, broker)).collect_by_insertion();
         move |id| if by_id.is_empty() { Self::LIVE } else { Self::of(by_id.get(&id).copied()) }
     }
 

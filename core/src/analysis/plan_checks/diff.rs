@@ -23,6 +23,7 @@ use serde::Serialize;
 use crate::{
     analysis::{BrokerIndex, DirectoryMove, DirectoryMoves, Finding},
     cluster::BrokerId,
+    sorting::OrderBy as _,
     state::{Row, missing},
     value::{Note, brief},
 };
@@ -231,7 +232,7 @@ fn sorted<'a, 'r>(rows: &'a [Row<'r>]) -> Vec<&'a Row<'r>> {
     let mut rows: Vec<_> = rows.iter().collect();
     // The small sort of the WebAssembly build does not detect sorted input.
     if !rows.is_sorted_by_key(|row| row.key()) {
-        rows.sort_by_key(|row| row.key());
+        rows.order_by_key(|row| row.key());
     }
     rows
 }

@@ -15,6 +15,7 @@ use crate::{
         causes, ignored_rules, located, topics_of,
     },
     error::Error,
+    sorting::CollectByInsertion as _,
     state::{ClusterState, Row},
 };
 
@@ -68,7 +69,7 @@ impl Review {
     ) {
         let found = check_creations(creations, cluster, ledger, &mut self.not_checked);
         let first_new: BTreeMap<&str, i32> =
-            creations.iter().filter_map(|it| it.rows.first()).map(Row::key).collect();
+            creations.iter().filter_map(|it| it.rows.first()).map(Row::key).collect_by_insertion();
         let errors = found.iter().filter(|finding| finding.severity == Severity::Error);
         let rejected: BTreeSet<&str> = errors.filter_map(|finding| finding.topic.as_deref()).collect();
         self.findings.retain(|finding| {

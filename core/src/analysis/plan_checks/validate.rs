@@ -31,6 +31,7 @@ use crate::{
     },
     cluster::{Broker, BrokerId},
     error::{Error, count_of, listed, named},
+    sorting::OrderBy as _,
     state::{ClusterState, PartitionState, ReplicaCounts, Row, missing},
     value::brief,
 };
@@ -318,7 +319,7 @@ fn leaves_pods(plan: &[Row<'_>], judge: &Judge<'_>, topics: &Topics<'_>, finding
 /// Topics whose partitions differ in their number of replicas when the plan has been executed.
 fn mixed_factors(plan: &[Row<'_>], topics: &Topics<'_>, findings: &mut Vec<Finding>) {
     let mut rows: Vec<&Row<'_>> = plan.iter().collect();
-    rows.sort_by_key(|row| row.key());
+    rows.order_by_key(|row| row.key());
     for rows in rows.chunk_by(|left, right| left.topic == right.topic) {
         let Some(topic) = rows.first().map(|row| row.topic) else { continue };
         let mut counts: Vec<(usize, i32)> =

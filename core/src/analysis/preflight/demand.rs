@@ -12,6 +12,7 @@ use super::{
 use crate::{
     error::{count_of, listed},
     placement::{Eligibility, IsolationRule},
+    sorting::OrderBy as _,
     value::brief,
 };
 
@@ -80,7 +81,7 @@ impl<'t> Demand<'t> {
     ) -> Self {
         let rules = eligibility.active_rules();
         let mut topics: Vec<&PlannedTopic> = topics.iter().collect();
-        topics.sort_by_key(|topic| topic.name.as_str());
+        topics.order_by_key(|topic| topic.name.as_str());
         let mut ends: Vec<u32> = topics.iter().map(|topic| topic.partitions).collect();
         ends.sort_unstable();
         ends.dedup();

@@ -18,6 +18,7 @@ use crate::{
     },
     cluster::BrokerId,
     error::{listed, named},
+    sorting::CollectByInsertion as _,
     state::{ClusterState, PartitionState, Quorum},
 };
 
@@ -239,7 +240,7 @@ impl<'a> Constraints<'a> {
     ) -> Vec<Vec<BrokerId>> {
         let numbers =
             brokers.iter().zip(0_u32..).filter_map(|(id, number)| Some((index.place(*id)?, number)));
-        let numbers: BTreeMap<usize, u32> = numbers.collect();
+        let numbers: BTreeMap<usize, u32> = numbers.collect_by_insertion();
         let mut limits: BTreeSet<(Vec<u32>, u32)> = BTreeSet::new();
         for (members, most) in &self.limits {
             let members: Vec<u32> =

@@ -18,6 +18,8 @@
 
 use alloc::{vec, vec::Vec};
 
+use crate::sorting::OrderBy as _;
+
 /// Brokers, by their places, of which a group may have only so many.
 #[derive(Clone, Debug)]
 pub(super) struct Limit {
@@ -36,13 +38,13 @@ const STEPS: u32 = 20_000;
 pub(super) fn group(count: usize, limits: &[Limit], size: usize) -> Vec<Vec<usize>> {
     let mut search = Search::new(count, limits, size.max(1));
     let mut order: Vec<usize> = (0..count).collect();
-    order.sort_by_key(|place| core::cmp::Reverse(search.limits_of.get(*place).map_or(0, Vec::len)));
+    order.order_by_key(|place| core::cmp::Reverse(search.limits_of.get(*place).map_or(0, Vec::len)));
     let mut best = search.greedy(&order);
     for round in 0..ROUNDS {
         match round % 3 {
             0 => best.reverse(),
-            1 => best.sort_by_key(|group| core::cmp::Reverse(group.len())),
-            _ => best.sort_by_key(Vec::len),
+            1 => best.order_by_key(|group| core::cmp::Reverse(group.len())),
+            _ => best.order_by_key(Vec::len),
         }
         let order: Vec<usize> = best.iter().flatten().copied().collect();
         best = search.greedy(&order);

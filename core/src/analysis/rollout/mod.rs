@@ -54,6 +54,7 @@ use super::{
 use crate::{
     cluster::BrokerId,
     error::Error,
+    sorting::OrderBy as _,
     state::{ClusterState, ids_where},
     value::{Note, quoted},
 };
@@ -260,7 +261,7 @@ fn ordered_pods(judge: &Judge<'_>, options: &RolloutOptions) -> Vec<(Option<Stri
     let brokers = judge.cluster().brokers();
     let mut pods = brokers_by_pod(brokers);
     let given = options.pods.as_deref().unwrap_or_default();
-    pods.sort_by_key(|pod| {
+    pods.order_by_key(|pod| {
         let place = pod.name.and_then(|name| given.iter().position(|given| given == name));
         (place.unwrap_or(usize::MAX), pod.name.is_none(), !pod.name.is_some_and(|name| is_ruled(judge, name)))
     });

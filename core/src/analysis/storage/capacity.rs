@@ -8,6 +8,7 @@ use alloc::{
 use crate::{
     cluster::BrokerId,
     setter::setter,
+    sorting::CollectByInsertion as _,
     state::{DiskCapacity, Sizes},
 };
 
@@ -47,11 +48,12 @@ pub(crate) fn broker_volumes(
     capacities: &[DiskCapacity],
 ) -> BTreeMap<BrokerId, (i128, Option<Volumes>)> {
     let logs = sizes.dir_bytes().map(|(dir, bytes)| ((dir.broker, dir.log_dir.as_str()), bytes));
-    let failed: BTreeSet<_> = sizes.failed.iter().map(|dir| (dir.broker, dir.log_dir.as_str())).collect();
+    let failed: BTreeSet<_> =
+        sizes.failed.iter().map(|dir| (dir.broker, dir.log_dir.as_str())).collect_by_insertion();
     let capacities: BTreeMap<_, _> = capacities
         .iter()
         .map(|dir| ((dir.broker, dir.log_dir.as_str()), (dir.total_bytes.get(), dir.usable_bytes.get())))
-        .collect();
+        .collect_by_insertion();
     let mut alike: BTreeMap<_, Vec<i128>> = BTreeMap::new();
     for (key, bytes) in logs.filter(|(key, _)| !failed.contains(key)) {
         alike.entry((key.0, capacities.get(&key).filter(|(total, _)| *total > 0))).or_default().push(bytes);

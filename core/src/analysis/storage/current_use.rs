@@ -7,6 +7,7 @@ use crate::{
     analysis::{DiskLimits, Finding, FindingCode, Judge, NotChecked, Severity, Share},
     cluster::BrokerId,
     error::listed,
+    sorting::OrderBy as _,
     state::{DiskCapacity, FailedLogDir, Sizes},
     value::brief,
 };
@@ -43,7 +44,7 @@ impl<'a> CurrentUse<'a> {
             }
         }
         for directories in brokers.values_mut() {
-            directories.sort_by_key(|directory| directory.path);
+            directories.order_by_key(|directory| directory.path);
         }
         Self { brokers, limit_percent: limits.max_percent.unwrap_or(COMFORTABLE_PERCENT) }
     }

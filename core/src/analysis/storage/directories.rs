@@ -16,6 +16,7 @@ use super::{capacity::is_one_volume, sizes::TopicSizes};
 use crate::{
     analysis::{Finding, FindingCode, Severity, Share},
     cluster::BrokerId,
+    sorting::CollectByInsertion as _,
     state::{DiskCapacity, PartitionState, Sizes},
     value::brief,
 };
@@ -87,10 +88,11 @@ pub(crate) struct Directories(BTreeMap<BrokerId, Broker>);
 
 impl Directories {
     pub(super) fn new(sizes: &Sizes, capacities: &[DiskCapacity]) -> Self {
-        let failed: BTreeSet<_> = sizes.failed.iter().map(|dir| (dir.broker, &dir.log_dir)).collect();
+        let failed: BTreeSet<_> =
+            sizes.failed.iter().map(|dir| (dir.broker, &dir.log_dir)).collect_by_insertion();
         let capacities: BTreeMap<_, _> = (capacities.iter().filter(|dir| dir.total_bytes.get() > 0))
             .map(|dir| ((dir.broker, &dir.log_dir), (dir.total_bytes.get(), dir.usable_bytes.get())))
-            .collect();
+            .collect_by_insertion();
         let mut listed: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (at, (dir, bytes)) in sizes.dir_bytes().enumerate() {
             let key = (dir.broker, &dir.log_dir);

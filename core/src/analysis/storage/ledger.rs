@@ -11,6 +11,7 @@ use super::{
 use crate::{
     analysis::{Finding, FindingCode, NotChecked, Severity, Share},
     cluster::BrokerId,
+    sorting::CollectByInsertion as _,
     state::{ClusterState, PartitionState, Sizes, TopicState, missing},
     value::Decimal,
 };
@@ -88,7 +89,7 @@ impl Ledger {
         let brokers = broker_volumes(sizes, &limits.capacities);
         let account = |(bytes, volumes)| Account { volumes, before: bytes, now: bytes, ..Account::default() };
         let mut accounts: BTreeMap<_, _> =
-            brokers.into_iter().map(|(id, disk)| (id, account(disk))).collect();
+            brokers.into_iter().map(|(id, disk)| (id, account(disk))).collect_by_insertion();
         for topic in current.topics.iter().take(if accounts.is_empty() { 0 } else { usize::MAX }) {
             let sizes = sizes.of(topic);
             for now in &topic.partitions {

@@ -10,6 +10,7 @@ use super::capacity::is_one_volume;
 use crate::{
     analysis::{located, topics_of},
     cluster::BrokerId,
+    sorting::CollectByInsertion as _,
     state::{ClusterState, DiskCapacity, Log, PlacementDetails, Plan, Sizes},
 };
 
@@ -75,7 +76,8 @@ pub(crate) fn sizes_after(
 
 /// Returns the indexes of each broker's directories that have not failed.
 fn usable_dirs(sizes: &Sizes) -> BTreeMap<BrokerId, Vec<u32>> {
-    let failed: BTreeSet<_> = sizes.failed.iter().map(|dir| (dir.broker, &dir.log_dir)).collect();
+    let failed: BTreeSet<_> =
+        sizes.failed.iter().map(|dir| (dir.broker, &dir.log_dir)).collect_by_insertion();
     let mut dirs: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for (index, dir) in
         (0..).zip(&sizes.dirs).filter(|(_, dir)| !failed.contains(&(dir.broker, &dir.log_dir)))
@@ -89,7 +91,7 @@ fn usable_dirs(sizes: &Sizes) -> BTreeMap<BrokerId, Vec<u32>> {
 fn update_free_space(capacities: &mut [DiskCapacity], before: &Sizes, after: &Sizes) {
     let bytes: BTreeMap<_, _> = (before.dir_bytes().zip(after.dir_bytes()))
         .map(|((dir, before), (_, after))| ((dir.broker, dir.log_dir.as_str()), (before, after - before)))
-        .collect();
+        .collect_by_insertion();
     let mut alike: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for disk in capacities {
         if let Some(&(before, growth)) = bytes.get(&(disk.broker, disk.log_dir.as_str())) {

@@ -7,6 +7,7 @@ use crate::{
     analysis::place_of,
     cluster::BrokerId,
     error::{Error, ErrorCode},
+    sorting::OrderBy as _,
     spelling::Name,
     state::{ClusterState, DiskLog, Disks, TopicState},
     value::brief,
@@ -83,7 +84,7 @@ impl<'a> Hosted<'a> {
     pub(crate) fn check_unnamed(&self) -> Result<(), Error> {
         let key = |log: &&'a DiskLog| (log.broker, &*log.topic, log.partition, log.is_future);
         let mut logs = self.unnamed.clone();
-        logs.sort_by_key(key);
+        logs.order_by_key(key);
         for pair in logs.windows(2) {
             if let [first, second] = pair
                 && key(first) == key(second)
@@ -120,7 +121,7 @@ impl<'a> Hosted<'a> {
                 }
             }
         }
-        missing.sort_by_key(|replica| replica.broker);
+        missing.order_by_key(|replica| replica.broker);
         missing
     }
 }

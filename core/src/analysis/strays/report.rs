@@ -34,6 +34,7 @@ use crate::{
     analysis::place_of,
     cluster::BrokerId,
     error::{Error, ErrorCode, count_of},
+    sorting::OrderBy as _,
     state::{ClusterState, DiskLog, Disks, IdOnDisk, MovedState, TopicId, TopicState, UnscannedDir},
     value::{Decimal, Note, NoteCode, brief},
 };
@@ -166,17 +167,17 @@ pub fn find_strays(state: &ClusterState, disks: &Disks, completeness: Completene
     read.sort_unstable();
     let is_read = |log: &DiskLog| read.binary_search(&log.broker).is_ok();
     strays.retain(|(log, _)| is_read(log));
-    strays.sort_by_key(|(log, _)| order(log));
+    strays.order_by_key(|(log, _)| order(log));
     for (log, _) in &strays {
         answer.stray_bytes += log.size;
         *answer.stray_bytes_by_broker.entry(log.broker).or_default() += log.size;
     }
     answer.strays = strays.iter().map(|(log, reason)| found(log, Some(*reason), None)).collect();
     moved.retain(|log| is_read(log));
-    moved.sort_by_key(|log| order(log));
+    moved.order_by_key(|log| order(log));
     answer.already_moved = moved.iter().map(|log| found(log, None, log.moved)).collect();
     unknown.retain(|log| is_read(log));
-    unknown.sort_by_key(|log| order(log));
+    unknown.order_by_key(|log| order(log));
     if completeness == Completeness::Unstated && !has_all_topics && !unknown.is_empty() {
         let message = format!(
             "the listing lacks the topics or partitions of {}, and may be incomplete because internal topics \

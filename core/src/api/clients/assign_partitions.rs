@@ -23,6 +23,7 @@ use crate::{
     placement::{CanarySpec, Exemptions, IsolationRules},
     planning::place::checks::{check_unique, over},
     setter::setter,
+    sorting::CollectByInsertion as _,
     state::{ClusterFacts, ClusterState, Part, Settings, TopicId, replacement_note},
     value::{Field, Note, Object, Top, Value, brief, opens_json},
 };
@@ -222,7 +223,7 @@ fn members_from(
     // Each with its place: keys of an object have no order that an answer may depend on.
     let sizes: BTreeMap<&str, (usize, u32)> = (topics.iter().enumerate())
         .map(|(place, topic)| (topic.name.as_str(), (place, topic.partitions)))
-        .collect();
+        .collect_by_insertion();
     let fields: Vec<Field<'_>> = field.list("members", MAX_MEMBERS)?.collect();
     let mut held = HeldPartitions::new(&sizes, &fields)?;
     let (mut ids, mut members) = (BTreeSet::new(), Vec::new());

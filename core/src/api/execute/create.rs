@@ -22,6 +22,7 @@ use crate::{
     error::{Error, listed},
     execute::{ActionKind, ClusterAction, MAX_NEW_PARTITIONS, StepStatus},
     formats::{details_from, is_placement},
+    sorting::CollectByInsertion as _,
     state::{Published, sort_rows},
     value::{Top, Value},
 };
@@ -150,10 +151,10 @@ impl ClusterModel<'_> {
 /// Returns a step for each topic that was placed, that failed, or that a topics file found to exist.
 fn topic_steps(placement: &Value, creations: &[Creation<'_>], findings: &[Finding]) -> Vec<TopicStep> {
     let creations: BTreeMap<_, _> =
-        creations.iter().filter_map(|it| Some((it.rows.first()?.topic, it))).collect();
+        creations.iter().filter_map(|it| Some((it.rows.first()?.topic, it))).collect_by_insertion();
     let errors = findings.iter().rev().filter(|finding| finding.severity == Severity::Error);
     let errors: BTreeMap<_, _> =
-        errors.filter_map(|it| Some((it.topic.as_deref()?, it.message.as_str()))).collect();
+        errors.filter_map(|it| Some((it.topic.as_deref()?, it.message.as_str()))).collect_by_insertion();
     let mut seen = BTreeSet::new();
     let step = |topic: &Value| {
         let name = topic.text_at("name")?;

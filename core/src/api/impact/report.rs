@@ -29,6 +29,7 @@ use crate::{
     error::{Error, ErrorCode},
     limits::MAX_BROKERS,
     placement::Eligibility,
+    sorting::CollectByInsertion as _,
     state::{NO_SIZES, Part, Plan},
     value::{Field, Value},
 };
@@ -195,8 +196,11 @@ impl ClusterModel<'_> {
         let ledger = Ledger::new(current, sizes, &self.disk_limits(options.max_disk_percent));
         review.check_disks(&rows, current, sizes, ledger);
         found.causes = review.causes(Some(judge));
-        let known: BTreeSet<_> =
-            review.findings.iter().map(|each| (each.code, each.topic.as_deref(), each.partition)).collect();
+        let known: BTreeSet<_> = review
+            .findings
+            .iter()
+            .map(|each| (each.code, each.topic.as_deref(), each.partition))
+            .collect_by_insertion();
         found.findings.retain(|each| !known.contains(&(each.code, each.topic.as_deref(), each.partition)));
         found.findings.append(&mut review.findings);
         for over in &found.disk.over {

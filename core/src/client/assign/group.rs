@@ -8,6 +8,7 @@ use alloc::{collections::BTreeMap, string::String, sync::Arc, vec, vec::Vec};
 use crate::{
     client::Member,
     java::{copy_order, integer_hash, iteration_order, string_hash},
+    sorting::CollectByInsertion as _,
     state::TopicId,
 };
 
@@ -49,7 +50,7 @@ impl<'m> Group<'m> {
         place_of: &BTreeMap<&str, usize>,
     ) -> Self {
         let places: BTreeMap<usize, usize> =
-            topics.iter().enumerate().map(|(place, part)| (part.topic, place)).collect();
+            topics.iter().enumerate().map(|(place, part)| (part.topic, place)).collect_by_insertion();
         let place = |name: &str| places.get(place_of.get(name)?).copied();
         let by_id = |places: &[usize]| -> Vec<i32> {
             places.iter().map(|at| topics.get(*at).and_then(|part| part.id).map_or(0, hash_of)).collect()

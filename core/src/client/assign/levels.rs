@@ -14,6 +14,8 @@
 
 use alloc::vec::Vec;
 
+use crate::sorting::OrderBy as _;
+
 pub(super) struct Levels {
     sorted: Vec<usize>,
     /// The left range is `0..least_end`; each of its members has this much, or one more if it had its turn.
@@ -31,7 +33,7 @@ pub(super) struct Levels {
 impl Levels {
     pub(super) fn new(members: &[usize], loads: &[i64]) -> Self {
         let mut sorted = members.to_vec();
-        sorted.sort_by_key(|member| (load(loads, Some(member)), *member));
+        sorted.order_by_key(|member| (load(loads, Some(member)), *member));
         let (least, most) = (load(loads, sorted.first()) - 1, load(loads, sorted.last()) + 1);
         let end = sorted.len();
         Self {

@@ -29,6 +29,7 @@ use self::group::{Group, Owners, TopicPart, lists_of};
 use super::{CanaryMembers, GroupTopic, Member};
 use crate::{
     placement::{CanarySpec, Exemptions},
+    sorting::CollectByInsertion as _,
     value::{Note, NoteCode, brief},
 };
 
@@ -83,7 +84,7 @@ pub(crate) fn assign_exempting(
         rule.as_ref().is_some_and(|rule| rule.matches(id)) && !exempt.contains(&topic.name)
     };
     let place_of: BTreeMap<&str, usize> =
-        topics.iter().enumerate().map(|(place, topic)| (topic.name.as_str(), place)).collect();
+        topics.iter().enumerate().map(|(place, topic)| (topic.name.as_str(), place)).collect_by_insertion();
     let is_canary: Vec<bool> = members.iter().map(|member| rule.is_some() && canaries.has(member)).collect();
 
     // For each topic whether other members are subscribed to it, and whether canary members are.

@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 use core::cmp::Ordering;
 
 use super::group::{Group, Owners, Subscriber};
-use crate::java::compare_strings;
+use crate::{java::compare_strings, sorting::OrderBy as _};
 
 pub(super) fn range(group: &Group<'_>) -> Owners {
     let mut owners = group.unowned();
@@ -20,7 +20,7 @@ pub(super) fn range(group: &Group<'_>) -> Owners {
         }
     }
     let mut line: Vec<(usize, &Subscriber<'_>)> = group.members.iter().enumerate().collect();
-    line.sort_by(|(_, one), (_, two)| by_name(one, two));
+    line.order_by(|(_, one), (_, two)| by_name(one, two));
     // How many members of the line had their run of each topic.
     let mut served = alloc::vec![0_usize; group.topics.len()];
     for (owner, member) in line {

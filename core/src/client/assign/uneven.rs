@@ -14,6 +14,7 @@ use super::{
     group::{Group, Owners},
     levels::Levels,
 };
+use crate::sorting::OrderBy as _;
 
 const MOST_ROUNDS: usize = 16;
 
@@ -83,7 +84,7 @@ impl<'g> State<'g> {
     fn topic_order(&self) -> Vec<usize> {
         let mut order: Vec<usize> =
             (0..self.group.topics.len()).filter(|topic| !self.subscribers(*topic).is_empty()).collect();
-        order.sort_by(|one, two| {
+        order.order_by(|one, two| {
             let counts = |topic| (self.group.size(topic) as u64, self.subscribers(topic).len() as u64);
             let ((size_one, of_one), (size_two, of_two)) = (counts(*one), counts(*two));
             (size_two * of_one)

@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 use core::cell::{Cell, RefCell};
 
 use super::nodes::{Dice, Node};
-use crate::cluster::BrokerId;
+use crate::{cluster::BrokerId, sorting::OrderBy as _};
 
 /// A live broker.
 struct Candidate {
@@ -42,7 +42,7 @@ pub(super) fn order(replicas: &mut [&Node], factor: usize, members: &[&Node], di
         searched_for: Cell::default(),
     };
     let mut candidates: Vec<Candidate> = live.clone().map(candidate).collect();
-    candidates.sort_by_key(|candidate| candidate.id);
+    candidates.order_by_key(|candidate| candidate.id);
     let total = live.map(|node| node.topic_leaders).sum::<u64>() + rows.len() as u64;
     for own in 0..rows.len() {
         choose(own, &rows, &candidates, total / candidates.len().max(1) as u64);
@@ -55,7 +55,7 @@ pub(super) fn order(replicas: &mut [&Node], factor: usize, members: &[&Node], di
     }
     for followers in rows.into_iter().filter_map(|row| row.get_mut(1..)) {
         followers.rotate_left(dice.index(followers.len()));
-        followers.sort_by_key(|node| !node.is_live);
+        followers.order_by_key(|node| !node.is_live);
     }
 }
 

@@ -18,6 +18,7 @@ use crate::{
     error::Error,
     placement::Assignment,
     reassign::{BalanceRequest, Balanced, NewPartitions},
+    sorting::OrderBy as _,
     value::Value,
 };
 
@@ -35,7 +36,7 @@ fn balance(request: BalanceRequest<'_>) -> Balanced {
     let before = nodes.loads();
     let mut assignments = vec![Assignment::default(); request.topics.len()];
     let mut work: Vec<_> = request.topics.iter().zip(&mut assignments).collect();
-    work.sort_by_key(|(topic, _)| Reverse(topic.bytes));
+    work.order_by_key(|(topic, _)| Reverse(topic.bytes));
     for (topic, assignment) in work {
         *assignment = place(&request, &mut nodes, topic);
     }

@@ -17,6 +17,7 @@ use crate::{
     cluster::BrokerId,
     error::named,
     execute::observed::Observed,
+    sorting::OrderBy as _,
     state::{PartitionState, TopicState, missing},
     value::Decimal,
 };
@@ -94,7 +95,7 @@ pub(super) fn watch(
             problem,
         });
     }
-    copies.slowest.sort_by_key(|it| (it.problem.is_none(), Reverse(it.bytes_left.map(Decimal::get))));
+    copies.slowest.order_by_key(|it| (it.problem.is_none(), Reverse(it.bytes_left.map(Decimal::get))));
     copies.slowest.truncate(NAMED);
     copies
 }

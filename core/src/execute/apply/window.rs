@@ -24,6 +24,7 @@ use crate::{
     error::named,
     execute::{ClusterAction, action::MAX_ACTIONS, observed::Observed},
     reassign::Urgency,
+    sorting::OrderBy as _,
     state::{PartitionState, THROTTLED_REPLICAS, TopicState, missing},
 };
 
@@ -142,7 +143,7 @@ impl Window<'_, '_> {
             let room = self.max_disk_percent.and_then(|percent| self.ledger.room(id, percent));
             room.zip(left.get(&(id, Side::Follower))).is_some_and(|(room, incoming)| room < *incoming)
         };
-        candidates.sort_by_cached_key(|Candidate { tracked, topic, now, transfer }| {
+        candidates.order_by_cached_key(|Candidate { tracked, topic, now, transfer }| {
             (
                 // A submitted move may yet start, so it keeps its slots and its disk space.
                 tracked.entry.mark != Mark::Submitted,

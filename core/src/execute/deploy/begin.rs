@@ -17,6 +17,7 @@ use crate::{
     },
     error::{Error, are, count_of, named},
     execute::{StepStatus, observed::Observed},
+    sorting::OrderBy as _,
 };
 
 pub(super) fn digest(build: &str) -> String {
@@ -116,7 +117,7 @@ fn members(request: &DeployRequest, judge: &Judge<'_>, rollout: &Rollout) -> Vec
     };
     let mut members: Vec<Member> =
         live.chain(others.map(|id| (*id, MemberState::Skipped))).map(member).collect();
-    members.sort_by_key(|member| !member.canary);
+    members.order_by_key(|member| !member.canary);
     members
 }
 

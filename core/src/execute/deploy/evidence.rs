@@ -26,6 +26,7 @@ use crate::{
             trial::{Builds, Phase, Trial},
         },
     },
+    sorting::CollectByInsertion as _,
     value::brief,
 };
 
@@ -39,7 +40,7 @@ pub(super) fn probing(
     deployment: &Deployment,
 ) -> Option<ProbeWork> {
     let pods: BTreeMap<BrokerId, Option<&str>> =
-        deployment.brokers.iter().map(|member| (member.id, member.pod.as_deref())).collect();
+        deployment.brokers.iter().map(|member| (member.id, member.pod.as_deref())).collect_by_insertion();
     let group_of = |id| (pods.get(&id).copied().flatten(), false);
     if !request.has_probe || deployment.undoing.is_some() {
         return None;

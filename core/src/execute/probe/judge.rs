@@ -20,7 +20,7 @@ use super::{
     trial::{Builds, Trial},
     verdict::{ProbeFigures, ProbeVerdict, ProbedBroker},
 };
-use crate::{cluster::BrokerId, error::named};
+use crate::{cluster::BrokerId, error::named, sorting::OrderBy as _};
 
 /// Compares each broker that has a new build with those that have the old one, over the same period.
 ///
@@ -66,7 +66,7 @@ impl Trial<'_> {
     ) -> ProbeVerdict {
         let Some(mut samples) = samples else { return ProbeVerdict::of(Vec::new(), ProbeFigures::default()) };
         let Self { builds, now, limits, .. } = self;
-        samples.sort_by_key(|sample| sample.at_millis);
+        samples.order_by_key(|sample| sample.at_millis);
         let tests: Vec<&ProbeSample> = samples.iter().copied().filter(|it| it.feature.is_some()).collect();
         samples.retain(|it| it.feature.is_none() && it.outcome != ProbeOutcome::Skipped);
         let of = |matches: &dyn Fn(BrokerId) -> bool| -> Vec<&ProbeSample> {

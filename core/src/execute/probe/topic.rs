@@ -11,6 +11,7 @@ use crate::{
     analysis::is_electable,
     cluster::{Broker, BrokerId},
     execute::{ActionKind, ClusterAction, observed::Observed},
+    sorting::OrderBy as _,
     state::{Leader, PROBE_TOPIC, PartitionState, Snapshot},
 };
 
@@ -87,7 +88,7 @@ impl ProbeWork {
         // Kafka requires as many replicas in each new partition as the first has. So the smallest group comes first, and
         // the partitions of the others are grown afterwards.
         let mut groups: Vec<Vec<&Broker>> = groups.into_values().collect();
-        groups.sort_by_key(|group| group.len().min(MAX_REPLICAS));
+        groups.order_by_key(|group| group.len().min(MAX_REPLICAS));
         let smallest = groups.iter().map(Vec::len).fold(MAX_REPLICAS, usize::min);
         let factor = existing.first().map_or(smallest, |now| now.replicas.len());
         let (mut assignment, mut growth) = (Vec::new(), Vec::new());

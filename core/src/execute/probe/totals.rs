@@ -16,6 +16,7 @@ use super::{
     statistics::{Rate, percentile},
     status::{Judgment, ProbeReason, worst},
 };
+use crate::sorting::CollectByInsertion as _;
 
 /// A sample that started this long ago has arrived, even if it timed out.
 const SETTLED_MILLIS: u64 = 15_000;
@@ -84,7 +85,7 @@ impl Totals {
         let oldest = recent.now.saturating_sub(SETTLED_MILLIS);
         let latest = [recent.own, recent.others].into_iter().flat_map(|samples| since(samples, oldest));
         // A broker's next sample starts after its last one has ended.
-        let ends: BTreeMap<_, _> = latest.map(|sample| (sample.broker, sample.end())).collect();
+        let ends: BTreeMap<_, _> = latest.map(|sample| (sample.broker, sample.end())).collect_by_insertion();
         self.add(recent, ends.into_values().min().unwrap_or(oldest));
         let mut whole = *self;
         whole.add(recent, u64::MAX);

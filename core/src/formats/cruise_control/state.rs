@@ -18,6 +18,7 @@ use crate::{
         text::{Wanted, read_as, state_notes},
     },
     limits::MAX_PARTITIONS,
+    sorting::OrderBy as _,
     state::{ClusterState, Leader, PartitionState, TopicState},
     value::{Field, Note, NoteCode},
 };
@@ -51,7 +52,7 @@ pub(crate) fn state_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Clu
             rows.push(row_from(&entry, &mut ignored)?);
         }
     }
-    rows.sort_by(|left, right| (left.0, left.1.partition).cmp(&(right.0, right.1.partition)));
+    rows.order_by(|left, right| (left.0, left.1.partition).cmp(&(right.0, right.1.partition)));
     rows.dedup();
     let mut state = ClusterState::default();
     for topic in rows.chunk_by(|left, right| left.0 == right.0) {

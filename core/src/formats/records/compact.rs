@@ -16,6 +16,7 @@ use super::members::plain_number;
 use crate::{
     cluster::BrokerId,
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TOPICS},
+    sorting::OrderBy as _,
     state::{
         ClusterState, DiskCapacity, Leader, Log, PartitionState, Sizes, SizesBuilder, TopicId, TopicState,
         name_fault,
@@ -109,7 +110,7 @@ impl Sink for Compact {
             return Err(format!("partition {name}-{} has a negative id or too many replicas", invalid.id));
         }
         if !topic.partitions.is_sorted_by(|left, right| left.id < right.id) {
-            topic.partitions.sort_by_key(|partition| partition.id);
+            topic.partitions.order_by_key(|partition| partition.id);
             if let Some([twice, ..]) =
                 topic.partitions.chunk_by(|a, b| a.id == b.id).find(|same| same.len() > 1)
             {

@@ -25,6 +25,7 @@ use crate::{
     error::{Error, ErrorCode},
     formats::topic_name,
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TOPICS},
+    sorting::CollectByInsertion as _,
     state::{
         CORDONED_LOG_DIRS, ClusterFacts, DiskCapacity, DiskLog, Disks, IdOnDisk, Listing, Log, MovedState,
         SharedName, SizesBuilder, TopicId, UnscannedDir,
@@ -90,7 +91,7 @@ pub(crate) fn log_dirs_from(
     }
     dirs.sort_unstable();
     let errors: BTreeMap<_, _> =
-        disks.unscanned.iter().map(|dir| ((dir.broker, &*dir.log_dir), &*dir.error)).collect();
+        disks.unscanned.iter().map(|dir| ((dir.broker, &*dir.log_dir), &*dir.error)).collect_by_insertion();
     let mut sizes = SizesBuilder::default();
     disks.brokers.iter().for_each(|broker| sizes.add_broker(*broker));
     let indexes: Vec<u32> =

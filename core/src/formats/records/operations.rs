@@ -5,6 +5,7 @@ use alloc::vec::Vec;
 use crate::{
     error::Error,
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_VALUES},
+    sorting::OrderBy as _,
     state::{BrokerThrottle, DiskCapacity, Quorum},
     value::{Decimal, Field, Value},
 };
@@ -56,7 +57,7 @@ pub(crate) fn disks_from(field: &Field<'_>) -> Result<Vec<DiskCapacity>, Error> 
             usable_bytes: bytes_from(&disk.required("usableBytes", "bytes")?)?,
         });
     }
-    disks.sort_by(|left, right| (left.broker, &left.log_dir).cmp(&(right.broker, &right.log_dir)));
+    disks.order_by(|left, right| (left.broker, &left.log_dir).cmp(&(right.broker, &right.log_dir)));
     Ok(disks)
 }
 
@@ -78,7 +79,7 @@ pub(crate) fn throttles_from(field: &Field<'_>) -> Result<Vec<BrokerThrottle>, E
             log_dir_rate: rate("logDirRate")?,
         });
     }
-    throttles.sort_by_key(|throttle| throttle.broker);
+    throttles.order_by_key(|throttle| throttle.broker);
     Ok(throttles)
 }
 

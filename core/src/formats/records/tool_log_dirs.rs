@@ -3,7 +3,7 @@
 use alloc::{collections::BTreeMap, vec, vec::Vec};
 use serde::{Serialize, Serializer};
 
-use crate::{cluster::BrokerId, state::Sizes};
+use crate::{cluster::BrokerId, sorting::CollectByInsertion as _, state::Sizes};
 
 /// Log directories in the format of `kafka-log-dirs`.
 #[derive(Serialize)]
@@ -63,8 +63,12 @@ fn as_name<S: Serializer>((topic, partition): &(&str, i32), serializer: S) -> Re
 
 impl<'a> ToolLogDirs<'a> {
     pub(crate) fn new(sizes: &'a Sizes) -> Self {
-        let errors: BTreeMap<_, _> =
-            sizes.failed.iter().rev().map(|dir| ((dir.broker, &*dir.log_dir), &*dir.error)).collect();
+        let errors: BTreeMap<_, _> = sizes
+            .failed
+            .iter()
+            .rev()
+            .map(|dir| ((dir.broker, &*dir.log_dir), &*dir.error))
+            .collect_by_insertion();
         let mut logs = vec![Vec::new(); sizes.dirs.len()];
         for (topic, log) in sizes.in_input_order() {
             let Some(logs) = logs.get_mut(log.dir as usize) else { continue };

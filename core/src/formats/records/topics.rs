@@ -42,6 +42,7 @@ use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode, count_of},
     limits::{MAX_NAME_BYTES, MAX_PARTITIONS, MAX_TEXT_BYTES, MAX_TOPICS},
+    sorting::OrderBy as _,
     state::{ClusterState, Leader, PartitionState, TopicId, TopicState, check_name},
     value::{Field, Note, NoteCode, Object, Value, quoted, same_name},
 };
@@ -296,7 +297,7 @@ impl Reader {
             |code: Field<'_>| matches!(code.value(), Value::Int(code) if *code != 0 && *code != 3);
         topic.partial |=
             topic.partitions.is_empty() && in_turn(&object, client_names::ERROR)?.is_some_and(is_failure);
-        topic.partitions.sort_by_key(|partition| partition.partition);
+        topic.partitions.order_by_key(|partition| partition.partition);
         let mut same_id = topic.partitions.chunk_by(|left, right| left.partition == right.partition);
         if let Some([PartitionState { partition, .. }, ..]) = same_id.find(|same| same.len() > 1) {
             let what = format_args!("partition {name}-{partition} is given twice");

@@ -17,6 +17,7 @@ use super::{
     format::Format,
     json_pieces::{Piece, json_pieces},
 };
+use crate::sorting::OrderBy as _;
 
 /// The lines of one output.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,7 +49,7 @@ pub(crate) fn outputs(text: &str) -> Vec<Output> {
         .map(|piece| (piece, true))
         .chain(others.into_iter().map(|piece| (piece, false)))
         .collect();
-    pieces.sort_by_key(|(piece, _)| piece.line);
+    pieces.order_by_key(|(piece, _)| piece.line);
     let mut found: Vec<Output> = Vec::new();
     // Whether the JSON of the last heading is still to come.
     let mut announces_json = false;

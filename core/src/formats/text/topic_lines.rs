@@ -10,6 +10,7 @@ use super::line::Line;
 use crate::{
     error::Error,
     limits::{MAX_PARTITIONS, MAX_REPLICAS, MAX_TOPICS},
+    sorting::OrderBy as _,
     state::{ClusterState, PartitionState, TopicState, name_fault},
 };
 
@@ -138,7 +139,7 @@ impl<'t> Topics<'t> {
 impl TopicLines {
     /// The topic, with its partitions in their order.
     fn finish(mut self, source: &str) -> Result<TopicState, Error> {
-        self.partitions.sort_by_key(|(_, partition)| partition.partition);
+        self.partitions.order_by_key(|(_, partition)| partition.partition);
         let mut same_id = self.partitions.chunk_by(|(_, left), (_, right)| left.partition == right.partition);
         if let Some([(first, _), (second, partition), ..]) = same_id.find(|same| same.len() > 1) {
             let name = format!("{}-{}", self.state.name, partition.partition);

@@ -15,6 +15,7 @@ use crate::{
     error::count_of,
     placement::{EligibleSet, PlacementSpec, Reason},
     planning::place::{request::Algorithm, run::Ready, topic::TopicPlacement},
+    sorting::CollectByInsertion as _,
     value::brief,
 };
 
@@ -41,8 +42,12 @@ struct SeenSet {
 
 impl Reasons {
     pub(crate) fn new(algorithm: Algorithm, ready: &Ready, eligible: &[EligibleSet]) -> Self {
-        let racks: BTreeMap<BrokerId, u32> =
-            ready.view.brokers().iter().map(|broker| (broker.member.id, broker.member.rack)).collect();
+        let racks: BTreeMap<BrokerId, u32> = ready
+            .view
+            .brokers()
+            .iter()
+            .map(|broker| (broker.member.id, broker.member.rack))
+            .collect_by_insertion();
         let rack_of = |id: &BrokerId| racks.get(id).copied().unwrap_or(0);
         let brokers = ready.cluster.brokers().iter().map(|broker| {
             let shown = ExplainedBroker {

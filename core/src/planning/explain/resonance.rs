@@ -30,6 +30,7 @@ use crate::{
         request::PlaceRequest,
         run::{Plans, Ready, check_steps, steps},
     },
+    sorting::OrderBy as _,
     value::Decimal,
 };
 
@@ -129,7 +130,7 @@ fn by_set<'a>(
     counter: &Counter,
 ) -> Vec<Tally<'a>> {
     let mut specs: Vec<PlacementSpec> = specs.iter().filter(|spec| spec.count > 0).copied().collect();
-    specs.sort_by_key(|spec| spec.set);
+    specs.order_by_key(|spec| spec.set);
     let mut all = Vec::new();
     for specs in specs.chunk_by(|left, right| left.set == right.set) {
         let Some((at, set)) = specs.first().and_then(|spec| Some((spec.set, sets.get(spec.set)?))) else {

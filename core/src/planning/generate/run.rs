@@ -41,6 +41,7 @@ use crate::{
         warning::{PlacementWarning, WarningKind},
     },
     planning::{place::checks::checked_rules, ruled_cluster::RuledCluster},
+    sorting::{CollectByInsertion as _, OrderBy as _},
     spelling::Name,
     state::{ClusterState, Leader, PartitionState, PrintedPlan, Row, TopicState, ids_where, takes_replicas},
     value::{Decimal, Note, brief, quoted},
@@ -128,7 +129,7 @@ pub(crate) fn propose(request: &mut GenerateRequest) -> Result<Generated, Error>
         return Err(nothing("current", "partition"));
     }
     let all: BTreeMap<BrokerId, Broker> =
-        request.place.brokers.iter().map(|broker| (broker.id, broker.clone())).collect();
+        request.place.brokers.iter().map(|broker| (broker.id, broker.clone())).collect_by_insertion();
     request.place.brokers = listed_brokers(request)?;
     check_racks(&request.place)?;
     let mut warnings = warnings_of(request, &current);
@@ -309,7 +310,7 @@ fn unfinishable(
 
 fn topics_to_move(current: ClusterState, names: Option<&[String]>) -> Result<Vec<TopicState>, Error> {
     let mut topics = current.topics;
-    topics.sort_by(|left, right| left.name.cmp(&right.name));
+    topics.order_by(|left, right| left.name.cmp(&right.name));
     let Some(names) = names else { return Ok(topics) };
     let refused = |code, message: String, name: &String| {
         Error::new(code, message).with_field(TOPICS).with_value(&quoted(name))

@@ -16,6 +16,7 @@ use crate::{
     error::Error,
     formats::{self, check_whole, one_topic, placed_client_call},
     placement::{Eligibility, EligibleSet, Spread},
+    sorting::OrderBy as _,
     state::{Details, PlacementDetails, Plan, Row},
     value::Note,
 };
@@ -160,7 +161,7 @@ impl Placement {
         let brokers = self.brokers.brokers();
         let index = BrokerIndex::new(brokers.iter().map(|broker| broker.id));
         let mut loads: Vec<BrokerLoad> = brokers.iter().map(BrokerLoad::new).collect();
-        loads.sort_by_key(|load| load.broker);
+        loads.order_by_key(|load| load.broker);
         for (_, topic) in self.placed() {
             for (_, replicas) in topic.assignment.partitions() {
                 for (place, broker) in replicas.iter().enumerate() {
@@ -198,7 +199,7 @@ impl Placement {
     /// Returns the first error of `write`.
     pub fn write_reassignment_json<E>(&self, write: impl FnMut(&str) -> Result<(), E>) -> Result<(), E> {
         let mut topics: Vec<_> = self.placed().collect();
-        topics.sort_by_key(|(topic, _)| *topic);
+        topics.order_by_key(|(topic, _)| *topic);
         formats::write_reassignment(topics.into_iter().flat_map(rows_of), write)
     }
 

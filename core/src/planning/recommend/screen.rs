@@ -8,6 +8,7 @@ use super::{
     result::Obstacle,
     survey::{Demand, Membership, Node, Survey},
 };
+use crate::sorting::OrderBy as _;
 
 /// With at most this many optional brokers, every pod is considered.
 const EXHAUSTIVE: usize = 12;
@@ -134,7 +135,7 @@ fn orders(survey: &Survey, demand: &Demand, required: &[usize], optional: &[usiz
     let keys = [(false, 0, 0), (true, 0, 0), (true, -1, 0), (true, 1, 0), (true, 0, -1)];
     let mut sorted = Vec::from(keys.map(|(avoids_voters, by_capacity, by_level)| {
         let mut sorted = optional.to_vec();
-        sorted.sort_by_cached_key(|at| {
+        sorted.order_by_cached_key(|at| {
             let first = survey.nodes.get(*at).zip(demand.floors.get(*at)).map(|(node, (level, _))| {
                 let rack = Reverse(capacities.get(node.rack));
                 (rack, avoids_voters && node.is_voter, by_capacity * node.space.1 + by_level * level)

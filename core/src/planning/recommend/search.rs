@@ -16,6 +16,7 @@ use crate::{
     analysis::{Finding, FindingCode, Severity},
     cluster::BrokerId,
     error::Error,
+    sorting::OrderBy as _,
 };
 
 /// The partitions that one search may plan in all its attempts, unless that is fewer than [`FEWEST_ATTEMPTS`].
@@ -63,7 +64,7 @@ pub(crate) fn recommend(problem: &Problem<'_>, planner: Planner<'_>) -> Result<R
     if best.is_none() {
         // The preferences must not use up the attempts that would find any choice at all.
         let mut safest = viable.clone();
-        safest.sort_by_key(|at| search.get(*at).map(|(it, _)| it.safety(&survey)));
+        safest.order_by_key(|at| search.get(*at).map(|(it, _)| it.safety(&survey)));
         best = search.first_working(&safest, attempts)?;
     }
     let nearest = if let Some(best) = best {
@@ -220,7 +221,7 @@ impl Search<'_> {
                 })
             };
             let mut order: Vec<usize> = viable.iter().copied().filter(is_alternative).collect();
-            order.sort_by_key(|at| (score(*at), self.get(*at).map(|(it, _)| it.score)));
+            order.order_by_key(|at| (score(*at), self.get(*at).map(|(it, _)| it.score)));
             if chosen.len() < MOST_CHOICES {
                 chosen.extend(self.first_working(&order, OPTIONAL_ATTEMPTS)?.map(|at| (tradeoff, at)));
             }
@@ -234,7 +235,7 @@ impl Search<'_> {
     fn nearest(&mut self) -> Result<Option<usize>, Error> {
         let survey = self.survey;
         let mut order = self.select(|it, demand| !it.overflows && survey.is_over_limit(demand.exposure));
-        order.sort_by_key(|at| self.get(*at).map(|(it, demand)| (it.excess(survey), demand.exposure.part)));
+        order.order_by_key(|at| self.get(*at).map(|(it, demand)| (it.excess(survey), demand.exposure.part)));
         for at in order.into_iter().zip(0..OPTIONAL_ATTEMPTS).map(|(at, _)| at) {
             if matches!(self.trial(at)?.failure, Some((Obstacle::Exposure, _))) {
                 return Ok(Some(at));

@@ -6,6 +6,7 @@ use crate::{
     analysis::{DiskLimits, Judge, Ledger, QuorumReach, Share, largest_factor},
     cluster::{Broker, BrokerId},
     placement::{Exemptions, Matcher},
+    sorting::OrderBy as _,
     state::{ClusterState, Quorum, Sizes, takes_replicas},
 };
 
@@ -300,7 +301,7 @@ pub(crate) fn is_healthy(broker: &Broker, sizes: &Sizes) -> bool {
 fn nodes_of(problem: &Problem<'_>, ledger: &Ledger) -> (Vec<Node>, Vec<Option<String>>) {
     let judge = problem.judge;
     let mut brokers: Vec<&Broker> = judge.cluster().brokers().iter().collect();
-    brokers.sort_unstable_by_key(|broker| broker.id);
+    brokers.order_by_key(|broker| broker.id);
     brokers.retain(|broker| !judge.located(&[broker.id]).is_empty());
     let rack_of = |broker: &Broker| broker.rack.name().filter(|_| judge.knows_racks()).map(String::from);
     let mut racks: Vec<_> = brokers.iter().map(|broker| rack_of(broker)).collect();

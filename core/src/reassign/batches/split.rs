@@ -15,6 +15,7 @@ use crate::{
         rollback::{current_of, way_back},
         urgency::Urgency,
     },
+    sorting::OrderBy as _,
     state::{ClusterState, LogDirs, PartitionState, Plan, PlanEntry, TopicState},
     value::{Decimal, Note, NoteCode, brief},
 };
@@ -87,7 +88,7 @@ impl Splitter<'_> {
                 entry.log_dirs.iter().flatten().all(|dir| dir == "any") || entry.log_dirs == now.log_dirs;
             entry.replicas != now.replicas || now.is_moving() || !stays_in_dirs
         });
-        entries.sort_by_key(|(entry, _)| entry.key());
+        entries.order_by_key(|(entry, _)| entry.key());
         let job = |(at, (entry, (topic, now))): (usize, &Entry<'_>)| Job {
             entry: at,
             is_late: limits.isolated.is_some_and(|turn| is_isolated(entry) == (turn == Turn::Last)),
@@ -96,7 +97,7 @@ impl Splitter<'_> {
             transfer: Transfer::new(sizes, topic, now, &entry.replicas),
         };
         let mut jobs: Vec<Job> = entries.iter().enumerate().map(job).collect();
-        jobs.sort_by_cached_key(|job| (job.is_late, job.urgency, job.exceeds(limits), Reverse(job.bytes())));
+        jobs.order_by_cached_key(|job| (job.is_late, job.urgency, job.exceeds(limits), Reverse(job.bytes())));
         let Schedule { groups, mut ledger, .. } =
             Schedule::best(&jobs, &Ledger::new(current, sizes, disks), limits);
         let in_order = groups.iter().flat_map(|group| &group.jobs).filter_map(|job| entries.get(job.entry));
@@ -129,7 +130,7 @@ impl Splitter<'_> {
 }
 
 fn batch(mut group: Group<'_>, entries: &[Entry<'_>], throttle: Option<u64>) -> Batch {
-    group.jobs.sort_by_key(|job| job.entry);
+    group.jobs.order_by_key(|job| job.entry);
     let entries = group.jobs.iter().filter_map(|job| entries.get(job.entry));
     let is_known = !group.jobs.iter().any(|job| job.is_unknown());
     let mut moves = Vec::new();

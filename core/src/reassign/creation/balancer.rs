@@ -14,6 +14,7 @@ use crate::{
     cluster::BrokerId,
     placement::Assignment,
     reassign::{change::RackCounts, dense::Table as _, load::Loads, pools::Pool},
+    sorting::OrderBy as _,
     state::is_stopped_in_unknown_rack,
 };
 
@@ -38,7 +39,7 @@ pub(crate) fn balance(request: BalanceRequest<'_>) -> Balanced {
     let mut balancer = Balancer { load, candidates, drained, seed: seed.cast_unsigned() & SEED_MASK };
     let mut assignments = vec![Assignment::default(); topics.len()];
     let mut work: Vec<_> = topics.iter().zip(&mut assignments).collect();
-    work.sort_by_key(|(topic, _)| Reverse(topic.bytes));
+    work.order_by_key(|(topic, _)| Reverse(topic.bytes));
     for (topic, assignment) in work {
         *assignment = balancer.place(topic);
     }

@@ -18,6 +18,7 @@ use crate::{
         answer::BalanceStep,
         dense::{Index, Table as _},
     },
+    sorting::CollectByInsertion as _,
 };
 
 /// The number of rows after the first.
@@ -37,7 +38,7 @@ impl Rebalancer<'_> {
         let marks = spans
             .into_iter()
             .flat_map(|(from, to)| (1..=rows).map(move |row| from + ((to - from) * row).div_ceil(rows)));
-        let mut marks: BTreeSet<u64> = marks.filter(|mark| *mark < total).collect();
+        let mut marks: BTreeSet<u64> = marks.filter(|mark| *mark < total).collect_by_insertion();
         let steps = core::mem::take(&mut self.steps);
         for &replica in steps.iter().flatten().map(|hop| &hop.replica) {
             self.board.apply(Hop { replica, to: self.board.replicas.at(replica).home });

@@ -10,6 +10,7 @@ use super::{
 use crate::{
     cluster::{Broker, Rack},
     error::{Error, ErrorCode, listed, named, refused},
+    sorting::{CollectByInsertion as _, OrderBy as _},
     state::{ClusterState, Fact, Part, Settings, Sizes, Snapshot, TopicState, Unknown, replacement_note},
     value::{Note, NoteCode, brief},
 };
@@ -156,7 +157,7 @@ impl ClusterFacts<'_> {
     pub(crate) fn add_unknown(&mut self, unknown: Vec<Unknown>) {
         let all = &mut self.snapshot.unknown;
         all.extend(unknown);
-        all.sort_by(|left, right| (left.what, &left.why).cmp(&(right.what, &right.why)));
+        all.order_by(|left, right| (left.what, &left.why).cmp(&(right.what, &right.why)));
         all.dedup();
     }
 
@@ -348,7 +349,7 @@ fn by_id(brokers: &[Broker]) -> BTreeMap<i32, &Broker> {
 /// Takes from a weaker listing the configs and ids that this one cannot show, and the topics that it only names.
 fn complete_topics(state: &mut Cow<'_, ClusterState>, weaker: &ClusterState) {
     let known: BTreeMap<&str, &TopicState> =
-        weaker.topics.iter().map(|topic| (topic.name.as_str(), topic)).collect();
+        weaker.topics.iter().map(|topic| (topic.name.as_str(), topic)).collect_by_insertion();
     let supplier = |topic: &TopicState| {
         let other = known
             .get(topic.name.as_str())

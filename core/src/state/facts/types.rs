@@ -7,6 +7,7 @@ use super::configs::Configs;
 use crate::{
     cluster::{Broker, BrokerId},
     placement::IsolationRules,
+    sorting::OrderBy as _,
     state::{ClusterState, DeclaredRule, Disks, Fact, LogDirs, Part, Published, Sizes, Snapshot, Unknown},
     value::{Note, NoteCode},
 };
@@ -217,10 +218,10 @@ impl ClusterFacts<'_> {
     /// Sorts everything that Kafka lists in no fixed order.
     pub(crate) fn sort(&mut self) {
         let Snapshot { brokers, groups, disks, .. } = &mut self.snapshot;
-        brokers.as_deref_mut().unwrap_or_default().sort_by_key(|broker| broker.id);
-        disks.sort_by(|left, right| (left.broker, &left.log_dir).cmp(&(right.broker, &right.log_dir)));
+        brokers.as_deref_mut().unwrap_or_default().order_by_key(|broker| broker.id);
+        disks.order_by(|left, right| (left.broker, &left.log_dir).cmp(&(right.broker, &right.log_dir)));
         if let Some(groups) = groups {
-            groups.sort_by(|left, right| left.id.cmp(&right.id));
+            groups.order_by(|left, right| left.id.cmp(&right.id));
             // Two brokers may list a group while its coordinator changes.
             groups.dedup_by(|left, right| left.id == right.id);
             for group in groups {
@@ -229,7 +230,7 @@ impl ClusterFacts<'_> {
             }
         }
         if let Some(state) = self.topics.as_mut().map(Cow::to_mut) {
-            state.topics.sort_by(|left, right| left.name.cmp(&right.name));
+            state.topics.order_by(|left, right| left.name.cmp(&right.name));
             state
                 .topics
                 .iter_mut()

@@ -20,6 +20,7 @@ use super::{
 use crate::{
     cluster::BrokerId,
     execute::observed::{Observed, partition},
+    sorting::OrderBy as _,
     state::{Leader, PartitionState, TopicState},
 };
 
@@ -172,7 +173,7 @@ impl Choice {
             let rates = rates.get(name).into_iter().flat_map(BTreeMap::values);
             rates.fold(0, |sum: u64, (_, rate)| sum.saturating_add(*rate))
         };
-        candidates.sort_by_cached_key(|it| {
+        candidates.order_by_cached_key(|it| {
             (it.controls.is_empty(), Reverse(total(&it.topic.name)), &it.topic.name)
         });
         candidates.retain_mut(|it| {
@@ -248,7 +249,7 @@ fn candidates<'a>(observed: &Observed<'a>, canaries: &[BrokerId]) -> impl Iterat
             [id.saturating_sub(1), id.saturating_add(1)].iter().any(|id| own.binary_search(id).is_ok())
         };
         if let Some(rest) = controls.get_mut(CONSECUTIVE..) {
-            rest.sort_by_key(|id| !is_neighbour(*id));
+            rest.order_by_key(|id| !is_neighbour(*id));
         }
         Candidate { topic, own, controls }
     })

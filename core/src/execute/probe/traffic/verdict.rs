@@ -22,6 +22,7 @@ use crate::{
             trial::{Builds, Trial},
         },
     },
+    sorting::{CollectByInsertion as _, OrderBy as _},
     value::brief,
 };
 
@@ -92,7 +93,7 @@ impl Watch {
             let stopped;
             (stopped, warnings) = stops(&flows, baseline, is_blind, trial);
             let place = |it: &TrafficProblem| (it.topic.clone(), it.partition, it.group.clone());
-            let mut known: BTreeSet<_> = problems.iter().map(place).collect();
+            let mut known: BTreeSet<_> = problems.iter().map(place).collect_by_insertion();
             let brokers = trial.builds.new.keys();
             let waiting: Vec<_> =
                 brokers.filter(|id| self.pending(**id, Some(baseline), trial).is_some()).collect();
@@ -100,7 +101,8 @@ impl Watch {
             problems.extend(missing.filter(|it| !waiting.contains(&&it.broker) && known.insert(place(it))));
             problems.extend(stopped);
         }
-        problems.sort_by_key(|it| Reverse((it.status, it.reason == ProbeReason::Stopped, it.reason.holds())));
+        problems
+            .order_by_key(|it| Reverse((it.status, it.reason == ProbeReason::Stopped, it.reason.holds())));
         (problems, warnings)
     }
 

@@ -17,6 +17,7 @@ use super::{
 use crate::{
     cluster::BrokerId,
     execute::{ProbeStatus, observed::Observed, probe::trial::Trial},
+    sorting::OrderBy as _,
 };
 
 /// Readings are never exactly on time.
@@ -159,6 +160,6 @@ fn ends(reading: &OffsetReading) -> impl Iterator<Item = Option<u64>> {
 
 pub(super) fn in_order(readings: &[OffsetReading]) -> Vec<&OffsetReading> {
     let mut readings: Vec<&OffsetReading> = readings.iter().collect();
-    readings.sort_by_key(|reading| reading.at_millis);
+    readings.order_by_key(|reading| reading.at_millis);
     readings
 }
