@@ -1,4 +1,4 @@
-"""Times `audit` at several sizes, and the planners at the size that a browser sees: advice.py [OLDER]
+"""Times `audit` at several sizes, and the main calls at the size that a browser sees: advice.py [OLDER]
 
 OLDER is a folder with another build of the package. It plans in turn with this one, in its own process.
 """
@@ -83,15 +83,24 @@ def audits() -> None:
 
 
 def planners() -> dict[str, float]:
-    """Returns the time of each planner for 60 brokers and 2,000 topics."""
+    """Returns the time of each call for 60 brokers and 2,000 topics."""
     text = snapshot(random.Random(1).choices(LENGTHS, k=2000), 60)
     plain, ruled = podstripe.load(text), with_rule(text)
     calls: dict[str, Callable[[], object]] = {
+        "place": partial(podstripe.place, ruled.brokers, [podstripe.Topic("new", 1_000_000, 3)], canary=RULE, seed=1),
+        "place with balance": partial(ruled.place, [podstripe.Topic("new", 10_000, 3)], balance=True, seed=1),
+        "load": partial(podstripe.load, text),
+        "audit": plain.audit,
+        "audit with violations": ruled.audit,
+        "drain": partial(plain.drain, broker_ids=[0, 1, 2]),
+        "fill": partial(podstripe.load(text, [{"id": 60, "rack": "a"}]).fill, broker_ids=[60]),
+        "change_replication_factor": partial(plain.change_replication_factor, replication_factor=4),
+        "balance_leaders": plain.balance_leaders,
         "isolate": ruled.isolate,
         "rebalance": plain.rebalance,
         "recommend": plain.recommend,
     }
-    return {name: milliseconds(call, 2) for name, call in calls.items()}
+    return {name: milliseconds(call, 3) for name, call in calls.items()}
 
 
 def main(older: str | None = None) -> None:

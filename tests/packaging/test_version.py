@@ -52,7 +52,7 @@ def test_the_python_manifests_agree() -> None:
     root = tomllib.loads((ROOT / "pyproject.toml").read_text().replace("bindings-python/", ""))
     binding = tomllib.loads((ROOT / "bindings-python/pyproject.toml").read_text())
     assert (root["build-system"], root["project"]) == (binding["build-system"], binding["project"])
-    assert root["tool"]["maturin"] == binding["tool"]["maturin"] | {"manifest-path": "Cargo.toml"}
+    assert root["tool"]["maturin"] == binding["tool"]["maturin"] | {"manifest-path": "Cargo.toml", "profile": "source"}
 
 
 @pytest.mark.parametrize("source", ["bindings-wasm/package.json", "bindings-node/package.json"])
