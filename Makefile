@@ -18,10 +18,18 @@ export FIREFOX := $(or $(FIREFOX),$(shell command -v firefox-esr || command -v f
 .DEFAULT_GOAL := demo
 include tools/build.mk
 
-.PHONY: demo calculator console docs install-go install-jvm clean
+.PHONY: demo sandbox calculator console docs install-go install-jvm clean
 
-demo: python
-	@PATH="$(CURDIR)/$(BIN):$$PATH" examples/demo.sh
+demo: python-quick
+	@$(BIN)/python examples/demo.py
+
+sandbox:
+	@echo "The sandbox needs Rust, Python, JDK 17, Maven, 3 GB of memory and 1 GB of disk. Its first run downloads Kafka."
+	@tools/need rust python java
+	@$(MAKE) --silent --no-print-directory python-quick
+	@$(MAKE) --silent --no-print-directory $(VENV)/sandbox.group
+	@tests/conformance/kafka/run classpath >/dev/null
+	@exec $(BIN)/python tests/live/sandbox.py target/sandbox
 
 calculator: calculator-built
 	cd examples/calculator && npx vite preview --host 127.0.0.1
@@ -75,6 +83,7 @@ lint-python: $(VENV)/check.group npm-tools
 	$(BIN)/ruff check $(PYTHON_FOLDERS)
 	$(BIN)/ruff format --check $(PYTHON_FOLDERS)
 	$(BIN)/mypy
+	$(BIN)/mypy --follow-imports=silent tests/live/sandbox.py tests/live/deploy_broker.py
 	PYTHONPATH=bindings-python/python $(BIN)/lint-imports --no-cache
 	tools/npm/node_modules/.bin/pyright --project examples
 
@@ -131,7 +140,7 @@ test-vectors: python js $(BUILT)/conformance
 # One test of each feature that needs Kafka, a browser, another host or a package manager.
 .PHONY: test-integration test-live test-built prepared installed test-browser test-calculator lint-go test-go \
   test-jvm test-fleet test-readme test-packages test-npm-packages test-other-packages test-install test-source-install \
-  live-suites beside-live-suites engines vectors kafka-diff kafka-live kafka-releases test-console
+  live-suites beside-live-suites engines vectors kafka-diff kafka-live kafka-releases test-console test-sandbox
 
 # Selects the live, fleet and packaging tests by their pytest markers. The default is all of them.
 MARKS :=
@@ -154,6 +163,7 @@ test-built: prepared
 
 live-suites:
 	$(MAKE) kafka-live
+	$(MAKE) test-sandbox
 	$(MAKE) kafka-releases
 
 beside-live-suites:
@@ -245,7 +255,12 @@ kafka-live: $(VENV)/test.group python js jvm
 	tools/npm-install tests/live/js
 	tools/node-current
 	cargo build -q -p podstripe-draws
-	$(BIN)/pytest --disable-warnings --durations=5 -m "$(MARKS)" tests/live $(addprefix --ignore tests/live/,console production long)
+	$(BIN)/pytest --disable-warnings --durations=5 -m "$(MARKS)" tests/live $(addprefix --ignore tests/live/,console production long test_sandbox.py)
+
+# The sandbox has its own cluster, which must not run beside that of the other tests.
+test-sandbox: $(VENV)/test.group python
+	@tools/need java
+	$(BIN)/pytest --disable-warnings --durations=5 -m "$(MARKS)" tests/live/test_sandbox.py
 
 test-console: $(VENV)/test.group python jvm npm-tools $(BUILT)/console
 	@tools/need chromium

@@ -1,7 +1,7 @@
 # The build rules of the Makefile. A stamp in target/built records each finished build, so that it runs again only after
 # one of its inputs has changed.
 
-.PHONY: python python-release js js-release npm-tools hosts go jvm calculator-built packages npm-packages wheels addons crates
+.PHONY: python python-quick python-release js js-release npm-tools hosts go jvm calculator-built packages npm-packages wheels addons crates
 
 BUILT := target/built
 STAMP = @mkdir -p $(@D) && touch $@
@@ -47,11 +47,11 @@ $(VENV)/created:
 	$(BIN)/python -m pip install -q --upgrade -c constraints.txt pip
 	$(STAMP)
 
-GROUPS := $(patsubst %,$(VENV)/%.group,demo check test docs integration release)
+GROUPS := $(patsubst %,$(VENV)/%.group,demo sandbox check test docs integration release)
 $(GROUPS): $(VENV)/%.group: pyproject.toml constraints.txt | $(VENV)/created
 	$(BIN)/python -m pip install -q --no-compile -c constraints.txt --group $*
 	$(STAMP)
-$(VENV)/check.group $(VENV)/docs.group: | $(VENV)/demo.group
+$(VENV)/sandbox.group $(VENV)/check.group $(VENV)/docs.group: | $(VENV)/demo.group
 $(VENV)/test.group: | $(VENV)/check.group
 $(VENV)/release.group: | $(VENV)/test.group
 $(VENV)/integration.group: | $(VENV)/kafka-tools.group
@@ -61,10 +61,25 @@ $(VENV)/kafka-tools.group: pyproject.toml constraints.txt | $(VENV)/test.group
 	$(BIN)/python -m pip install -q --upgrade --no-deps --target $(VENV)/kafka-tools -c constraints.txt --group kafka-tools
 	$(STAMP)
 
+DEVELOP := VIRTUAL_ENV="$(CURDIR)/$(VENV)" PIP_QUIET=1 $(BIN)/maturin develop -q -m bindings-python/Cargo.toml
+$(VENV)/podstripe.built $(VENV)/podstripe.usable: $(EXTENSION) $(call unless-exists,bindings-python/python/podstripe/_native*.so)
+
 python: $(VENV)/podstripe.built
-$(VENV)/podstripe.built: $(EXTENSION) $(call unless-exists,bindings-python/python/podstripe/_native*.so) | $(VENV)/demo.group
+$(VENV)/podstripe.built: | $(VENV)/demo.group
 	@tools/need rust
-	VIRTUAL_ENV="$(CURDIR)/$(VENV)" PIP_QUIET=1 $(BIN)/maturin develop -q -m bindings-python/Cargo.toml
+	$(DEVELOP)
+	@touch $@ $(VENV)/podstripe.usable
+
+# The demo and the sandbox have small clusters, so any current build serves. Without one, the core is compiled without
+# optimisation, which is too slow for the tests.
+python-quick: $(VENV)/podstripe.usable
+$(VENV)/podstripe.usable:
+	@tools/need rust python
+	@echo "Building podstripe, which takes about a minute."
+	@$(MAKE) --silent --no-print-directory $(VENV)/demo.group
+	@rm -f $(VENV)/podstripe.built
+	@log=$$(CARGO_INCREMENTAL=0 $(DEVELOP) --config profile.dev.package.podstripe.opt-level=0 2>&1) || { echo "$$log" >&2; exit 1; }
+	@echo
 	$(STAMP)
 
 python-release: $(BUILT)/wheel

@@ -270,7 +270,7 @@ def test_any_one_file_may_be_standard_input(option: str, tmp_path: Path) -> None
     assert "          0    1 a p\n" in ended.out
 
 
-def test_the_data_that_the_demo_uses_is_what_its_readme_says() -> None:
+def test_the_example_of_30_brokers_is_what_its_readme_says() -> None:
     read = library.read_brokers(FLEET.read_text(), pods=FLEET_PODS.read_text())
     canary = [broker for broker in read.brokers if broker.pod == "canary"]
     assert len(read.brokers) == 30

@@ -249,7 +249,9 @@ class Cluster:
         for broker in brokers:
             self.processes[broker].send_signal(by)
         for broker in brokers:
-            self.processes.pop(broker).wait(60)
+            # It stays listed until it has ended, so that `close` finds it after Ctrl-C.
+            self.processes[broker].wait(60)
+            del self.processes[broker]
         self.wait_for(broker for broker in RACKS if broker in self.processes)
 
     def disable(self, *brokers: int, by: signal.Signals) -> None:

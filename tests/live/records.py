@@ -61,6 +61,12 @@ class Writer:
         self.thread.join()
         self.flush()
 
+    def abandon(self) -> None:
+        """Stops writing, and drops the records that have no answer yet."""
+        self.ended.set()
+        self.thread.join()
+        self.producer.purge()
+
     def flush(self) -> None:
         left = self.producer.flush(60)
         if left:
