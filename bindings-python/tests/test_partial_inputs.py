@@ -1,12 +1,13 @@
 """Inputs that omit topics, a stopped broker or the rule fail only the calls that depend on what they omit."""
 
 import json
+import pickle
 from pathlib import Path
 
 import pytest
 from test_cli import podstripe
 
-from podstripe import Canary, InvalidReplicationFactorError, Topic, load, parse
+from podstripe import Canary, InvalidReplicationFactorError, Topic, load, merge, parse
 
 FILES = Path(__file__).parents[2] / "tests/compat/partial-inputs"
 BROKERS, DESCRIBE, STOPPED = FILES / "brokers.json", FILES / "describe.txt", FILES / "kcat-stopped.txt"
@@ -33,7 +34,7 @@ def codes(remarks):
     return [it.code for it in remarks]
 
 
-@pytest.mark.parametrize(("topic", "partition"), [("heartbeat", 0), ("heartbeat", 4), ("orders", 0), ("orders", 5)])
+@pytest.mark.parametrize(("topic", "partition"), [("heartbeat", 0), ("heartbeat", 1), ("orders", 0), ("orders", 5)])
 def test_the_topics_beside_the_brokers_do_not_make_a_move_a_creation(one_topic, topic, partition):
     found = load(brokers=one_topic, racks=RACKS).validate(plan(topic, partition, [4, 5, 6]))
     assert found.verdict == "fine" and "TOPIC_EXISTS" not in codes(found.notes)
@@ -45,14 +46,38 @@ def test_such_a_plan_is_still_checked_against_what_is_known(one_topic):
     cluster = load(brokers=one_topic, racks=RACKS)
     assert "UNKNOWN_BROKER" in codes(cluster.validate(plan("orders", 5, [4, 5, 9])).findings)
     assert "PLAN_CHANGES_NOTHING" in codes(cluster.validate(plan("heartbeat", 0, [1, 2, 3])).findings)
+    assert "UNKNOWN_PARTITION" in codes(cluster.validate(plan("heartbeat", 9, [1, 2, 3])).findings)
     named = load(brokers=BROKERS, current=one_topic)
     assert "UNKNOWN_PARTITION" in codes(named.validate(plan("orders", 5, [4, 5, 6])).findings)
 
 
 def test_an_unlisted_topic_may_grow(one_topic):
-    cluster = load(brokers=one_topic, racks=RACKS)
-    grown = cluster.place([Topic("orders", 6, 3, start_partition=6)], seed=1)
-    assert (codes(grown.warnings), cluster.validate(grown).verdict) == ([], "fine")
+    for cluster in (load(brokers=one_topic, racks=RACKS), load(one_topic, racks=RACKS)):
+        grown = cluster.place([Topic("orders", 6, 3, start_partition=6)], seed=1)
+        assert (codes(grown.warnings), cluster.validate(grown).verdict) == ([], "fine")
+
+
+def test_only_validate_goes_without_the_min_isr_of_such_topics():
+    cluster, move = load(brokers=FILES / "kcat-two-replicas.txt", racks=RACKS), plan("logs", 0, [5, 6])
+    found = cluster.validate(move)
+    assert found.verdict == "fine" and "min.insync.replicas" in [it.what for it in found.not_checked]
+    assert "MIN_ISR_UNKNOWN" in codes(cluster.batches(move).findings)
+
+
+def test_a_copy_knows_where_its_topics_came_from(one_topic):
+    cluster, move = load(brokers=one_topic, racks=RACKS), plan("orders", 5, [4, 5, 6])
+    for copy in (pickle.loads(pickle.dumps(cluster)), load(cluster), load(brokers=cluster)):
+        assert (copy.validate(move), copy.audit()) == (cluster.validate(move), cluster.audit())
+
+
+@pytest.mark.parametrize("settings", [{}, {"min_insync_replicas": 2}])
+def test_the_filter_survives_saving_and_merging(one_topic, settings):
+    cluster = load(one_topic, **settings)
+    same_topic = "Topic: heartbeat\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1,2,3"
+    redacted = cluster.to_json(redact=True)
+    for saved in (cluster.to_json(), redacted, merge([one_topic]), merge([one_topic, same_topic])):
+        assert "PARTIAL_VIEW" in codes(load(saved, racks=RACKS).drain(broker_ids=[4]).findings)
+    assert "heartbeat" not in redacted
 
 
 def test_one_topic_does_not_pass_for_the_cluster(one_topic):
@@ -64,7 +89,7 @@ def test_one_topic_does_not_pass_for_the_cluster(one_topic):
 
 
 def test_a_full_listing_lifts_the_filter(one_topic):
-    full = json.dumps({"query": {"topic": "*"}} | KCAT_JSON)
+    full = json.dumps(KCAT_JSON | {"query": {"topic": "*"}, "topics": [HEARTBEAT, HEARTBEAT | {"topic": "orders"}]})
     for cluster in (load(full), load(one_topic, full), load(full, one_topic), load(brokers=one_topic, current=full)):
         assert "TOPICS_FILTERED" not in codes(cluster.notes)
 

@@ -67,12 +67,14 @@ def test_placements_of_version_1_open_whole():
         assert json.loads(placed.to_json()).items() >= json.loads(text).items()
 
 
-def test_balanced_placements_that_were_pickled_as_requests_keep_their_replicas():
+def test_placements_that_were_pickled_as_requests_keep_their_replicas():
     assignment = (COMPAT / "stored-14222c16/placement.txt").read_text().strip()
     assert unpickled("stored-14222c16/placement.pickle").to_replica_assignment() == assignment
-    # Results of the function and of both methods, with uneven racks, mixed disks, and stopped and drained brokers.
+    # Balanced by the function and by both methods, with uneven racks, mixed disks, and stopped and drained brokers.
     stored = unpickled("stored-14222c16/balanced.pickle")
-    assert len(stored) > 20
+    # Results of Kafka's placers, where the input does not list a stopped broker.
+    stored += unpickled("stored-14222c16/stopped-broker.pickle")
+    assert len(stored) == 32
     for placed, replicas in stored:
         assert {name: topic.replicas for name, topic in placed.topics.items()} == replicas
 

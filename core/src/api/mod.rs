@@ -64,7 +64,7 @@ mod hashes;
 mod impact;
 mod model;
 pub mod options;
-mod placement;
+pub(crate) mod placement;
 mod plan_checks;
 mod reassign;
 mod recommend;

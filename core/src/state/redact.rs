@@ -9,7 +9,7 @@ use alloc::{
     vec::Vec,
 };
 
-use super::{ClusterFacts, PROBE_TOPIC, PartNotes, Sizes, Snapshot, TopicId, is_internal};
+use super::{ClusterFacts, PROBE_TOPIC, Sizes, Snapshot, TopicId, is_internal};
 use crate::placement::{Exemptions, IsolationRule, IsolationRules, RULE_TOPIC};
 
 /// The topic configs that are kept, unless their value has a word that is not in [`WORDS`].
@@ -113,7 +113,7 @@ impl ClusterFacts<'_> {
             (published.rules, published.by, published.at) = (renamed(&published.rules), None, None);
             published.problem = published.problem.as_ref().map(|_| "the reason is left out".into());
         }
-        (self.listing, self.notes, self.other_notes) = (None, PartNotes::default(), Vec::new());
+        (self.listing, self.notes, self.other_notes) = (None, self.notes.only_topic_filter(), Vec::new());
         *cluster_id = None;
         kafka_version.take_if(|version| !is_anonymous(version));
         for disk in disks {

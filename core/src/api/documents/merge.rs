@@ -16,7 +16,7 @@ use crate::{
     error::Error,
     formats::{Content, GenerateOutput, Record, facts_json},
     limits::MAX_TEXT_BYTES,
-    state::{ClusterFacts, Part, PartNotes, Plan, Sizes, unknown_broker},
+    state::{ClusterFacts, Part, Plan, Sizes, unknown_broker},
     value::{Field, Note, Value},
 };
 
@@ -162,12 +162,12 @@ fn finish(
         hosts.extend(labelled.map(|(id, _)| id));
         facts.snapshot.brokers = Some(hosts.iter().copied().map(unknown_broker).collect());
     }
-    // The summary of each input has its notes. Those about the whole go to the result, and none to the snapshot.
-    facts.notes = PartNotes::default();
+    // The summary of each input has its notes. Those about the whole go to the result, and only a filter to the snapshot.
+    facts.notes = facts.notes.only_topic_filter();
     facts.resolve(true)?;
     facts.sort();
     let mut notes = facts.notes_on(&Part::ALL);
-    (facts.notes, facts.other_notes) = Default::default();
+    (facts.notes, facts.other_notes) = (facts.notes.only_topic_filter(), Vec::new());
     facts.snapshot.brokers.take_if(|brokers| brokers.is_empty());
     for broker in facts.snapshot.brokers.iter().flatten() {
         hosts.remove(&broker.id);

@@ -40,7 +40,7 @@ impl ClusterModel<'_> {
     /// format version. Use it to send the cluster to another process.
     #[must_use]
     pub fn to_exact_json(&self) -> String {
-        facts_json(&self.facts(), Record::Notes)
+        facts_json(&self.facts(), Record::Exact)
     }
 
     fn facts(&self) -> ClusterFacts<'_> {

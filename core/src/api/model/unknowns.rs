@@ -47,7 +47,7 @@ impl ClusterModel<'_> {
         notes
     }
 
-    /// Returns the notes for the check of a plan. An unknown rule is left out if no rule could forbid the plan.
+    /// Returns the notes for the check of a plan. An unknown rule is left out if the plan cannot misplace a replica.
     pub(crate) fn notes_on_plan(&self, plan: &Plan, parts: &[Part]) -> Vec<Note> {
         let mut notes = self.notes_on(parts);
         notes.retain(|note| note.code != NoteCode::RuleUnknown || !self.keeps_brokers(plan));

@@ -5,6 +5,7 @@ use alloc::{borrow::Cow, collections::BTreeSet, format, vec::Vec};
 use super::{
     flat::FlatPlacement,
     place_options::{ADD_PARTITIONS, PLACE, PlaceOptions},
+    placers::Placers,
     prepared::{Asked, Prepared},
     wanted::{NewTopic, growth, no_such_topic, partition_count},
 };
@@ -20,7 +21,6 @@ use crate::{
         run::place,
         warning::{PlacementWarning, WarningKind},
     },
-    reassign::{self, BalanceFn},
     state::{ClusterState, Row, Sizes, SizesBuilder},
     value::Value,
 };
@@ -68,13 +68,13 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns `INVALID_REQUEST` without brokers or a seed, and the errors of [`place`](place()).
     pub fn place(&self, options: &PlaceOptions) -> Result<Placement, Error> {
-        self.place_using(options, reassign::balance)
+        self.place_using(options, Placers::CURRENT)
     }
 
-    fn place_using(&self, options: &PlaceOptions, balance: BalanceFn) -> Result<Placement, Error> {
-        let Prepared { request, fitted, unplaceable } = self.prepare(options)?;
+    fn place_using(&self, options: &PlaceOptions, placers: Placers) -> Result<Placement, Error> {
+        let Prepared { request, fitted, unplaceable } = self.prepare_using(options, placers)?;
         let placed = if options.balance {
-            self.balanced(&request, &fitted.topics, options, balance)
+            self.balanced(&request, &fitted.topics, options, placers)
         } else {
             place(&request)
         };
@@ -109,7 +109,7 @@ impl ClusterModel<'_> {
         request: &PlaceRequest,
         topics: &[NewTopic],
         options: &PlaceOptions,
-        balance: BalanceFn,
+        placers: Placers,
     ) -> Result<Placement, Error> {
         let none = ClusterState::default();
         let (current, sizes) = (self.topics().unwrap_or(&none), &*self.sizes_or_directories());
@@ -123,7 +123,7 @@ impl ClusterModel<'_> {
                 &known,
                 &options.selection(),
                 Loaded { judge, rules, current, sizes, ledger, drained },
-                balance,
+                placers.balance,
             )
         })
     }
@@ -206,7 +206,8 @@ impl ClusterModel<'_> {
     /// Returns what the checks of a creation need to know.
     pub(crate) fn controller<'c>(&'c self, judge: Option<&'c Judge<'c>>) -> Controller<'c> {
         let version = self.known_version().map(|_| self.kafka_version());
-        let has_all_topics = self.topics().is_some() && !self.scope.has_implied_topics;
+        let has_all_topics =
+            self.topics().is_some() && !self.scope.has_implied_topics && self.notes.topic_filter().is_none();
         Controller { judge, current: self.topics(), has_all_topics, min_isr: self.min_isr, version }
     }
 
@@ -241,25 +242,25 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns their errors, with the field path.
     pub fn place_value(&self, name: &str, request: &Value) -> Result<Placement, Error> {
-        self.place_value_using(name, request, reassign::balance)
+        self.place_value_using(name, request, Placers::CURRENT)
     }
 
     pub(crate) fn place_value_using(
         &self,
         name: &str,
         request: &Value,
-        balance: BalanceFn,
+        placers: Placers,
     ) -> Result<Placement, Error> {
         if name != "addPartitions" {
             return match self.read_placement(&PLACE, request)? {
                 Asked::Plain(request) => place(&request),
-                Asked::OnCluster(asked) => asked.0.place_using(&asked.1, balance),
+                Asked::OnCluster(asked) => asked.0.place_using(&asked.1, placers),
             };
         }
         let (model, options) = self.read_options(&ADD_PARTITIONS, request)?;
         ADD_PARTITIONS.open(request, |object| {
             let topic = topic_name(&object.required("topic", "the name of an existing topic")?)?;
-            model.place_using(&model.growing(topic, partitions_in(&object)?, &options)?, balance)
+            model.place_using(&model.growing(topic, partitions_in(&object)?, &options)?, placers)
         })
     }
 

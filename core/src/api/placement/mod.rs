@@ -6,5 +6,6 @@ pub(super) mod export;
 pub(super) mod flat;
 pub(super) mod generate;
 pub(super) mod place_options;
+pub(crate) mod placers;
 mod prepared;
 pub(super) mod wanted;

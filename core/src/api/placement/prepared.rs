@@ -4,6 +4,7 @@ use alloc::{boxed::Box, vec::Vec};
 
 use super::{
     place_options::PlaceOptions,
+    placers::Placers,
     wanted::{Defaults, Fitted, Wanted, has_file},
 };
 use crate::{
@@ -16,14 +17,14 @@ use crate::{
         },
     },
     cluster::Broker,
-    error::{Error, ErrorCode, named},
+    error::{Error, ErrorCode},
     formats::{is_cluster, refused},
     planning::place::{
         request::{Algorithm, BALANCED, OnError, PlaceRequest},
         selection::specs_within,
         warning::{PlacementWarning, WarningKind},
     },
-    state::{Fact, Part, ids_where, is_stopped_in_unknown_rack},
+    state::{Fact, Part},
     value::{Field, Note, NoteCode, Top, Value},
 };
 
@@ -99,6 +100,10 @@ impl ClusterModel<'_> {
 
     /// Returns the request for a placer. That for Kafka's has only the brokers that it may use.
     pub(super) fn prepare(&self, options: &PlaceOptions) -> Result<Prepared, Error> {
+        self.prepare_using(options, Placers::CURRENT)
+    }
+
+    pub(super) fn prepare_using(&self, options: &PlaceOptions, placers: Placers) -> Result<Prepared, Error> {
         options.check()?;
         let mut request = PlaceRequest {
             rack_aware: self.listed_brokers()?.rack_aware,
@@ -128,7 +133,7 @@ impl ClusterModel<'_> {
         notes.append(&mut fitted.notes);
         let unplaceable = self.apply_selection(options, &mut request)?;
         if self.details.lacks(Fact::FencedBrokers) && !options.balance {
-            notes.extend(omit_stopped(&mut request));
+            notes.extend((placers.omit_stopped)(&mut request));
         }
         Ok(Prepared { request, fitted: Fitted { notes, ..fitted }, unplaceable })
     }
@@ -219,33 +224,4 @@ fn needs_model(request: &Value) -> bool {
         || request.text_at("algorithm") == Some(BALANCED)
         || has_file(topics)
         || matches!(topics, Value::List(items) if items.iter().any(|topic| has(topic, &FULL_TOPIC_FIELDS)))
-}
-
-/// Leaves out the stopped brokers that the input does not list, where Kafka's placer would misuse them.
-fn omit_stopped(request: &mut PlaceRequest) -> Option<Note> {
-    let brokers = &request.brokers;
-    let peers = |stopped: &Broker, counts: fn(&Broker) -> bool| {
-        brokers.iter().filter(|it| counts(it) && (stopped.pod.is_none() || it.pod == stopped.pod)).count()
-    };
-    let factor =
-        request.topics.iter().map(|topic| usize::try_from(topic.replication_factor).unwrap_or(0)).max()?;
-    let (omitted, reason) = match request.algorithm {
-        // This placer has no notion of fencing, so it would even make them leaders. A pod without a live broker keeps
-        // its members, because its rule would otherwise be ignored.
-        Algorithm::Classic => {
-            (ids_where(brokers, |broker| broker.fenced && peers(broker, |it| !it.fenced) > 0), "stopped")
-        }
-        // This placer would treat an unknown rack as one more rack, and favour its brokers as followers.
-        Algorithm::Striped => {
-            let has_racks = request.rack_aware && brokers.iter().any(|broker| broker.rack.name().is_some());
-            let is_spare = |broker: &Broker| {
-                is_stopped_in_unknown_rack(broker)
-                    && peers(broker, |it| it.is_usable() && !is_stopped_in_unknown_rack(it)) >= factor.max(1)
-            };
-            (ids_where(brokers, |broker| has_racks && is_spare(broker)), "stopped in an unknown rack")
-        }
-    };
-    request.brokers.retain(|broker| omitted.binary_search(&broker.id).is_err());
-    let message = format_args!("{}: {reason}, so no replica is placed there", named(&omitted));
-    (!omitted.is_empty()).then(|| Note::new(NoteCode::FencedBrokersMissing, message))
 }

@@ -101,10 +101,24 @@ impl ClusterModel<'_> {
         if plan.entries.is_empty() && creates && options.details.is_creation {
             return Ok(Validation { notes: self.notes_on(&PARTS), ..Validation::default() });
         }
-        let mut rows = if creates { plan.rows() } else { Vec::new() };
+        // Topics that only came along with the brokers may be filtered or old, and the caller has not asked for their
+        // checks. What they do not show is therefore not checked, and does not fail the plan.
+        let is_implied = self.scope.has_implied_topics;
+        let mut rows = plan.rows();
+        let mut unknowns = self.unknowns_of(Some(&rows));
+        let skips_min_isr =
+            is_implied && unknowns.extract_if(.., |it| it.code == FindingCode::MinIsrUnknown).count() > 0;
+        // A topic that they do show may grow, but without a gap.
+        rows.retain(|row| creates || is_implied && self.topic(row.topic).is_some());
         sort_rows(&mut rows);
         let (creations, existing) = self.creations_in(&rows, &options.details);
-        let mut validation = self.review(plan, |review, judge| {
+        let mut validation = self.review(plan, unknowns, |review, judge| {
+            if is_implied {
+                review.allow_unlisted();
+            }
+            if skips_min_isr {
+                review.not_checked.push(NotChecked::MIN_ISR);
+            }
             let known = self.topics().zip(self.sizes());
             let limits = self.disk_limits(options.max_disk_percent);
             let mut ledger =
@@ -116,7 +130,9 @@ impl ClusterModel<'_> {
             }
             Ok(())
         })?;
-        validation.notes.extend(exists_note(existing));
+        if creates {
+            validation.notes.extend(exists_note(existing));
+        }
         Ok(validation)
     }
 
@@ -151,10 +167,11 @@ impl ClusterModel<'_> {
         (creations, moved)
     }
 
-    /// Checks a plan, and leaves its disks to `check_disks`.
+    /// Checks a plan, adds the warnings about `unknowns`, and leaves its disks to `check_disks`.
     pub(crate) fn review(
         &self,
         plan: &Plan,
+        unknowns: Vec<Finding>,
         check_disks: impl FnOnce(&mut Review, Option<&Judge<'_>>) -> Result<(), Error>,
     ) -> Result<Validation, Error> {
         let rows = plan.rows();
@@ -166,27 +183,14 @@ impl ClusterModel<'_> {
             self.sizes().zip(self.topics()).and_then(|(sizes, current)| sizes.shown_for(plan, current));
         let check = |judge: Option<&Judge<'_>>| {
             let mut review = Review::new(&rows, judge, shown.as_ref().or(self.topics()), options)?;
-            if self.scope.has_implied_topics {
-                review.allow_unlisted();
-            }
             check_disks(&mut review, judge)?;
             Ok((review.causes(judge), review))
         };
-        let (mut causes, Review { mut findings, mut not_checked, disks }) = if self.brokers().is_empty() {
+        let (mut causes, Review { mut findings, not_checked, disks }) = if self.brokers().is_empty() {
             check(None)?
         } else {
             self.cluster.judged(|judge| check(Some(judge)))?
         };
-        let mut unknowns = self.unknowns_of(Some(&rows));
-        // A caller that gives only brokers has not asked for the checks that need the topics' configs.
-        if self.scope.has_implied_topics
-            && let Some(at) = unknowns.iter().position(|it| it.code == FindingCode::MinIsrUnknown)
-        {
-            unknowns.remove(at);
-            if !not_checked.contains(&NotChecked::MIN_ISR) {
-                not_checked.push(NotChecked::MIN_ISR);
-            }
-        }
         let (brokers, mut notes) = (&self.cluster.cluster, self.notes_on_plan(plan, &PARTS));
         let (verdict, counts) = InputFindings::take(&mut notes, brokers)
             .with(unknowns)

@@ -83,7 +83,7 @@ impl ClusterModel<'_> {
         max_disk_percent: Option<u32>,
     ) -> Result<Batches, Error> {
         let (mut batches, mut more, none) = (Vec::new(), Vec::new(), ClusterState::default());
-        let found = self.review(plan, |review, judge| {
+        let found = self.review(plan, self.unknowns_of(Some(&plan.rows())), |review, judge| {
             let (current, sizes) = (self.topics().unwrap_or(&none), self.sizes().unwrap_or(&NO_SIZES));
             let disks = &self.disk_limits(max_disk_percent);
             let splitter = Splitter { current, plan, sizes, disks, limits, judge, min_isr: self.min_isr };

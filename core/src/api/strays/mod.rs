@@ -65,7 +65,7 @@ impl ClusterModel<'_> {
             .with_allow_empty_metadata(options.allow_empty_metadata)
             .with_completeness(match (options.contains_all_replicas, self.scope.topics) {
                 (Some(has_all), _) => stated(has_all),
-                (None, _) if self.notes.has_topic_filter() => stated(false),
+                (None, _) if self.notes.topic_filter().is_some() => stated(false),
                 (None, Origin::Snapshot) => stated(self.details.has_all_topics()),
                 (None, Origin::Text) => Completeness::Unstated,
                 (None, Origin::Data) => Completeness::AllTopics,

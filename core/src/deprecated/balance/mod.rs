@@ -14,7 +14,10 @@ use xxhash_rust::xxh3::xxh3_64_with_seed;
 
 use self::nodes::{Dice, Node, Nodes};
 use crate::{
-    api::{ClusterModel, Placement},
+    api::{
+        ClusterModel, Placement,
+        placement::placers::{Placers, omit_stopped_in_unknown_racks},
+    },
     error::Error,
     placement::Assignment,
     reassign::{BalanceRequest, Balanced, NewPartitions},
@@ -23,10 +26,14 @@ use crate::{
 };
 
 impl ClusterModel<'_> {
-    /// Like [`place_value`](Self::place_value), with the `balance` of version 0.4.
+    /// Like [`place_value`](Self::place_value), with the decisions of version 0.4.
     #[doc(hidden)]
     pub fn place_as_version_0_4(&self, name: &str, request: &Value) -> Result<Placement, Error> {
-        self.place_value_using(name, request, balance)
+        self.place_value_using(
+            name,
+            request,
+            Placers { balance, omit_stopped: omit_stopped_in_unknown_racks },
+        )
     }
 }
 

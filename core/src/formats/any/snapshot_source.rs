@@ -15,7 +15,10 @@ const ORIGINS: [(&str, Origin); 3] =
 
 /// Restores the scope and the notes of a snapshot's original inputs.
 pub(super) fn add_source(field: &Field<'_>, facts: &mut ClusterFacts<'_>) -> Result<(), Error> {
-    let object = field.object("a source", &["topics", "explicitSizes", "listing", "notes", "otherNotes"])?;
+    let object = field.object(
+        "a source",
+        &["topics", "impliedTopics", "explicitSizes", "listing", "notes", "otherNotes"],
+    )?;
     let by_part = |field: Field<'_>| {
         let (object, mut notes) =
             (field.object("notes by part", &Part::ALL.map(Part::name))?, PartNotes::default());
@@ -26,6 +29,7 @@ pub(super) fn add_source(field: &Field<'_>, facts: &mut ClusterFacts<'_>) -> Res
     };
     facts.scope.is_recorded = true;
     facts.scope.topics = object.required("topics", "the kind of input")?.choice(&ORIGINS)?;
+    facts.scope.has_implied_topics = object.flag_or("impliedTopics", false)?;
     facts.scope.explicit_sizes = object.get("explicitSizes")?.map(|flag| flag.flag()).transpose()?;
     if let Some(json) = object.optional_text("listing", "a listing", MAX_TEXT_BYTES)? {
         let listing = Value::from_json("source.listing", json)?;
@@ -36,6 +40,9 @@ pub(super) fn add_source(field: &Field<'_>, facts: &mut ClusterFacts<'_>) -> Res
         facts.notes = by_part(notes)?;
     }
     facts.other_notes = notes_in(&object, "otherNotes")?;
+    // A snapshot without the other notes of its parts has this one here.
+    let filter = facts.other_notes.extract_if(.., |note| note.code == NoteCode::TopicsFiltered);
+    facts.notes.of(Part::Topics).extend(filter);
     Ok(())
 }
 

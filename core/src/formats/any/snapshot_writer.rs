@@ -77,6 +77,8 @@ pub(crate) enum Record {
     Kinds,
     /// Their kinds, and the notes about them.
     Notes,
+    /// Also how they were passed.
+    Exact,
 }
 
 /// Returns the facts as a snapshot.
@@ -89,17 +91,26 @@ pub(crate) fn facts_json(facts: &ClusterFacts<'_>, record: Record) -> String {
         && topics.is_some_and(|state| !state.topics.iter().any(|topic| is_internal(&topic.name)));
     let unread_rule = facts.rule_note().filter(|_| snapshot.settings.published.is_none());
     let loses_rule_topic = unread_rule.is_some() && !lists_unread_rule(topics, &[]);
-    let source = (record != Record::Least || may_be_filtered || loses_rule_topic).then(|| {
-        let has_notes =
-            record == Record::Notes || record == Record::Least && !facts.notes_on(&Part::ALL).is_empty();
-        Source {
-            topics: scope.topics,
-            explicit_sizes: scope.explicit_sizes.or(facts.sizes.as_ref().map(|_| false)),
-            listing: facts.listing.as_ref().map(|listing| listing.json.clone()),
-            notes: has_notes.then(|| facts.notes.clone()),
-            other_notes: facts.other_notes.iter().filter(|_| has_notes).cloned().chain(unread_rule).collect(),
-        }
-    });
+    let filter = facts.notes.topic_filter();
+    let source =
+        (record != Record::Least || may_be_filtered || loses_rule_topic || filter.is_some()).then(|| {
+            let has_notes = match record {
+                Record::Least => facts.notes_on(&Part::ALL).iter().any(|note| Some(note) != filter),
+                Record::Kinds => false,
+                Record::Notes | Record::Exact => true,
+            };
+            let mut other_notes =
+                if has_notes { facts.other_notes.clone() } else { filter.into_iter().cloned().collect() };
+            other_notes.extend(unread_rule);
+            Source {
+                topics: scope.topics,
+                implied_topics: record == Record::Exact && scope.has_implied_topics,
+                explicit_sizes: scope.explicit_sizes.or(facts.sizes.as_ref().map(|_| false)),
+                listing: facts.listing.as_ref().map(|listing| listing.json.clone()),
+                notes: has_notes.then(|| facts.notes.clone()),
+                other_notes,
+            }
+        });
     write(snapshot, topics, facts.sizes.as_deref(), source.as_ref())
 }
 

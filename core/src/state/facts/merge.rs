@@ -112,7 +112,11 @@ impl ClusterFacts<'_> {
                 Part::LogDirs if effect == Effect::Replace => self.scope.explicit_sizes = Some(true),
                 Part::Topics => {
                     let is_cluster = later.scope.is_recorded || later.snapshot.settings.if_any().is_some();
-                    self.scope.has_implied_topics = effect == Effect::Fill && !is_cluster;
+                    self.scope.has_implied_topics = match effect {
+                        Effect::Replace => false,
+                        Effect::Fill if !is_cluster => true,
+                        Effect::Fill | Effect::Update => later.scope.has_implied_topics,
+                    };
                 }
                 _ => {}
             }
@@ -165,7 +169,7 @@ impl ClusterFacts<'_> {
     fn update(&mut self, later: &mut Self, part: Part, conflicts: &mut Vec<String>) {
         let is_complete =
             part == Part::Brokers && (self.has_all_brokers_of(later) || later.has_all_brokers_of(self));
-        let stays_filtered = self.notes.has_topic_filter() && later.notes.has_topic_filter();
+        let lifts_filter = self.is_unfiltered() || later.is_unfiltered();
         self.add_unknown(later.take_unknown(part));
         self.notes.of(part).append(later.notes.of(part));
         let (scope, other) = (&mut self.scope, later.scope);
@@ -190,7 +194,8 @@ impl ClusterFacts<'_> {
                 }
             }
             Part::Topics => {
-                if !stays_filtered {
+                scope.has_implied_topics &= other.has_implied_topics;
+                if lifts_filter {
                     self.notes.of(part).retain(|note| note.code != NoteCode::TopicsFiltered);
                 }
                 if other.topics == Origin::Snapshot {
@@ -214,6 +219,12 @@ impl ClusterFacts<'_> {
                 }
             }
         }
+    }
+
+    /// Returns whether nothing suggests that the topics were listed with a filter. Most tools do not show theirs.
+    fn is_unfiltered(&self) -> bool {
+        let has_several = self.topics.as_ref().is_some_and(|state| state.topics.len() > 1);
+        self.notes.topic_filter().is_none() && (has_several || self.scope.topics == Origin::Snapshot)
     }
 
     /// Returns whether this list has the stopped brokers too, and omits none that the other has.

@@ -112,6 +112,9 @@ pub(crate) struct Overrides {
 #[serde(rename_all = "camelCase")]
 pub(crate) struct Source {
     pub(crate) topics: Origin,
+    /// Only the copies that travel between processes have this.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub(crate) implied_topics: bool,
     pub(crate) explicit_sizes: Option<bool>,
     /// A listing of the brokers' disks, as JSON.
     pub(crate) listing: Option<String>,
@@ -140,9 +143,14 @@ impl PartNotes {
         }
     }
 
-    /// Returns whether the input of the topics says that it lists only some of them.
-    pub(crate) fn has_topic_filter(&self) -> bool {
-        self.topics.iter().any(|note| note.code == NoteCode::TopicsFiltered)
+    /// Returns the note that the input of the topics was made for only one of them.
+    pub(crate) fn topic_filter(&self) -> Option<&Note> {
+        self.topics.iter().find(|note| note.code == NoteCode::TopicsFiltered)
+    }
+
+    /// Returns that note alone, for a snapshot without notes. It has no name in it.
+    pub(crate) fn only_topic_filter(&self) -> Self {
+        Self { topics: self.topic_filter().into_iter().cloned().collect(), ..Self::default() }
     }
 
     /// Returns the notes of these parts, in their order. An input that holds two parts has its notes listed once.
