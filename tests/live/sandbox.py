@@ -12,7 +12,6 @@ import shutil
 import signal
 import socket
 import sys
-import tempfile
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
@@ -111,7 +110,9 @@ def running(folder: Path) -> Iterator[Sandbox]:
         stack.callback(writer.abandon)
         requests = stack.enter_context(socket.create_server(str(cluster.home / "deploy"), family=socket.AF_UNIX))
         (cluster.home / "bin/deploy-broker").symlink_to(deploy_broker.__file__)
-        sandbox = Sandbox(cluster, writer, requests, Path(tempfile.mkdtemp(prefix="work-", dir=folder)))
+        work = folder / time.strftime("work-%Y%m%d-%H%M%S")
+        work.mkdir()
+        sandbox = Sandbox(cluster, writer, requests, work)
         (folder / "env").write_text(sandbox.shell_script())
         stack.callback((folder / "env").unlink, missing_ok=True)
         yield sandbox
@@ -138,7 +139,7 @@ Run this in a second terminal, and follow docs/tutorial.md there:
 """)
     if sandbox.has_full_disk():
         print("Your disk is nearly full, so add --max-disk-percent 100 to recommend, isolate, apply and audit.")
-    print("Ctrl-C stops the brokers and deletes their data.", flush=True)
+    print(f"Ctrl-C stops the brokers and deletes their data in {sandbox.cluster.home}.", flush=True)
 
 
 def watch(sandbox: Sandbox) -> None:

@@ -78,7 +78,11 @@ def batches(
     cluster, whole = options.load_with_plan(run, run.read_argument("plan", plan), ("topics",), ("brokers", "log_dirs"))
     answer = cluster.batches(whole, **vars(limits), half=half, throttle=throttle, isolated=isolated)
     files = [] if output_dir is None else _write(answer, output_dir)
-    return Result(answer, lambda page: write_batches(page, answer, files, throttle, is_validated=bool(cluster.brokers)))
+    server = options.source.bootstrap_server
+    return Result(
+        answer,
+        lambda page: write_batches(page, answer, files, throttle, is_validated=bool(cluster.brokers), server=server),
+    )
 
 
 def _write(answer: Batches, folder: Path) -> Sequence[tuple[Path, Path]]:

@@ -104,7 +104,7 @@ def deploy(
     log = DeployLog(session.as_json)
 
     def confirm(step: DeployStep) -> bool:
-        log.write_review(step)
+        log.write_review(step, canary_only=canary_only)
         if step.awaits_promotion:
             return not canary_only and session.ask("Deploy to the other brokers?")
         return session.ask("Start the deployment?")
@@ -151,7 +151,7 @@ def deploy(
     if step.status != "confirm":
         log.write_end(step)
     elif session.dry_run:
-        log.write_review(step)
+        log.write_review(step, canary_only=canary_only)
     if session.dry_run:
         say("nothing was changed")
         return FOUND if step.status == "rejected" else 0

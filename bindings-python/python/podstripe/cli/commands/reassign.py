@@ -103,9 +103,12 @@ def _plan(
     is_empty = not unbuilt(planned.plan, "partitions")
     impact = None if run.format or is_empty else cluster.impact(planned.plan, throttle=throttle)
     remarks = [] if run.format in (None, "--json") else finding_lines(planned)
+    server = options.cluster.source.bootstrap_server
     return Result(
         planned,
-        lambda page: write_plan_report(page, cluster.brokers, planned, impact, throttle, requested, run.saved_as),
+        lambda page: write_plan_report(
+            page, cluster.brokers, planned, impact, throttle, requested, run.saved_as, server
+        ),
         formats={"--reassignment-json": planned.plan.to_json, "--rollback-json": planned.rollback.to_json},
         remarks=[*remarks, without_plan(planned)] if is_empty else remarks,
         keeps_output=is_empty and bool(planned.unreachable or planned.remaining),

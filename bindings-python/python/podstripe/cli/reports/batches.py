@@ -17,7 +17,13 @@ from .sections.next_steps import write_steps
 
 
 def write_batches(
-    page: Page, answer: Batches, files: Sequence[tuple[Path, Path]], throttle: int | None, *, is_validated: bool
+    page: Page,
+    answer: Batches,
+    files: Sequence[tuple[Path, Path]],
+    throttle: int | None,
+    *,
+    is_validated: bool,
+    server: str | None,
 ) -> None:
     """Write a row for each batch, what is wrong with the plan, and how to execute the files."""
     if answer.batches:
@@ -40,7 +46,7 @@ def write_batches(
     if files:
         plan, rollback = map(str, files[0])
         following = ["run the next batch once --verify reports this one complete"] if len(files) > 1 else []
-        write_steps(page, plan, rollback, throttle, answer.notes, then=following)
+        write_steps(page, plan, rollback, throttle, answer.notes, server=server, then=following)
 
 
 def _columns(page: Page, rows: Sequence[tuple[int, Batch]]) -> list[Column]:

@@ -201,13 +201,15 @@ class DeployLog(_ProbedLog[DeployStep]):
             _say_choices(held, "press Ctrl-C and ")
         self._held = held
 
-    def write_review(self, step: DeployStep) -> None:
+    def write_review(self, step: DeployStep, *, canary_only: bool = False) -> None:
         """Writes what the deployment will do next."""
         if self._wrote_json(step):
             return
         self._write_table(step, is_final=True)
         self._page.paragraph(step.message if step.awaits_promotion else f"plan: {step.message}", Tone.TITLE)
         if not step.awaits_promotion:
+            if canary_only:
+                self._page.paragraph("--canary-only: this run ends after the soak, before the other brokers")
             write_restart_steps(self._page, step.steps)
             self._write_findings(step)
             self._page.lines([BLANK])

@@ -25,6 +25,7 @@ def write_plan_report(
     throttle: int | None,
     requested: Sequence[str],
     saved_as: str | None,
+    server: str | None,
 ) -> None:
     """Write what the plan changes, what it cannot reach, the load of brokers, and what it costs.
 
@@ -52,7 +53,7 @@ def write_plan_report(
         save = ["rerun with --save plan.json,", "and for Kafka's tool also with --rollback-json > rollback.json"]
         if saved_as is not None:
             save = [f"saved as {saved_as};", "for Kafka's tool, also run with --rollback-json > rollback.json"]
-        write_steps(page, saved_as or "plan.json", "rollback.json", throttle, planned.notes, save=save)
+        write_steps(page, saved_as or "plan.json", "rollback.json", throttle, planned.notes, server=server, save=save)
 
 
 def _write_progress(page: Page, steps: Sequence[BalanceStep]) -> None:

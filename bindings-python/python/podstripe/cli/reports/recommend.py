@@ -50,7 +50,7 @@ def write_recommendation(page: Page, found: Recommendation, at: int, *, is_writt
             write_summary(page, [Fact(f"choice {number}", _change(page, it)) for number, it in changes])
     if is_written:
         write_title(page, "wrote pods.json and podstripe.toml", "commands in this directory now use them")
-        page.lines([(GAP, Span("next: podstripe isolate ... --save plan.json, and then podstripe apply plan.json"))])
+        page.lines([(GAP, Span("next: podstripe publish, then isolate --save plan.json, then apply plan.json"))])
     else:
         page.lines([BLANK])
         page.paragraph("pass --write to save this choice as pods.json and podstripe.toml", Tone.QUIET)

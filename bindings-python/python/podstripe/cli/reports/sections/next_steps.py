@@ -18,14 +18,16 @@ def write_steps(
     throttle: int | None,
     notes: Sequence[Note],
     *,
+    server: str | None,
     save: Sequence[str] = (),
     then: Sequence[str] = (),
 ) -> None:
     """Write how to execute a plan that is in a file, and how to undo it.
 
-    `save` tells how to get the files, `then` what follows.
+    `save` tells how to get the files, `then` what follows. `server` is the cluster's address, if one was given.
     """
-    apply = [f"podstripe apply {_argument(plan)} --bootstrap-server b:9092"]
+    connect = f"--bootstrap-server {shlex.quote(server or 'b:9092')}"
+    apply = [f"podstripe apply {_argument(plan)} {connect}"]
     if throttle is not None:
         apply = [f"{apply[0]} \\", f"    --throttle {throttle}"]
     if any(note.code == "SOURCE_BROKER_DOWN" for note in notes):
@@ -33,10 +35,10 @@ def write_steps(
     steps = {
         "save": save,
         "apply": [*apply, "or, with Kafka's tool:"],
-        "execute": _command("--execute", plan, throttle),
-        "verify": _command("--verify", plan),
-        "cancel": _command("--cancel", plan),
-        "undo": _command("--execute", rollback, throttle),
+        "execute": _command(connect, "--execute", plan, throttle),
+        "verify": _command(connect, "--verify", plan),
+        "cancel": _command(connect, "--cancel", plan),
+        "undo": _command(connect, "--execute", rollback, throttle),
         "then": then,
     }
     write_title(page, "next steps", "cancel a plan that is still running before you undo it")
@@ -45,10 +47,10 @@ def write_steps(
             page.lines([(GAP, Span(f"{'' if at else label:7}", Tone.TITLE), GAP, Span(printable(line)))])
 
 
-def _command(action: str, file: str, throttle: int | None = None) -> list[str]:
+def _command(connect: str, action: str, file: str, throttle: int | None = None) -> list[str]:
     """A call of Kafka's tool, on short lines that can be copied."""
     return [
-        f"kafka-reassign-partitions.sh --bootstrap-server b:9092 {action} \\",
+        f"kafka-reassign-partitions.sh {connect} {action} \\",
         *([] if throttle is None else [f"    --throttle {throttle} \\"]),
         f"    --reassignment-json-file {_argument(file)}",
     ]
