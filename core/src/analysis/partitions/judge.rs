@@ -301,6 +301,11 @@ impl<'a> Judge<'a> {
     /// Asked for every partition: the few replicas of one are compared with each other, without taking memory.
     fn racks_of(&self, brokers: &[BrokerId]) -> usize {
         let rack = |id: &BrokerId| self.member(*id).map(|member| member.rack);
+        // Nearly every cluster has few enough racks for one bit each.
+        let add = |bits: u64, rack: u32| Some(bits | 1_u64.checked_shl(rack)?);
+        if let Some(bits) = brokers.iter().filter_map(rack).try_fold(0, add) {
+            return bits.count_ones() as usize;
+        }
         if brokers.len() <= FEW {
             let mut seen = [0; FEW];
             let mut count = 0;

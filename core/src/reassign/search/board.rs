@@ -162,8 +162,10 @@ impl Board {
         let (replica, partition) = (self.replicas.at(at), self.partition_of(at));
         let (from, target) = (self.nodes.at(replica.broker), self.nodes.at(to));
         let siblings = partition.replicas.of(&self.replicas);
-        let in_rack = |rack| siblings.iter().filter(|other| self.nodes.at(other.broker).rack == rack).count();
-        (from.rack == target.rack || in_rack(target.rack) < in_rack(from.rack))
+        let racks = siblings.iter().map(|other| self.nodes.at(other.broker).rack);
+        // The sum is how many more replicas the source's rack has than the target's.
+        let surplus = racks.map(|rack| i32::from(rack == from.rack) - i32::from(rack == target.rack));
+        (from.rack == target.rack || surplus.sum::<i32>() > 0)
             && match replica.freedom {
                 Freedom::Fixed => false,
                 Freedom::Among(brokers) => brokers.of(&self.lists).contains(&to),
