@@ -68,6 +68,8 @@ export interface AddPartitionsOptions {
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
+  /** Whether to allow the growth of a topic whose partition count Kafka, podstripe or a shared service depends on. */
+  allowProtectedGrowth?: boolean | null;
 }
 
 export interface ApplyStepRequest {
@@ -809,6 +811,8 @@ export interface PlaceRequest {
   defaultPartitions?: number | null;
   /** The replication factor of a new topic that gives none. */
   defaultReplicationFactor?: number | null;
+  /** Whether to allow the growth of a topic whose partition count Kafka, podstripe or a shared service depends on. */
+  allowProtectedGrowth?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
   /** Further isolation rules. */
@@ -1205,6 +1209,16 @@ export interface SnapshotRequest {
     | null;
   /** The brokers' configs, by id and name. They show racks, and directories that `server.properties` cordons. */
   brokerConfigs?: Readonly<Record<string, Readonly<Record<string, string | { value?: string | null } | null>>>> | null;
+  /** Like `podSources`, with all configs that podstripe uses. It also stands for `throttles` and `brokerConfigs`. */
+  describedBrokers?:
+    | readonly {
+        broker: number;
+        tag?: readonly number[] | null;
+        configs?: Readonly<
+          Record<string, { value?: string | null; isSensitive?: boolean; isDefault?: boolean }>
+        > | null;
+      }[]
+    | null;
 }
 
 export interface StepRequest {

@@ -99,7 +99,8 @@ export type NoteCode =
   | "RULES_DIFFER"
   | "RULE_UNKNOWN"
   | "CONFIGS_UNKNOWN"
-  | "TOPICS_FILTERED";
+  | "TOPICS_FILTERED"
+  | "CHANGE_REJECTED";
 /** A Kafka placement algorithm. */
 export type Algorithm = "striped" | "classic" | "balanced";
 /** How partitions are passed to the placer: `"controller"` restarts it for each consecutive run, as Kafka does, and `"grouped"` places all partitions of a broker set together. */
@@ -131,32 +132,12 @@ export type WarningCode =
   | "RACKS_NARROW"
   | "KEYS_MOVE"
   | "TOPIC_DIFFERS"
-  | "TOPIC_MISSING";
-/** A format that `parse` reads. */
-export type ReadableFormat =
-  | "snapshot"
-  | "brokers"
-  | "list-endpoints"
-  | "api-versions"
-  | "rpk-cluster-info"
-  | "kcat"
-  | "kcat-json"
-  | "describe"
-  | "state"
-  | "zookeeper"
-  | "cruise-control-state"
-  | "list"
-  | "reassignment"
-  | "generate"
-  | "execute"
-  | "topics-to-move"
-  | "broker-list"
-  | "replica-assignment"
-  | "log-dirs"
-  | "broker-sets"
-  | "proposals"
-  | "topicctl-partitions"
-  | "topicctl";
+  | "TOPIC_MISSING"
+  | "PROTECTED_TOPIC"
+  | "PARTIAL_VIEW"
+  | "SIZES_UNKNOWN"
+  | "SHARED_TOPIC_ISOLATED"
+  | "PLACEMENT_CONSTRAINT";
 /** A stable code to match on. See docs/codes.md. */
 export type FindingCode =
   | "BROKER_CORDONED"
@@ -234,9 +215,11 @@ export type FindingCode =
   | "POD_TOO_SMALL"
   | "PREFERRED_LEADER_UNAVAILABLE"
   | "PROBE_UNAVAILABLE"
+  | "PROTECTED_TOPIC"
   | "QUORUM_AT_RISK"
   | "QUORUM_IN_POD"
   | "QUORUM_UNKNOWN"
+  | "RACKS_INCOMPLETE"
   | "RACKS_NARROW"
   | "RACKS_UNBALANCED"
   | "RACKS_UNKNOWN"
@@ -273,6 +256,31 @@ export type FindingCode =
   | "UNKNOWN_POD"
   | "VACUOUS_ISOLATION"
   | "WRONG_CLUSTER";
+/** A format that `parse` reads. */
+export type ReadableFormat =
+  | "snapshot"
+  | "brokers"
+  | "list-endpoints"
+  | "api-versions"
+  | "rpk-cluster-info"
+  | "kcat"
+  | "kcat-json"
+  | "describe"
+  | "state"
+  | "zookeeper"
+  | "cruise-control-state"
+  | "list"
+  | "reassignment"
+  | "generate"
+  | "execute"
+  | "topics-to-move"
+  | "broker-list"
+  | "replica-assignment"
+  | "log-dirs"
+  | "broker-sets"
+  | "proposals"
+  | "topicctl-partitions"
+  | "topicctl";
 /** What a choice is best at. */
 export type Tradeoff = "evenLoad" | "mostTopics" | "fewestBytes" | "spareBroker" | "lowestExposure" | "current";
 /** Why a pod size and interval do not work. */
@@ -681,6 +689,18 @@ export interface Placement {
   balance?: PlacementBalance;
   /** With a topics file, its topics that the cluster already has. */
   existing?: ExistingTopic[];
+  /** The cluster that the placement was made for, if its id is known. */
+  clusterId?: string;
+  /** True if the placement may grow topics whose partition count others depend on. */
+  allowProtectedGrowth?: boolean;
+  /** The limit on disk use that was given. Later checks use it too. */
+  maxDiskPercent?: number;
+  /** `"fine"` if no finding is an error or a warning. `placeFlat` and `podstripe/place` do not run the check, and the JSON of a request with only brokers and rules leaves it out. */
+  verdict?: "fine" | "findings";
+  /** The findings that `validate` reports for the placement. */
+  findings?: Finding[];
+  /** The checks that were skipped for lack of input. */
+  notChecked?: NotChecked[];
 }
 /** The brokers that may host a group of partitions. */
 export interface EligibleSet {
@@ -874,6 +894,30 @@ export interface TopicDifference {
   current: string;
   /** The value in the file. */
   desired: string;
+}
+/** A problem or observation reported by a check. */
+export interface Finding {
+  /** The machine-readable code. */
+  code: FindingCode;
+  /** The severity. */
+  severity: "info" | "warning" | "error";
+  /** A human-readable description. */
+  message: string;
+  /** The affected topic, or `null` if the finding is not specific to one. */
+  topic?: string;
+  /** The affected partition, or `null` if the finding is not specific to one. */
+  partition?: number;
+  /** The affected brokers. */
+  brokers?: number[];
+  /** The code of the finding's cause, or `null` if the result has no causes. */
+  cause?: FindingCode;
+}
+/** A check that was skipped because of missing input. */
+export interface NotChecked {
+  /** The check that was skipped. */
+  what: string;
+  /** The input that the check requires. */
+  needs: string;
 }
 /** The brokers parsed from an input. */
 export interface BrokersText {
@@ -1090,23 +1134,8 @@ export interface Generated {
   findings: Finding[];
   /** The root causes of the findings, most harmful first. */
   causes: Cause[];
-}
-/** A problem or observation reported by a check. */
-export interface Finding {
-  /** The machine-readable code. */
-  code: FindingCode;
-  /** The severity. */
-  severity: "info" | "warning" | "error";
-  /** A human-readable description. */
-  message: string;
-  /** The affected topic, or `null` if the finding is not specific to one. */
-  topic?: string;
-  /** The affected partition, or `null` if the finding is not specific to one. */
-  partition?: number;
-  /** The affected brokers. */
-  brokers?: number[];
-  /** The code of the finding's cause, or `null` if the result has no causes. */
-  cause?: FindingCode;
+  /** The checks that were skipped for lack of input. */
+  notChecked: NotChecked[];
 }
 /** A common cause of findings. */
 export interface Cause {
@@ -1236,13 +1265,6 @@ export interface BrokerChange {
   replicasBefore: number;
   /** Number of replicas after the change. */
   replicasAfter: number;
-}
-/** A check that was skipped because of missing input. */
-export interface NotChecked {
-  /** The check that was skipped. */
-  what: string;
-  /** The input that the check requires. */
-  needs: string;
 }
 /** The balance that part of a rebalance achieves. */
 export interface BalanceStep {
@@ -2701,6 +2723,8 @@ export interface ApplyStep {
   nextTopics?: string[];
   /** With the status `confirm`, the records for the rule topic, if there is one. Write them before the first change. */
   records?: RuleRecord[];
+  /** Whether the driver must not send `creations` for validation, because this controller may carry them out. */
+  skipsValidation?: boolean;
 }
 /** A change to the cluster, or a command to start. */
 export interface ClusterAction {
@@ -3054,7 +3078,7 @@ export interface PublishStep {
 export interface CreateStep {
   /** `rejected` if nothing may be created, `confirm` if a topic has actions, or else `done`. */
   status: StepStatus;
-  /** The reasons for a rejection, or else the findings of `validate`. */
+  /** The findings of `validate`, and any about the rule. The reason for a rejection comes first. */
   findings: Finding[];
   /** The topics, in the order of the placement. Empty if it is rejected. */
   topics: TopicStep[];

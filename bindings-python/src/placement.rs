@@ -7,7 +7,7 @@ use pyo3::{
     sync::PyOnceLock,
     types::{IntoPyDict as _, PyDict, PyList, PyMappingProxy, PyString, PyTuple},
 };
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use crate::{
     answer::{Yielder, object_of},
@@ -35,16 +35,21 @@ pub(crate) struct Placement {
     errors: Kept,
     warnings: Kept,
     load: Kept,
+    check: OnceLock<api::PlacementCheck>,
 }
 
 impl Placement {
     pub(crate) fn new(placed: api::Placement) -> Self {
         let (topics, errors, warnings, load) = (Kept::new(), Kept::new(), Kept::new(), Kept::new());
-        Self { placed: placed.into(), topics, errors, warnings, load }
+        Self { placed: placed.into(), topics, errors, warnings, load, check: OnceLock::new() }
     }
 
     fn answer(&self) -> &api::Placement {
         &self.placed
+    }
+
+    fn check(&self, py: Python<'_>) -> PyResult<&api::PlacementCheck> {
+        guarded(py, || Ok(self.check.get_or_init(|| self.placed.check().into_owned())))
     }
 }
 
@@ -130,6 +135,33 @@ impl Placement {
     #[getter]
     fn warnings<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         self.warnings.get(py, || object_of(py, || &self.answer().warnings))
+    }
+
+    /// "fine" if no finding is an error or a warning, and otherwise "findings".
+    #[getter]
+    fn verdict<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
+        let check = self.check(py)?;
+        object_of(py, || check.verdict())
+    }
+
+    /// The findings that `validate` reports for the placement.
+    #[getter]
+    fn findings<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
+        let check = self.check(py)?;
+        object_of(py, || &check.findings)
+    }
+
+    /// The checks that were skipped for lack of input.
+    #[getter]
+    fn not_checked<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
+        let check = self.check(py)?;
+        object_of(py, || &check.not_checked)
+    }
+
+    /// The cluster that the placement was made for, or `None` if its id is unknown.
+    #[getter]
+    fn cluster_id(&self) -> Option<&str> {
+        self.answer().cluster_id.as_deref()
     }
 
     /// Notes about the input.

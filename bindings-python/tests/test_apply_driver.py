@@ -107,6 +107,13 @@ def test_topic_configs_are_validated_and_never_ignored_in_silence(tmp_path):
     assert (dry_run(plan([1, 2], [])).status, len(warnings)) == ("done", 1)
 
 
+@pytest.mark.parametrize(("version", "requests"), [("3.1", 0), ("3.3", 1)])
+def test_a_dry_run_sends_nothing_to_a_controller_that_may_carry_it_out(version, requests, tmp_path):
+    admin = admin_with(create_topics={"topics": [{"name": "new", "error_code": 0}]})
+    step = apply(admin, plan([1, 2], [], "new"), tmp_path / "j", dry_run=True, kafka_version=version)
+    assert (step.status, admin.asked.count("create_topics")) == ("confirm", requests)
+
+
 @pytest.mark.parametrize(("only", "expected"), [(["orders"], ["orders"]), (["deleted"], ["orders", "other"])])
 def test_a_step_reads_only_its_topics_unless_one_is_missing(only, expected):
     def describe(names=("orders", "other")):

@@ -13,7 +13,7 @@ POOL = "kind: KafkaNodePool\nmetadata:\n  name: %s\nspec:\n  roles: [%s]\nstatus
 
 
 def load(**options):
-    return call(ClusterOptions, options).load(Run(), ("brokers",))
+    return call(ClusterOptions, options).load(Run(), "place")
 
 
 @pytest.mark.parametrize("suffix", [".yaml", ""])

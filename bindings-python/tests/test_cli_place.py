@@ -107,7 +107,7 @@ def test_a_pipe_gets_every_partition() -> None:
 def test_json_is_the_library_s() -> None:
     ended = podstripe(*MAIN_JOB, "--json")
     assert (ended.code, ended.err) == (0, "")
-    assert ended.out == kip_placement().to_json() + "\n"
+    assert ended.out.startswith(kip_placement().to_json()[:-1] + ',"verdict":"fine","findings":[],')
 
 
 def test_reassignment_json_is_the_library_s() -> None:
@@ -212,9 +212,7 @@ def test_the_classic_algorithm() -> None:
 def test_racks_may_be_disabled() -> None:
     job = ("place", "--brokers", FLEET, "--topic", "t", "--partitions", 24, "--replication-factor", 3, "--seed", 1)
     with_racks, without = podstripe(*job, "--json"), podstripe(*job, "--disable-rack-aware", "--json")
-    expected = library.place(
-        library.read_brokers(FLEET.read_text()).brokers, [library.Topic("t", 24, 3)], seed=1, rack_aware=False
-    )
+    expected = library.place(library.load(FLEET), [library.Topic("t", 24, 3)], seed=1, rack_aware=False)
     assert without.out == expected.to_json() + "\n" != with_racks.out
 
 

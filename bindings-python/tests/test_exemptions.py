@@ -27,7 +27,8 @@ def in_pod(plan: str) -> set[tuple[str, int]]:
 def test_placements() -> None:
     generated = ps.generate(BROKERS, CURRENT, canary=CANARY, seed=2).to_reassignment_json()
     assert in_pod(CURRENT) == in_pod(generated) == {("ledger2", 9), ("ledger2", 19)}
-    assert PLACED.warnings == ps.explain(BROKERS, TOPICS, canary=CANARY, seed=1).warnings == ()
+    assert PLACED.warnings == ps.explain(BROKERS, TOPICS, canary=CANARY, seed=1).warnings
+    assert [it.code for it in PLACED.warnings] == ["PROTECTED_TOPIC"]
 
 
 def test_an_exempt_topic_can_match_another_rule() -> None:

@@ -38,8 +38,7 @@ def codes(remarks):
 def test_the_topics_beside_the_brokers_do_not_make_a_move_a_creation(one_topic, topic, partition):
     found = load(brokers=one_topic, racks=RACKS).validate(plan(topic, partition, [4, 5, 6]))
     assert found.verdict == "fine" and "TOPIC_EXISTS" not in codes(found.notes)
-    is_listed = (topic, partition) == ("heartbeat", 0)
-    assert any("unlisted" in it.what for it in found.not_checked) != is_listed
+    assert any("unlisted" in it.what for it in found.not_checked) == (topic == "orders")
 
 
 def test_such_a_plan_is_still_checked_against_what_is_known(one_topic):
@@ -48,13 +47,24 @@ def test_such_a_plan_is_still_checked_against_what_is_known(one_topic):
     assert "PLAN_CHANGES_NOTHING" in codes(cluster.validate(plan("heartbeat", 0, [1, 2, 3])).findings)
     assert "UNKNOWN_PARTITION" in codes(cluster.validate(plan("heartbeat", 9, [1, 2, 3])).findings)
     named = load(brokers=BROKERS, current=one_topic)
-    assert "UNKNOWN_PARTITION" in codes(named.validate(plan("orders", 5, [4, 5, 6])).findings)
+    assert codes(named.validate(plan("orders", 5, [4, 5, 6])).findings) == ["PARTIAL_VIEW"]
 
 
 def test_an_unlisted_topic_may_grow(one_topic):
     for cluster in (load(brokers=one_topic, racks=RACKS), load(one_topic, racks=RACKS)):
         grown = cluster.place([Topic("orders", 6, 3, start_partition=6)], seed=1)
         assert (codes(grown.warnings), cluster.validate(grown).verdict) == ([], "fine")
+
+
+def test_a_listing_of_all_topics_is_complete_also_as_the_brokers():
+    cluster = load(brokers=json.dumps(KCAT_JSON | {"query": {"topic": "*"}}), racks=RACKS, min_insync_replicas=2)
+    for copy in (cluster, pickle.loads(pickle.dumps(cluster)), load(cluster.to_json())):
+        grown = copy.place([Topic("orders", 2, 3, start_partition=6)], seed=1)
+        assert (codes(grown.warnings), codes(copy.validate(grown).findings)) == (
+            ["CREATION_REJECTED"],
+            ["UNKNOWN_PARTITION"],
+        )
+    assert codes(cluster.validate(plan("new", 0, [5])).findings) == ["CANNOT_TAKE_WRITES"]
 
 
 def test_only_validate_goes_without_the_min_isr_of_such_topics():

@@ -37,7 +37,13 @@ def placements():
 
 def test_a_placement_keeps_every_field():
     for placed in placements():
-        assert pickle.loads(pickle.dumps(placed)) == placed
+        copy = pickle.loads(pickle.dumps(placed))
+        assert (copy, copy.to_json(), copy.findings, copy.not_checked) == (
+            placed,
+            placed.to_json(),
+            placed.findings,
+            placed.not_checked,
+        )
 
 
 def test_a_pickle_holds_the_replicas_and_does_not_place_again():
@@ -67,6 +73,13 @@ def test_placements_of_version_1_open_whole():
         assert json.loads(placed.to_json()).items() >= json.loads(text).items()
 
 
+def test_a_stored_check_and_the_stored_scope_of_a_cluster_open_whole():
+    cluster, placed, text = unpickled("checked-1.pickle")
+    assert json.loads(placed.to_json()).items() >= json.loads(text).items() and placed.verdict == "findings"
+    source = json.loads(cluster.__reduce__()[1][0])["source"]
+    assert source["impliedTopics"] and source["allTopics"]
+
+
 def test_placements_that_were_pickled_as_requests_keep_their_replicas():
     assignment = (COMPAT / "stored-14222c16/placement.txt").read_text().strip()
     assert unpickled("stored-14222c16/placement.pickle").to_replica_assignment() == assignment
@@ -74,7 +87,8 @@ def test_placements_that_were_pickled_as_requests_keep_their_replicas():
     stored = unpickled("stored-14222c16/balanced.pickle")
     # Results of Kafka's placers, where the input does not list a stopped broker.
     stored += unpickled("stored-14222c16/stopped-broker.pickle")
-    assert len(stored) == 32
+    stored += unpickled("stored-282523e7/stopped-broker.pickle")
+    assert len(stored) == 36
     for placed, replicas in stored:
         assert {name: topic.replicas for name, topic in placed.topics.items()} == replicas
 

@@ -8,9 +8,9 @@ from kafka.protocol.admin import DescribeClusterRequest, DescribeClusterResponse
 from kafka.protocol.consumer import OffsetFetchResponse
 
 from podstripe import _native, probe_step
+from podstripe._reads import PROBES
 from podstripe.kafka._execute.observer import _hidden_facts
 from podstripe.kafka._probe.commits import Commits
-from podstripe.kafka._reader import PROBES
 
 DENIED = 30
 

@@ -38,7 +38,7 @@ def in_pod(placed, topic):
 def test_a_cluster_places_as_the_function_does(options):
     placed = CLUSTER.place([*NEW, Topic("payroll", 8, 3)], seed=1, **options)
     expected = podstripe.place(CLUSTER.brokers, [*NEW, Topic("payroll", 8, 3)], canary=CANARY, seed=1, **options)
-    assert placed.to_json() == expected.to_json()
+    assert placed == expected and json.loads(placed.to_json()).items() > json.loads(expected.to_json()).items()
     assert (in_pod(placed, "new"), in_pod(placed, "payroll")) == ([3, 7], [])
 
 

@@ -5,6 +5,7 @@ import { loadRequest, methodRequest, resultOf } from "./cluster-calls.js";
 import { CLUSTER } from "./fields.js";
 import { METHODS } from "./methods.js";
 import { Models } from "./models.js";
+import { seeded } from "./seed.js";
 
 /** @typedef {() => import("./models.js").Model} Parse */
 
@@ -12,7 +13,7 @@ import { Models } from "./models.js";
 const TARGET = Symbol("target");
 
 /**
- * Returns an engine's functions with `load`.
+ * Returns an engine's functions with `load`, and with a `place` whose result always has a verdict.
  *
  * @template {{ enter: Function }} Api
  * @param {Api} api
@@ -159,5 +160,37 @@ export function withClusters(api) {
    * @param {unknown} [options]
    */
   const load = (inputs, options) => new Cluster(parserOf(inputs, options));
-  return { ...api, load };
+
+  /**
+   * The result for only brokers and rules comes without its check, which takes longer than placing. It runs on first use.
+   *
+   * @param {unknown} request
+   */
+  function place(request) {
+    const written = argumentsText([seeded(request)]);
+    /** @param {string} name */
+    const run = (name) =>
+      JSON.parse(
+        api.enter(
+          () => [],
+          null,
+          (/** @type {any} */ engine) => engine.call(name, ...written),
+        ),
+      );
+    const placed = run("place");
+    /** @type {any} */
+    let checked;
+    for (const field of "verdict" in placed ? [] : ["verdict", "findings", "notChecked"]) {
+      Object.defineProperty(placed, field, {
+        configurable: true,
+        get: () => (checked ??= run("checkedPlace"))[field],
+        set(value) {
+          Object.defineProperty(placed, field, { value, enumerable: true, writable: true });
+        },
+      });
+    }
+    return placed;
+  }
+
+  return { ...api, load, place };
 }

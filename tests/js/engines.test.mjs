@@ -79,7 +79,7 @@ test("a getter that throws leaves a partitioner usable", () => {
 test("a cluster of one engine works in the other, and in a worker", async () => {
   const { brokers, topics, canary } = kip();
   const cluster = wasm.load(brokers, { canary });
-  const expected = wasm.placeJson({ brokers, topics, canary, seed: 1 });
+  const expected = JSON.stringify(cluster.place(topics, { seed: 1 }));
   assert.equal(native.placeJson({ brokers: cluster, topics, seed: 1 }), expected);
   const script = `const { parentPort, workerData: { file, cluster, topics } } = require("node:worker_threads");
     import(file).then(({ load }) => parentPort.postMessage(JSON.stringify(load(cluster).place(topics, { seed: 1 }))));`;

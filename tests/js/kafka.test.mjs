@@ -123,3 +123,73 @@ test("the rule's log keeps the latest record of each key, within its limits", ()
   assert.deepEqual(log.asRequest(), { records: [{ offset: 2n, key: "a", value: "\\x22ff22" }], end: 4n });
   assert.throws(() => Array.from({ length: 10_001 }, (_, at) => add(4 + at, `${at}`, "x")), /over 10000 keys/);
 });
+
+test("create rejects another cluster's placement, and fails a topic without partitions", async () => {
+  const own = admin();
+  const cluster = await load(own);
+  const other = admin({ describeCluster: async () => ({ ...(await own.describeCluster()), clusterId: "other" }) });
+  await assert.rejects(create(other, placed(cluster, "a")), (error) => {
+    assert.deepEqual([error.code, error.findings[0].code], ["WRONG_CLUSTER", "WRONG_CLUSTER"]);
+    return true;
+  });
+  const empty = await create(own, cluster.place([{ name: "a", partitions: 0, replicationFactor: 3 }]));
+  assert.deepEqual([empty.ok, empty.topics[0].status], [false, "failed"]);
+});
+
+test("a denied topic does not hide the configs of the others", async () => {
+  const own = admin();
+  await create(own, placed(await load(own), "a", "b", "c"));
+  const describeConfigs = (request) =>
+    request.resources.some(({ name }) => name === "b") ? Promise.reject(failure(29)) : own.describeConfigs(request);
+  const { topics } = JSON.parse(await read({ ...own, describeConfigs }));
+  assert.deepEqual(
+    topics.map((it) => "configs" in it),
+    [true, false, true],
+  );
+});
+
+test("a connection fault does not suggest ignoring the rule", async () => {
+  const own = admin();
+  const fetchTopicMetadata = (request) =>
+    request?.topics[0] === "__podstripe_rule"
+      ? Promise.reject(new Error("connection closed"))
+      : own.fetchTopicMetadata(request);
+  await assert.rejects(
+    create({ ...own, fetchTopicMetadata }, placed(await load(own), "a")),
+    ({ message }) => message.includes("connection closed") && !message.includes("ignore"),
+  );
+});
+
+/** Returns a client with the internals of @platformatic/kafka. Each broker's port is its newest version of Metadata. */
+function platformatic(renamed) {
+  const key = (name) => Symbol(`plt.kafka.base.${name === renamed ? "other" : name}`);
+  const apis = key("apis");
+  return {
+    createTopics: never,
+    [apis]: [],
+    [key("getBootstrapConnection")]: (done) => done(null, { port: 12 }),
+    [key("getConnection")]: (address, done) => done(null, address),
+    [key("getApi")](name, done) {
+      const version = this[apis].find((it) => it.name === name).maxVersion;
+      done(null, {
+        version,
+        async: async ({ port }) => ({ version, apiKeys: [{ name: "Metadata", minVersion: 0, maxVersion: port }] }),
+      });
+    },
+  };
+}
+
+test("each broker gets the request version that it supports", async () => {
+  const { Wire } = await import(packageFile("podstripe/kafka/platformatic-wire.js"));
+  const wire = new Wire(platformatic(), (request) => request());
+  for (const port of [13, 9]) assert.equal((await wire.send("Metadata", [], { host: "h", port })).version, port);
+});
+
+test("a release with other internals fails at once, and says so", async () => {
+  for (const name of ["apis", "getApi", "getBootstrapConnection"]) {
+    await assert.rejects(read(platformatic(name)), {
+      code: "UNSUPPORTED_CLIENT",
+      message: new RegExp(`has no ${name}`),
+    });
+  }
+});

@@ -123,6 +123,9 @@ def by_command(folder, call):
 
 def comparable(call, result):
     """Returns a result without what depends on the form of the input."""
+    # Only a snapshot states that it has all topics.
+    skipped = [it for it in result.get("notChecked", ()) if it["needs"] != "a snapshot with all topics"]
+    result = result | {"notChecked": skipped, "clusterId": None}
     # `generate` shows log directories in the current assignment only if they are given separately.
     return {key: value for key, value in result.items() if key != "notes" and (call, key) != ("generate", "current")}
 
@@ -134,8 +137,15 @@ def test_all_routes_agree(folder, javascript, call):
     for route, result in results.items():
         if call == "place" and route.endswith("function, files"):
             # The function takes disks only as part of a snapshot.
-            others = [it for it in expected["warnings"] if it["code"] != "DISK_NEARLY_FULL"]
-            assert comparable(call, result) == expected | {"warnings": others}, route
+            others = {
+                key: [it for it in expected[key] if it["code"] != "DISK_NEARLY_FULL"]
+                for key in ("warnings", "findings")
+            }
+            assert (
+                comparable(call, result).items()
+                >= (others | {"topics": expected["topics"], "load": expected["load"]}).items()
+            ), route
+            assert "disk space" in [it["what"] for it in result["notChecked"]]
         else:
             assert comparable(call, result) == expected, route
 

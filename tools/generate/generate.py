@@ -35,12 +35,23 @@ def codes_page(core: Core) -> str:
     return "\n\n".join(blocks) + "\n"
 
 
+def reads_module(core: Core) -> dict[str, str]:
+    """Returns the Python module with the constants of core/src/api/reads.rs."""
+    parts = f"tuple[Literal{core.reads['PARTS']}, ...]"
+    types = {"PARTS": parts, "READS": f"dict[str, dict[str, list[Literal{core.reads['PARTS']}]]]"}
+    lines = ['"""What to read from a live cluster."""', "from typing import Final, Literal"]
+    for name, value in (core.reads | {"PARTS": tuple(core.reads["PARTS"])}).items():
+        lines.append(f"{name}: {types.get(name, 'Final')} = {value!r}")
+    path = f"{python.PACKAGE}/_reads.py"
+    return {path: python.formatted(path, "\n".join(lines).replace("logDirs", "log_dirs"))}
+
+
 def main(check: bool) -> None:
     """Writes the files that have changed, or with `check`, fails if there are any."""
     core = schemas.load()
     functions = {call: fields for call, fields in core.requests.items() if call not in NOT_GENERATED}
     texts = schemas.published(core) | typescript.files(core) | python.files(replace(core, requests=functions))
-    texts |= signatures.files(core, functions) | {"docs/codes.md": codes_page(core)}
+    texts |= signatures.files(core, functions) | reads_module(core) | {"docs/codes.md": codes_page(core)}
     files = {ROOT / path: text.encode() for path, text in texts.items()}
     stale = [path for path, data in files.items() if not path.exists() or path.read_bytes() != data]
     stale += [path for path in (ROOT / python.PACKAGE / "_results").glob("*.py") if path not in files]

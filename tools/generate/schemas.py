@@ -45,6 +45,7 @@ class Core:
     kafka_codes: dict[str, int | None]
     requests: dict[str, list[tuple[str, str, str, bool]]]
     numbers: list[tuple[str, list[tuple[str, str, bool]]]]
+    reads: dict[str, Any]
 
     def reachable(self, *roots: str) -> list[str]:
         """Returns these types and all that they refer to."""

@@ -22,10 +22,14 @@ def files(core: Core) -> dict[str, str]:
     kinds = {name: "data" if target(result) else "text" for name, result in core.calls.items()}
     exports = f"export const {{ {', '.join([*core.calls, *NOT_CALLS])} }} = api;"
     positional = {call: [each.name for each in by_position(fields)] for call, fields in methods(core).items()}
+    reads = {name: core.reads[name] for name in ("PARTS", "TOPIC_CONFIGS", "BROKER_CONFIGS", "PROBES")}
+    reads["CREATE_PARTS"] = [part for parts in core.reads["READS"]["createStep"].values() for part in parts]
     texts = {
         "bindings-wasm/requests.d.ts": _requests(core),
         "bindings-wasm/js/methods.js": "/** The methods of a cluster, with the fields that each takes by position. */\n"
         f"export const METHODS = {json.dumps(positional)};",
+        "bindings-wasm/js/kafka/reads.js": "// @ts-check\n// What to read from a live cluster.\n"
+        + "".join(f"export const {name} = /** @type {{const}} */ ({json.dumps(it)});" for name, it in reads.items()),
         "bindings-wasm/results.d.ts": _declarations(core),
         "bindings-wasm/js/calls.js": f"export const CALLS = {json.dumps(kinds)};",
         "bindings-wasm/js/exports.js": f'import {{ api }} from "./whole.js";\n\n{exports}',

@@ -143,6 +143,7 @@ def place(
     max_disk_percent: int | None = None,
     default_partitions: int | None = None,
     default_replication_factor: int | None = None,
+    allow_protected_growth: bool | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -176,6 +177,8 @@ def place(
             Defaults to 90.
         default_partitions: The number of partitions of a new topic whose file gives none.
         default_replication_factor: The replication factor of a new topic that gives none.
+        allow_protected_growth: Whether to allow the growth of a topic whose partition count Kafka, podstripe or a
+            shared service depends on.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.

@@ -81,6 +81,7 @@ class Methods(Loaded):
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
+        allow_protected_growth: bool | None = None,
     ) -> Placement:
         """Place more partitions of an existing topic, with its replication factor and under the cluster's rules.
 
@@ -107,6 +108,8 @@ class Methods(Loaded):
                 of it.
             rules: Further isolation rules.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
+            allow_protected_growth: Whether to allow the growth of a topic whose partition count Kafka, podstripe or a
+                shared service depends on.
         """
         result: Placement = call("addPartitions", locals())
         return result
@@ -129,6 +132,7 @@ class Methods(Loaded):
         max_disk_percent: int | None = None,
         default_partitions: int | None = None,
         default_replication_factor: int | None = None,
+        allow_protected_growth: bool | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
@@ -159,6 +163,8 @@ class Methods(Loaded):
                 Defaults to 90.
             default_partitions: The number of partitions of a new topic whose file gives none.
             default_replication_factor: The replication factor of a new topic that gives none.
+            allow_protected_growth: Whether to allow the growth of a topic whose partition count Kafka, podstripe or a
+                shared service depends on.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.

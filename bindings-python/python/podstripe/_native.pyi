@@ -4,7 +4,17 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, final, overload
 
 from ._errors import PlacementError
-from ._results.common import BrokerLoad, ExistingTopic, Exposure, Note, PlacementBalance, PlacementWarning
+from ._results.common import (
+    BrokerLoad,
+    ExistingTopic,
+    Exposure,
+    Finding,
+    NotChecked,
+    Note,
+    PlacementBalance,
+    PlacementWarning,
+)
+from ._results.enums import Verdict
 from ._types import Spec
 
 __all__ = [
@@ -73,6 +83,14 @@ class Partitioner:
 class Placement:
     @property
     def seed(self) -> int | None: ...
+    @property
+    def verdict(self) -> Verdict: ...
+    @property
+    def findings(self) -> Sequence[Finding]: ...
+    @property
+    def not_checked(self) -> tuple[NotChecked, ...]: ...
+    @property
+    def cluster_id(self) -> str | None: ...
     @property
     def algorithm(self) -> str: ...
     @property

@@ -33,7 +33,7 @@ export interface Resource {
   resourceType: number;
   resourceName: string;
   /** Null for all configs. */
-  configurationKeys: string[] | null;
+  configurationKeys: readonly string[] | null;
 }
 
 export interface DescribedConfigs extends Omit<Resource, "configurationKeys"> {

@@ -27,13 +27,14 @@ export class ClusterError extends Error {
   /**
    * @param {string} code
    * @param {string} message
-   * @param {{ kafkaCode?: number | undefined, cause?: unknown }} [details]
+   * @param {{ kafkaCode?: number | undefined, findings?: import("podstripe").Finding[], cause?: unknown }} [details]
    */
-  constructor(code, message, { kafkaCode, ...options } = {}) {
+  constructor(code, message, { kafkaCode, findings = [], ...options } = {}) {
     super(message, options);
     this.name = "ClusterError";
     this.code = code;
     this.kafkaCode = kafkaCode;
+    this.findings = findings;
   }
 }
 
@@ -74,7 +75,7 @@ export function converted(error) {
 }
 
 /**
- * Returns the result of a request, or its error. A cancellation is still thrown.
+ * Returns the result of a request, or its error. A cancellation and an unsupported client are still thrown.
  *
  * @template Result
  * @param {Promise<Result>} request
@@ -82,6 +83,6 @@ export function converted(error) {
  */
 export const settled = (request) =>
   request.catch((error) => {
-    if (error instanceof ClusterError) return error;
+    if (error instanceof ClusterError && error.code !== "UNSUPPORTED_CLIENT") return error;
     throw error;
   });

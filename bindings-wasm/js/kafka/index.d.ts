@@ -65,10 +65,12 @@ export interface Creation {
 /** A request to the cluster has failed, or `create` has rejected a placement. */
 export class ClusterError extends Error {
   private constructor();
-  /** `RULE_UNKNOWN`, `RULE_CONFLICT` or `RACKS_UNKNOWN` for a rejected placement. Otherwise `KAFKA_ERROR` or `NO_RESPONSE`. */
+  /** For a rejected placement, the code of its first finding. Otherwise `KAFKA_ERROR`, `NO_RESPONSE` or `UNSUPPORTED_CLIENT`. */
   readonly code: string;
   /** The number of Kafka's error, if a broker has sent one. */
   readonly kafkaCode: number | undefined;
+  /** The findings of a rejected placement. */
+  readonly findings: Finding[];
 }
 
 /**
@@ -83,7 +85,8 @@ export function load(admin: AdminClient, options?: (ReadOptions & LoadOptions) |
 /**
  * Creates or grows the topics of a placement, with their configs. One topic's failure does not stop the others.
  *
- * It reads the cluster again, and changes nothing if the placement may break the published rule or was made without racks.
+ * It reads the cluster again, and checks the placement as `validate` does. It changes nothing if the placement is for another
+ * cluster, may break the published rule, overfills a disk, or was made without racks.
  * Once the first request is sent, cancelling no longer rejects the promise: the remaining topics are reported as failed.
  */
 export function create(

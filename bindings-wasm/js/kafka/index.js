@@ -5,7 +5,8 @@ import { Creator } from "./creation.js";
 import { ClusterError } from "./error.js";
 import { Kafkajs } from "./kafkajs.js";
 import { Platformatic } from "./platformatic.js";
-import { PARTS, Reader } from "./reader.js";
+import { Reader } from "./reader.js";
+import { CREATE_PARTS, PARTS } from "./reads.js";
 import { limited } from "./request.js";
 
 export { ClusterError };
@@ -72,7 +73,7 @@ export async function create(admin, placement, options) {
   rejectUnknown(others);
   const client = clientOf(admin, { consumer, signal, timeout });
   const plan = async () => {
-    const now = podstripe.snapshot(await new Reader(client, {}).read(["brokers", "topics"], false));
+    const now = podstripe.snapshot(await new Reader(client, {}).read(CREATE_PARTS, false));
     return podstripe.createStep({
       placement,
       brokers: now,
@@ -83,8 +84,11 @@ export async function create(admin, placement, options) {
   const step = await plan();
   const [reason] = step.findings;
   if (step.status === "rejected" && reason) {
-    const override = reason.code === "RACKS_UNKNOWN" ? "" : " To create the topics anyway, pass ignoreClusterRule.";
-    throw new ClusterError(reason.code, `Nothing was created: ${reason.message}.${override}`);
+    // An unknown rule may be a connection fault, and its message says how to read it.
+    const override = reason.code === "RULE_CONFLICT" ? " To create the topics anyway, pass ignoreClusterRule." : "";
+    throw new ClusterError(reason.code, `Nothing was created: ${reason.message}.${override}`, {
+      findings: step.findings,
+    });
   }
   signal?.throwIfAborted();
   const topics = await new Creator(client, plan).perform(step.topics, signal);

@@ -73,8 +73,23 @@ export class Kafkajs {
     return described;
   }
 
-  /** @type {Client["configs"]} */
+  /**
+   * One denied or deleted topic fails the whole request, so it is halved until that topic is alone.
+   *
+   * @type {Client["configs"]}
+   */
   async configs(wanted) {
+    const result = await settled(this.#describeConfigs(wanted));
+    if (!(result instanceof ClusterError)) return result;
+    const errorCode = result.kafkaCode;
+    if (errorCode !== TOPIC_DENIED && errorCode !== UNKNOWN_TOPIC) throw result;
+    if (wanted.length === 1) return [{ ...wanted[0], errorCode, configs: [] }];
+    const half = wanted.length >> 1;
+    return (await Promise.all([wanted.slice(0, half), wanted.slice(half)].map((some) => this.configs(some)))).flat();
+  }
+
+  /** @type {Client["configs"]} */
+  async #describeConfigs(wanted) {
     const resources = wanted.map((it) => ({
       type: it.resourceType,
       name: it.resourceName,

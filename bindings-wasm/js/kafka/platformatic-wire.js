@@ -2,25 +2,13 @@
 // Sends the low-level requests of @platformatic/kafka over a client's own connections. Its high-level calls cache
 // metadata, omit internal topics, and fail if one partition or directory has an error.
 import { ClusterError, UNSUPPORTED_VERSION, kafkaError, settled } from "./error.js";
+import { apiWithin, call, unsupportedClient } from "./platformatic-internals.js";
 
 /** How many brokers are tried for a request that any broker can answer. */
 const ATTEMPTS = 3;
 
-/**
- * Returns one of the methods that the library keys by an exported symbol. Importing the symbol could find another copy
- * of the library, or none.
- *
- * @param {any} client
- * @param {string} name
- * @returns {Function | undefined}
- */
-export function methodOf(client, name) {
-  for (let owner = client; owner; owner = Object.getPrototypeOf(owner)) {
-    const key = Object.getOwnPropertySymbols(owner).find((it) => it.description === `plt.kafka.base.${name}`);
-    if (key) return client[key].bind(client);
-  }
-  return undefined;
-}
+/** The versions of ApiVersions to try. Kafka has known the first since 2.4. */
+const FIRST_VERSIONS = [3, 1];
 
 /** @typedef {{ host: string, port: number }} Address */
 /** @typedef {(api: any, connection: any) => Promise<any>} Request */
@@ -34,6 +22,8 @@ export class Wire {
   #silent = new Map();
   /** The index of the bootstrap broker that responded last. */
   #attempt = 0;
+  /** @type {Map<unknown, Promise<import("./platformatic-internals.js").VersionRange[]>>} */
+  #versions = new Map();
 
   /**
    * @param {object} client
@@ -55,7 +45,7 @@ export class Wire {
   async send(name, request, broker) {
     if (broker) return this.#sendTo(name, request, broker);
     for (let failures = 1; ; failures += 1, this.#attempt += 1) {
-      const connect = () => this.#call("getBootstrapConnection", (done) => [done, this.#attempt]);
+      const connect = () => call(this.client, "getBootstrapConnection", (done) => [done, this.#attempt]);
       const response = await settled(this.run(() => this.#exchange(name, request, connect)));
       if (!(response instanceof ClusterError)) return response;
       if (response.code !== "NO_RESPONSE" || failures === ATTEMPTS) throw response;
@@ -68,7 +58,7 @@ export class Wire {
    * @param {Address} broker
    */
   async #sendTo(name, request, { host, port }) {
-    const connect = () => this.#call("getConnection", (done) => [{ host, port }, done]);
+    const connect = () => call(this.client, "getConnection", (done) => [{ host, port }, done]);
     const response =
       this.#silent.get(`${host}:${port}`) ?? (await settled(this.run(() => this.#exchange(name, request, connect))));
     if (!(response instanceof ClusterError)) return response;
@@ -84,23 +74,34 @@ export class Wire {
   async #exchange(name, request, connect) {
     try {
       const connection = await connect();
-      const api = await this.#call("getApi", (done) => [name, done]);
+      if (!this.#versions.has(connection)) this.#versions.set(connection, this.#versionsOf(connection));
+      const range = (await this.#versions.get(connection))?.find((it) => it.name === name);
+      if (!range) throw kafkaError(UNSUPPORTED_VERSION);
+      const api = await apiWithin(this.client, range);
       return await (Array.isArray(request) ? api.async(connection, ...request) : request(api, connection));
     } catch (/** @type {any} */ error) {
       if (error?.code === "PLT_KFK_RESPONSE") return error.response;
+      // The errors of Node and of the library have a code.
+      if (error instanceof TypeError && !("code" in error)) throw unsupportedClient(error.message);
       throw error?.code === "PLT_KFK_UNSUPPORTED_API" ? kafkaError(UNSUPPORTED_VERSION) : error;
     }
   }
 
   /**
-   * @param {string} method
-   * @param {(done: (error: unknown, result: unknown) => void) => unknown[]} values
-   * @returns {Promise<any>}
+   * Returns the request versions of the broker behind a connection.
+   *
+   * @param {unknown} connection
    */
-  #call(method, values) {
-    return new Promise((resolve, reject) =>
-      methodOf(this.client, method)?.(...values((error, result) => (error ? reject(error) : resolve(result)))),
-    );
+  async #versionsOf(connection) {
+    for (const maxVersion of FIRST_VERSIONS) {
+      const api = await apiWithin(this.client, { name: "ApiVersions", minVersion: 0, maxVersion });
+      try {
+        return (await api.async(connection, "podstripe", "1")).apiKeys;
+      } catch (/** @type {any} */ error) {
+        if (error?.code !== "PLT_KFK_RESPONSE") throw error;
+      }
+    }
+    return [];
   }
 }
 

@@ -3,7 +3,8 @@
 import { CLUSTER_DENIED, ClusterError, LEADER_NOT_AVAILABLE, UNSUPPORTED_VERSION } from "./error.js";
 import { checked, kafkaError, settled } from "./error.js";
 import { classicGroup, mayConsume } from "./groups.js";
-import { Wire, describeClusterV2, methodOf } from "./platformatic-wire.js";
+import { isClient } from "./platformatic-internals.js";
+import { Wire, describeClusterV2 } from "./platformatic-wire.js";
 import { RuleLog } from "./rule-log.js";
 
 /** @typedef {import("./client.js").Client} Client */
@@ -25,7 +26,7 @@ export class Platformatic {
   #versions;
 
   /** @param {any} admin */
-  static accepts = (admin) => typeof admin?.createTopics === "function" && methodOf(admin, "getApi") !== undefined;
+  static accepts = (admin) => typeof admin?.createTopics === "function" && isClient(admin);
 
   /**
    * @param {object} admin
@@ -33,7 +34,7 @@ export class Platformatic {
    * @param {import("./client.js").Run} run
    */
   constructor(admin, consumer, run) {
-    if (consumer && !methodOf(consumer, "getApi")) throw new TypeError(`consumer: expected a Consumer of ${this.name}`);
+    if (consumer && !isClient(consumer)) throw new TypeError(`consumer: expected a Consumer of ${this.name}`);
     this.wire = new Wire(admin, run);
     this.reading = consumer ? new Wire(consumer, run) : this.wire;
   }

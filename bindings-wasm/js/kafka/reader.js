@@ -1,36 +1,11 @@
 // @ts-check
 // Collects the fields of the core's `snapshot` request, and notes what could not be read.
 import { ClusterError, TOPIC_DENIED, UNKNOWN_TOPIC, checked, settled } from "./error.js";
+import { BROKER_CONFIGS, PROBES, TOPIC_CONFIGS } from "./reads.js";
 import { RULE_TOPIC, readRule } from "./rule.js";
-
-/**
- * In read order. Logs come before topics, so that a new topic does not appear stray.
- *
- * @type {import("./index.js").Part[]}
- */
-export const PARTS = ["brokers", "logDirs", "topics", "groups"];
 
 const [TOPIC, BROKER] = [2, 4];
 const DEFAULT_CONFIG = 5;
-/** The topic configs that reports use. */
-const TOPIC_CONFIGS = [
-  "cleanup.policy",
-  "min.insync.replicas",
-  "remote.storage.enable",
-  "leader.replication.throttled.replicas",
-  "follower.replication.throttled.replicas",
-];
-/** @type {Record<string, string>} */
-const THROTTLES = {
-  "leader.replication.throttled.rate": "leaderRate",
-  "follower.replication.throttled.rate": "followerRate",
-  "replica.alter.log.dirs.io.max.bytes.per.second": "logDirRate",
-};
-const POD_CONFIGS = ["broker.pod", "canary.pod.name", "canary.partition.interval"];
-/** These show what the clients' other requests omit. */
-const STATE_CONFIGS = ["broker.rack", "cordoned.log.dirs", "log.dirs", "log.dir"];
-/** Topics that do not exist. Kafka reports them as unknown only to a user who may describe any name. */
-const PROBES = ["0-podstripe-permission-check", "Z-podstripe-permission-check"];
 
 export class Reader {
   /** @type {import("podstripe").UnknownFact[]} */
@@ -118,9 +93,8 @@ export class Reader {
   async #brokers({ clusterId, brokers, tags }) {
     const { client } = this;
     const { results, failures } = await this.#fromEachBroker(async (id) => {
-      const configurationKeys = [...Object.keys(THROTTLES), ...POD_CONFIGS, ...STATE_CONFIGS];
       const [described] = await client.configs(
-        [{ resourceType: BROKER, resourceName: `${id}`, configurationKeys }],
+        [{ resourceType: BROKER, resourceName: `${id}`, configurationKeys: BROKER_CONFIGS }],
         id,
       );
       return checked(described).configs;
@@ -147,11 +121,9 @@ export class Reader {
       clusterId,
       brokers,
       ...controllers,
-      brokerConfigs: Object.fromEntries(
-        results.map(({ id, result }) => [id, valuesOf(result.filter(({ name }) => STATE_CONFIGS.includes(name)))]),
+      describedBrokers: brokers.map(({ brokerId }) =>
+        descriptionOf(brokerId, tags?.get(brokerId), described.get(brokerId)),
       ),
-      throttles: results.flatMap(({ id, result }) => throttlesOf(id, result)),
-      podSources: brokers.map(({ brokerId }) => podSourceOf(brokerId, tags?.get(brokerId), described.get(brokerId))),
     };
   }
 
@@ -199,7 +171,7 @@ export class Reader {
       const described = names.length > 0 ? await this.#optional("hiddenTopics", this.client.describe(names)) : [];
       return (described ?? []).filter(({ errorCode }) => errorCode === TOPIC_DENIED).map(({ name }) => name);
     };
-    if ((await denied(PROBES)).length > 0) this.#lacks("hiddenTopics", "not authorized to describe all topics");
+    if ((await denied([...PROBES])).length > 0) this.#lacks("hiddenTopics", "not authorized to describe all topics");
     return denied([...(this.#topicsOnDisk ?? [])].filter((name) => !visible.has(name)).sort());
   }
 
@@ -213,30 +185,16 @@ export class Reader {
 const valuesOf = (configs) => Object.fromEntries(configs.map(({ name, value }) => [name, value]));
 
 /**
- * Returns a broker's throttles, or nothing if it hides them.
- *
- * @param {number} broker
- * @param {import("./client.js").DescribedConfigs["configs"]} configs
- */
-function throttlesOf(broker, configs) {
-  const rates = configs.filter(({ name }) => name in THROTTLES);
-  if (rates.some(({ isSensitive }) => isSensitive)) return [];
-  return [{ broker, ...Object.fromEntries(rates.map(({ name, value }) => [THROTTLES[name], value])) }];
-}
-
-/**
- * Returns what a broker declares through KIP-1095.
+ * Returns a broker's `Pod` field, and its configs if they were read.
  *
  * @param {number} broker
  * @param {number[] | undefined} tag
  * @param {import("./client.js").DescribedConfigs["configs"] | undefined} configs
  */
-function podSourceOf(broker, tag, configs) {
-  const entries = configs
-    ?.filter(({ name }) => POD_CONFIGS.includes(name))
-    .map(({ name, value, isSensitive, configSource }) => [
-      name,
-      { value, isSensitive, isDefault: configSource === DEFAULT_CONFIG },
-    ]);
+function descriptionOf(broker, tag, configs) {
+  const entries = configs?.map(({ name, value, isSensitive, configSource }) => [
+    name,
+    { value, isSensitive, isDefault: configSource === DEFAULT_CONFIG },
+  ]);
   return { broker, tag: tag ?? null, configs: entries ? Object.fromEntries(entries) : null };
 }

@@ -84,15 +84,17 @@ pub use partitions::reassignment::{Completed, Reassignment};
 pub(crate) use partitions::unhealthy::listed_conditions;
 pub use partitions::unhealthy::{PartitionCondition, Trouble};
 pub(crate) use partitions::walk::{Topics, by_name, leader_of, located, place_of, topics_of, with_replicas};
-pub(crate) use plan_checks::creation::{Controller, Creation, check_creations};
+pub(crate) use plan_checks::change::{DiskUse, Known, Proposal};
+pub(crate) use plan_checks::creation::{Creation, split};
 pub use plan_checks::diff::{BrokerChange, ChangeKind, Diff, DiffSummary, PartitionChange, diff};
 pub(crate) use plan_checks::diff::{diff_totals, diff_with_recreated};
 pub(crate) use plan_checks::directory_moves::DirectoryMoves;
 pub use plan_checks::directory_moves::{DirectoryCost, DirectoryMove, DirectoryPeak};
-pub(crate) use plan_checks::review::Review;
+pub(crate) use plan_checks::origin::{RECREATED, other_cluster, staleness};
 pub(crate) use plan_checks::unfinishable::unfinishable;
 pub(crate) use plan_checks::validate::leaders_left_skewed;
 pub use plan_checks::validate::{PlanOptions, check_plan};
+pub(crate) use plan_checks::{outcome::Review, review::sizes_or_directories};
 pub use preflight::{
     Even, FactorFit, IntervalLoad, Outcome, PlannedTopic, PodLoad, PodReadiness, PodState, Preflight, Range,
     Scenario, TopicExposure,
@@ -104,7 +106,7 @@ pub use replication::follower::{
 pub use rollout::{BlockedCreation, GroupRule, Rollout, RolloutOptions, RolloutStep, WaitingBroker};
 pub(crate) use rollout::{Safeguards, canary_brokers};
 pub use share::Share;
-pub(crate) use special_topics::is_shared;
+pub(crate) use special_topics::{is_shared, protected_topic};
 pub use storage::{capacity::DiskLimits, ledger::BrokerDisk, pods::PodDisk};
 pub(crate) use storage::{
     current_use::{CurrentUse, failed_directories},

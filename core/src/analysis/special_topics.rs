@@ -6,10 +6,11 @@ use super::redundancy::has_same_racks;
 use crate::{
     analysis::{Finding, FindingCode, Judge, Severity, Topics, located},
     error::{Error, count_of},
-    state::{Row, missing},
+    placement::RULE_TOPIC,
+    state::{CONSTRAINTS, PROBE_TOPIC, Row, is_internal, missing},
 };
 
-const CONSTRAINTS: &str = "confluent.placement.constraints";
+const REMOTE_LOG_METADATA: &str = "__remote_log_metadata";
 
 /// Returns the service that keeps the state of all its users in a topic. Kafka does not mark such topics as internal.
 ///
@@ -19,9 +20,11 @@ fn service_of(topic: &str) -> Option<&'static str> {
         topic.split(['-', '_', '.']).any(|word| words.iter().any(|w| word.eq_ignore_ascii_case(w)))
     };
     match topic {
-        "__remote_log_metadata" | "_confluent-tier-state" => Some("tiered storage"),
+        REMOTE_LOG_METADATA | "_confluent-tier-state" => Some("tiered storage"),
         "_schemas" => Some("the schema registry"),
-        _ if has_word(&["connect", "mm2"]) && has_word(&["offsets", "configs", "status"]) => {
+        _ if has_word(&["connect", "mm2", "mirrormaker2"])
+            && has_word(&["offsets", "configs", "status", "statuses"]) =>
+        {
             Some("Kafka Connect")
         }
         _ => None,
@@ -33,25 +36,66 @@ pub(crate) fn is_shared(topic: &str) -> bool {
     service_of(topic).is_some()
 }
 
+/// Returns a finding if others depend on the partition count of a topic that grows, or if its owner should create it.
+pub(crate) fn protected_topic(topic: &str, grows: bool, allows_growth: bool) -> Option<Finding> {
+    let owner = match topic {
+        RULE_TOPIC | PROBE_TOPIC => Some("podstripe"),
+        _ if is_internal(topic) || topic == REMOTE_LOG_METADATA => Some("Kafka"),
+        _ => None,
+    };
+    // Kafka Streams checks these counts when it starts, so such a topic may grow together with its input.
+    if grows && ["-changelog", "-repartition"].iter().any(|suffix| topic.ends_with(suffix)) {
+        let message = format_args!(
+            "{topic}: if Kafka Streams owns this topic, it fails unless the input topics grow too"
+        );
+        return Some(Finding::new(FindingCode::ProtectedTopic, Severity::Warning, message).with_topic(topic));
+    }
+    let mut message = if grows {
+        format!(
+            "{topic}: by its name, this topic belongs to {}, which finds records by the partition count and loses \
+             track of them if the topic grows; that cannot be undone",
+            owner.or_else(|| service_of(topic))?
+        )
+    } else {
+        format!(
+            "{topic}: {} creates this topic itself, with the partition count and configs that it needs",
+            owner?
+        )
+    };
+    let mut severity = Severity::Warning;
+    if grows && !allows_growth {
+        severity = Severity::Error;
+        message.push_str(". To accept it, place it with allowProtectedGrowth (--allow-protected-growth)");
+    }
+    Some(Finding::new(FindingCode::ProtectedTopic, severity, message).with_topic(topic))
+}
+
 /// Returns a finding for each shared topic that the plan moves into an isolated pod, and for each constrained topic
-/// whose racks it may change.
+/// whose racks it may change. `are_new` tells whether the partitions are created.
 pub(super) fn special_topics(
     plan: &[Row<'_>],
     judge: Option<&Judge<'_>>,
     topics: &Topics<'_>,
+    are_new: bool,
 ) -> Result<Vec<Finding>, Error> {
     let (mut shared, mut constrained) = (BTreeMap::new(), BTreeMap::new());
     for rows in plan.chunk_by(|left, right| left.topic == right.topic) {
-        let Some(topic) = rows.first().and_then(|row| topics.get(row.topic)) else { continue };
-        let service = service_of(&topic.name);
-        let has_constraints = topic.config(CONSTRAINTS).is_some_and(|value| !value.trim().is_empty());
+        let Some(Row { topic, .. }) = rows.first() else { continue };
+        let service = service_of(topic);
+        let constraints = topics.get(topic).and_then(|topic| topic.config(CONSTRAINTS));
+        let has_constraints = constraints.is_some_and(|value| !value.trim().is_empty());
         for row in rows.iter().filter(|_| service.is_some() || has_constraints) {
-            let Some((_, now)) = located(topics, row) else { continue };
-            let current = now.target();
-            let added = missing(row.replicas, &current);
+            // A new partition should have the racks of the topic's first one.
+            let model = located(topics, &Row { partition: if are_new { 0 } else { row.partition }, ..*row });
+            if model.is_none() && !are_new {
+                continue;
+            }
+            let current = model.map(|(_, now)| now.target()).unwrap_or_default();
+            let added = missing(row.replicas, if are_new { &[] } else { &current });
             if let Some((service, judge)) = service.zip(judge) {
                 let set = judge.set_for(row.topic, row.partition)?;
-                if judge.confines(set) && judge.misplaced(set, &added).len() < added.len() {
+                let is_inside = !are_new && judge.misplaced(set, &current).is_empty();
+                if judge.confines(set) && !is_inside && judge.misplaced(set, &added).len() < added.len() {
                     *shared.entry((row.topic, service)).or_insert(0_u64) += 1;
                 }
             }
@@ -66,7 +110,8 @@ pub(super) fn special_topics(
     }
     let shared = shared.into_iter().map(|((topic, service), count)| {
         let message = format!(
-            "{topic}: the plan moves {} into an isolated pod, but users of {service} in every pod depend on them",
+            "{topic}: the plan {} {} into an isolated pod, but users of {service} in every pod depend on them",
+            if are_new { "puts" } else { "moves" },
             count_of("partition", count)
         );
         Finding::new(FindingCode::SharedTopicIsolated, Severity::Warning, message).with_topic(topic)

@@ -69,53 +69,50 @@ pub(crate) fn quorum(consequence: &str) -> Finding {
     warning(FindingCode::QuorumUnknown, message)
 }
 
-/// Warns if only some live brokers have a known rack.
-pub(crate) fn racks(brokers: &[Broker]) -> Option<Finding> {
-    let ids = ids_where(brokers, |broker| !broker.fenced && broker.rack == Rack::Unknown);
-    (!ids.is_empty() && brokers.iter().any(|broker| broker.rack.name().is_some())).then(|| {
-        let message =
-            format!("the rack of {} is unknown, so replicas may share a rack; give a rack map", named(&ids));
-        warning(FindingCode::RacksUnknown, message).with_brokers(ids)
-    })
+/// Warns about the brokers that matter and lack a rack, unless no broker has one.
+pub(crate) fn racks(brokers: &[Broker], matters: impl Fn(&Broker) -> bool) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    if brokers.iter().all(|broker| broker.rack.name().is_none()) {
+        return findings;
+    }
+    for (rack, code, state, advice) in [
+        (Rack::Unknown, FindingCode::RacksUnknown, "unknown", "give a rack map"),
+        (Rack::None, FindingCode::RacksIncomplete, "not set", "set broker.rack, or give a rack map"),
+    ] {
+        let ids = ids_where(brokers, |broker| broker.rack == rack && matters(broker));
+        if !ids.is_empty() {
+            let message =
+                format!("the rack of {} is {state}, so replicas may share a rack; {advice}", named(&ids));
+            findings.push(warning(code, message).with_brokers(ids));
+        }
+    }
+    findings
 }
 
-/// Warns if sizes or capacities are known for only part of the cluster.
-///
-/// `plan` has the replicas that move. Without it, any live broker may receive data.
+/// Warns if the cluster shows sizes or capacities, but not of a broker that receives data, or of a topic that moves.
 pub(crate) fn storage(
-    brokers: &[Broker],
+    receivers: &BTreeSet<BrokerId>,
+    without_size: &[&TopicState],
     current: &ClusterState,
     sizes: &Sizes,
     capacities: &[DiskCapacity],
-    plan: Option<&[Row<'_>]>,
 ) -> Option<Finding> {
     if sizes.brokers.is_empty() && capacities.is_empty() {
         return None;
     }
     let reported: BTreeSet<BrokerId> = sizes.brokers.iter().copied().collect();
-    let silent = ids_where(brokers, |broker| !broker.fenced && !reported.contains(&broker.id));
-    let silent: Vec<BrokerId> = with_replicas(current, silent.iter()).into_iter().collect();
-    let (topics, mut receivers, mut without_size) = (topics_of(current), BTreeSet::new(), Vec::new());
-    receivers.extend(ids_where(brokers, |broker| plan.is_none() && !broker.fenced));
-    for row in plan.unwrap_or_default() {
-        let Some((topic, now)) = located(&topics, row) else { continue };
-        let added = missing(row.replicas, &now.replicas);
-        without_size.extend((!added.is_empty() && sizes.of(topic).partition(now).is_none()).then_some(topic));
-        receivers.extend(added);
-    }
-    for disk in capacities {
-        receivers.remove(&disk.broker);
-    }
-    let unlimited = ids_where(brokers, |broker| !capacities.is_empty() && receivers.contains(&broker.id));
+    let silent = Vec::from_iter(with_replicas(current, receivers.difference(&reported)));
+    let limited: BTreeSet<BrokerId> = capacities.iter().map(|disk| disk.broker).collect();
+    let unlimited: Vec<BrokerId> = receivers.difference(&limited).copied().collect();
     let (what, input, ids) = if !silent.is_empty() {
         (
             format!("replica sizes on {}", named(&silent)),
             "the output of kafka-log-dirs for all brokers",
             silent,
         )
-    } else if let Some(topics) = names(without_size) {
+    } else if let Some(topics) = names(without_size.iter().copied()) {
         (format!("replica sizes of {topics}"), "the output of kafka-log-dirs for all topics", Vec::new())
-    } else if !unlimited.is_empty() {
+    } else if !unlimited.is_empty() && !limited.is_empty() {
         (format!("disk capacities of {}", named(&unlimited)), "a snapshot that covers all brokers", unlimited)
     } else {
         return None;

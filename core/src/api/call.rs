@@ -132,7 +132,7 @@ calls! { it:
     "changeReplicationFactor" [planners::CHANGE_FACTOR] => data(it.cluster.plan(Purpose::ChangeReplicationFactor, it.request())?),
     "balanceLeaders" [planners::BALANCE_LEADERS] => data(it.cluster.plan(Purpose::BalanceLeaders, it.request())?),
     "rebalance" [planners::REBALANCE] => data(it.read(&planners::REBALANCE).and_then(|(it, options)| it.rebalance(&options))?),
-    "batches" [batches::SIGNATURE] => data(it.read(&batches::SIGNATURE).and_then(|(it, (plan, options))| it.batches(&plan, &options))?),
+    "batches" [batches::SIGNATURE] => data(it.read(&batches::SIGNATURE).and_then(|(it, ((plan, details), options))| it.batches_with(&plan, &details, &options))?),
     "rollback" [rollback::SIGNATURE] => data(it.read(&rollback::SIGNATURE).and_then(|(it, plan)| it.rollback(&plan))?),
     "elect" [elect::SIGNATURE] => data(it.read(&elect::SIGNATURE).and_then(|(it, plan)| it.elect(Option::as_ref(&plan)))?),
     "diff" [diff::SIGNATURE] => data(api::diff(&api::DiffRequest::read(it.cluster, it.request())?)?),
@@ -144,7 +144,7 @@ calls! { it:
     "rollout" [rollout::SIGNATURE] => data(it.read(&rollout::SIGNATURE).and_then(|(it, options)| it.rollout(&options))?),
     "blastRadius" [radius::SIGNATURE] => data(it.read(&radius::SIGNATURE).and_then(|(it, (set, options))| it.blast_radius(Option::as_ref(&set), &options))?),
     "explain" [place_options::EXPLAIN] => data(it.cluster.explain_value(it.request())?),
-    "impact" [report::SIGNATURE] => data(it.read(&report::SIGNATURE).and_then(|(it, (GivenPlan { plan, has_rows }, options))| it.estimate(&plan, has_rows, &options))?),
+    "impact" [report::SIGNATURE] => data(it.read(&report::SIGNATURE).and_then(|(it, ((GivenPlan { plan, has_rows }, details), options))| it.estimate(&plan, has_rows, &details, &options))?),
     "findStrays" [strays::SIGNATURE] => data(strays::read(it.cluster, it.request()).and_then(|(it, options)| it.find_strays(&options))?),
     "topicHash" [single::TOPIC] => data(api::topic_hash(&api::TopicHashRequest::from_value(it.request())?)),
     "topicHashes" [hashes::SIGNATURE] => data(it.read(&hashes::SIGNATURE).and_then(|(it, ())| it.topic_hashes())?),
@@ -252,6 +252,11 @@ impl ClusterModel<'_> {
     fn dispatch<R: Receive>(&self, name: &str, values: &[Value], receiver: R) -> Result<R::Received, Error> {
         match Calls::TABLE.iter().find(|(own, _)| *own == name) {
             Some((_, call)) => call(&Arguments { values, cluster: self }, receiver),
+            // JavaScript asks for this when the verdict of a bare request is first read.
+            None if name == "checkedPlace" => {
+                let placed = self.place_value("place", values.first().unwrap_or(&Value::Null))?;
+                Ok(receiver.data(api::Placement { shows_check: true, ..placed }))
+            }
             None => Err(Error::new(ErrorCode::InvalidRequest, format_args!("there is no call {name}"))),
         }
     }

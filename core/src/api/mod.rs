@@ -66,6 +66,8 @@ mod model;
 pub mod options;
 pub(crate) mod placement;
 mod plan_checks;
+#[cfg(feature = "schema")]
+mod reads;
 mod reassign;
 mod recommend;
 mod reply;
@@ -89,7 +91,7 @@ pub use crate::planning::explain::run::{ExplainRequest, explain};
 pub use crate::planning::generate::request::GenerateRequest;
 pub use crate::planning::generate::run::{Generated, generate};
 pub use crate::planning::place::exposure::Exposure;
-pub use crate::planning::place::report::{Balance, ExistingTopic, TopicDifference};
+pub use crate::planning::place::report::{Balance, ExistingTopic, PlacementCheck, TopicDifference};
 pub use crate::planning::place::request::{Algorithm, OnError, Partitions, PlaceRequest, TopicRequest};
 pub use crate::planning::place::result::{Placement, Spec};
 pub use crate::planning::place::run::{place, place_with};
@@ -128,6 +130,8 @@ pub use placement::export::{client_call, plan_json, reassignment_json, replica_a
 pub use placement::flat::{FlatPlacement, FlatTopic, place_flat};
 pub use plan_checks::diff::{DiffRequest, diff};
 pub use plan_checks::validate::{ValidateRequest, Validation, validate};
+#[cfg(feature = "schema")]
+pub use reads::reads;
 pub use reassign::batches::{Batches, BatchesRequest, batches};
 pub use reassign::elect::{ElectRequest, elect};
 pub use reassign::planners::Purpose;

@@ -99,3 +99,15 @@ impl FlatPlacement {
         pairs.into_flattened()
     }
 }
+
+impl crate::api::ClusterModel<'_> {
+    /// Returns a small cluster on which Kafka's placer gives these topics the same replicas.
+    #[must_use]
+    pub fn for_placing<'n>(
+        &self,
+        names: impl IntoIterator<Item = &'n str>,
+    ) -> crate::api::ClusterModel<'static> {
+        let topics = names.into_iter().filter_map(|name| self.topic(name).cloned()).collect();
+        self.for_topics(crate::state::ClusterState { topics })
+    }
+}

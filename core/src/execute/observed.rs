@@ -5,8 +5,8 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     analysis::{
-        BrokerIndex, BrokerStatus, Condition, Finding, FindingCode, KafkaVersion, Severity, Topics, min_isr,
-        place_of, topics_of,
+        BrokerIndex, BrokerStatus, Condition, DiskLimits, Finding, FindingCode, Judge, KafkaVersion, Known,
+        Severity, Sizes, Topics, min_isr, other_cluster, place_of, topics_of,
     },
     cluster::{Broker, BrokerId, Cluster, Rack},
     error::{Error, ErrorCode, are, count_of, named},
@@ -14,10 +14,9 @@ use crate::{
     planning::ruled_cluster::RuledCluster,
     sorting::CollectByInsertion as _,
     state::{
-        BrokerThrottle, ClusterState, Fact, PartitionState, Settings, Snapshot, TopicState, ids_where,
-        lists_unread_rule,
+        BrokerThrottle, ClusterState, Coverage, Fact, PartitionState, Settings, Snapshot, TopicState,
+        ids_where, lists_unread_rule,
     },
-    value::brief,
 };
 
 /// The brokers and topics of a snapshot.
@@ -65,6 +64,28 @@ impl<'a> Observed<'a> {
         self.state.topics.iter().flat_map(|topic| topic.partitions.iter().map(move |now| (topic, now)))
     }
 
+    /// Returns the facts that a plan is checked against.
+    pub(super) fn known<'k>(
+        &'k self,
+        judge: &'k Judge<'k>,
+        sizes: &'k Sizes,
+        disks: &'k DiskLimits,
+    ) -> Known<'k> {
+        let Snapshot { settings, kafka_version, .. } = self.snapshot;
+        Known {
+            judge: Some(judge),
+            current: Some(self.state),
+            coverage: if self.snapshot.has_all_topics() { Coverage::Complete } else { Coverage::Partial },
+            has_implied_topics: false,
+            sizes: Some(sizes),
+            disks: Some(disks),
+            min_isr: settings.min_insync_replicas,
+            version: kafka_version.as_deref().and_then(KafkaVersion::parse),
+            details: Some(self.snapshot),
+            published: settings.published.as_ref(),
+        }
+    }
+
     /// Describes the first of these facts that could not be read, if any.
     pub(super) fn lacks(&self, facts: &[Fact]) -> Option<String> {
         let unknown = self.snapshot.unknown.iter().find(|unknown| facts.contains(&unknown.what))?;
@@ -73,13 +94,7 @@ impl<'a> Observed<'a> {
 
     /// Returns an error if a plan or journal names another cluster.
     pub(super) fn other_cluster(&self, what: &str, expected: Option<&str>) -> Option<Finding> {
-        let (expected, actual) = (expected?, self.snapshot.cluster_id.as_deref().unwrap_or("unknown"));
-        let message = format_args!(
-            "the {what} belongs to cluster {}, but this cluster is {}; check the bootstrap address",
-            brief(expected),
-            brief(actual)
-        );
-        (expected != actual).then(|| Finding::new(FindingCode::WrongCluster, Severity::Error, message))
+        other_cluster(what, expected?, self.snapshot.cluster_id.as_deref().unwrap_or("unknown"))
     }
 
     /// Returns the observed brokers under the rules, pods and racks of `labels`.

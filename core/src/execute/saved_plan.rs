@@ -7,12 +7,15 @@ use xxhash_rust::xxh3::xxh3_64;
 use crate::{
     cluster::BrokerId,
     error::{Error, ErrorCode},
-    formats::{SAVED_PLAN, TOPIC_CONFIGS, details_from, is_placement, placed_rows, plan_from, topic_name},
+    formats::{
+        SAVED_PLAN, TOPIC_CONFIGS, details_from, is_placement, placed_rows, placement_details_from,
+        plan_from, topic_name,
+    },
     limits::{MAX_NAME_BYTES, MAX_TOPICS},
     reassign::rollback,
     sorting::OrderBy as _,
-    state::{ClusterState, PlacementDetails, Plan, Row},
-    value::{Field, Object, ToJson, Value, quoted},
+    state::{ClusterState, Details, PlacementDetails, Plan, Row, Start, Unplaced},
+    value::{Decimal, Field, Object, ToJson, Value, quoted},
 };
 
 /// The target of one partition.
@@ -41,7 +44,8 @@ pub(super) struct Target {
 ///   {"topic": "orders", "partition": 9, "replicas": [4, 5, 6], "from": [1, 5, 3], "topicId": "bxjS5OIkQJOH8Q7vbGtqxg"}]}
 /// ```
 ///
-/// A plan with `topicConfigs` has version 2 in both fields, so that Kafka's tool and older releases reject it.
+/// A plan with `topicConfigs` has version 2 in both fields, so that Kafka's tool and older releases reject it. One with
+/// `partitionBytes`, `maxDiskPercent` or `allowProtectedGrowth` has 3 as its `podstripePlan`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SavedPlan {
@@ -54,20 +58,39 @@ pub struct SavedPlan {
     /// The configs of the topics to create.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub(super) topic_configs: BTreeMap<String, BTreeMap<String, String>>,
+    /// The expected size of each new replica, by topic.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    partition_bytes: BTreeMap<String, Decimal>,
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    allow_protected_growth: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    max_disk_percent: Option<u32>,
 }
 
 impl SavedPlan {
     pub(super) fn of(cluster_id: Option<String>, mut partitions: Vec<Target>) -> Self {
         partitions
             .order_by(|left, right| (&left.topic, left.partition).cmp(&(&right.topic, right.partition)));
-        Self { version: 1, podstripe_plan: 1, cluster_id, partitions, topic_configs: BTreeMap::new() }
+        Self {
+            version: 1,
+            podstripe_plan: 1,
+            cluster_id,
+            partitions,
+            topic_configs: BTreeMap::new(),
+            partition_bytes: BTreeMap::new(),
+            allow_protected_growth: false,
+            max_disk_percent: None,
+        }
     }
 
-    /// Adds the configs of the topics that the plan creates.
+    /// Adds a placement's cluster id, and the configs and expected sizes of its topics.
     ///
     /// # Errors
-    /// Returns `INVALID_REQUEST` for configs of any other topic.
+    /// Returns `INVALID_REQUEST` for a topic that was not placed, or for configs of one that is not created.
     pub fn with_details(mut self, details: &PlacementDetails) -> Result<Self, Error> {
+        if let Some(Unplaced { topic, reason }) = details.unplaced.first() {
+            return Err(invalid(&format!("topic {topic} could not be placed: {reason}")));
+        }
         for (topic, configs) in details.configs() {
             let first = self.partitions.get(self.partitions.partition_point(|it| it.topic.as_str() < topic));
             if !first.is_some_and(|it| it.topic == topic && it.partition == 0 && it.is_new()) {
@@ -79,7 +102,41 @@ impl SavedPlan {
             self.topic_configs.insert(topic.into(), configs.iter().cloned().collect());
             (self.version, self.podstripe_plan) = (2, 2);
         }
+        self.cluster_id = self.cluster_id.or(details.cluster_id.clone());
+        self.partition_bytes.extend(details.sizes().map(|(topic, bytes)| (topic.into(), bytes.into())));
+        self.allow_protected_growth |= details.allows_protected_growth;
+        self.max_disk_percent = self.max_disk_percent.or(details.max_disk_percent);
+        if self.allow_protected_growth || self.max_disk_percent.is_some() || !self.partition_bytes.is_empty()
+        {
+            self.podstripe_plan = 3;
+        }
         Ok(self)
+    }
+
+    /// Returns what the check of the plan needs besides its replicas.
+    pub(crate) fn details(&self) -> PlacementDetails {
+        let (mut topics, mut starts) = (Vec::new(), Vec::new());
+        for targets in self.partitions.chunk_by(|left, right| left.topic == right.topic) {
+            let Some(Target { topic, .. }) = targets.first() else { continue };
+            let configs = self.topic_configs.get(topic).cloned().into_iter().flatten().collect();
+            let partition_bytes =
+                self.partition_bytes.get(topic).and_then(|bytes| bytes.get().try_into().ok());
+            topics.push((topic.clone(), Details { configs, partition_bytes, ..Details::default() }));
+        }
+        for target in
+            self.partitions.iter().filter(|it| !it.is_new() && it.from.as_ref() != Some(&it.replicas))
+        {
+            let Target { topic, partition, from: Some(replicas), topic_id, .. } = target.clone() else {
+                continue;
+            };
+            starts.push(Start { topic, partition, replicas, topic_id });
+        }
+        let mut details = PlacementDetails::new(topics, self.partitions.iter().all(Target::is_new));
+        details.cluster_id.clone_from(&self.cluster_id);
+        details.allows_protected_growth = self.allow_protected_growth;
+        details.max_disk_percent = self.max_disk_percent;
+        details.starts = starts;
+        details
     }
 
     /// Creates a plan whose starting state is unknown.
@@ -153,22 +210,45 @@ impl SavedPlan {
         let value = field.value();
         let is_empty = matches!(value.at("partitions"), Some(Value::List(rows)) if rows.is_empty());
         if value.at(SAVED_PLAN).is_none() {
-            let placed =
-                || Self::placed(&field.open_object("a placement")?)?.with_details(&details_from(field)?);
+            let placed = || {
+                Self::placed(&field.open_object("a placement")?)?
+                    .with_details(&placement_details_from(field)?)
+            };
             let placed = is_placement(value).then(placed).transpose()?;
             return Ok(placed.or(is_empty.then(|| Self::of(None, Vec::new()))));
         }
+        Self::read_saved(field, true).map(Some)
+    }
+
+    /// Reads a saved plan. With `is_strict`, an unknown field is an error, because a run would ignore it.
+    pub(crate) fn read_saved<'f>(field: &Field<'f>, is_strict: bool) -> Result<Self, Error> {
+        let is_empty = matches!(field.value().at("partitions"), Some(Value::List(rows)) if rows.is_empty());
+        let open = |field: &Field<'f>, what, names: &[&'static str]| {
+            if is_strict { field.object(what, names) } else { field.open_object(what) }
+        };
         let version = field.open_object("a saved plan")?.required(SAVED_PLAN, "the format version")?;
-        if !version.value().is_int(1) && !version.value().is_int(2) {
-            return Err(version.expected(format_args!("the number 1 or 2")));
+        if !(1..=3).any(|known| version.value().is_int(known)) {
+            return Err(version.expected(format_args!("the number 1, 2 or 3")));
         }
-        let root = field
-            .object("a saved plan", &["version", SAVED_PLAN, "clusterId", "partitions", TOPIC_CONFIGS])?;
+        let root = open(
+            field,
+            "a saved plan",
+            &[
+                "version",
+                SAVED_PLAN,
+                "clusterId",
+                "partitions",
+                TOPIC_CONFIGS,
+                "partitionBytes",
+                "allowProtectedGrowth",
+                "maxDiskPercent",
+            ],
+        )?;
         let plan = if is_empty { Plan::default() } else { plan_from(field, &mut Vec::new())? };
         let mut targets = Vec::new();
         let rows = root.required("partitions", "a list of partitions")?.list("partitions", usize::MAX)?;
         for (entry, row) in plan.entries.into_iter().zip(rows) {
-            let row = row.object("a partition", &["topic", "partition", "replicas", "from", "topicId"])?;
+            let row = open(&row, "a partition", &["topic", "partition", "replicas", "from", "topicId"])?;
             let from = row.get("from")?.map(|ids| ids.ids("replicas", i16::MAX.unsigned_abs().into()));
             targets.push(Target {
                 topic: entry.topic,
@@ -180,7 +260,20 @@ impl SavedPlan {
             });
         }
         let cluster_id = root.optional_text("clusterId", "the cluster's id", MAX_NAME_BYTES)?;
-        Self::of(cluster_id.map(Into::into), targets).checked()?.with_details(&details_from(field)?).map(Some)
+        let mut saved = Self::of(cluster_id.map(Into::into), targets);
+        if is_strict {
+            saved = saved.checked()?;
+        }
+        saved.allow_protected_growth = root.flag_or("allowProtectedGrowth", false)?;
+        saved.max_disk_percent = root.optional_number("maxDiskPercent", 100, ErrorCode::InvalidRequest)?;
+        if let Some(sizes) = root.get("partitionBytes")? {
+            for (topic, field) in sizes.entries("sizes by topic", MAX_TOPICS)? {
+                let bytes = u64::try_from(field.wide_integer()?)
+                    .map_err(|_| field.expected(format_args!("bytes, at least 0")))?;
+                saved.partition_bytes.insert(topic.into(), bytes.into());
+            }
+        }
+        saved.with_details(&details_from(field)?)
     }
 
     fn placed(placement: &Object<'_>) -> Result<Self, Error> {
@@ -188,10 +281,9 @@ impl SavedPlan {
         for topic in placement.required("topics", "a list of topics")?.list("topics", MAX_TOPICS)? {
             let topic = topic.open_object("a topic {name, startPartition, replicas}")?;
             let name = topic_name(&topic.required("name", "the topic's name")?)?;
-            if topic.has("error")? {
-                return Err(invalid(&format!("topic {name} could not be placed; correct that error first")));
+            if !topic.has("error")? {
+                placed_rows(&topic, &mut |partition, replicas| plan.add(name, partition, replicas))?;
             }
-            placed_rows(&topic, &mut |partition, replicas| plan.add(name, partition, replicas))?;
         }
         Self::creating(plan)
     }

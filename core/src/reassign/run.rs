@@ -18,8 +18,9 @@ use super::{
 };
 use crate::{
     analysis::{
-        BrokerChange, Counts, CurrentUse, Diff, DiskLimits, Finding, FindingCode, Judge, KafkaVersion,
-        Ledger, PlanOptions, Review, Severity, Sizes, by_name, diff_totals, leaders_left_skewed,
+        BrokerChange, Counts, CurrentUse, Diff, DiskLimits, DiskUse, Finding, FindingCode, Judge,
+        KafkaVersion, Known, Ledger, PlanOptions, Proposal, Review, Severity, Sizes, by_name, diff_totals,
+        leaders_left_skewed,
     },
     cluster::BrokerId,
     error::{Error, are, count_of, named},
@@ -43,10 +44,12 @@ pub(crate) struct PlanInput<'a> {
     pub(crate) rebalances: bool,
     /// Whether to skip the search for better balance and the review of the plan, neither of which changes its size.
     pub(crate) counts_only: bool,
+    /// The further facts that the plan is checked against.
+    pub(crate) known: Known<'a>,
 }
 
 impl<'a> PlanInput<'a> {
-    pub(crate) const fn new(
+    pub(crate) fn new(
         current: &'a ClusterState,
         goal: &'a Goal,
         limits: &'a Limits,
@@ -65,6 +68,7 @@ impl<'a> PlanInput<'a> {
             demote: &[],
             rebalances: false,
             counts_only: false,
+            known: Known::default(),
         }
     }
 }
@@ -122,14 +126,23 @@ pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigne
         return Ok(Reassigned { summary, brokers, ..result });
     }
     let rows = result.plan.rows();
-    let mut review = Review::new(&rows, Some(judge), Some(current), options)?;
+    let known = Known {
+        judge: Some(judge),
+        current: Some(current),
+        sizes: Some(sizes),
+        disks: Some(input.disks),
+        min_isr,
+        version: Some(kafka_version),
+        ..input.known
+    };
+    let change = Proposal { disks: DiskUse::Before(ledger), ..Proposal::moving(&rows) };
+    let mut review = Review::of(change, &known)?;
     if let Some(rebalanced) = &rebalanced {
         result.findings.extend(shorter_plan(rebalanced));
         result.findings.extend(podless_bystanders(judge));
         let disks = CurrentUse::new(input.disks);
         review.findings.extend(disks.findings().filter(|finding| finding.code == FindingCode::DirectorySkew));
     }
-    review.check_disks(&rows, current, sizes, ledger);
     if *goal == Goal::Isolate {
         result.findings.extend(podless_replicas(judge, current, &result.plan)?);
     }

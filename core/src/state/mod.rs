@@ -33,6 +33,7 @@
 //! ```
 
 mod brokers;
+mod config_names;
 mod disk_log;
 mod facts;
 mod group;
@@ -57,11 +58,12 @@ mod topic_id;
 pub(crate) use brokers::{
     BrokerList, add_stopped_brokers, as_brokers, is_stopped_in_unknown_rack, takes_replicas, unknown_broker,
 };
+pub(crate) use config_names::*;
 pub(crate) use disk_log::SharedName;
 pub use disk_log::{DiskLog, Disks, IdOnDisk, MovedState, UnscannedDir};
 pub(crate) use facts::{
-    BROKER_POD, BROKER_RACK, CORDONED_LOG_DIRS, ClusterFacts, Configs, LOG_DIRS, Labels, Listing, MIN_ISR,
-    Origin, Overrides, PartNotes, Rank, Scope, Source, Subject,
+    ClusterFacts, Configs, Coverage, Labels, Listing, Origin, Overrides, PartNotes, Rank, Scope, Source,
+    Subject,
 };
 pub use group::{Group, GroupType};
 pub(crate) use ids::ids_where;
@@ -69,7 +71,7 @@ pub use ids::{missing, repeated};
 pub use log_dirs::{FailedLogDir, LogDir, LogDirs, ReplicaSize};
 pub(crate) use name::{check_name, name_fault};
 pub use new_topics::{DesiredTopic, PlacementDetails};
-pub(crate) use new_topics::{Details, TopicConfigs, as_configs};
+pub(crate) use new_topics::{Details, Start, TopicConfigs, Unplaced, as_configs};
 pub use operations::{BrokerThrottle, DiskCapacity, Quorum};
 pub use plan::{Plan, PlanEntry, Row};
 pub(crate) use plan::{PrintedPlan, partition_repeated, sort_rows};
@@ -84,7 +86,6 @@ pub use settings::Settings;
 pub(crate) use settings::{lists_unread_rule, replacement_note};
 pub(crate) use sizes::{BASE_BYTES, Log, NO_SIZES, Sizes, SizesBuilder, current_logs};
 pub use snapshot::{Fact, Part, Snapshot, Unknown};
-pub(crate) use topic::THROTTLED_REPLICAS;
 pub use topic::{ClusterState, Leader, PartitionState, TopicState};
 pub use topic_filter::TopicFilter;
 pub(crate) use topic_filter::is_internal;

@@ -2,6 +2,7 @@
 
 use alloc::{string::String, vec::Vec};
 
+use super::Row;
 use crate::{cluster::BrokerId, setter::setter, sorting::OrderBy as _};
 
 /// The configs of a topic, sorted by name.
@@ -60,25 +61,67 @@ pub(crate) struct Details {
     pub(crate) existing_replicas: Vec<Vec<BrokerId>>,
 }
 
-/// The configs and expected sizes of a placement's topics, which a [`Plan`](super::Plan) cannot hold.
+/// A topic of a placement that has failed, or that is new and has no partitions.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Unplaced {
+    pub(crate) topic: String,
+    pub(crate) reason: String,
+}
+
+impl Unplaced {
+    /// Creates the entry of a topic that has an error, or else a count of 0.
+    pub(crate) fn new(topic: &str, error: Option<&str>) -> Self {
+        Self {
+            topic: topic.into(),
+            reason: error.unwrap_or("Kafka rejects a request for no partitions").into(),
+        }
+    }
+}
+
+/// The state of a partition when its move was saved.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Start {
+    pub(crate) topic: String,
+    pub(crate) partition: i32,
+    pub(crate) replicas: Vec<BrokerId>,
+    pub(crate) topic_id: Option<String>,
+}
+
+/// The cluster id of a placement, and its topics' configs and expected sizes, which a [`Plan`](super::Plan) cannot hold.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PlacementDetails {
     /// Sorted by name, and without the topics that have no details. A map would add a kilobyte to `podstripe/place`.
     topics: Vec<(String, Details)>,
     /// Whether the plan only creates partitions.
     pub(crate) is_creation: bool,
+    /// The cluster that the plan was made for.
+    pub(crate) cluster_id: Option<String>,
+    pub(crate) allows_protected_growth: bool,
+    /// The limit that the placer was given. A later one takes precedence.
+    pub(crate) max_disk_percent: Option<u32>,
+    pub(crate) unplaced: Vec<Unplaced>,
+    /// Sorted by topic and partition.
+    pub(crate) starts: Vec<Start>,
 }
 
 impl PlacementDetails {
     /// The details of any other plan.
-    pub(crate) const NONE: Self = Self { topics: Vec::new(), is_creation: false };
+    pub(crate) const NONE: Self = Self {
+        topics: Vec::new(),
+        is_creation: false,
+        cluster_id: None,
+        allows_protected_growth: false,
+        max_disk_percent: None,
+        unplaced: Vec::new(),
+        starts: Vec::new(),
+    };
 
     pub(crate) fn new(mut topics: Vec<(String, Details)>, is_creation: bool) -> Self {
         topics.retain(|(_, it)| {
             !it.configs.is_empty() || it.partition_bytes.is_some() || !it.existing_replicas.is_empty()
         });
         topics.order_by(|left, right| left.0.cmp(&right.0));
-        Self { topics, is_creation }
+        Self { topics, is_creation, ..Self::NONE }
     }
 
     pub(crate) fn of(&self, topic: &str) -> &Details {
@@ -86,6 +129,17 @@ impl PlacementDetails {
             Details { configs: Vec::new(), partition_bytes: None, existing_replicas: Vec::new() };
         let at = self.topics.partition_point(|(name, _)| name.as_str() < topic);
         self.topics.get(at).filter(|(name, _)| name == topic).map_or(&NONE, |(_, details)| details)
+    }
+
+    /// Returns the state that the move of a partition starts from, if it was saved.
+    pub(crate) fn start_of(&self, row: &Row<'_>) -> Option<&Start> {
+        self.starts
+            .get(self.starts.binary_search_by(|it| (it.topic.as_str(), it.partition).cmp(&row.key())).ok()?)
+    }
+
+    /// Returns the expected size of each new replica, for the topics that state one.
+    pub(crate) fn sizes(&self) -> impl Iterator<Item = (&str, u64)> {
+        self.topics.iter().filter_map(|(name, details)| Some((name.as_str(), details.partition_bytes?)))
     }
 
     /// Returns the topics that have configs.

@@ -9,18 +9,26 @@ use alloc::{
     vec::Vec,
 };
 
-use super::{ClusterFacts, PROBE_TOPIC, Sizes, Snapshot, TopicId, is_internal};
+use super::{
+    CONSTRAINTS, ClusterFacts, PROBE_TOPIC, Sizes, Snapshot, TopicId, USED_TOPIC_CONFIGS, is_internal,
+};
 use crate::placement::{Exemptions, IsolationRule, IsolationRules, RULE_TOPIC};
 
-/// The topic configs that are kept, unless their value has a word that is not in [`WORDS`].
-const CONFIGS: [&str; 5] = [
-    "cleanup.policy",
-    "follower.replication.throttled.replicas",
-    "leader.replication.throttled.replicas",
-    "min.insync.replicas",
-    "remote.storage.enable",
+/// The words that the value of a config may have. Digits separate words, so `lz` stands for `lz4`.
+const WORDS: [&str; 12] = [
+    "",
+    "compact",
+    "delete",
+    "false",
+    "true",
+    "gzip",
+    "lz",
+    "producer",
+    "snappy",
+    "uncompressed",
+    "zstd",
+    "redacted",
 ];
-const WORDS: [&str; 5] = ["", "compact", "delete", "false", "true"];
 
 /// Returns whether a value consists only of numbers, separators and allowed words.
 fn is_anonymous(value: &str) -> bool {
@@ -126,7 +134,15 @@ impl ClusterFacts<'_> {
             topic.name = topics.of(&topic.name);
             topic.id = topic.id.as_ref().map(|_| TopicId { most: 1, least: number }.to_string());
             if let Some(configs) = &mut topic.configs {
-                configs.retain(|(name, value)| CONFIGS.contains(&name.as_str()) && is_anonymous(value));
+                // The constraints may name anything, and checks only need to know that there are some.
+                for (_, value) in
+                    configs.iter_mut().filter(|(name, value)| name == CONSTRAINTS && !value.trim().is_empty())
+                {
+                    *value = "redacted".into();
+                }
+                configs.retain(|(name, value)| {
+                    USED_TOPIC_CONFIGS.contains(&name.as_str()) && is_anonymous(value)
+                });
             }
             let assigned =
                 topic.partitions.iter_mut().flat_map(|partition| partition.log_dirs.iter_mut().flatten());

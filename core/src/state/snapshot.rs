@@ -57,6 +57,15 @@ pub struct Unknown {
     pub why: String,
 }
 
+impl Unknown {
+    /// Returns the gap that remains when a plan adds its topics to a cluster whose own are unknown.
+    pub(crate) fn topics_beside_plan() -> Self {
+        let why =
+            "only the topics of a plan are known; give the cluster's own, or an empty list if it has none";
+        Self { what: Fact::Topics, why: why.into() }
+    }
+}
+
 /// A part of a [`Snapshot`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {

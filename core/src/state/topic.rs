@@ -3,7 +3,7 @@
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use serde::{Serialize, Serializer};
 
-use super::{Plan, PlanEntry, Row, missing};
+use super::{CLEANUP_POLICY, Plan, PlanEntry, REMOTE_STORAGE, Row, USED_TOPIC_CONFIGS, missing};
 use crate::{cluster::BrokerId, sorting::OrderBy as _};
 
 /// The topics of a cluster, in input order.
@@ -229,24 +229,26 @@ impl ClusterState {
     }
 }
 
-/// The topic configs that list the throttled replicas of the leader side and of the follower side.
-pub(crate) const THROTTLED_REPLICAS: [&str; 2] =
-    ["leader.replication.throttled.replicas", "follower.replication.throttled.replicas"];
-
 impl TopicState {
     /// Returns whether the configs show that the topic uses tiered storage.
     pub(crate) fn is_tiered(&self) -> bool {
-        self.config("remote.storage.enable").is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
+        self.config(REMOTE_STORAGE).is_some_and(|value| value.trim().eq_ignore_ascii_case("true"))
     }
 
     /// Returns whether the configs show that the topic is compacted.
     pub(crate) fn is_compacted(&self) -> bool {
-        self.config("cleanup.policy")
+        self.config(CLEANUP_POLICY)
             .is_some_and(|value| value.split(',').any(|policy| policy.trim() == "compact"))
     }
 
     /// Returns the value of a config, if it is known to be set.
     pub(crate) fn config(&self, name: &str) -> Option<&str> {
+        debug_assert!(USED_TOPIC_CONFIGS.contains(&name), "live readers do not ask for {name}");
+        self.any_config(name)
+    }
+
+    /// Like [`config`](Self::config), for one that is known only if all configs were read.
+    pub(crate) fn any_config(&self, name: &str) -> Option<&str> {
         self.configs.iter().flatten().find(|(key, _)| key == name).map(|(_, value)| value.as_str())
     }
 

@@ -108,6 +108,8 @@ codes! {
         ConfigsUnknown = "CONFIGS_UNKNOWN",
         /// The input was made for one topic, so the other topics of the cluster are unknown.
         TopicsFiltered = "TOPICS_FILTERED",
+        /// The cluster is the result of `after` for a change that has errors.
+        ChangeRejected = "CHANGE_REJECTED",
     }
 }
 

@@ -851,10 +851,15 @@ proptest! {
 /// What was found where, without its words. Isolation has a code of its own in a plan's check.
 fn found_by(answer: &Value) -> Vec<Value> {
     let isolation = ["CANARY_OUTSIDE_POD", "ORDINARY_INSIDE_POD"];
-    let found = answer["findings"].as_array().expect("findings").iter().map(|finding| {
+    let found = answer["findings"].as_array().expect("findings").iter().flat_map(|finding| {
         let code = finding["code"].as_str().expect("a code");
         let code = if isolation.contains(&code) { "ISOLATION_BROKEN" } else { code };
-        json!([code, finding["topic"], finding["partition"], finding["brokers"]])
+        // This one finding names all such brokers, so each counts on its own.
+        let brokers = finding["brokers"].as_array().filter(|_| code == "RACKS_INCOMPLETE");
+        let subjects = brokers.cloned().unwrap_or_else(|| vec![finding["brokers"].clone()]);
+        subjects
+            .into_iter()
+            .map(move |brokers| json!([code, finding["topic"], finding["partition"], brokers]))
     });
     found.collect()
 }

@@ -9,7 +9,7 @@ use podstripe::{
     },
     cluster::Broker,
     execute::SavedPlan,
-    formats::parse_topics_files,
+    formats::{NoteCode, parse_topics_files},
     state::DesiredTopic,
     value::{ToJson as _, Value},
 };
@@ -34,7 +34,8 @@ fn desired_topics_keep_their_configs_until_they_exist() {
     assert!(saved.contains(r#""prices":{"cleanup.policy":"compact,delete""#), "{saved}");
 
     let again = cluster.after_with(&plan, &details).unwrap().place(&options).unwrap();
-    assert!(again.topics.is_empty() && again.warnings.is_empty() && again.notes.is_empty(), "{again:?}");
+    assert!(again.topics.is_empty() && again.warnings.is_empty(), "{again:?}");
+    assert_eq!(again.notes.iter().map(|note| note.code).collect::<Vec<_>>(), [NoteCode::ChangeRejected]);
 }
 
 #[test]

@@ -110,7 +110,9 @@ export function carried(api) {
     "a cluster places as the function does, adds partitions and lists its parts": () => {
       const cluster = loaded();
       const placed = cluster.place(topics, { seed: 1 });
-      same(placed, api.place({ brokers, topics, canary, seed: 1 }));
+      const bare = api.place({ brokers, topics, canary, seed: 1 });
+      same(placed, { ...placed, ...bare, verdict: bare.verdict, findings: bare.findings });
+      same(api.place({ brokers, topics: [{ ...topics[0], partitions: 0 }] }).findings[0].code, "CREATION_REJECTED");
       same(cluster.validate(placed).counts.error, 0);
       same(
         cluster.after(placed).topics.map(({ name }) => name),
@@ -118,13 +120,15 @@ export function carried(api) {
       );
       same(cluster.rules, [canary]);
       const grown = cluster.addPartitions("orders", 4, { seed: 1 });
+      const { verdict, findings, notChecked: _skipped, ...unchecked } = grown;
+      same([verdict, findings], ["fine", []]);
       const { existingReplicas, ...added } = grown.topics[0];
       same(
         existingReplicas,
         cluster.topics[0].partitions.map(({ replicas }) => replicas),
       );
       same(
-        { ...grown, topics: [added] },
+        { ...unchecked, topics: [added] },
         api.place({
           brokers,
           topics: [{ ...topics[0], name: "orders", partitions: 4, startPartition: 8 }],

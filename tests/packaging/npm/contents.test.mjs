@@ -44,6 +44,7 @@ const KAFKA = [
     "kafkajs-consumer.js",
   ],
   ...["platformatic.js", "platformatic-wire.js", "reader.js", "request.js", "rule.js", "rule-log.js"],
+  ...["platformatic-internals.js", "reads.js"],
 ];
 const OWN = {
   podstripe: [

@@ -13,6 +13,6 @@ fn main() {
     let types = generator.take_definitions(true);
     let requests: Value =
         api::request_fields().into_iter().map(|(call, fields)| (call, json!(fields))).collect();
-    let all = json!({"calls": calls, "types": types, "severities": severities, "kafkaCodes": numbers, "requests": requests, "numbers": NUMBER_FIELDS});
+    let all = json!({"calls": calls, "types": types, "severities": severities, "kafkaCodes": numbers, "requests": requests, "numbers": NUMBER_FIELDS, "reads": api::reads()});
     println!("{all}");
 }

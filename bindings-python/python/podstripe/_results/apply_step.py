@@ -60,6 +60,8 @@ class ApplyStep(Answer):
     records: Rows[RuleRecord] = ()
     """With the status `confirm`, the records for the rule topic, if there is one. Write them before the first
     change."""
+    skips_validation: bool | None = None
+    """Whether the driver must not send `creations` for validation, because this controller may carry them out."""
 
 
 @with_added_fields

@@ -320,6 +320,17 @@ class Cause:
 
 @with_added_fields
 @dataclass(frozen=True, slots=True)
+class NotChecked:
+    """A check that was skipped because of missing input."""
+
+    what: str
+    """The check that was skipped."""
+    needs: str
+    """The input that the check requires."""
+
+
+@with_added_fields
+@dataclass(frozen=True, slots=True)
 class Remedy(_SnakeCaseCall):
     """A suggested fix: a planning call and its arguments other than the brokers, current topics and rules."""
 
@@ -384,17 +395,6 @@ class BrokerChange:
     """Number of replicas before the change."""
     replicas_after: int
     """Number of replicas after the change."""
-
-
-@with_added_fields
-@dataclass(frozen=True, slots=True)
-class NotChecked:
-    """A check that was skipped because of missing input."""
-
-    what: str
-    """The check that was skipped."""
-    needs: str
-    """The input that the check requires."""
 
 
 @with_added_fields

@@ -23,7 +23,7 @@ class CreateStep(Answer):
     status: StepStatus
     """`rejected` if nothing may be created, `confirm` if a topic has actions, or else `done`."""
     findings: Rows[Finding]
-    """The reasons for a rejection, or else the findings of `validate`."""
+    """The findings of `validate`, and any about the rule. The reason for a rejection comes first."""
     topics: Rows[TopicStep]
     """The topics, in the order of the placement. Empty if it is rejected."""
 

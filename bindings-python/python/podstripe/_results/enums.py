@@ -53,6 +53,7 @@ NoteCode = Literal[
     "RULE_UNKNOWN",
     "CONFIGS_UNKNOWN",
     "TOPICS_FILTERED",
+    "CHANGE_REJECTED",
 ]
 """A stable code to match on. See docs/codes.md."""
 
@@ -171,6 +172,11 @@ WarningCode = Literal[
     "KEYS_MOVE",
     "TOPIC_DIFFERS",
     "TOPIC_MISSING",
+    "PROTECTED_TOPIC",
+    "PARTIAL_VIEW",
+    "SIZES_UNKNOWN",
+    "SHARED_TOPIC_ISOLATED",
+    "PLACEMENT_CONSTRAINT",
 ]
 """A stable code to match on. See docs/codes.md."""
 
@@ -250,9 +256,11 @@ FindingCode = Literal[
     "POD_TOO_SMALL",
     "PREFERRED_LEADER_UNAVAILABLE",
     "PROBE_UNAVAILABLE",
+    "PROTECTED_TOPIC",
     "QUORUM_AT_RISK",
     "QUORUM_IN_POD",
     "QUORUM_UNKNOWN",
+    "RACKS_INCOMPLETE",
     "RACKS_NARROW",
     "RACKS_UNBALANCED",
     "RACKS_UNKNOWN",

@@ -9,6 +9,7 @@ from .._pickles import with_added_fields
 from .common import (
     Cause,
     Finding,
+    NotChecked,
     Note,
     PlacementWarning,
     Plan,
@@ -43,3 +44,5 @@ class Generated(_WithProposed, Answer):
     """The findings that `validate` reports for the proposed plan."""
     causes: Rows[Cause] = NOT_SET
     """The root causes of the findings, most harmful first."""
+    not_checked: Rows[NotChecked] = NOT_SET
+    """The checks that were skipped for lack of input."""

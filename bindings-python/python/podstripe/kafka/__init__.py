@@ -23,7 +23,7 @@ from importlib import import_module
 from importlib.util import find_spec
 from typing import TYPE_CHECKING, Any, Literal
 
-from .. import _native
+from .. import _native, _reads
 from ._execute.error import ExecutionError, LeaseError
 from ._internals import require
 from ._reader import Reader
@@ -40,7 +40,7 @@ if TYPE_CHECKING:
     from ._partitioner import CanaryPartitioner
 
 Part = Literal["brokers", "topics", "log_dirs", "groups"]
-PARTS: tuple[Part, ...] = ("brokers", "log_dirs", "topics", "groups")
+PARTS: tuple[Part, ...] = _reads.PARTS
 """All parts, in read order. Logs are read before topics so that a newly created topic does not appear stray."""
 
 _RETRY_SECONDS = 0.5

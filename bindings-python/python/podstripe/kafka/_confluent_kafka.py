@@ -10,7 +10,8 @@ from typing import Any, TypeVar
 from confluent_kafka import OFFSET_BEGINNING, KafkaError, KafkaException, TopicCollection, TopicPartition
 from confluent_kafka.admin import ConfigResource  # type: ignore[attr-defined]
 
-from ._reader import PROBES, RESTRICTED, Reader
+from .._reads import PROBES
+from ._reader import RESTRICTED, Reader
 from ._rule_log import DENIED, HIDDEN, TOPIC as RULE_TOPIC, RuleLog, Unreadable, problem
 
 Answer = TypeVar("Answer")

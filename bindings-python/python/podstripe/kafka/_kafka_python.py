@@ -21,8 +21,9 @@ from kafka.errors import (
 )
 from kafka.protocol.admin import DescribeConfigsRequest, DescribeLogDirsRequest
 
+from .._reads import BROKER_CONFIGS, PROBE_TOPIC, PROBES
 from ._internals import address_of, forget_controller, prepare, refresh_brokers, release_of
-from ._reader import PROBE_TOPIC, PROBES, RESTRICTED, Reader
+from ._reader import RESTRICTED, Reader
 from ._requests import (
     ConsumerGroupDescribeRequest,
     ask_brokers,
@@ -33,16 +34,6 @@ from ._requests import (
 )
 from ._rule_log import DENIED, TOPIC as RULE_TOPIC, problem
 from ._rule_topic import FAILURES, RuleTopic, Unanswered, cause_of, is_denied
-
-THROTTLES = {
-    "leader.replication.throttled.rate": "leaderRate",
-    "follower.replication.throttled.rate": "followerRate",
-    "replica.alter.log.dirs.io.max.bytes.per.second": "logDirRate",
-}
-POD_CONFIGS = ("broker.pod", "canary.pod.name", "canary.partition.interval")
-"""The configs of KIP-1095."""
-CORDON_CONFIGS = ("cordoned.log.dirs", "log.dirs", "log.dir")
-"""DescribeLogDirs does not flag a directory that only `server.properties` cordons, but the controller honours it."""
 
 
 def is_transient(error: Exception) -> bool:
@@ -101,19 +92,13 @@ class KafkaPython(Reader):
         feature = (self.ask(None, self.admin.describe_features) or {}).get("metadata.version", {})
         _, newest = feature.get("supported", (None, None))
         quorum = self.ask("brokers", self._quorum, is_kraft="finalized" in feature)
-        configs = self._broker_configs()
         return {
             "clusterId": self._cluster["cluster_id"],
             "brokers": self._cluster["brokers"],
             "metadataVersion": newest,
             "kafkaVersion": ".".join(map(str, self._version)),
             "quorum": quorum,
-            "throttles": list(self._throttles(configs)),
-            "podSources": list(self._pod_sources(configs)),
-            "brokerConfigs": {
-                str(broker): {it.name: it.value for it in described if it.name in CORDON_CONFIGS}
-                for broker, described in configs.items()
-            },
+            "describedBrokers": list(self._described_brokers()),
         }
 
     def _quorum(self, *, is_kraft: bool) -> dict[str, Any] | None:
@@ -128,23 +113,15 @@ class KafkaPython(Reader):
     def _broker_configs(self) -> dict[int, list[Any]]:
         """Returns the throttles, the cordons and the configs of KIP-1095, of each broker that discloses them."""
         requests = {
-            broker: DescribeConfigsRequest(
-                resources=[(ConfigResourceType.BROKER, str(broker), [*THROTTLES, *POD_CONFIGS, *CORDON_CONFIGS])]
-            )
+            broker: DescribeConfigsRequest(resources=[(ConfigResourceType.BROKER, str(broker), list(BROKER_CONFIGS))])
             for broker in self._live()
         }
         results = {broker: response.results[0] for broker, response in self._responses("brokers", requests)}
         return {broker: result.configs for broker, result in results.items() if not result.error_code}
 
-    def _throttles(self, configs: dict[int, list[Any]]) -> Iterator[dict[str, Any]]:
-        """Yields the throttles of each broker that discloses them."""
-        for broker, of_broker in configs.items():
-            rates = [config for config in of_broker if config.name in THROTTLES]
-            if not any(config.is_sensitive for config in rates):
-                yield {"broker": broker, **{THROTTLES[it.name]: it.value for it in rates if self._includes_rate(it)}}
-
-    def _pod_sources(self, configs: dict[int, list[Any]]) -> Iterator[dict[str, Any]]:
-        """Yields each broker's `Pod` field, and its configs of KIP-1095 if they were read."""
+    def _described_brokers(self) -> Iterator[dict[str, Any]]:
+        """Yields each broker's `Pod` field, and its configs if they were read."""
+        configs = self._broker_configs()
         for broker, tag in self._cluster["pod_tags"].items():
             described = {
                 config.name: {
@@ -153,12 +130,12 @@ class KafkaPython(Reader):
                     "isDefault": config.config_source == ConfigSourceType.DEFAULT_CONFIG,
                 }
                 for config in configs.get(broker, ())
-                if config.name in POD_CONFIGS
+                if self._includes(config)
             }
             yield {"broker": broker, "tag": tag, "configs": described if broker in configs else None}
 
-    def _includes_rate(self, config: Any) -> bool:
-        """A snapshot has the rate in effect, wherever it is set."""
+    def _includes(self, config: Any) -> bool:
+        """A snapshot has the value in effect, wherever it is set."""
         return True
 
     def _responses(self, what: str, requests: dict[int, Any]) -> Iterator[tuple[int, Any]]:

@@ -8,20 +8,9 @@ from concurrent.futures import Future
 from threading import Thread
 from typing import Any, TypeVar
 
+from .._reads import TOPIC_CONFIGS
+
 Answer = TypeVar("Answer")
-
-CONFIGS = (
-    *("cleanup.policy", "min.insync.replicas", "remote.storage.enable"),
-    *("leader.replication.throttled.replicas", "follower.replication.throttled.replicas"),
-)
-"""The configs of topics that reports look at."""
-
-PROBES = ["0-podstripe-permission-check", "Z-podstripe-permission-check"]
-"""Topics that do not exist. Kafka reports them as unknown only to a user who may describe any name. They are never
-created, and no prefix ACL covers both."""
-
-PROBE_TOPIC = "__podstripe_probe"
-"""The core's name for the probe's topic, which is needed before the first step. The probe's groups start with it."""
 
 RESTRICTED = "not authorized to describe all topics"
 
@@ -50,7 +39,7 @@ class Reader(ABC):
         self.unknown: list[dict[str, str]] = []
         self.should_retry = False
         """Whether a transient error left something unknown."""
-        self.configs: Collection[str] | None = CONFIGS
+        self.configs: Collection[str] | None = TOPIC_CONFIGS
         """The topic configs to read, or `None` for all."""
 
     def ask(self, what: str | None, call: Callable[..., Answer], *arguments: Any, **options: Any) -> Answer | None:

@@ -157,12 +157,16 @@ codes! {
         PreferredLeaderUnavailable = "PREFERRED_LEADER_UNAVAILABLE",
         /// The probe cannot run, so some or all brokers are not tested as a client.
         ProbeUnavailable = "PROBE_UNAVAILABLE",
+        /// A topic grows although Kafka, podstripe or a shared service depends on its partition count, or is created by hand.
+        ProtectedTopic = "PROTECTED_TOPIC",
         /// Restarting a voter would leave the controller quorum without a majority.
         QuorumAtRisk = "QUORUM_AT_RISK",
         /// The controller quorum has no majority without the canary pod, so a bad build there can stop the cluster.
         QuorumInPod = "QUORUM_IN_POD",
         /// The input does not show the controller quorum, and the safety of the result depends on it.
         QuorumUnknown = "QUORUM_UNKNOWN",
+        /// Replicas are on brokers without a rack although others have one, so they may share a rack.
+        RacksIncomplete = "RACKS_INCOMPLETE",
         /// A partition uses fewer racks than it could, or has more replicas in one rack than necessary.
         RacksNarrow = "RACKS_NARROW",
         /// A recommended pod leaves the brokers of one rack with much more data than those of another.
@@ -257,7 +261,6 @@ impl FindingCode {
             | Self::MoveFailed
             | Self::MoveUnsafe
             | Self::NoWorkingPod
-            | Self::PlanStale
             | Self::RunUnfinished
             | Self::WrongCluster
             | Self::OfflinePartition
@@ -279,6 +282,7 @@ impl FindingCode {
             | Self::MoveBlocksWrites
             | Self::ObserversLost
             | Self::PartialView
+            | Self::ProtectedTopic
             | Self::QuorumAtRisk
             | Self::QuorumInPod
             | Self::ReplicationFactorChange
@@ -304,7 +308,7 @@ impl FindingCode {
             | Self::RacksUnknown
             | Self::ReassignmentInFlight
             | Self::ThrottleLeftBehind => &[Warning, Info],
-            Self::DirectoryMove => &[Error, Info],
+            Self::DirectoryMove | Self::PlanStale => &[Error, Info],
             Self::ExposureBelowIntended
             | Self::ExposureCanGrow
             | Self::Fragile

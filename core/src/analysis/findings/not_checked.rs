@@ -15,6 +15,23 @@ pub struct NotChecked {
 }
 
 impl NotChecked {
+    /// The checks that a placement can skip. Its stored form refers to them by position, so add new ones last.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) const OF_PLACEMENTS: &[Self] = &[
+        Self::BROKERS,
+        Self::RACKS,
+        Self::STOPPED_RACKS,
+        Self::STOPPED_BROKERS,
+        Self::ISOLATION,
+        Self::IN_SYNC,
+        Self::CURRENT,
+        Self::EXISTING,
+        Self::MIN_ISR,
+        Self::POLICIES,
+        Self::CAPACITY,
+        Self::DISKS,
+    ];
+
     /// Whether brokers are registered and live.
     pub(crate) const BROKERS: Self = Self { what: "brokers", needs: "the brokers of the cluster" };
     /// Whether racks are spread over.
@@ -40,6 +57,15 @@ impl NotChecked {
     /// The same for the partitions that a partial listing omits.
     pub(crate) const UNLISTED: Self =
         Self { what: "what the plan changes in unlisted partitions", needs: "the current assignment" };
+    /// Whether new partitions follow those that the cluster has.
+    pub(crate) const EXISTING: Self =
+        Self { what: "whether the new partitions exist already", needs: "a snapshot with all topics" };
+    /// Whether a plan reaches its goal in the whole cluster.
+    pub(crate) const OTHER_TOPICS: Self =
+        Self { what: "topics that the listing may omit", needs: "a snapshot with all topics" };
+    /// Whether a whole rack is down.
+    pub(crate) const STOPPED_BROKERS: Self =
+        Self { what: "whether stopped brokers are in other racks", needs: "a snapshot with all topics" };
     /// Whether replicas change their log directory.
     pub(crate) const DIRECTORIES: Self = Self {
         what: "moves between log directories",
@@ -55,6 +81,9 @@ impl NotChecked {
         what: "topic configs, policies and permissions",
         needs: "Kafka's answer, which apply asks for",
     };
+    /// The same where Kafka cannot be asked.
+    pub(crate) const VALIDATION: Self =
+        Self { needs: "Kafka 3.3 or later, or ZooKeeper mode", ..Self::POLICIES };
     /// How many bytes are copied.
     pub(crate) const CAPACITY: Self =
         Self { what: "disk capacity", needs: "a new snapshot or live cluster of Kafka 3.3 or later" };

@@ -16,9 +16,6 @@ use crate::{
     state::{ClusterState, Quorum, is_stopped_in_unknown_rack, takes_replicas},
 };
 
-/// Up to so many replicas are compared with each other, more are sorted.
-const FEW: usize = 16;
-
 /// Checks assignments against a cluster and its rules.
 #[derive(Debug)]
 pub struct Judge<'a> {
@@ -297,27 +294,12 @@ impl<'a> Judge<'a> {
     }
 
     /// How many racks these brokers are in. No rack counts as one more; brokers that are not there, as none.
-    ///
-    /// Asked for every partition: the few replicas of one are compared with each other, without taking memory.
-    fn racks_of(&self, brokers: &[BrokerId]) -> usize {
+    pub(crate) fn racks_of(&self, brokers: &[BrokerId]) -> usize {
         let rack = |id: &BrokerId| self.member(*id).map(|member| member.rack);
         // Nearly every cluster has few enough racks for one bit each.
         let add = |bits: u64, rack: u32| Some(bits | 1_u64.checked_shl(rack)?);
         if let Some(bits) = brokers.iter().filter_map(rack).try_fold(0, add) {
             return bits.count_ones() as usize;
-        }
-        if brokers.len() <= FEW {
-            let mut seen = [0; FEW];
-            let mut count = 0;
-            for of in brokers.iter().filter_map(rack) {
-                if seen.iter().take(count).all(|other| *other != of)
-                    && let Some(entry) = seen.get_mut(count)
-                {
-                    *entry = of;
-                    count += 1;
-                }
-            }
-            return count;
         }
         brokers.iter().filter_map(rack).collect::<BTreeSet<u32>>().len()
     }

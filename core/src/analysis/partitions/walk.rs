@@ -35,6 +35,14 @@ pub(crate) struct Topics<'a> {
 }
 
 impl<'a> Topics<'a> {
+    /// Indexes only the topics that these rows name.
+    pub(crate) fn named_in(rows: &[Row<'_>], state: Option<&'a ClusterState>) -> Self {
+        let runs = rows.chunk_by(|left, right| left.topic == right.topic);
+        let names: BTreeSet<&str> = runs.filter_map(|run| Some(run.first()?.topic)).collect();
+        let all = state.iter().flat_map(|state| &state.topics).map(|topic| (topic.name.as_str(), topic));
+        Self { by_name: all.filter(|(name, _)| names.contains(name)).collect(), last: Cell::new(None) }
+    }
+
     #[cfg_attr(hot_paths, optimize(speed))]
     pub(crate) fn get(&self, name: &str) -> Option<&'a TopicState> {
         let last = self.last.get().filter(|last| last.name == name);

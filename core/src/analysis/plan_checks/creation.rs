@@ -1,7 +1,7 @@
 //! The checks of a creation or growth: those of Kafka's controller, and whether the result is usable.
 //!
 //! Sources: `createTopics`, `createPartitions` and `validateManualPartitionAssignment` in `ReplicationControlManager`,
-//! `Topic.hasCollision`, and `ControllerApis.createTopics`.
+//! `Topic.hasCollision`, `ControllerApis.createTopics`, and `ZkAdminManager.createPartitions`.
 
 use alloc::{
     collections::{BTreeMap, BTreeSet},
@@ -10,98 +10,135 @@ use alloc::{
     vec::Vec,
 };
 
+use super::{change::Known, outcome::Review};
 use crate::{
     analysis::{
-        Finding, FindingCode, Judge, KafkaVersion, Ledger, NotChecked, Severity, Share, default_min_isr,
-        known_min_isr, partitions::blocked_writes::CAPS_MIN_ISR,
+        Finding, FindingCode, Judge, NotChecked, Severity, Topics, default_min_isr, known_min_isr, located,
+        partitions::blocked_writes::CAPS_MIN_ISR, protected_topic,
     },
     cluster::BrokerId,
     error::{count_of, listed, named},
     limits::MAX_REQUEST_RECORDS,
-    state::{ClusterState, Details, MIN_ISR, Row, TopicState, repeated},
+    state::{
+        ClusterState, Coverage, Details, MIN_ISR, PartitionState, PlacementDetails, Row, TopicState,
+        Unplaced, repeated,
+    },
 };
 
 /// The new partitions of one topic.
 #[derive(Clone, Copy)]
 pub(crate) struct Creation<'a> {
-    /// Sorted by partition.
+    pub(crate) topic: &'a str,
+    /// Sorted by partition, and not empty.
     pub(crate) rows: &'a [Row<'a>],
-    /// The topic, if it exists.
+    /// The topic, if it is known to exist.
     pub(crate) existing: Option<&'a TopicState>,
     pub(crate) details: &'a Details,
 }
 
-/// What is known about the cluster that is to create the partitions.
-#[derive(Clone, Copy)]
-pub(crate) struct Controller<'a> {
-    pub(crate) judge: Option<&'a Judge<'a>>,
-    pub(crate) current: Option<&'a ClusterState>,
-    /// Whether a topic that `current` lacks is known not to exist.
-    pub(crate) has_all_topics: bool,
-    /// The brokers' `min.insync.replicas`.
-    pub(crate) min_isr: Option<u32>,
-    pub(crate) version: Option<KafkaVersion>,
+/// Splits sorted rows into creations and moves. A topic that is not listed is created only if `creates_topics`.
+pub(crate) fn split<'a>(
+    rows: &'a [Row<'a>],
+    topics: &Topics<'a>,
+    details: &'a PlacementDetails,
+    creates_topics: bool,
+) -> (Vec<Creation<'a>>, Vec<Row<'a>>) {
+    let (mut creations, mut moves) = (Vec::new(), Vec::new());
+    for rows in rows.chunk_by(|left, right| left.topic == right.topic) {
+        let Some(Row { topic, .. }) = rows.first() else { continue };
+        let existing = topics.get(topic);
+        let count = match existing {
+            // A placement never moves. Only what an earlier attempt has created is left out of it.
+            _ if details.is_creation => {
+                let is_done = |row: &&Row<'_>| {
+                    located(topics, row).is_some_and(|(_, now)| now.replicas == row.replicas)
+                };
+                rows.iter().take_while(is_done).count()
+            }
+            Some(state) => {
+                let count = state.known_partition_count();
+                rows.partition_point(|row| count.is_none_or(|count| row.partition < count))
+            }
+            None if creates_topics => 0,
+            None => rows.len(),
+        };
+        let (old, new) = rows.split_at(count);
+        moves.extend_from_slice(old);
+        if !new.is_empty() {
+            creations.push(Creation { topic, rows: new, existing, details: details.of(topic) });
+        }
+    }
+    if details.is_creation && !creations.is_empty() {
+        moves.clear();
+    }
+    (creations, moves)
 }
 
-/// Checks creations, and adds their expected sizes to the ledger. A topic that Kafka would reject gets one error.
-pub(crate) fn check_creations(
-    creations: &[Creation<'_>],
-    cluster: Controller<'_>,
-    ledger: &mut Ledger,
-    not_checked: &mut Vec<NotChecked>,
-) -> Vec<Finding> {
-    let (mut findings, mut receivers, mut fragile) = (Vec::new(), BTreeMap::new(), Vec::new());
+/// Returns the creations that Kafka would accept. Each of the others gets one error.
+pub(super) fn check_creations<'c>(
+    creations: &'c [Creation<'c>],
+    details: &PlacementDetails,
+    cluster: &Known<'_>,
+    review: &mut Review,
+) -> Vec<&'c Creation<'c>> {
+    for Unplaced { topic, reason } in &details.unplaced {
+        let finding =
+            Finding::new(FindingCode::CreationRejected, Severity::Error, format_args!("{topic}: {reason}"));
+        review.findings.push(finding.with_topic(topic));
+    }
+    let (mut accepted, mut fragile) = (Vec::new(), Vec::new());
+    if creations.is_empty() {
+        return accepted;
+    }
     let collisions = collisions(creations, cluster.current);
     let default = default_min_isr(cluster.current, cluster.min_isr);
     for creation in creations {
-        let Some(Row { topic, replicas, .. }) = creation.rows.first() else { continue };
-        let mut add = |code, severity, what: String, brokers| {
-            let finding = Finding::new(code, severity, format_args!("{topic}: {what}"));
-            findings.push(finding.with_topic(topic).with_brokers(brokers));
+        let Some(Row { topic, replicas, partition, .. }) = creation.rows.first() else { continue };
+        let about = |code, severity, what: String| {
+            Finding::new(code, severity, format_args!("{topic}: {what}")).with_topic(topic)
         };
         if let Some((code, what, brokers)) = rejection(creation, cluster, collisions.get(topic)) {
-            add(code, Severity::Error, format!("Kafka rejects this, because {what}"), brokers);
-            if let Some(finding) = findings.last_mut().filter(|_| code == FindingCode::UnknownPartition) {
-                finding.partition = first_gap(creation, cluster).map(|(_, partition)| partition);
-            }
+            let finding = about(code, Severity::Error, format!("Kafka rejects this, because {what}"));
+            let gap = first_gap(creation, cluster).filter(|_| code == FindingCode::UnknownPartition);
+            review.findings.push(Finding {
+                partition: gap.map(|(_, partition)| partition),
+                brokers,
+                ..finding
+            });
             continue;
         }
+        accepted.push(creation);
+        review.findings.extend(protected_topic(topic, *partition > 0, details.allows_protected_growth));
         if let Some(Collision { other, .. }) = collisions.get(topic) {
             let what =
                 format!("its name collides with {other} in this plan, so Kafka may reject the later one");
-            add(FindingCode::CreationRejected, Severity::Warning, what, Vec::new());
+            review.findings.push(about(FindingCode::CreationRejected, Severity::Warning, what));
         }
         if records(creation) > MAX_REQUEST_RECORDS {
             let what = format!(
                 "Kafka rejects a request for more than {MAX_REQUEST_RECORDS} partitions and configs; use apply, which sends several"
             );
-            add(FindingCode::RequestTooLarge, Severity::Warning, what, Vec::new());
+            review.findings.push(about(FindingCode::RequestTooLarge, Severity::Warning, what));
         }
-        let mut down = BTreeSet::new();
-        for id in creation.rows.iter().flat_map(|row| row.replicas) {
-            down.extend(Some(*id).filter(|id| !is_live(cluster.judge, *id)));
-            let bytes: &mut u64 = receivers.entry(*id).or_default();
-            *bytes = bytes.saturating_add(creation.details.partition_bytes.unwrap_or(0));
+        let (min_isr, knows_count) = match creation.existing {
+            Some(state) => (known_min_isr(state, default), state.known_partition_count().is_some()),
+            None => (own_min_isr(creation).flatten().or(default), cluster.coverage == Coverage::Complete),
+        };
+        if !knows_count && cluster.current.is_some() {
+            review.skip(NotChecked::EXISTING);
         }
-        let down = Vec::from_iter(down);
-        if !down.is_empty() {
-            let what =
-                format!("partitions on {} start under-replicated, because of a stopped broker", named(&down));
-            add(FindingCode::UnavailableBroker, Severity::Warning, what, down);
+        if !knows_count && *partition == 0 && cluster.sizes.is_some_and(|it| !it.logs_of(topic).is_empty()) {
+            let what = "the log directories have a topic of this name; Kafka rejects this if it still exists";
+            review.findings.push(about(FindingCode::CreationRejected, Severity::Warning, what.into()));
         }
-        match creation
-            .existing
-            .map_or_else(|| own_min_isr(creation).flatten().or(default), |it| known_min_isr(it, default))
-        {
-            Some(min_isr) => match blocked_writes(creation, cluster, min_isr) {
-                Some(what) => add(FindingCode::CannotTakeWrites, Severity::Warning, what, Vec::new()),
-                None if creation.existing.is_none() && min_isr > 1 && replicas.len() <= min_isr as usize => {
-                    fragile.push(topic);
-                }
-                None => {}
-            },
-            None if not_checked.contains(&NotChecked::MIN_ISR) => {}
-            None => not_checked.push(NotChecked::MIN_ISR),
+        let Some(min_isr) = min_isr else {
+            review.skip(NotChecked::MIN_ISR);
+            continue;
+        };
+        if let Some(what) = blocked_writes(creation, cluster, min_isr) {
+            review.findings.push(about(FindingCode::CannotTakeWrites, Severity::Warning, what));
+        } else if min_isr > 1 && replicas.len() <= min_isr as usize {
+            fragile.push(topic);
         }
     }
     if !fragile.is_empty() {
@@ -110,20 +147,16 @@ pub(crate) fn check_creations(
              brokers is down",
             listed(&fragile)
         );
-        findings.push(Finding::new(FindingCode::MinIsrNeedsAllReplicas, Severity::Info, message));
+        review.findings.push(Finding::new(FindingCode::MinIsrNeedsAllReplicas, Severity::Info, message));
     }
     let total: usize = creations.iter().map(records).sum();
-    if total > MAX_REQUEST_RECORDS && findings.iter().all(|it| it.code != FindingCode::RequestTooLarge) {
+    if total > MAX_REQUEST_RECORDS && review.findings.iter().all(|it| it.code != FindingCode::RequestTooLarge)
+    {
         let message = "these topics are too many for one request to Kafka; apply sends several";
-        findings.push(Finding::new(FindingCode::RequestTooLarge, Severity::Info, message));
+        review.findings.push(Finding::new(FindingCode::RequestTooLarge, Severity::Info, message));
     }
-    not_checked.extend((!creations.is_empty()).then_some(NotChecked::POLICIES));
-    findings.extend(full_disks(&receivers, ledger));
-    findings
-}
-
-fn is_live(judge: Option<&Judge<'_>>, broker: BrokerId) -> bool {
-    judge.is_none_or(|judge| judge.is_active(broker))
+    review.skip(NotChecked::POLICIES);
+    accepted
 }
 
 /// Returns the number of metadata records that a creation writes.
@@ -140,17 +173,24 @@ fn own_min_isr(creation: &Creation<'_>) -> Option<Option<u32>> {
 }
 
 /// Returns the id that Kafka would give a partition, and the other one that it has, for the first such partition.
-fn first_gap(creation: &Creation<'_>, cluster: Controller<'_>) -> Option<(i32, i32)> {
-    let count =
-        creation.existing.map_or(cluster.has_all_topics.then_some(0), TopicState::known_partition_count);
-    let ids = count.unwrap_or(creation.rows.first()?.partition)..=i32::MAX;
+fn first_gap(creation: &Creation<'_>, cluster: &Known<'_>) -> Option<(i32, i32)> {
+    let first = creation.rows.first()?.partition;
+    let next = match creation.existing {
+        Some(topic) => {
+            let listed = topic.partitions.last().map_or(0, |last| last.partition.saturating_add(1));
+            topic.known_partition_count().unwrap_or(first.max(listed))
+        }
+        None if cluster.has_all_topics() => 0,
+        None => first,
+    };
+    let ids = next..=i32::MAX;
     ids.zip(creation.rows).map(|(id, row)| (id, row.partition)).find(|(id, partition)| id != partition)
 }
 
 /// Returns the first reason for which the controller rejects a creation.
 fn rejection(
     creation: &Creation<'_>,
-    cluster: Controller<'_>,
+    cluster: &Known<'_>,
     collision: Option<&Collision<'_>>,
 ) -> Option<(FindingCode, String, Vec<BrokerId>)> {
     let (first, existing) = (creation.rows.first()?, creation.existing);
@@ -176,6 +216,15 @@ fn rejection(
     }
     if first.partition == 0 && own_min_isr(creation) == Some(None) {
         return reject(format!("{MIN_ISR} must be an integer of at least 1"));
+    }
+    if first.partition > 0 && cluster.uses_zookeeper() {
+        if existing.is_some_and(|topic| topic.partitions.iter().any(PartitionState::is_moving)) {
+            return reject("in ZooKeeper mode a topic cannot grow while it is being reassigned".into());
+        }
+        if let Some(id) = creation.rows.iter().flat_map(|row| row.replicas).find(|id| !cluster.is_live(**id))
+        {
+            return reject(format!("in ZooKeeper mode a topic cannot grow onto stopped broker {id}"));
+        }
     }
     let model = existing.and_then(|topic| topic.partitions.first()).filter(|it| it.partition == 0);
     let factor = model.map_or(first.replicas.len(), |it| it.replicas.len());
@@ -213,14 +262,14 @@ fn invalid_replicas(
         };
         return Some((code, format!("is on broker {id}, which is {state}"), [*id].into()));
     }
-    replicas.iter().all(|id| !is_live(Some(judge), *id)).then(|| {
+    replicas.iter().all(|id| !judge.is_active(*id)).then(|| {
         let what = format!("is only on brokers that are fenced or shutting down: {}", listed(replicas));
         (FindingCode::UnavailableBroker, what, replicas.into())
     })
 }
 
 /// Returns what keeps the new partitions from taking writes with `acks=all`.
-fn blocked_writes(creation: &Creation<'_>, cluster: Controller<'_>, min_isr: u32) -> Option<String> {
+fn blocked_writes(creation: &Creation<'_>, cluster: &Known<'_>, min_isr: u32) -> Option<String> {
     let (factor, min_isr) = (creation.rows.first()?.replicas.len(), min_isr as usize);
     if factor < min_isr && cluster.version.is_none_or(|version| version < CAPS_MIN_ISR) {
         return Some(format!(
@@ -228,7 +277,7 @@ fn blocked_writes(creation: &Creation<'_>, cluster: Controller<'_>, min_isr: u32
              fails; set the topic's {MIN_ISR}, or add replicas"
         ));
     }
-    let live = |row: &&Row<'_>| row.replicas.iter().filter(|id| is_live(cluster.judge, **id)).count();
+    let live = |row: &&Row<'_>| row.replicas.iter().filter(|id| cluster.is_live(**id)).count();
     let short = creation.rows.iter().filter(|row| live(row) < min_isr.min(factor)).count();
     (short > 0).then(|| {
         format!(
@@ -262,34 +311,4 @@ fn collisions<'a>(
         found.extend(alike.map(|name| (*name, Collision { other: &topic.name, exists: true })));
     }
     found
-}
-
-/// Returns at most one error and one warning about the disks that get replicas, with the bytes that each gets.
-fn full_disks(receivers: &BTreeMap<BrokerId, u64>, ledger: &mut Ledger) -> Vec<Finding> {
-    let (mut full, mut nearly_full) = (Vec::new(), Vec::new());
-    for (id, bytes) in receivers {
-        ledger.reserve(*id, *bytes);
-        let is_over = |percent| ledger.room(*id, percent).is_some_and(|room| room < 0);
-        if is_over(ledger.allowed_percent()) {
-            full.push(*id);
-        } else if is_over(ledger.preferred_percent()) {
-            nearly_full.push(*id);
-        }
-    }
-    let finding = |(code, severity, limit, brokers): (_, _, u32, Vec<BrokerId>)| {
-        let usage = |id: &BrokerId| {
-            let (used, total) = ledger.usage(*id).unwrap_or_default();
-            format!("broker {id} at {}%", Share::of_wide(used, total.unwrap_or(0)).percent())
-        };
-        let message = format!(
-            "new partitions are on disks that would be over {limit}% full: {}; free space there, or use other brokers",
-            listed(brokers.iter().map(usage))
-        );
-        (!brokers.is_empty()).then(|| Finding::new(code, severity, message).with_brokers(brokers))
-    };
-    let groups = [
-        (FindingCode::DiskFull, Severity::Error, ledger.allowed_percent(), full),
-        (FindingCode::DiskNearlyFull, Severity::Warning, ledger.preferred_percent(), nearly_full),
-    ];
-    groups.into_iter().filter_map(finding).collect()
 }

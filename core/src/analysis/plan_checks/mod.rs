@@ -1,8 +1,14 @@
 //! Checks a reassignment plan before it runs, and compares assignments.
 
+pub(super) mod change;
 pub(super) mod creation;
 pub(super) mod diff;
 pub(super) mod directory_moves;
+mod new_replicas;
+pub(super) mod origin;
+pub(super) mod outcome;
+mod racks;
+mod receivers;
 pub(super) mod review;
 pub(super) mod unfinishable;
 pub(super) mod validate;

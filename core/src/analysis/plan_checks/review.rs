@@ -1,126 +1,187 @@
-//! The checks that `validate` runs, and with it every call that returns or evaluates a plan.
+//! The one check of a change. Every call that returns, evaluates or executes a plan or a placement runs it.
 
-use alloc::{
-    collections::{BTreeMap, BTreeSet},
-    vec::Vec,
-};
+use alloc::{borrow::Cow, collections::BTreeSet, vec::Vec};
 
 use super::{
-    creation::{Controller, Creation, check_creations},
+    change::{DiskUse, Known, Proposal},
+    creation::{Creation, check_creations, split},
+    new_replicas::{check_new_replicas, full_disks},
+    origin::{other_cluster, stale_moves},
+    outcome::Review,
+    racks::check_racks,
+    receivers::unfit_receivers,
     validate::{PlanOptions, check_plan},
 };
 use crate::{
     analysis::{
-        BrokerDisk, Cause, Finding, FindingCode, Judge, Ledger, NotChecked, Severity, Sizes, Transfer,
-        causes, ignored_rules, located, topics_of,
+        DiskLimits, Finding, FindingCode, Ledger, NotChecked, Severity, Sizes, Topics, Transfer,
+        ignored_rules, located, unknowns,
     },
-    error::Error,
-    sorting::CollectByInsertion as _,
-    state::{ClusterState, Row},
+    error::{Error, listed},
+    state::{ClusterState, Coverage, NO_SIZES, Row, SizesBuilder, sort_rows},
 };
 
-/// The result of checking a plan.
-#[derive(Debug, Default)]
-pub(crate) struct Review {
-    pub(crate) findings: Vec<Finding>,
-    pub(crate) not_checked: Vec<NotChecked>,
-    pub(crate) disks: Vec<BrokerDisk>,
-}
-
 impl Review {
-    /// Checks a plan against the brokers, rules and topics that are known.
-    pub(crate) fn new(
-        plan: &[Row<'_>],
-        judge: Option<&Judge<'_>>,
-        current: Option<&ClusterState>,
-        options: PlanOptions,
-    ) -> Result<Self, Error> {
+    /// Reports the harm that a change does, and names each fact that is missing to tell.
+    pub(crate) fn of(change: Proposal<'_>, known: &Known<'_>) -> Result<Self, Error> {
         let mut review = Self::default();
-        match current {
-            None => review.not_checked.push(NotChecked::CURRENT),
-            Some(current) if !current.shows_isr() => review.not_checked.push(NotChecked::IN_SYNC),
-            Some(_) => {}
-        }
-        if let Some(judge) = judge {
-            ignored_rules(judge, &mut review.findings);
-            review.not_checked.extend(judge.not_checked());
+        let Proposal { rows, details, creates, disks } = change;
+        let topics = Topics::named_in(rows, known.current);
+        let mut sorted = Cow::Borrowed(rows);
+        let (creations, moves) = if creates || known.has_implied_topics {
+            if !rows.is_sorted_by_key(Row::key) {
+                sort_rows(sorted.to_mut());
+            }
+            // Without being asked to create, a plan may still grow a topic that came along with the brokers.
+            let (creations, moves) = split(&sorted, &topics, details, creates || known.has_all_topics());
+            (creations, Cow::Owned(moves))
         } else {
-            review.not_checked.extend([NotChecked::BROKERS, NotChecked::RACKS, NotChecked::ISOLATION]);
+            (Vec::new(), Cow::Borrowed(rows))
+        };
+
+        let ids = details.cluster_id.as_deref().zip(known.details.and_then(|it| it.cluster_id.as_deref()));
+        review.findings.extend(ids.and_then(|(expected, actual)| other_cluster("plan", expected, actual)));
+        review.findings.extend(stale_moves(&moves, &topics, details));
+        review.check_inputs(known, creations.is_empty() || !moves.is_empty());
+        check_racks(rows, &topics, known, &mut review)?;
+        review.check_moves(&moves, &topics, known)?;
+        for creation in check_creations(&creations, details, known, &mut review) {
+            check_new_replicas(creation, &topics, known, &mut review.findings)?;
         }
-        review.findings.append(&mut check_plan(plan, judge, current, options)?);
+        let mut limits = known.disks.cloned().unwrap_or_default();
+        limits.max_percent = limits.max_percent.or(details.max_disk_percent);
+        review.check_disks(&creations, &moves, &topics, known, &limits, disks);
+        review.findings.extend(unfit_receivers(rows, &topics, known));
         Ok(review)
     }
 
-    /// Lists the partitions that the topics lack as not checked, because the topics may not be all.
-    pub(crate) fn allow_unlisted(&mut self) {
-        let count = self.findings.len();
-        self.findings.retain(|finding| finding.code != FindingCode::UnknownPartition);
-        if self.findings.len() < count {
-            self.not_checked.push(NotChecked::UNLISTED);
+    fn check_inputs(&mut self, known: &Known<'_>, needs_isr: bool) {
+        match known.current {
+            None => self.skip(NotChecked::CURRENT),
+            Some(current) if needs_isr && !current.shows_isr() => self.skip(NotChecked::IN_SYNC),
+            Some(_) => {}
+        }
+        if let Some(judge) = known.judge {
+            ignored_rules(judge, &mut self.findings);
+            self.not_checked.extend(judge.not_checked());
+        } else {
+            self.not_checked.extend([NotChecked::BROKERS, NotChecked::RACKS, NotChecked::ISOLATION]);
         }
     }
 
-    /// Checks the new partitions of the plan. Their findings replace those that assume a reassignment.
-    pub(crate) fn check_creations(
+    fn check_moves(
+        &mut self,
+        moves: &[Row<'_>],
+        topics: &Topics<'_>,
+        known: &Known<'_>,
+    ) -> Result<(), Error> {
+        if moves.is_empty() {
+            return Ok(());
+        }
+        for finding in
+            known.current.iter().flat_map(|current| unknowns::of_moves(current, known.min_isr, moves))
+        {
+            if known.has_implied_topics && finding.code == FindingCode::MinIsrUnknown {
+                self.skip(NotChecked::MIN_ISR);
+            } else {
+                self.findings.push(finding);
+            }
+        }
+        let options =
+            PlanOptions { min_isr: known.min_isr, kafka_version: known.version.unwrap_or_default() };
+        let mut found = check_plan(moves, known.judge, known.current, options)?;
+        let knows_count = |name: &str| {
+            topics.get(name).map_or(known.has_all_topics(), |it| {
+                it.known_partition_count().is_some() || known.coverage != Coverage::Partial
+            })
+        };
+        let unlisted = found.extract_if(.., |it| {
+            it.code == FindingCode::UnknownPartition && !it.topic.as_deref().is_some_and(knows_count)
+        });
+        let unlisted: BTreeSet<_> = unlisted.filter_map(|finding| finding.topic).collect();
+        if !unlisted.is_empty() {
+            self.skip(NotChecked::UNLISTED);
+        }
+        if !unlisted.is_empty() && known.coverage == Coverage::Partial && !known.has_implied_topics {
+            let message = format_args!(
+                "the input is incomplete, and does not show the partitions that the plan moves in {}; use a snapshot",
+                listed(&unlisted)
+            );
+            found.push(Finding::new(FindingCode::PartialView, Severity::Warning, message));
+        }
+        self.findings.append(&mut found);
+        Ok(())
+    }
+
+    /// Checks the disks. Unless the moves have run in batches, they all start at once.
+    fn check_disks(
         &mut self,
         creations: &[Creation<'_>],
-        cluster: Controller<'_>,
-        ledger: &mut Ledger,
+        moves: &[Row<'_>],
+        topics: &Topics<'_>,
+        known: &Known<'_>,
+        limits: &DiskLimits,
+        disks: DiskUse,
     ) {
-        let found = check_creations(creations, cluster, ledger, &mut self.not_checked);
-        let first_new: BTreeMap<&str, i32> =
-            creations.iter().filter_map(|it| it.rows.first()).map(Row::key).collect_by_insertion();
-        let errors = found.iter().filter(|finding| finding.severity == Severity::Error);
-        let rejected: BTreeSet<&str> = errors.filter_map(|finding| finding.topic.as_deref()).collect();
-        self.findings.retain(|finding| {
-            let Some((topic, first)) = finding.topic.as_deref().and_then(|it| first_new.get_key_value(it))
-            else {
-                return true;
-            };
-            let is_replaced = matches!(
-                finding.code,
-                FindingCode::UnknownPartition
-                    | FindingCode::DuplicateReplica
-                    | FindingCode::UnknownBroker
-                    | FindingCode::UnavailableBroker
-            );
-            match finding.partition {
-                Some(partition) => partition < *first || !is_replaced && !rejected.contains(topic),
-                None => !rejected.contains(topic),
+        let (no_topics, sizes) = (ClusterState::default(), known.sizes.unwrap_or(&NO_SIZES));
+        let is_ordered = matches!(disks, DiskUse::AfterBatches(_));
+        let checks_moves = known.current.is_some() && known.sizes.is_some();
+        let mut ledger = match disks {
+            DiskUse::Before(ledger) | DiskUse::AfterBatches(ledger) => ledger,
+            DiskUse::NotComputed if creations.is_empty() && !checks_moves => Ledger::default(),
+            DiskUse::NotComputed => {
+                Ledger::new(known.current.unwrap_or(&no_topics), &sizes_or_directories(sizes, limits), limits)
             }
-        });
-        self.findings.extend(found);
-    }
+        };
+        let mut receivers = BTreeSet::new();
+        for creation in creations {
+            for id in creation.rows.iter().flat_map(|row| row.replicas) {
+                ledger.reserve(*id, creation.details.partition_bytes.unwrap_or(0));
+                receivers.insert(*id);
+            }
+        }
+        self.findings.extend(full_disks(&receivers, &ledger));
 
-    /// Checks the disks, assuming that the whole plan starts at once.
-    pub(crate) fn check_disks(
-        &mut self,
-        plan: &[Row<'_>],
-        current: &ClusterState,
-        sizes: &Sizes,
-        mut ledger: Ledger,
-    ) {
-        let (topics, mut frees) = (topics_of(current), Vec::new());
-        for row in plan {
-            let Some((topic, now)) = located(&topics, row) else { continue };
+        let (mut frees, mut without_size) = (Vec::new(), Vec::new());
+        for row in moves.iter().filter(|_| checks_moves) {
+            let Some((topic, now)) = located(topics, row) else { continue };
             let transfer = Transfer::new(sizes, topic, now, row.replicas);
-            ledger.start(&transfer);
-            ledger.directories.reassign(sizes.of(topic), now, row.replicas, row.log_dirs);
-            frees.extend(transfer.frees);
+            receivers.extend(&transfer.adds);
+            if !transfer.adds.is_empty() && transfer.size.is_none() {
+                without_size.push(topic);
+            }
+            if !is_ordered {
+                ledger.start(&transfer);
+                ledger.directories.reassign(sizes.of(topic), now, row.replicas, row.log_dirs);
+                frees.extend(transfer.frees);
+            }
         }
         ledger.finish(&frees);
-        self.add_disks(&ledger, false);
-    }
-
-    /// Adds the state of the disks after the plan has run.
-    pub(crate) fn add_disks(&mut self, ledger: &Ledger, is_ordered: bool) {
+        receivers.retain(|id| known.judge.is_some_and(|judge| judge.is_up(*id)));
+        // New partitions need only the free space.
+        let holders = known.current.filter(|_| !moves.is_empty()).unwrap_or(&no_topics);
+        self.findings
+            .splice(..0, unknowns::storage(&receivers, &without_size, holders, sizes, &limits.capacities));
         self.findings.extend(ledger.findings(is_ordered));
-        self.not_checked.extend(ledger.not_checked());
-        self.disks = ledger.rows();
+        if !checks_moves && !is_ordered && (!moves.is_empty() || limits.capacities.is_empty()) {
+            self.skip(NotChecked::DISKS);
+        } else {
+            self.not_checked.extend(ledger.not_checked());
+        }
+        if !sizes.dirs.is_empty() {
+            self.disks = ledger.rows();
+        }
     }
+}
 
-    /// Sets the cause of each finding, and returns the causes.
-    pub(crate) fn causes(&mut self, judge: Option<&Judge<'_>>) -> Vec<Cause> {
-        causes(&mut self.findings, judge, None)
+/// Returns the sizes, or else the directories whose capacity and free space are known.
+pub(crate) fn sizes_or_directories<'s>(sizes: &'s Sizes, limits: &DiskLimits) -> Cow<'s, Sizes> {
+    if !sizes.brokers.is_empty() {
+        return Cow::Borrowed(sizes);
     }
+    let mut builder = SizesBuilder::default();
+    for disk in &limits.capacities {
+        builder.add_dir(disk.broker, &disk.log_dir, None);
+    }
+    Cow::Owned(builder.finish())
 }

@@ -95,7 +95,7 @@ pub fn check_plan(
     let topics = topics.unwrap_or_default();
     mixed_factors(plan, &topics, findings);
     of_topics(plan, &topics, options.min_isr, findings);
-    findings.extend(special_topics(plan, judge, &topics)?);
+    findings.extend(special_topics(plan, judge, &topics, false)?);
     if let Some(judge) = judge {
         findings.extend(reduced_redundancy(plan, judge, &topics, options.min_isr)?);
         findings.extend(pod_dependency(plan, judge, &topics, options.min_isr)?);

@@ -38,6 +38,15 @@ struct Volume {
     used: i128,
     received: i128,
     freed: i128,
+    /// Whether it gets a replica of a new partition, which counts as used.
+    is_reserved: bool,
+}
+
+/// The use of a volume or of a whole broker, in bytes.
+pub(crate) struct Usage<'a> {
+    pub(crate) path: Option<&'a str>,
+    pub(crate) used: i128,
+    pub(crate) total: i128,
 }
 
 impl Volume {
@@ -69,16 +78,16 @@ impl Broker {
         self.volumes.get_mut(self.directories.get(directory?)?.volume)
     }
 
-    /// Adds a replica to the named directory, or else to the one that Kafka would choose.
-    fn receive(&mut self, named: Option<usize>, size: u64) {
-        let fewest = self.directories.iter().enumerate().min_by_key(|(_, directory)| directory.logs);
-        let chosen = named.or(fewest.map(|(at, _)| at));
-        if let Some(directory) = chosen.and_then(|at| self.directories.get_mut(at)) {
-            directory.logs += 1;
-        }
-        if let Some(volume) = self.volume(chosen) {
-            volume.received += i128::from(size);
-        }
+    /// Returns the directory that Kafka would choose for a replica.
+    fn next(&self) -> Option<usize> {
+        self.directories.iter().enumerate().min_by_key(|(_, directory)| directory.logs).map(|(at, _)| at)
+    }
+
+    /// Adds a log to the named directory, or else to the next one, and returns its volume.
+    fn add_log(&mut self, named: Option<usize>) -> Option<&mut Volume> {
+        let chosen = named.or(self.next());
+        self.directories.get_mut(chosen?)?.logs += 1;
+        self.volume(chosen)
     }
 }
 
@@ -136,6 +145,31 @@ impl Directories {
         Some(least * volumes.len() as i128)
     }
 
+    /// Returns the room on the volume that gets a broker's next replica, if it has several.
+    pub(super) fn next_room(&self, id: BrokerId, percent: u32) -> Option<i128> {
+        let broker = self.0.get(&id)?;
+        let volume = broker.volumes.get(broker.directories.get(broker.next()?)?.volume)?;
+        Some(volume.total * i128::from(percent) / 100 - volume.used)
+    }
+
+    /// Accounts for a replica of a new partition.
+    pub(super) fn reserve(&mut self, id: BrokerId, bytes: u64) {
+        if let Some(volume) = self.0.get_mut(&id).and_then(|broker| broker.add_log(None)) {
+            volume.used += i128::from(bytes);
+            volume.is_reserved = true;
+        }
+    }
+
+    /// Returns the volumes of a broker that get replicas of new partitions.
+    pub(super) fn reserved(&self, id: BrokerId) -> impl Iterator<Item = Usage<'_>> {
+        let volumes = self.0.get(&id).into_iter().flat_map(|broker| &broker.volumes);
+        volumes.filter(|it| it.is_reserved).map(|it| Usage {
+            path: Some(&it.path),
+            used: it.used,
+            total: it.total,
+        })
+    }
+
     /// Accounts for the reassignment of a partition. `paths` are the directories that the plan names, if any.
     pub(crate) fn reassign(
         &mut self,
@@ -150,8 +184,10 @@ impl Directories {
             let current = broker.find(sizes.directory(now, *id));
             let named = broker.find(paths.and_then(|paths| paths.get(at)).map(String::as_str));
             let changes_directory = named.is_some() && named != current;
-            if changes_directory || !now.replicas.contains(id) {
-                broker.receive(named, sizes.partition(now).unwrap_or(0));
+            if (changes_directory || !now.replicas.contains(id))
+                && let Some(volume) = broker.add_log(named)
+            {
+                volume.received += i128::from(sizes.partition(now).unwrap_or(0));
             }
             if let Some(volume) = broker.volume(current).filter(|_| changes_directory || at >= target.len()) {
                 volume.freed += i128::from(sizes.replica(now, *id).unwrap_or(0));

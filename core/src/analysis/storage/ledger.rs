@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::{
     capacity::{DiskLimits, Volumes, broker_volumes},
-    directories::Directories,
+    directories::{Directories, Usage},
 };
 use crate::{
     analysis::{Finding, FindingCode, NotChecked, Severity, Share},
@@ -91,8 +91,11 @@ impl Ledger {
         let mut accounts: BTreeMap<_, _> =
             brokers.into_iter().map(|(id, disk)| (id, account(disk))).collect_by_insertion();
         for topic in current.topics.iter().take(if accounts.is_empty() { 0 } else { usize::MAX }) {
-            let sizes = sizes.of(topic);
-            for now in &topic.partitions {
+            let may_lag =
+                |now: &&PartitionState| now.isr.as_ref().is_none_or(|isr| isr.len() != now.replicas.len());
+            let mut of_topic = None;
+            for now in topic.partitions.iter().filter(may_lag) {
+                let sizes = *of_topic.get_or_insert_with(|| sizes.of(topic));
                 for id in &now.replicas {
                     if let backlog @ 1.. = sizes.backlog(now, *id)
                         && let Some(account) = accounts.get_mut(id)
@@ -179,8 +182,24 @@ impl Ledger {
         }
     }
 
-    /// Reserves the space that new partitions are expected to need on a broker.
+    /// Like [`room`](Self::room), on the volume that Kafka would choose for the broker's next replica.
+    pub(crate) fn room_for_next(&self, broker: BrokerId, percent: u32) -> Option<i128> {
+        let room = self.room(broker, percent)?;
+        Some(self.directories.next_room(broker, percent).map_or(room, |next| next.min(room)))
+    }
+
+    /// Returns the use of the fullest volume that has a reserved replica, or of the whole broker if that is higher.
+    pub(crate) fn fullest_reserved(&self, broker: BrokerId) -> Option<Usage<'_>> {
+        let (used, total) = self.usage(broker)?;
+        let all = self.directories.reserved(broker).chain([Usage { path: None, used, total: total? }]);
+        all.max_by(|left, right| {
+            left.used.saturating_mul(right.total).cmp(&right.used.saturating_mul(left.total))
+        })
+    }
+
+    /// Reserves the space that the replica of a new partition is expected to need.
     pub(crate) fn reserve(&mut self, broker: BrokerId, bytes: u64) {
+        self.directories.reserve(broker, bytes);
         let account = self.accounts.get_mut(&broker);
         self.lacks_capacity |= account.as_ref().is_none_or(|account| account.volumes.is_none());
         if let Some(account) = account {

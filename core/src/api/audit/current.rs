@@ -88,6 +88,7 @@ impl ClusterModel<'_> {
         let rates = leftover_rates(current, &self.details.throttles);
         audit.findings.extend(rates.map(|finding| Finding { severity: Severity::Info, ..finding }));
         (audit.verdict, audit.counts) = InputFindings::take(&mut notes, &cluster.cluster)
+            .with(self.unknown_racks(true))
             .with(disks.findings())
             .explained_in(&mut audit.causes)
             .add_to(&mut audit.findings);

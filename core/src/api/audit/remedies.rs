@@ -5,7 +5,7 @@ use crate::{
     analysis::{Audit, Cause, Finding, FindingCode, Ledger, Relief, Remedy, Severity},
     api::{model::cluster::ClusterModel, options::PlanOptions},
     reassign::{Goal, PlanInput, sample},
-    state::{ClusterState, NO_SIZES},
+    state::{ClusterState, NO_SIZES, PlacementDetails},
 };
 
 /// The full disks for which moves are looked for.
@@ -79,8 +79,10 @@ impl ClusterModel<'_> {
         if planned.plan.entries.is_empty() || planned.findings.iter().any(is_harmful) {
             return None;
         }
-        let (before, after) =
-            (small.inspect(options).ok()?, small.after(&planned.plan).ok()?.inspect(options).ok()?);
+        let (before, after) = (
+            small.inspect(options).ok()?,
+            small.projected(&planned.plan, &PlacementDetails::NONE).inspect(options).ok()?,
+        );
         let is_known = |it: &Finding| {
             let is_same =
                 |old: &Finding| (old.code, &old.topic, old.partition) == (it.code, &it.topic, it.partition);

@@ -125,6 +125,7 @@ pub(crate) fn parsed(request: &ParseRequest<'_>) -> Result<Parsed, Error> {
     if request.topics != TopicFilter::ALL {
         let field = if request.topics.topics.is_some() { "topics" } else { "internalTopics" };
         document.content = document.content.of_topics(&Name(field).to_string(), &request.topics)?;
+        rest.facts.scope.topics = Origin::Text;
     }
     Ok(Parsed { document, rest })
 }
@@ -216,8 +217,9 @@ impl Serialize for Parsed {
         }
         data.what = self.rest.what;
         data.configs = Some(&facts.pending.configs).filter(|configs| !configs.is_empty());
-        data.may_be_filtered =
-            (self.document.format == Format::Snapshot && facts.scope.topics == Origin::Text).then_some(true);
+        data.may_be_filtered = (self.document.format == Format::Snapshot
+            && facts.scope.topics != Origin::Snapshot)
+            .then_some(true);
         data.serialize(serializer)
     }
 }

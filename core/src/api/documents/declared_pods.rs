@@ -16,7 +16,9 @@ use crate::{
 ///
 /// Tag 0 is not reserved for `Pod` yet, so it is ignored if it is malformed or if the broker lacks `broker.pod`.
 pub(super) fn read_declared_pods(object: &Object<'_>, read: &mut Snapshot) -> Result<DeclaredRule, Error> {
-    let Some(field) = object.get("podSources")? else { return Ok(DeclaredRule::None) };
+    let Some(field) = object.first_of(&["podSources", "describedBrokers"])? else {
+        return Ok(DeclaredRule::None);
+    };
     let mut sources = BTreeMap::new();
     for entry in field.list("pod sources", MAX_BROKERS)? {
         let entry = entry.object("a pod source", &["broker", "tag", "configs"])?;

@@ -3,6 +3,7 @@
 pub(super) mod brokers;
 pub(super) mod convert;
 mod declared_pods;
+mod described_brokers;
 pub(super) mod merge;
 pub(super) mod metadata;
 pub(super) mod snapshot;

@@ -2,7 +2,7 @@
 
 use alloc::{collections::BTreeMap, format, string::String, sync::Arc, vec::Vec};
 
-use super::declared_pods::read_declared_pods;
+use super::{declared_pods::read_declared_pods, described_brokers::add_described_brokers};
 use crate::{
     analysis::{KafkaVersion, sizes_after},
     api::{
@@ -75,6 +75,8 @@ const FIELDS: &[Declared] = fields! {
     pod_sources: "podSources",
     /// The brokers' configs, by id and name. They show racks, and directories that `server.properties` cordons.
     broker_configs: "configs",
+    /// Like `podSources`, with all configs that podstripe uses. It also stands for `throttles` and `brokerConfigs`.
+    described_brokers: "podSources",
 };
 
 pub(crate) const SIGNATURE: Signature =
@@ -164,6 +166,9 @@ fn project(
     plan: &Plan,
     completes: bool,
 ) {
+    if topics.is_none() {
+        snapshot.unknown.push(Unknown::topics_beside_plan());
+    }
     let state = topics.get_or_insert_default().to_mut();
     state.add_missing(ClusterState::from_plan(plan));
     if let Some(sizes) = sizes.as_mut().filter(|_| completes) {
@@ -222,6 +227,9 @@ fn details_in(object: &Object<'_>) -> Result<ClusterFacts<'static>, Error> {
     }
     if let Some(configs) = object.get("brokerConfigs")? {
         add_configs(&mut facts, broker_configs_from(&configs)?);
+    }
+    if let Some(brokers) = object.get("describedBrokers")? {
+        add_described_brokers(&brokers, &mut facts)?;
     }
     let log = object.get("ruleLog")?.as_ref().map(log_from).transpose()?;
     let problem = object.optional_text("ruleProblem", "a reason", MAX_NAME_BYTES)?;

@@ -9,10 +9,9 @@ use alloc::{
 use serde::Serialize;
 
 use crate::{
-    analysis::{Counts, Creation, Finding, FindingCode, Severity},
+    analysis::{Counts, Creation, Finding, FindingCode, Proposal, Severity, Topics, split},
     api::{
         model::cluster::ClusterModel,
-        options::ValidateOptions,
         placement::export::planned,
         request::{
             declared::{Declared, Signature, fields},
@@ -21,7 +20,7 @@ use crate::{
     },
     error::{Error, listed},
     execute::{ActionKind, ClusterAction, MAX_NEW_PARTITIONS, StepStatus},
-    formats::{details_from, is_placement},
+    formats::{is_placement, placement_details_from},
     sorting::CollectByInsertion as _,
     state::{Published, sort_rows},
     value::{Top, Value},
@@ -47,7 +46,7 @@ pub(crate) const SIGNATURE: Signature = Signature {
 pub(crate) struct CreateStep {
     /// `rejected` if nothing may be created, `confirm` if a topic has actions, or else `done`.
     status: StepStatus,
-    /// The reasons for a rejection, or else the findings of `validate`.
+    /// The findings of `validate`, and any about the rule. The reason for a rejection comes first.
     findings: Vec<Finding>,
     /// The topics, in the order of the placement. Empty if it is rejected.
     topics: Vec<TopicStep>,
@@ -88,35 +87,31 @@ impl ClusterModel<'_> {
     fn create(&self, placement: &Value, ignores_rule: bool) -> Result<CreateStep, Error> {
         self.listed_brokers()?;
         self.current()?;
-        let (plan, details) = (planned(placement)?, details_from(&Top::new("placement", placement).field())?);
-        let options = ValidateOptions::default().details(details);
-        let mut checked =
-            if plan.entries.is_empty() { Vec::new() } else { self.validate(&plan, &options)?.findings };
-        let severity = if ignores_rule { Severity::Warning } else { Severity::Error };
-        let mut findings = Vec::from_iter(self.rule_finding(placement, &checked, severity));
-        findings.extend(message_in(placement, "warnings", "RACKS_UNKNOWN").map(|_| {
-            let message = "the placement was made without the brokers' racks, so replicas may share one; give \
-                           racks, or set rackAware to false, and place again";
-            Finding::new(FindingCode::RacksUnknown, Severity::Error, message)
-        }));
-        if Counts::ordered(&mut findings).error > 0 {
-            return Ok(CreateStep { status: StepStatus::Rejected, findings, topics: Vec::new() });
-        }
-        // The rule has its own finding, and the actions show what exists already and what needs several requests.
-        let covered = [
-            FindingCode::RuleUnknown,
-            FindingCode::IsolationBroken,
-            FindingCode::NoOp,
-            FindingCode::PlanChangesNothing,
-            FindingCode::RequestTooLarge,
-        ];
-        checked.retain(|finding| !covered.contains(&finding.code));
-        findings.append(&mut checked);
-        Counts::ordered(&mut findings);
-
+        let (plan, details) =
+            (planned(placement)?, placement_details_from(&Top::new("placement", placement).field())?);
         let mut rows = plan.rows();
         sort_rows(&mut rows);
-        let (creations, _) = self.creations_in(&rows, &options.details);
+        let (creations, _) = split(&rows, &Topics::named_in(&rows, self.topics()), &details, true);
+        let new: Vec<_> = creations.iter().flat_map(|creation| creation.rows).copied().collect();
+        let mut checked = self.review(Proposal::new(&new, &details), None)?.findings;
+        let severity = if ignores_rule { Severity::Warning } else { Severity::Error };
+        let mut findings = Vec::from_iter(self.rule_finding(placement, &checked, severity));
+        findings.extend(self.earlier_errors(placement));
+        // An unknown rule has been reported, and the actions are as many requests as it takes.
+        checked.retain(|it| !matches!(it.code, FindingCode::RuleUnknown | FindingCode::RequestTooLarge));
+        for finding in &mut checked {
+            if matches!(finding.code, FindingCode::IsolationBroken | FindingCode::RuleIgnored) {
+                finding.severity = severity;
+            }
+        }
+        findings.append(&mut checked);
+        Counts::ordered(&mut findings);
+        // The error of one topic does not stop the others.
+        if let Some(at) = findings.iter().position(|it| it.severity == Severity::Error && it.topic.is_none())
+        {
+            findings.swap(0, at);
+            return Ok(CreateStep { status: StepStatus::Rejected, findings, topics: Vec::new() });
+        }
         let topics = topic_steps(placement, &creations, &findings);
         let has_actions = topics.iter().any(|topic| !topic.actions.is_empty());
         Ok(CreateStep {
@@ -124,6 +119,24 @@ impl ClusterModel<'_> {
             findings,
             topics,
         })
+    }
+
+    /// Returns the errors that follow from how a placement was made, and that this cluster may not show.
+    fn earlier_errors(&self, placement: &Value) -> Vec<Finding> {
+        let mut findings = Vec::new();
+        let lacks_all_racks =
+            |it: &Value| it.text_at("code") == Some("RACKS_UNKNOWN") && it.at("brokers").is_none();
+        if items(placement, "warnings").iter().any(lacks_all_racks) {
+            let message = "the placement was made without the brokers' racks, so replicas may share one; give \
+                           racks, or set rackAware to false, and place again";
+            findings.push(Finding::new(FindingCode::RacksUnknown, Severity::Error, message));
+        }
+        if let Some(message) =
+            message_in(placement, "warnings", "DISK_FULL").filter(|_| self.details.disks.is_empty())
+        {
+            findings.push(Finding::new(FindingCode::DiskFull, Severity::Error, message));
+        }
+        findings
     }
 
     /// Returns a finding unless the placement is known to follow the rule that the cluster has now.
@@ -150,8 +163,7 @@ impl ClusterModel<'_> {
 
 /// Returns a step for each topic that was placed, that failed, or that a topics file found to exist.
 fn topic_steps(placement: &Value, creations: &[Creation<'_>], findings: &[Finding]) -> Vec<TopicStep> {
-    let creations: BTreeMap<_, _> =
-        creations.iter().filter_map(|it| Some((it.rows.first()?.topic, it))).collect_by_insertion();
+    let creations: BTreeMap<_, _> = creations.iter().map(|it| (it.topic, it)).collect_by_insertion();
     let errors = findings.iter().rev().filter(|finding| finding.severity == Severity::Error);
     let errors: BTreeMap<_, _> =
         errors.filter_map(|it| Some((it.topic.as_deref()?, it.message.as_str()))).collect_by_insertion();

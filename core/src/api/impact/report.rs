@@ -10,8 +10,8 @@ use core::num::NonZeroU64;
 use super::{copy_time::amount, other_changes::other_changes_from, partition_logs::logs_from};
 use crate::{
     analysis::{
-        self, Finding, FindingCode, InputFindings, Judge, Ledger, NotChecked, OtherChanges, PlanOptions,
-        Review, Severity,
+        self, Finding, FindingCode, InputFindings, Judge, NotChecked, OtherChanges, Proposal, Review,
+        Severity,
         impact::{Impact, Input, PartitionLog},
     },
     api::{
@@ -30,7 +30,7 @@ use crate::{
     limits::MAX_BROKERS,
     placement::Eligibility,
     sorting::CollectByInsertion as _,
-    state::{NO_SIZES, Part, Plan},
+    state::{NO_SIZES, Part, PlacementDetails, Plan},
     value::{Field, Value},
 };
 
@@ -111,7 +111,7 @@ impl ClusterModel<'_> {
     /// Returns `INVALID_REQUEST` without brokers or topics, `UNKNOWN_TOPIC_OR_PARTITION`, `CONFLICTING_POD_RULES`, or
     /// an error about the offsets of a log.
     pub fn impact(&self, plan: &Plan, options: &ImpactOptions) -> Result<Impact, Error> {
-        self.estimate(plan, true, options)
+        self.estimate(plan, true, &PlacementDetails::NONE, options)
     }
 
     /// Returns the figures of [`impact`](Self::impact), for a plan that has been validated.
@@ -154,12 +154,18 @@ impl ClusterModel<'_> {
         &self,
         plan: &Plan,
         names_rows: bool,
+        details: &PlacementDetails,
         options: &ImpactOptions,
     ) -> Result<Impact, Error> {
-        self.with_input(plan, names_rows, options, |input| self.reviewed(input, options))
+        self.with_input(plan, names_rows, options, |input| self.reviewed(input, details, options))
     }
 
-    fn reviewed(&self, input: &Input<'_>, options: &ImpactOptions) -> Result<Impact, Error> {
+    fn reviewed(
+        &self,
+        input: &Input<'_>,
+        details: &PlacementDetails,
+        options: &ImpactOptions,
+    ) -> Result<Impact, Error> {
         let mut found = analysis::impact::impact(input).map_err(|error| match error.code() {
             ErrorCode::ConflictingPodRules => error.with_field("rules"),
             _ => error,
@@ -170,9 +176,9 @@ impl ClusterModel<'_> {
             }
         }
         if !options.cancel {
-            self.add_review(input, options, &mut found)?;
+            self.add_review(input, details, options, &mut found)?;
         }
-        found.notes.splice(..0, self.notes_on_plan(input.plan, &Part::ALL));
+        found.notes.splice(..0, self.notes_on_change(&input.plan.rows(), &Part::ALL));
         (found.verdict, found.counts) =
             InputFindings::take(&mut found.notes, input.cluster).add_to(&mut found.findings);
         Ok(found)
@@ -182,19 +188,15 @@ impl ClusterModel<'_> {
     fn add_review(
         &self,
         input: &Input<'_>,
+        details: &PlacementDetails,
         options: &ImpactOptions,
         found: &mut Impact,
     ) -> Result<(), Error> {
-        let Input { current, plan, sizes, judge, min_isr, kafka_version, .. } = *input;
-        let (rows, shown) = (plan.rows(), sizes.shown_for(plan, current));
-        let mut review = Review::new(
-            &rows,
-            Some(judge),
-            shown.as_ref().or(Some(current)),
-            PlanOptions { min_isr, kafka_version },
-        )?;
-        let ledger = Ledger::new(current, sizes, &self.disk_limits(options.max_disk_percent));
-        review.check_disks(&rows, current, sizes, ledger);
+        let Input { plan, judge, .. } = *input;
+        let (rows, limits) = (plan.rows(), self.disk_limits(options.max_disk_percent));
+        let change = Proposal { creates: false, ..Proposal::new(&rows, details) };
+        let mut review =
+            Review::of(change, &self.showing_directories(plan).known(Some(judge), Some(&limits)))?;
         found.causes = review.causes(Some(judge));
         let known: BTreeSet<_> = review
             .findings

@@ -14,7 +14,7 @@ use crate::{
     error::Error,
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, LogDirs, Part, Plan},
+    state::{ClusterState, LogDirs, Part, PlacementDetails, Plan},
     value::{Note, Value},
 };
 
@@ -105,5 +105,5 @@ pub fn impact(request: &ImpactRequest) -> Result<Impact, Error> {
         cancel: request.cancel,
         max_disk_percent: request.disks.max_percent,
     };
-    request.facts().model().estimate(&request.plan, request.has_rows, &options)
+    request.facts().model().estimate(&request.plan, request.has_rows, &PlacementDetails::NONE, &options)
 }

@@ -3,7 +3,7 @@
 use alloc::{borrow::Cow, sync::Arc, vec::Vec};
 
 use crate::{
-    analysis::{DiskLimits, KafkaVersion},
+    analysis::{DiskLimits, Judge, KafkaVersion, Known},
     api::request::object::missing,
     cluster::{Broker, Cluster},
     error::{Error, ErrorCode},
@@ -310,6 +310,26 @@ impl<'a> ClusterModel<'a> {
 
     pub(crate) fn disk_limits(&self, max_percent: Option<u32>) -> DiskLimits {
         DiskLimits { capacities: self.details.disks.clone(), max_percent }
+    }
+
+    /// Returns the facts that a change is checked against.
+    pub(crate) fn known<'k>(
+        &'k self,
+        judge: Option<&'k Judge<'k>>,
+        disks: Option<&'k DiskLimits>,
+    ) -> Known<'k> {
+        Known {
+            judge: judge.filter(|_| !self.brokers().is_empty()),
+            current: self.topics(),
+            coverage: self.coverage(),
+            has_implied_topics: false,
+            sizes: self.sizes(),
+            disks,
+            min_isr: self.min_isr,
+            version: self.kafka_version,
+            details: Some(&self.details),
+            published: self.published.as_ref(),
+        }
     }
 
     pub(crate) fn groups(&self) -> &[Group] {

@@ -9,13 +9,13 @@ use crate::{
     api::request::{
         broker_set::Failing,
         declared::Signature,
-        inputs::{half_from, ids_from_input, plan_from_input, positive},
+        inputs::{details_of_input, half_from, ids_from_input, plan_from_input, positive},
         what_if::what_if_from,
     },
     cluster::BrokerId,
     error::{Error, ErrorCode},
     formats::names_from,
-    state::Plan,
+    state::{PlacementDetails, Plan},
     value::{Field, Note, Object, Value},
 };
 
@@ -53,6 +53,12 @@ impl Options for Option<Plan> {
 impl Options for Plan {
     fn read(reading: &mut Reading<'_>) -> Result<Self, Error> {
         Option::read(reading)?.ok_or_else(|| reading.object.missing("plan", "a plan"))
+    }
+}
+
+impl Options for PlacementDetails {
+    fn read(reading: &mut Reading<'_>) -> Result<Self, Error> {
+        Ok(details_of_input(&reading.object.required("plan", "a plan")?)?.0)
     }
 }
 

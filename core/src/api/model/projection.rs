@@ -4,19 +4,23 @@ use alloc::{borrow::Cow, collections::BTreeSet, string::ToString as _, sync::Arc
 
 use super::cluster::ClusterModel;
 use crate::{
-    analysis::{default_min_isr, sizes_after},
+    analysis::{FindingCode, Proposal, Severity, default_min_isr, sizes_after},
     error::Error,
     formats::{check_rows, read_labels, rule_from},
     placement::{IsolationRule, IsolationRules},
     planning::recommend::result::RecommendedChoice,
-    state::{ClusterState, MIN_ISR, PlacementDetails, Plan, PlanEntry, Snapshot, TopicState},
-    value::{NoteCode, Top, Value},
+    state::{
+        ClusterState, Coverage, MIN_ISR, Part, PlacementDetails, Plan, PlanEntry, Snapshot, TopicState,
+        Unknown, ids_where, missing,
+    },
+    value::{Note, NoteCode, Top, Value},
 };
 
 impl ClusterModel<'_> {
     /// Returns the cluster as it is once a plan has completed. Partitions that only the plan names are added.
     ///
-    /// The plan's replicas are in sync and their leaders unknown. Their sizes and the free space move with them.
+    /// The plan's running replicas are in sync, and their leaders unknown. Their sizes and the free space move with them. If
+    /// the topics were unknown, they become a partial list. A change that has errors adds the note `CHANGE_REJECTED`.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` if the plan lists a broker twice for a partition.
@@ -31,13 +35,41 @@ impl ClusterModel<'_> {
     /// Returns the errors of [`after`](Self::after).
     pub fn after_with(&self, plan: &Plan, placed: &PlacementDetails) -> Result<ClusterModel<'static>, Error> {
         check_rows("plan", plan)?;
+        let (rows, mut model) = (plan.rows(), self.projected(plan, placed));
+        // Reports on the result show conflicting, ignored and broken rules themselves.
+        let checked =
+            self.review(Proposal { creates: true, ..Proposal::new(&rows, placed) }, None).unwrap_or_default();
+        let mut errors = checked.findings.iter().filter(|finding| finding.severity == Severity::Error);
+        if let Some(error) =
+            errors.find(|it| !matches!(it.code, FindingCode::IsolationBroken | FindingCode::RuleIgnored))
+        {
+            let message = format_args!(
+                "this cluster assumes a change with the error {}: {}",
+                error.code.name(),
+                error.message
+            );
+            model.other_notes.retain(|note| note.code != NoteCode::ChangeRejected);
+            model.other_notes.push(Note::new(NoteCode::ChangeRejected, message));
+        }
+        Ok(model)
+    }
+
+    /// Like [`after_with`](Self::after_with), for a change that has been checked.
+    pub(crate) fn projected(&self, plan: &Plan, placed: &PlacementDetails) -> ClusterModel<'static> {
+        if plan.entries.is_empty() && self.topics().is_none() {
+            return self.with_topics(None);
+        }
+        let stopped = ids_where(self.brokers(), |broker| broker.fenced);
+        let is_partial = matches!(self.coverage(), Coverage::Unknown | Coverage::Partial);
         let none = ClusterState::default();
         let (current, mut details) = (self.topics().unwrap_or(&none), Snapshot::clone(&self.details));
         let mut topics = current.after(plan);
         topics.add_missing(ClusterState::from_plan(plan));
         let planned: BTreeSet<_> = plan.entries.iter().map(PlanEntry::key).collect();
         let inherited = default_min_isr(self.topics(), self.min_isr).filter(|_| self.min_isr.is_none());
-        for TopicState { name, partitions, configs, .. } in &mut topics.topics {
+        for TopicState { name, partitions, configs, partial, .. } in &mut topics.topics {
+            // A plan may move only some partitions of a topic that was not listed.
+            *partial |= is_partial && !placed.is_creation && self.topic(name).is_none();
             if placed.is_creation && self.topic(name).is_none() {
                 let mut own = placed.of(name).configs.clone();
                 let inherited = inherited.filter(|_| own.iter().all(|(name, _)| name != MIN_ISR));
@@ -46,15 +78,20 @@ impl ClusterModel<'_> {
                 *configs = (!own.is_empty()).then_some(own);
             }
             for now in partitions.iter_mut().filter(|now| planned.contains(&(name.as_str(), now.partition))) {
-                now.isr = Some(now.replicas.clone());
+                now.isr = Some(missing(&now.replicas, &stopped));
             }
         }
         let mut model = self.with_topics(Some(Cow::Owned(topics)));
         model.sizes = self
             .read_sizes()
             .map(|sizes| Arc::new(sizes_after(current, plan, placed, sizes, &mut details.disks)));
+        if self.topics().is_none() {
+            let unknown = Unknown::topics_beside_plan();
+            model.notes.of(Part::Topics).push(Note::new(NoteCode::PartialView, &unknown.why));
+            details.unknown.push(unknown);
+        }
         (model.details, model.listing) = (Arc::new(details), None);
-        Ok(model.indexed())
+        model.indexed()
     }
 
     /// Returns the cluster with the pods, rule and exemptions of a choice of [`recommend`](Self::recommend). No replica
@@ -82,11 +119,11 @@ impl ClusterModel<'_> {
         Ok(model.with_rules(IsolationRules::new(vec![rule])?))
     }
 
-    /// Returns a small cluster on which Kafka's placer gives these topics the same replicas.
-    #[must_use]
-    pub fn for_placing<'n>(&self, names: impl IntoIterator<Item = &'n str>) -> ClusterModel<'static> {
-        let topics = names.into_iter().filter_map(|name| self.topic(name).cloned()).collect();
-        self.for_topics(ClusterState { topics })
+    /// Returns the cluster with the log directory of each replica, if a plan names any.
+    pub(crate) fn showing_directories(&self, plan: &Plan) -> ClusterModel<'_> {
+        let shown =
+            self.sizes().zip(self.topics()).and_then(|(sizes, current)| sizes.shown_for(plan, current));
+        self.with_topics(shown.map(Cow::Owned).or(self.topics().map(Cow::Borrowed)))
     }
 
     /// Returns the same brokers and rules with other topics, and without sizes or disks.

@@ -1,12 +1,12 @@
 //! The facts that a model lacks for a plan or a report.
 
-use alloc::vec::Vec;
+use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 
 use super::cluster::ClusterModel;
 use crate::{
-    analysis::{Finding, located, topics_of, unknowns},
-    state::{NO_SIZES, Part, Plan, Row, missing},
-    value::{Note, NoteCode},
+    analysis::{Finding, Topics, located, unknowns},
+    state::{Coverage, Fact, NO_SIZES, PROBE_TOPIC, Part, Row, ids_where, is_internal, missing},
+    value::{Note, NoteCode, brief},
 };
 
 /// The topics that a result depends on.
@@ -19,16 +19,61 @@ pub(crate) enum Needs {
 }
 
 impl ClusterModel<'_> {
-    /// Returns warnings about the missing facts on which the safety of a plan depends, or of any plan if it is `None`.
-    pub(crate) fn unknowns_of(&self, plan: Option<&[Row<'_>]>) -> Vec<Finding> {
-        let mut findings =
-            Vec::from_iter(unknowns::racks(self.brokers()).filter(|_| self.cluster.rack_aware));
-        if let Some(current) = self.topics() {
-            let sizes = self.sizes().unwrap_or(&NO_SIZES);
-            findings.extend(unknowns::storage(self.brokers(), current, sizes, &self.details.disks, plan));
-            findings.extend(unknowns::of_moves(current, self.min_isr, plan.unwrap_or_default()));
+    /// Warns if the sizes or the capacity of only some live brokers are known, for a result that compares all.
+    pub(crate) fn unknown_storage(&self) -> Option<Finding> {
+        let live = self.brokers().iter().filter(|broker| !broker.fenced).map(|broker| broker.id).collect();
+        unknowns::storage(&live, &[], self.topics()?, self.sizes().unwrap_or(&NO_SIZES), &self.details.disks)
+    }
+
+    /// Warns about the live brokers that lack a rack, or with `only_used` about those of them that share a partition.
+    pub(crate) fn unknown_racks(&self, only_used: bool) -> Vec<Finding> {
+        let brokers = self.brokers();
+        if !self.cluster.rack_aware || brokers.iter().all(|broker| broker.rack.name().is_none()) {
+            return Vec::new();
         }
-        findings
+        let ids = ids_where(brokers, |broker| !broker.fenced && broker.rack.name().is_none());
+        let ids = match self.topics() {
+            Some(current) if only_used && !ids.is_empty() => {
+                let lists =
+                    current.topics.iter().flat_map(|topic| &topic.partitions).map(|now| &now.replicas);
+                lists
+                    .filter(|list| list.len() > 1)
+                    .flatten()
+                    .copied()
+                    .filter(|id| ids.binary_search(id).is_ok())
+                    .collect()
+            }
+            _ => BTreeSet::from_iter(ids),
+        };
+        unknowns::racks(brokers, |broker| ids.contains(&broker.id))
+    }
+
+    /// Returns whether the topics are all that the cluster has.
+    pub(crate) fn coverage(&self) -> Coverage {
+        match self.scope.coverage(self.topics(), &self.details, &self.notes) {
+            Coverage::Unstated if self.sign_of_filter().is_some() => Coverage::Partial,
+            stated => stated,
+        }
+    }
+
+    /// Describes what shows that a listing was filtered, although its tool does not say so.
+    fn sign_of_filter(&self) -> Option<String> {
+        let topics = &self.topics()?.topics;
+        if let Some(topic) = topics.iter().find(|topic| !topic.shows_all_partitions()) {
+            return Some(format!("the listing has only some partitions of {}", topic.name));
+        }
+        let sizes = self.read_sizes()?;
+        let names: BTreeSet<&str> = topics.iter().map(|topic| topic.name.as_str()).collect();
+        // Beside a listing with internal topics, a topic on a single broker is more likely a stray.
+        let looks_whole = names.iter().any(|name| is_internal(name));
+        let (name, _) = sizes.topics().find(|(name, logs)| {
+            let mut brokers = logs.iter().map(|log| sizes.broker_of(log));
+            let first = brokers.next();
+            !names.contains(name)
+                && ![PROBE_TOPIC, "__cluster_metadata"].contains(name)
+                && (!looks_whole || brokers.any(|id| Some(id) != first))
+        })?;
+        Some(format!("the log directories hold topics that the listing lacks, such as {}", brief(name)))
     }
 
     /// Returns the topics that a call needs if it names none. Nobody chose those that came along with the brokers.
@@ -44,20 +89,38 @@ impl ClusterModel<'_> {
                 note.code = NoteCode::PartialView;
             }
         }
+        if needs == Needs::AllTopics
+            && self.scope.coverage(self.topics(), &self.details, &self.notes) == Coverage::Unstated
+            && let Some(sign) = self.sign_of_filter()
+        {
+            let message = format_args!(
+                "{sign}, so it looks filtered; list all topics, or use a snapshot, which also tells topics from strays"
+            );
+            notes.push(Note::new(NoteCode::PartialView, message));
+        }
         notes
     }
 
-    /// Returns the notes for the check of a plan. An unknown rule is left out if the plan cannot misplace a replica.
-    pub(crate) fn notes_on_plan(&self, plan: &Plan, parts: &[Part]) -> Vec<Note> {
+    /// Returns the notes for the check of a change, without those about facts that cannot affect it.
+    pub(crate) fn notes_on_change(&self, rows: &[Row<'_>], parts: &[Part]) -> Vec<Note> {
+        let details = &self.details;
+        let lacks_only_configs =
+            details.lacks(Fact::Configs) && details.has_all_topics() && !details.lacks(Fact::Brokers);
         let mut notes = self.notes_on(parts);
-        notes.retain(|note| note.code != NoteCode::RuleUnknown || !self.keeps_brokers(plan));
+        notes.retain(|note| match note.code {
+            NoteCode::RuleUnknown => !self.keeps_brokers(rows),
+            NoteCode::PartialView if lacks_only_configs => {
+                Topics::named_in(rows, self.topics()).values().any(|topic| topic.configs.is_none())
+            }
+            _ => true,
+        });
         notes
     }
 
-    /// Returns whether every partition of a plan is known to stay on the same set of brokers.
-    fn keeps_brokers(&self, plan: &Plan) -> bool {
-        let topics = self.topics().map(topics_of).unwrap_or_default();
-        plan.rows().iter().all(|row| {
+    /// Returns whether every partition is known to stay on the same set of brokers.
+    fn keeps_brokers(&self, rows: &[Row<'_>]) -> bool {
+        let topics = Topics::named_in(rows, self.topics());
+        rows.iter().all(|row| {
             let Some((_, now)) = located(&topics, row) else { return false };
             let target = now.target();
             missing(row.replicas, &target).is_empty() && missing(&target, row.replicas).is_empty()

@@ -1,27 +1,28 @@
 //! Places topics on a cluster whose rules and topics are known.
 
-use alloc::{borrow::Cow, collections::BTreeSet, format, vec::Vec};
+use alloc::vec::Vec;
 
 use super::{
     flat::FlatPlacement,
     place_options::{ADD_PARTITIONS, PLACE, PlaceOptions},
     placers::Placers,
-    prepared::{Asked, Prepared},
-    wanted::{NewTopic, growth, no_such_topic, partition_count},
+    prepared::{Asked, Prepared, needs_model},
+    wanted::{NewTopic, growth, partition_count},
 };
 use crate::{
-    analysis::{Controller, Creation, Finding, FindingCode, Judge, Ledger, Severity, check_creations},
-    api::{model::cluster::ClusterModel, request::place::partitions_in},
-    error::{Error, ErrorCode, count_of},
-    formats::{refused, topic_name},
+    analysis::{Ledger, Proposal, sizes_or_directories},
+    api::{model::cluster::ClusterModel, plan_checks::validate::Validation, request::place::partitions_in},
+    error::{Error, ErrorCode},
+    formats::{is_cluster, refused, topic_name},
     planning::place::{
         balanced::{Loaded, place_balanced},
+        report::PlacementCheck,
         request::{Partitions, PlaceRequest},
         result::Placement,
         run::place,
-        warning::{PlacementWarning, WarningKind},
+        warning::WarningKind,
     },
-    state::{ClusterState, Row, Sizes, SizesBuilder},
+    state::{ClusterState, NO_SIZES},
     value::Value,
 };
 
@@ -100,7 +101,11 @@ impl ClusterModel<'_> {
         // The selection may have left out the only pod that has a rule.
         placement.warnings.retain(|it| it.kind != WarningKind::PodsWithoutRule || self.rules().is_empty());
         placement.warnings.splice(..0, fitted.warnings);
-        self.check_placement(&mut placement, options)?;
+        placement.cluster_id.clone_from(&self.details.cluster_id);
+        placement.shows_check = true;
+        placement.max_disk_percent = options.max_disk_percent;
+        placement.allows_protected_growth = options.allow_protected_growth;
+        self.check_placement(&mut placement, options);
         Ok(placement)
     }
 
@@ -112,12 +117,14 @@ impl ClusterModel<'_> {
         placers: Placers,
     ) -> Result<Placement, Error> {
         let none = ClusterState::default();
-        let (current, sizes) = (self.topics().unwrap_or(&none), &*self.sizes_or_directories());
+        let (current, limits) = (self.topics().unwrap_or(&none), self.disk_limits(options.max_disk_percent));
+        let sizes = &*sizes_or_directories(self.sizes().unwrap_or(&NO_SIZES), &limits);
         let known: Vec<_> =
             topics.iter().map(|it| (self.topic(&it.request.name), partition_bytes(it))).collect();
         self.cluster.judged(|judge| {
-            let ledger = Ledger::new(current, sizes, &self.disk_limits(options.max_disk_percent));
-            let (rules, drained) = (&self.cluster.rules, self.drained());
+            let ledger = Ledger::new(current, sizes, &limits);
+            let rules = &self.cluster.rules;
+            let drained = self.published.as_ref().map_or(&[][..], |published| &published.drained);
             place_balanced(
                 request,
                 &known,
@@ -128,87 +135,32 @@ impl ClusterModel<'_> {
         })
     }
 
-    /// Returns the sizes, or else the directories whose capacity and free space are known.
-    fn sizes_or_directories(&self) -> Cow<'_, Sizes> {
-        self.read_sizes().map_or_else(
-            || {
-                let mut builder = SizesBuilder::default();
-                for disk in &self.details.disks {
-                    builder.add_dir(disk.broker, &disk.log_dir, None);
-                }
-                Cow::Owned(builder.finish())
-            },
-            Cow::Borrowed,
-        )
-    }
-
-    fn drained(&self) -> &[i32] {
-        self.published.as_ref().map_or(&[], |published| &published.drained)
-    }
-
-    /// Adds warnings about what Kafka would reject, and about full disks, drained brokers and lost racks.
-    fn check_placement(&self, placement: &mut Placement, options: &PlaceOptions) -> Result<(), Error> {
-        let is_chosen = options.balance || !options.selection().is_all();
+    /// Checks a placement now, unless it has itself all that is known and can be checked on demand.
+    fn check_placement(&self, placement: &mut Placement, options: &PlaceOptions) {
         let details = placement.details();
-        if self.topics().is_none()
-            && self.sizes().is_none()
-            && self.min_isr.is_none()
-            && !is_chosen
-            && details.configs().next().is_none()
-        {
-            return Ok(());
+        let has_more_facts = self.topics().is_some()
+            || self.sizes().is_some()
+            || !self.details.disks.is_empty()
+            || self.min_isr.is_some()
+            || self.published.is_some()
+            || !self.details.unknown.is_empty()
+            || !placement.notes.is_empty();
+        let has_options = options.balance
+            || options.allow_protected_growth
+            || !options.selection().is_all()
+            || details.configs().next().is_some();
+        if !has_more_facts && !has_options {
+            return;
         }
-        // What moves have yet to copy takes a pass over all partitions, which only `balance` makes anyway.
-        let moving = self.topics().filter(|_| options.balance);
-        let (none, sizes) = (ClusterState::default(), &*self.sizes_or_directories());
-        let mut ledger =
-            Ledger::new(moving.unwrap_or(&none), sizes, &self.disk_limits(options.max_disk_percent));
-        let rows = placement.rows();
-        let creations = rows.chunk_by(|left, right| left.topic == right.topic).filter_map(|rows| {
-            let first = rows.first()?;
-            let existing = self.topic(first.topic);
-            // The note `TOPIC_EXISTS` covers partitions that exist.
-            let exists = existing
-                .and_then(|it| it.partitions.last())
-                .is_some_and(|it| it.partition >= first.partition);
-            (!exists).then(|| Creation { rows, existing, details: details.of(first.topic) })
-        });
-        let creations: Vec<Creation<'_>> = creations.collect();
-        let mut warnings = self.cluster.judged(|judge| {
-            let findings =
-                check_creations(&creations, self.controller(Some(judge)), &mut ledger, &mut Vec::new());
-            // Each placer reports the stopped brokers that it uses.
-            let is_new =
-                |it: &&Finding| it.code != FindingCode::UnavailableBroker || it.severity == Severity::Error;
-            let warnings = findings.iter().filter(is_new).filter_map(PlacementWarning::of_finding);
-            Ok(warnings.chain(is_chosen.then(|| narrow(judge, &rows)).flatten()).collect::<Vec<_>>())
-        })?;
-        let used: BTreeSet<i32> = rows
-            .iter()
-            .flat_map(|row| row.replicas)
-            .copied()
-            .filter(|id| self.drained().contains(id))
-            .collect();
-        warnings.extend(PlacementWarning::about_brokers(
-            WarningKind::UnavailableBrokersListed,
-            used.into_iter().collect(),
-            "drained, but assigned replicas",
-        ));
-        placement.warnings.append(&mut warnings);
-        placement
-            .balance
-            .iter_mut()
-            .filter(|_| self.read_sizes().is_some())
-            .for_each(|balance| balance.disks = ledger.rows());
-        Ok(())
-    }
-
-    /// Returns what the checks of a creation need to know.
-    pub(crate) fn controller<'c>(&'c self, judge: Option<&'c Judge<'c>>) -> Controller<'c> {
-        let version = self.known_version().map(|_| self.kafka_version());
-        let has_all_topics =
-            self.topics().is_some() && !self.scope.has_implied_topics && self.notes.topic_filter().is_none();
-        Controller { judge, current: self.topics(), has_all_topics, min_isr: self.min_isr, version }
+        match self.review(Proposal::new(&placement.rows(), &details), options.max_disk_percent) {
+            Ok(Validation { findings, not_checked, disks, .. }) => {
+                placement.set_check(PlacementCheck { findings, not_checked });
+                if let Some(balance) = &mut placement.balance {
+                    balance.disks = disks;
+                }
+            }
+            Err(error) => placement.set_check(PlacementCheck::of_conflict(&error)),
+        }
     }
 
     /// Places more partitions of an existing topic, with its replication factor. The topics of `options` are ignored.
@@ -233,7 +185,7 @@ impl ClusterModel<'_> {
         options: &PlaceOptions,
     ) -> Result<PlaceOptions, Error> {
         self.current()?;
-        let state = self.topic(topic).ok_or_else(|| no_such_topic("topic", topic))?;
+        let state = self.topic(topic).ok_or_else(|| self.no_such_topic("topic", topic))?;
         Ok(options.clone().desired([]).topics([growth(state, partitions, partition_count(state)?)]))
     }
 
@@ -254,7 +206,14 @@ impl ClusterModel<'_> {
         if name != "addPartitions" {
             return match self.read_placement(&PLACE, request)? {
                 Asked::Plain(request) => place(&request),
-                Asked::OnCluster(asked) => asked.0.place_using(&asked.1, placers),
+                Asked::OnCluster(asked) => {
+                    let (model, options) = &*asked;
+                    let has_state =
+                        model.sizes().is_some() || model.topics().is_some_and(|it| !it.topics.is_empty());
+                    let has_cluster = self.has_brokers || request.at("brokers").is_some_and(is_cluster);
+                    let shows_check = has_cluster || has_state || needs_model(request);
+                    Ok(Placement { shows_check, ..model.place_using(options, placers)? })
+                }
             };
         }
         let (model, options) = self.read_options(&ADD_PARTITIONS, request)?;
@@ -280,18 +239,4 @@ fn partition_bytes(topic: &NewTopic) -> Option<u64> {
         Partitions::Total(total) => total,
     };
     Some(topic.expected_bytes?.div_ceil(total.max(1).unsigned_abs().into()))
-}
-
-/// Warns about partitions that would span more racks if all brokers could be used.
-fn narrow(judge: &Judge<'_>, rows: &[Row<'_>]) -> Option<PlacementWarning> {
-    let is_narrow = |row: &&Row<'_>| {
-        let set = judge.set_for(row.topic, row.partition).unwrap_or(0);
-        judge.narrow(set, row.replicas).or_else(|| judge.crowded(set, row.replicas)).is_some()
-    };
-    let count = rows.iter().filter(is_narrow).count();
-    let message = format!(
-        "the brokers that are excluded, stopping or cordoned leave too few racks for {}, so replicas share a rack",
-        count_of("partition", count)
-    );
-    (count > 0).then(|| PlacementWarning::new(WarningKind::RacksNarrow, message))
 }

@@ -59,6 +59,8 @@ options! {
         default_partitions: Option<u32> = COUNT,
         /// The replication factor of a new topic that gives none.
         default_replication_factor: Option<u32> = FACTOR,
+        /// Whether to allow the growth of a topic whose partition count Kafka, podstripe or a shared service depends on.
+        allow_protected_growth: bool = FLAG,
     } and {
         /// The topics, which are placed in order from one random stream. One that exists and has a total count grows.
         pub topics: Vec<TopicRequest>,
@@ -144,10 +146,10 @@ pub(crate) const PLACE: Signature = Signature {
     required: &["brokers", "topics"],
 };
 
-/// It has no defaults for new topics.
+/// It has all options but the two defaults for new topics.
 pub(crate) const ADD_PARTITIONS: Signature = Signature {
     what: "an addPartitions request",
-    groups: &[GROWTH, between(0, 12), parts::RULES, parts::RACK_AWARE],
+    groups: &[GROWTH, between(0, 12), parts::RULES, parts::RACK_AWARE, between(14, 15)],
     required: &["topic"],
 };
 

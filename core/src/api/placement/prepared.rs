@@ -9,7 +9,7 @@ use super::{
 };
 use crate::{
     api::{
-        model::cluster::ClusterModel,
+        model::{cluster::ClusterModel, unknowns::Needs},
         request::{
             declared::Signature,
             object::missing,
@@ -141,10 +141,13 @@ impl ClusterModel<'_> {
     /// Returns the notes about the inputs that bear on a placement.
     fn notes_for(&self, options: &PlaceOptions) -> Vec<Note> {
         let uses_topics = options.balance || options.is_desired_state();
-        let mut notes = self.notes_on(if uses_topics { &[Part::Topics, Part::LogDirs] } else { &[] });
+        let mut notes = self.notes_needing(
+            if uses_topics { Needs::AllTopics } else { Needs::ChosenTopics },
+            if uses_topics { &[Part::Topics, Part::LogDirs] } else { &[] },
+        );
         notes.retain(|note| match note.code {
-            NoteCode::RuleReplaced | NoteCode::RuleUnknown => true,
-            NoteCode::PartialView | NoteCode::BrokerErrors | NoteCode::TopicsFiltered => uses_topics,
+            NoteCode::ChangeRejected | NoteCode::RuleReplaced | NoteCode::RuleUnknown => true,
+            NoteCode::PartialView | NoteCode::BrokerErrors => uses_topics,
             _ => false,
         });
         notes.extend_from_slice(&options.file_notes);
@@ -215,7 +218,7 @@ impl Prepared {
 }
 
 /// Returns whether a request has something that `podstripe/place` rejects.
-fn needs_model(request: &Value) -> bool {
+pub(super) fn needs_model(request: &Value) -> bool {
     let has = |value: &Value, names: &[&str]| {
         names.iter().any(|name| value.at(name).is_some_and(|it| !it.is_null()))
     };

@@ -5,6 +5,7 @@ use alloc::{format, string::String, vec::Vec};
 use crate::{
     api::{
         model::cluster::ClusterModel,
+        plan_checks::validate::exists_note,
         request::place::{TOPIC_FIELDS, factor_in, partitions_in},
     },
     error::{Error, ErrorCode, listed, plural},
@@ -16,8 +17,8 @@ use crate::{
         warning::{PlacementWarning, WarningKind},
     },
     spelling::Name,
-    state::{DesiredTopic, TopicConfigs, TopicState},
-    value::{Field, Note, NoteCode, Value, quoted},
+    state::{Coverage, DesiredTopic, TopicConfigs, TopicState},
+    value::{Field, Note, Value, quoted},
 };
 
 /// A topic of a call.
@@ -99,7 +100,7 @@ impl ClusterModel<'_> {
         let replication_factor = match known {
             _ if object.has("replicationFactor")? => factor_in(&object)?,
             None if grows && self.topics().is_some() => {
-                return Err(no_such_topic(&format!("{}.name", field.path()), name));
+                return Err(self.no_such_topic(&format!("{}.name", field.path()), name));
             }
             known => known.map_or_else(|| factor_in(&object), Ok)?,
         };
@@ -145,15 +146,26 @@ impl ClusterModel<'_> {
         fitted.warnings = fitted.comparison.warnings();
         if !absent.is_empty() {
             let message = format!(
-                "topic{} {}: not in the cluster, so this creates a topic instead of adding partitions; check the name",
+                "topic{} {}: not in the {}, so this creates a topic instead of adding partitions; check the name",
                 plural(absent.len()),
-                listed(&absent)
+                listed(&absent),
+                if self.coverage() == Coverage::Partial { "input, which is incomplete" } else { "cluster" }
             );
             fitted
                 .warnings
                 .push(PlacementWarning::new(WarningKind::TopicMissing, message).with_topics(absent));
         }
         Ok(fitted)
+    }
+
+    pub(super) fn no_such_topic(&self, field: &str, topic: &str) -> Error {
+        let name = quoted(topic);
+        let what = if self.coverage() == Coverage::Partial {
+            format!("the input is incomplete, and does not show topic {name}; use a snapshot with all topics")
+        } else {
+            format!("the cluster has no topic {name}; create it with place")
+        };
+        refused(field, ErrorCode::UnknownTopicOrPartition, what, &name)
     }
 
     /// Returns the partitions that a topic lacks.
@@ -200,26 +212,9 @@ fn factor_of(topic: &TopicState) -> i16 {
     i16::try_from(topic.partitions.first().map_or(0, |first| first.target().len())).unwrap_or(i16::MAX)
 }
 
-pub(super) fn no_such_topic(field: &str, topic: &str) -> Error {
-    let what = format_args!("the cluster has no topic {}; create it with place", quoted(topic));
-    refused(field, ErrorCode::UnknownTopicOrPartition, what, &quoted(topic))
-}
-
 pub(super) fn partition_count(topic: &TopicState) -> Result<i32, Error> {
     topic.known_partition_count().ok_or_else(|| {
         let what = format_args!("only some partitions of topic {} are listed, so its partition count is unknown; load a complete listing", topic.name);
         refused("current", ErrorCode::InvalidRequest, what, &topic.name)
     })
-}
-
-/// Returns the note about topics in which a placement names partitions that exist.
-pub(crate) fn exists_note<'t>(topics: impl IntoIterator<Item = &'t str>) -> Option<Note> {
-    let topics = Vec::from_iter(topics);
-    let message = format_args!(
-        "topic{} {}: already in the cluster, so creation fails, and executing this placement as a plan moves existing \
-         data; to add partitions, give the total number of partitions",
-        plural(topics.len()),
-        listed(&topics)
-    );
-    (!topics.is_empty()).then(|| Note::new(NoteCode::TopicExists, message))
 }

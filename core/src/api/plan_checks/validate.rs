@@ -1,26 +1,25 @@
 //! `validate`: a plan against a cluster, its rules and the topics as they stand.
 
-use alloc::vec::Vec;
+use alloc::{collections::BTreeSet, sync::Arc, vec::Vec};
 use serde::Serialize;
 
 use crate::{
     analysis::{
-        BrokerDisk, BrokerLoad, Cause, Counts, Creation, DiskLimits, Finding, FindingCode, InputFindings,
-        Judge, KafkaVersion, Ledger, NotChecked, PlanOptions, Review, Verdict,
+        BrokerDisk, BrokerLoad, Cause, Counts, DiskLimits, DiskUse, Finding, InputFindings, KafkaVersion,
+        Known, NotChecked, Proposal, Review, Topics, Verdict, located,
     },
     api::{
         model::{
             cluster::ClusterModel,
             options::{DISK_PERCENT, FLAG, Options, Reading, options},
         },
-        placement::wanted::exists_note,
         request::{adapter::adapter, declared::Signature, inputs::details_of_input, parts},
     },
-    error::Error,
+    error::{Error, listed, plural},
     formats::{Format, notes_of_result, nothing, read_document},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, LogDirs, Part, PlacementDetails, Plan, Row, TopicState, sort_rows},
+    state::{ClusterState, LogDirs, Part, PlacementDetails, Plan, Scope, Snapshot},
     value::{Note, NoteCode, Value},
 };
 
@@ -52,7 +51,10 @@ struct Detailed(Plan, PlacementDetails);
 impl Options for Detailed {
     fn read(reading: &mut Reading<'_>) -> Result<Self, Error> {
         let (details, is_empty) = details_of_input(&reading.object.required("plan", "a plan")?)?;
-        Ok(Self(if is_empty { Plan::default() } else { Plan::read(reading)? }, details))
+        let plan = if is_empty { Plan::default() } else { Plan::read(reading)? };
+        // The check is about this cluster's topics, and not about those that the placer saw.
+        reading.notes.retain(|note| !details.is_creation || note.code != NoteCode::PartialView);
+        Ok(Self(plan, details))
     }
 }
 
@@ -97,107 +99,44 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns `INVALID_REQUEST` for an empty plan; `CONFLICTING_POD_RULES`.
     pub fn validate(&self, plan: &Plan, options: &ValidateOptions) -> Result<Validation, Error> {
-        let creates = options.creates.unwrap_or(options.details.is_creation);
-        if plan.entries.is_empty() && creates && options.details.is_creation {
-            return Ok(Validation { notes: self.notes_on(&PARTS), ..Validation::default() });
+        let (rows, details) = (plan.rows(), &options.details);
+        let creates = options.creates.unwrap_or(details.is_creation);
+        if rows.is_empty() && !(creates && details.is_creation) {
+            return Err(nothing("plan", "partition"));
         }
-        // Topics that only came along with the brokers may be filtered or old, and the caller has not asked for their
-        // checks. What they do not show is therefore not checked, and does not fail the plan.
-        let is_implied = self.scope.has_implied_topics;
-        let mut rows = plan.rows();
-        let mut unknowns = self.unknowns_of(Some(&rows));
-        let skips_min_isr =
-            is_implied && unknowns.extract_if(.., |it| it.code == FindingCode::MinIsrUnknown).count() > 0;
-        // A topic that they do show may grow, but without a gap.
-        rows.retain(|row| creates || is_implied && self.topic(row.topic).is_some());
-        sort_rows(&mut rows);
-        let (creations, existing) = self.creations_in(&rows, &options.details);
-        let mut validation = self.review(plan, unknowns, |review, judge| {
-            if is_implied {
-                review.allow_unlisted();
-            }
-            if skips_min_isr {
-                review.not_checked.push(NotChecked::MIN_ISR);
-            }
-            let known = self.topics().zip(self.sizes());
-            let limits = self.disk_limits(options.max_disk_percent);
-            let mut ledger =
-                known.map(|(current, sizes)| Ledger::new(current, sizes, &limits)).unwrap_or_default();
-            review.check_creations(&creations, self.controller(judge), &mut ledger);
-            match known {
-                Some((current, sizes)) => review.check_disks(&plan.rows(), current, sizes, ledger),
-                None => review.not_checked.push(NotChecked::DISKS),
-            }
-            Ok(())
-        })?;
+        let change = Proposal { creates, ..Proposal::new(&rows, details) };
+        let mut validation = self.showing_directories(plan).review(change, options.max_disk_percent)?;
+        validation.load = BrokerLoad::of_plan(plan, &self.cluster.cluster);
         if creates {
-            validation.notes.extend(exists_note(existing));
+            let topics = Topics::named_in(&rows, self.topics());
+            let moved = rows
+                .iter()
+                .filter(|row| located(&topics, row).is_some_and(|(_, now)| now.replicas != row.replicas));
+            validation.notes.extend(exists_note(moved.map(|row| row.topic).collect::<BTreeSet<_>>()));
         }
         Ok(validation)
     }
 
-    /// Returns the new partitions among sorted rows, and the topics in which they would move a partition that exists.
-    pub(crate) fn creations_in<'p>(
-        &'p self,
-        rows: &'p [Row<'p>],
-        details: &'p PlacementDetails,
-    ) -> (Vec<Creation<'p>>, Vec<&'p str>) {
-        let (mut creations, mut moved) = (Vec::new(), Vec::new());
-        for rows in rows.chunk_by(|left, right| left.topic == right.topic) {
-            let Some(Row { topic, .. }) = rows.first() else { continue };
-            let existing = self.topic(topic);
-            // Nothing can be added to a topic of unknown length.
-            let count = existing.map_or(Some(0), TopicState::known_partition_count);
-            let (old, new) =
-                rows.split_at(rows.partition_point(|row| count.is_none_or(|count| row.partition < count)));
-            let differs = |row: &Row<'_>| {
-                let partitions = existing.map_or(&[][..], |state| &state.partitions);
-                let at = partitions.binary_search_by_key(&row.partition, |now| now.partition);
-                at.ok().and_then(|at| partitions.get(at)).is_none_or(|now| now.replicas != row.replicas)
-            };
-            let is_taken = old.iter().any(differs);
-            moved.extend(is_taken.then_some(*topic));
-            let rows = if is_taken && details.is_creation && count.is_some() { rows } else { new };
-            creations.extend((!rows.is_empty()).then(|| Creation {
-                rows,
-                existing,
-                details: details.of(topic),
-            }));
-        }
-        (creations, moved)
-    }
-
-    /// Checks a plan, adds the warnings about `unknowns`, and leaves its disks to `check_disks`.
+    /// Checks a change against everything that is known. The result has no `load`.
     pub(crate) fn review(
         &self,
-        plan: &Plan,
-        unknowns: Vec<Finding>,
-        check_disks: impl FnOnce(&mut Review, Option<&Judge<'_>>) -> Result<(), Error>,
+        change: Proposal<'_>,
+        max_disk_percent: Option<u32>,
     ) -> Result<Validation, Error> {
-        let rows = plan.rows();
-        if rows.is_empty() {
-            return Err(nothing("plan", "partition"));
-        }
-        let options = PlanOptions { min_isr: self.min_isr, kafka_version: self.kafka_version() };
-        let shown =
-            self.sizes().zip(self.topics()).and_then(|(sizes, current)| sizes.shown_for(plan, current));
-        let check = |judge: Option<&Judge<'_>>| {
-            let mut review = Review::new(&rows, judge, shown.as_ref().or(self.topics()), options)?;
-            check_disks(&mut review, judge)?;
-            Ok((review.causes(judge), review))
-        };
-        let (mut causes, Review { mut findings, not_checked, disks }) = if self.brokers().is_empty() {
-            check(None)?
-        } else {
-            self.cluster.judged(|judge| check(Some(judge)))?
-        };
-        let (brokers, mut notes) = (&self.cluster.cluster, self.notes_on_plan(plan, &PARTS));
-        let (verdict, counts) = InputFindings::take(&mut notes, brokers)
-            .with(unknowns)
+        let mut notes = self.notes_on_change(change.rows, &PARTS);
+        let limits = self.disk_limits(max_disk_percent);
+        // Batches need the topics, so their caller has asked for those checks.
+        let has_implied_topics =
+            self.scope.has_implied_topics && !matches!(change.disks, DiskUse::AfterBatches(_));
+        let (mut causes, Review { mut findings, not_checked, disks }) = self.cluster.judged(|judge| {
+            let known = Known { has_implied_topics, ..self.known(Some(judge), Some(&limits)) };
+            let mut review = Review::of(change, &known)?;
+            Ok((review.causes(known.judge), review))
+        })?;
+        let (verdict, counts) = InputFindings::take(&mut notes, &self.cluster.cluster)
             .explained_in(&mut causes)
             .add_to(&mut findings);
-        let load = BrokerLoad::of_plan(plan, brokers);
-        Ok(Validation { verdict, counts, findings, causes, load, not_checked, notes, disks })
+        Ok(Validation { verdict, counts, findings, causes, load: Vec::new(), not_checked, notes, disks })
     }
 }
 
@@ -233,8 +172,10 @@ adapter! {
         pub creates: bool = false => options.creates == Some(true),
         /// The details of the placement that the plan comes from.
         pub details: PlacementDetails = PlacementDetails::NONE => options.details,
-        /// Whether the topics only came along with the brokers.
-        has_implied_topics: bool = false => model.scope.has_implied_topics,
+        /// What the inputs could show, if the request was read from them.
+        scope: Option<Scope> = None => Some(model.scope),
+        /// Their cluster id, quorum and unknown facts.
+        cluster_details: Option<Arc<Snapshot>> = None => Some(model.details.clone()),
     }
 
     /// Creates a request to check a plan on its own.
@@ -293,7 +234,10 @@ pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
         details: request.details.clone(),
     };
     let mut model = request.facts().model();
-    model.scope.has_implied_topics = request.has_implied_topics;
+    if let Some((scope, details)) = request.scope.zip(request.cluster_details.as_deref()) {
+        model.scope = Scope { explicit_sizes: None, ..scope };
+        model.details = Arc::new(Snapshot { disks: request.disks.capacities.clone(), ..details.clone() });
+    }
     model.validate(&request.plan, &options)
 }
 
@@ -310,4 +254,16 @@ fn has_text_before_json(plan: &Value) -> bool {
                 && !notes_of_result(parsed, &[NoteCode::LinesSkipped]).is_empty()
         }
     }
+}
+
+/// Returns the note about topics in which a placement names partitions that exist.
+pub(crate) fn exists_note<'t>(topics: impl IntoIterator<Item = &'t str>) -> Option<Note> {
+    let topics = Vec::from_iter(topics);
+    let message = format_args!(
+        "topic{} {}: already in the cluster, so creation fails, and executing this placement as a plan moves existing \
+         data; to add partitions, give the total number of partitions",
+        plural(topics.len()),
+        listed(&topics)
+    );
+    (!topics.is_empty()).then(|| Note::new(NoteCode::TopicExists, message))
 }

@@ -5,7 +5,7 @@ use core::num::NonZeroU64;
 use serde::Serialize;
 
 use crate::{
-    analysis::{BrokerDisk, Cause, Counts, Finding, NotChecked, Verdict},
+    analysis::{BrokerDisk, Cause, Counts, DiskUse, Finding, NotChecked, Proposal, Verdict},
     api::{
         ValidateRequest, Validation,
         model::{
@@ -16,9 +16,10 @@ use crate::{
         request::{adapter::Facts, declared::Signature, parts},
     },
     error::Error,
+    formats::nothing,
     reassign::{Batch, BatchLimits, Splitter, Turn, execution_notes},
     setter::setter,
-    state::{ClusterState, LogDirs, NO_SIZES, Plan},
+    state::{ClusterState, LogDirs, NO_SIZES, PlacementDetails, Plan},
     value::{Note, Value},
 };
 
@@ -73,32 +74,47 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns the errors of [`validate`](Self::validate), and `UNKNOWN_TOPIC_OR_PARTITION`.
     pub fn batches(&self, plan: &Plan, options: &BatchesOptions) -> Result<Batches, Error> {
-        self.split(plan, options.limits(self)?, options.max_disk_percent)
+        self.batches_with(plan, &PlacementDetails::NONE, options)
+    }
+
+    /// Like [`batches`](Self::batches), with the details of a saved plan.
+    pub(crate) fn batches_with(
+        &self,
+        plan: &Plan,
+        details: &PlacementDetails,
+        options: &BatchesOptions,
+    ) -> Result<Batches, Error> {
+        self.split(plan, details, options.limits(self)?, options.max_disk_percent)
     }
 
     fn split(
         &self,
         plan: &Plan,
+        details: &PlacementDetails,
         limits: BatchLimits,
         max_disk_percent: Option<u32>,
     ) -> Result<Batches, Error> {
-        let (mut batches, mut more, none) = (Vec::new(), Vec::new(), ClusterState::default());
-        let found = self.review(plan, self.unknowns_of(Some(&plan.rows())), |review, judge| {
+        let (rows, none) = (plan.rows(), ClusterState::default());
+        if rows.is_empty() {
+            return Err(nothing("plan", "partition"));
+        }
+        let (batches, more, ledger) = self.cluster.judged(|judge| {
+            let judge = (!self.brokers().is_empty()).then_some(judge);
             let (current, sizes) = (self.topics().unwrap_or(&none), self.sizes().unwrap_or(&NO_SIZES));
             let disks = &self.disk_limits(max_disk_percent);
             let splitter = Splitter { current, plan, sizes, disks, limits, judge, min_isr: self.min_isr };
-            let ledger;
-            (batches, more, ledger) = splitter.split(&|entry| {
+            let (batches, mut more, ledger) = splitter.split(&|entry| {
                 judge.is_some_and(|judge| {
                     judge.set_for(&entry.topic, entry.partition).is_ok_and(|set| judge.confines(set))
                 })
             })?;
-            review.add_disks(&ledger, true);
             if let Some(judge) = judge {
                 more.extend(execution_notes(judge, batches.iter().map(|batch| &batch.rollback)));
             }
-            Ok(())
+            Ok((batches, more, ledger))
         })?;
+        let change = Proposal { rows: &rows, details, creates: false, disks: DiskUse::AfterBatches(ledger) };
+        let found = self.showing_directories(plan).review(change, max_disk_percent)?;
         let Validation { verdict, counts, findings, causes, not_checked, notes, disks, .. } = found;
         Ok(Batches {
             verdict,
@@ -191,5 +207,5 @@ pub fn batches(request: &BatchesRequest) -> Result<Batches, Error> {
     let BatchesRequest { checked, log_dirs, limits } = request;
     let model =
         Facts { log_dirs: log_dirs.as_ref().or(checked.log_dirs.as_ref()), ..checked.facts() }.model();
-    model.split(&checked.plan, *limits, checked.disks.max_percent)
+    model.split(&checked.plan, &checked.details, *limits, checked.disks.max_percent)
 }

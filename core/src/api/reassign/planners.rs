@@ -4,7 +4,7 @@ use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 use core::num::NonZeroU16;
 
 use crate::{
-    analysis::{InputFindings, Judge, failed_directories},
+    analysis::{FindingCode, InputFindings, Judge, NotChecked, failed_directories},
     api::{
         model::{
             cluster::ClusterModel,
@@ -23,7 +23,7 @@ use crate::{
     planning::place::checks::check_racks,
     reassign::{self, Goal, Limits, PlanInput, Reassigned},
     spelling::Name,
-    state::{NO_SIZES, Part, takes_replicas},
+    state::{Coverage, NO_SIZES, Part, takes_replicas},
     value::{Value, quoted},
 };
 
@@ -306,6 +306,7 @@ impl ClusterModel<'_> {
             min_isr: self.min_isr,
             demote,
             rebalances: *rebalances,
+            known: self.known(None, None),
             ..PlanInput::new(current, goal, limits, self.sizes().unwrap_or(&NO_SIZES), &disks)
         };
         let mut planned = cluster.judged(|judge| {
@@ -318,9 +319,21 @@ impl ClusterModel<'_> {
             _ => self.default_needs(),
         };
         planned.notes.splice(..0, self.notes_needing(needs, &PARTS));
+        let may_omit_topics = match self.coverage() {
+            Coverage::Unstated => needs == Needs::AllTopics,
+            coverage => coverage == Coverage::Partial && limits.topics.is_none(),
+        };
+        planned.not_checked.extend(may_omit_topics.then_some(NotChecked::OTHER_TOPICS));
+        // These goals compare all brokers, so even an empty plan depends on their sizes.
+        let compares = *rebalances || matches!(goal, Goal::Fill(_));
+        let storage = if compares { self.unknown_storage() } else { None };
+        if storage.is_some() {
+            planned.findings.retain(|finding| finding.code != FindingCode::SizesUnknown);
+            planned.causes.retain(|cause| cause.code != FindingCode::SizesUnknown);
+        }
         (planned.verdict, planned.counts) = InputFindings::take(&mut planned.notes, &cluster.cluster)
             .with(failed_directories(self.sizes()).filter(|_| *goal == Goal::Fix))
-            .with(self.unknowns_of(Some(&planned.plan.rows())))
+            .with(storage)
             .explained_in(&mut planned.causes)
             .add_to(&mut planned.findings);
         Ok(planned)

@@ -125,7 +125,8 @@ impl ClusterModel<'_> {
         found.not_checked = lacks.into_iter().filter(|(lacks, _)| *lacks).map(|(_, check)| check).collect();
         found.notes = self.notes_needing(self.default_needs(), &[Part::Topics, Part::Brokers, Part::LogDirs]);
         (found.verdict, found.counts) = InputFindings::take(&mut found.notes, &ruled.cluster)
-            .with(self.unknowns_of(None))
+            .with(self.unknown_racks(false))
+            .with(self.unknown_storage())
             .with(
                 self.details
                     .quorum

@@ -32,7 +32,7 @@ use crate::{
         },
     },
     reassign::{PartitionMove, Reassigned},
-    state::{ClusterState, NO_SIZES, Sizes},
+    state::{ClusterState, NO_SIZES, PlacementDetails, Sizes},
     value::Decimal,
 };
 
@@ -125,7 +125,7 @@ impl ClusterModel<'_> {
         let mut audit = self.for_topics(self.current()?.after(&planned.plan)).inspect(&options)?;
         let is_skewed = audit.causes.iter().any(|cause| [LeaderSkew, ReplicaSkew].contains(&cause.code));
         if is_skewed || CurrentUse::new(&self.disk_limits(limit)).may_fill_up(&planned.disks) {
-            audit = self.after(&planned.plan)?.inspect(&options)?;
+            audit = self.projected(&planned.plan, &PlacementDetails::NONE).inspect(&options)?;
         }
         findings.retain(|finding| !codes.contains(&finding.code));
         for cause in audit.causes.into_iter().filter(|cause| codes.contains(&cause.code)) {

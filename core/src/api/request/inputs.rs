@@ -9,10 +9,10 @@ use crate::{
     analysis::KafkaVersion,
     cluster::BrokerId,
     error::{Error, ErrorCode},
-    execute::RuleLog,
+    execute::{RuleLog, SavedPlan},
     formats::{
-        Half, Hints, Note, SAVED_PLAN, details_from, own_json, parse_broker_list, parse_topics_to_move,
-        part_of_result, plan_from, read_input, reject_empty, topic_name, topics_to_move_from,
+        Half, Hints, Note, SAVED_PLAN, own_json, parse_broker_list, parse_topics_to_move, part_of_result,
+        placement_details_from, plan_from, read_input, reject_empty, topic_name, topics_to_move_from,
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
     state::{ClusterFacts, ClusterState, Part, PlacementDetails, Plan, Row},
@@ -126,9 +126,17 @@ pub(crate) fn plan_or_nothing(
 /// Reads the details of a placement or saved plan, and returns whether it is one that has nothing to create.
 pub(crate) fn details_of_input(field: &Field<'_>) -> Result<(PlacementDetails, bool), Error> {
     let read = |field: &Field<'_>| {
-        let details = details_from(field)?;
+        let details = match field.value().at(SAVED_PLAN) {
+            Some(_) => SavedPlan::read_saved(field, false)?.details(),
+            None => placement_details_from(field)?,
+        };
         let rows = field.value().at("partitions").or(field.value().at("topics"));
-        let is_empty = details.is_creation && matches!(rows, Some(Value::List(rows)) if rows.is_empty());
+        let has_no_replicas = |row: &Value| match row.at("replicas") {
+            Some(Value::List(ids)) => ids.is_empty(),
+            _ => row.at("error").is_some_and(|error| !error.is_null()),
+        };
+        let is_empty = details.is_creation
+            && matches!(rows, Some(Value::List(rows)) if rows.iter().all(has_no_replicas));
         Ok((details, is_empty))
     };
     match field.value() {

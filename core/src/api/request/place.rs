@@ -28,13 +28,14 @@ const OPTIONS: [&str; 9] = [
 ];
 
 /// The options, and the fields of a topic, that only the full library supports.
-pub(crate) const FULL_OPTIONS: [&str; 6] = [
+pub(crate) const FULL_OPTIONS: [&str; 7] = [
     "balance",
     "brokerIds",
     "excludeBrokers",
     "maxDiskPercent",
     "defaultPartitions",
     "defaultReplicationFactor",
+    "allowProtectedGrowth",
 ];
 pub(crate) const FULL_TOPIC_FIELDS: [&str; 2] = ["configs", "expectedBytes"];
 

@@ -19,22 +19,57 @@ use crate::{
         placement::placers::{Placers, omit_stopped_in_unknown_racks},
     },
     error::Error,
+    formats::{Hints, is_cluster, read_input},
     placement::Assignment,
     reassign::{BalanceRequest, Balanced, NewPartitions},
     sorting::OrderBy as _,
-    value::Value,
+    state::{BrokerList, Part},
+    value::{ToJson as _, Top, Value},
 };
 
 impl ClusterModel<'_> {
     /// Like [`place_value`](Self::place_value), with the decisions of version 0.4.
     #[doc(hidden)]
     pub fn place_as_version_0_4(&self, name: &str, request: &Value) -> Result<Placement, Error> {
+        let older = as_version_0_3(request)?;
         self.place_value_using(
             name,
-            request,
+            older.as_ref().unwrap_or(request),
             Placers { balance, omit_stopped: omit_stopped_in_unknown_racks },
         )
     }
+}
+
+/// Returns a request of version 0.3 with its brokers as a list, because that version read nothing else from an input
+/// without settings. Only its `Topic` objects tell it from a later request: they have fewer fields.
+fn as_version_0_3(request: &Value) -> Result<Option<Value>, Error> {
+    const FIELDS: [&str; 5] =
+        ["name", "partitions", "replication_factor", "start_partition", "total_partitions"];
+    let (Some(Value::List(topics)), Some(brokers)) = (request.at("topics"), request.at("brokers")) else {
+        return Ok(None);
+    };
+    let is_older = topics.iter().any(|topic| topic.entries().iter().map(|(key, _)| key.as_str()).eq(FIELDS));
+    if !is_older || ["canary", "rules"].iter().filter_map(|name| request.at(name)).any(is_cluster) {
+        return Ok(None);
+    }
+    let read = |value, part| {
+        read_input(&Top::new("request", value).field(), Hints::of(part))
+            .map(|mut it| it.take_facts().snapshot)
+    };
+    let listed = read(brokers, Part::Brokers)?;
+    let current =
+        request.at("current").filter(|it| is_cluster(it)).map(|it| read(it, Part::Topics)).transpose()?;
+    if current.iter().chain([&listed]).any(|input| input.settings.if_any().is_some()) {
+        return Ok(None);
+    }
+    let mut entries = request.entries().to_vec();
+    for (_, value) in entries.iter_mut().filter(|(key, _)| key == "brokers") {
+        *value = Value::from_json(
+            "brokers",
+            &BrokerList(listed.brokers.as_deref().unwrap_or_default()).to_json(),
+        )?;
+    }
+    Ok(Some(Value::Map(entries)))
 }
 
 #[expect(clippy::needless_pass_by_value, reason = "it is a `BalanceFn`")]

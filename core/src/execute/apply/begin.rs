@@ -4,7 +4,7 @@ use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{
     adopt::adopt,
-    create::{first_creations, review_creations, summary_of_creations},
+    create::{first_creations, rejected_creations, summary_of_creations},
     directories::check_directories,
     drained::drain_records,
     journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun, version_for},
@@ -13,16 +13,15 @@ use super::{
     pace::Pace,
     request::ApplyRequest,
     result::ApplyStep,
-    survey::{same_brokers, survey, topic_of},
+    survey::{survey, topic_of},
     throttles::unreadable,
     window::shortfall,
 };
 use crate::{
     analysis::{
-        DiskLimits, Finding, FindingCode, Judge, Ledger, NotChecked, PlanOptions, Reassignment, Review,
-        Severity, Sizes,
+        DiskLimits, Finding, FindingCode, InputFindings, Judge, NotChecked, Proposal, RECREATED,
+        Reassignment, Review, Severity, Sizes, staleness,
     },
-    cluster::BrokerId,
     error::{Error, count_of, named},
     execute::{
         SavedPlan, StepStatus,
@@ -76,20 +75,25 @@ pub(super) fn begin(
         open.iter().filter_map(|at| targets.get(*at)).partition(|target| target.is_new());
     let rows: Vec<Row<'_>> = moved.iter().map(|target| target.row()).collect();
     let step = ruled.judged(|judge| {
-        let options = PlanOptions { min_isr: None, kafka_version: observed.version };
-        let mut review = Review::new(&rows, Some(judge), Some(observed.state), options)?;
-        let limits =
-            DiskLimits { capacities: request.cluster.disks.clone(), max_percent: run.max_disk_percent };
-        let ledger = Ledger::new(observed.state, &sizes, &limits);
-        review.check_disks(&rows, observed.state, &sizes, ledger);
+        // The default limit is for moves, so it does not apply to a plan that only creates.
+        let max_percent = if moved.is_empty() { request.max_disk_percent } else { run.max_disk_percent };
+        let limits = DiskLimits { capacities: request.cluster.disks.clone(), max_percent };
+        let known = observed.known(judge, &sizes, &limits);
+        let all: Vec<Row<'_>> = moved.iter().chain(&new).map(|target| target.row()).collect();
+        let mut review =
+            Review::of(Proposal { creates: true, ..Proposal::new(&all, &plan.details()) }, &known)?;
+        InputFindings::take(&mut Vec::new(), &ruled.cluster).add_to(&mut review.findings);
         if run.max_disk_percent.is_some() && review.not_checked.contains(&NotChecked::SIZES) {
             let message =
                 "the size of a partition is unknown, so its move would wait; check that its brokers respond";
             review.findings.push(Finding::new(FindingCode::PartialView, Severity::Warning, message));
         }
-        review_creations(&mut review, &new, plan, request, observed, judge, &sizes)?;
-        // The window keeps every disk under the limit.
-        review.findings.retain(|finding| finding.code != FindingCode::DiskPeak);
+        review.findings.extend(rejected_creations(request).filter(|_| !new.is_empty()));
+        let skips_validation = !new.is_empty() && known.ignores_validate_only();
+        review.not_checked.retain(|check| *check != NotChecked::POLICIES);
+        review.not_checked.extend(skips_validation.then_some(NotChecked::VALIDATION));
+        // The run keeps every disk under the limit, and sends as many requests as it takes.
+        review.findings.retain(|it| !matches!(it.code, FindingCode::DiskPeak | FindingCode::RequestTooLarge));
         if adopted > 0 {
             // The summary says that these moves are taken over.
             review
@@ -105,7 +109,13 @@ pub(super) fn begin(
             ApplyStep::new(StepStatus::Confirm, summary(&moved, &new, adopted, request.clear_throttles))
                 .with_findings(review.findings, Some(judge))
         };
-        Ok(ApplyStep { not_checked: review.not_checked, disks: review.disks, progress, ..step })
+        Ok(ApplyStep {
+            not_checked: review.not_checked,
+            disks: review.disks,
+            skips_validation,
+            progress,
+            ..step
+        })
     })?;
     if step.status == StepStatus::Rejected {
         return Ok(step);
@@ -207,7 +217,6 @@ fn resolve(
         }
         let count = topic.map_or(0, |topic| topic.partitions.len());
         let follows = targets.last().is_some_and(|last| last.topic == target.topic && last.is_new());
-        let has = |replicas: &Vec<BrokerId>| format!("its replicas are {}", replicas.to_json());
         let change = match (now, &target.from) {
             (None, _) if target.is_new() && (follows || usize::try_from(target.partition) == Ok(count)) => {
                 None
@@ -216,20 +225,10 @@ fn resolve(
                 Some(format!("the topic has {}, so this is not the next one", count_of("partition", count)))
             }
             (None, _) if topic.is_none() && observed.topics.contains_key(target.topic.as_str()) => {
-                Some("its topic was deleted and created again".into())
+                Some(RECREATED.into())
             }
             (None, _) => Some("the partition does not exist, or this user may not describe it".into()),
-            (Some(now), _) if now.is_moving() && !same_brokers(&now.target(), &target.replicas) => {
-                Some(format!("someone else is moving it to {}", now.target().to_json()))
-            }
-            (Some(now), _) if now.is_moving() || now.replicas == target.replicas => None,
-            (Some(now), _) if target.is_new() => {
-                Some(format!("it already exists, and {}", has(&now.replicas)))
-            }
-            (Some(now), from) => from
-                .as_ref()
-                .filter(|from| **from != now.replicas)
-                .map(|from| format!("{}, but the plan starts from {}", has(&now.replicas), from.to_json())),
+            (Some(now), from) => staleness(now, from.as_ref().unwrap_or(&now.replicas), &target.replicas),
         };
         if let Some(change) = change {
             let is_repeated =

@@ -1,4 +1,4 @@
-//! Checks and creates the topics and partitions of a placement.
+//! Creates the topics and partitions of a placement.
 //!
 //! The controller rejects a request that writes more than 10,000 records: one for each topic, config and partition.
 
@@ -10,16 +10,10 @@ use super::{
     survey::{Position, Tracked},
 };
 use crate::{
-    analysis::{
-        Controller, Creation, DiskLimits, Finding, FindingCode, Judge, Ledger, NotChecked, PlanOptions,
-        Review, Severity, Sizes, check_plan,
-    },
-    error::{Error, count_of, listed},
-    execute::{
-        ActionKind, ClusterAction, MAX_NEW_PARTITIONS, SavedPlan, observed::Observed, saved_plan::Target,
-    },
+    analysis::{Finding, FindingCode, Severity},
+    error::{count_of, listed},
+    execute::{ActionKind, ClusterAction, MAX_NEW_PARTITIONS, saved_plan::Target},
     limits::MAX_TOPIC_CONFIGS,
-    state::{Details, Row},
     value::brief,
 };
 
@@ -73,59 +67,13 @@ fn creations_within(
     actions
 }
 
-/// Adds the findings about the partitions that are still to be created, and those that Kafka has reported.
-pub(super) fn review_creations(
-    review: &mut Review,
-    new: &[&Target],
-    plan: &SavedPlan,
-    request: &ApplyRequest,
-    observed: &Observed<'_>,
-    judge: &Judge<'_>,
-    sizes: &Sizes,
-) -> Result<(), Error> {
-    if new.is_empty() {
-        return Ok(());
-    }
-    let rows: Vec<Row<'_>> = new.iter().map(|target| target.row()).collect();
-    let options = PlanOptions { min_isr: None, kafka_version: observed.version };
-    review.findings.extend(check_plan(&rows, Some(judge), None, options)?);
-    let with_details = |rows: &'_ [Row<'_>]| {
-        let configs =
-            rows.first().and_then(|row| plan.topic_configs.get(row.topic)).cloned().unwrap_or_default();
-        Details { configs: configs.into_iter().collect(), ..Details::default() }
-    };
-    let topics: Vec<_> =
-        rows.chunk_by(|left, right| left.topic == right.topic).map(|it| (it, with_details(it))).collect();
-    let creations = topics.iter().map(|(rows, details)| {
-        let existing = rows.first().and_then(|row| observed.topics.get(row.topic));
-        Creation { rows, existing, details }
-    });
-    let cluster = Controller {
-        judge: Some(judge),
-        current: Some(observed.state),
-        has_all_topics: true,
-        min_isr: request.cluster.settings.min_insync_replicas,
-        version: Some(observed.version),
-    };
-    // Only a limit that the user gives rejects a creation.
-    let limits =
-        DiskLimits { capacities: request.cluster.disks.clone(), max_percent: request.max_disk_percent };
-    review.check_creations(
-        &creations.collect::<Vec<_>>(),
-        cluster,
-        &mut Ledger::new(observed.state, sizes, &limits),
-    );
-    // The run sends several requests, and its driver asks Kafka.
-    review.findings.retain(|finding| finding.code != FindingCode::RequestTooLarge);
-    review.not_checked.retain(|check| *check != NotChecked::POLICIES);
-    for failure in &request.failures {
-        let Some(topic) = &failure.topic else { continue };
+/// Returns an error for each creation that Kafka has rejected when the driver asked.
+pub(super) fn rejected_creations(request: &ApplyRequest) -> impl Iterator<Item = Finding> {
+    request.failures.iter().filter_map(|failure| {
+        let topic = failure.topic.as_ref()?;
         let message = format_args!("{}: Kafka rejects this: {}", brief(topic), failure.error);
-        review
-            .findings
-            .push(Finding::new(FindingCode::CreationRejected, Severity::Error, message).with_topic(topic));
-    }
-    Ok(())
+        Some(Finding::new(FindingCode::CreationRejected, Severity::Error, message).with_topic(topic))
+    })
 }
 
 /// Describes the new partitions for the question before a run.

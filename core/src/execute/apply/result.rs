@@ -54,6 +54,9 @@ pub struct ApplyStep {
     /// With the status `confirm`, the records for the rule topic, if there is one. Write them before the first change.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub records: Vec<RuleRecord>,
+    /// Whether the driver must not send `creations` for validation, because this controller may carry them out.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub skips_validation: bool,
 }
 
 /// The progress of a run.

@@ -18,7 +18,7 @@ use super::{
 use crate::{
     cluster::BrokerId,
     execute::{ActionKind, ClusterAction, observed::Observed},
-    state::{Fact, THROTTLED_REPLICAS, missing},
+    state::{FOLLOWER_RATE, Fact, LEADER_RATE, THROTTLED_REPLICAS, missing},
 };
 
 pub(super) const SIDES: [Side; 2] = [Side::Leader, Side::Follower];
@@ -47,8 +47,8 @@ pub(super) fn unreadable<'i>(
 
 pub(super) fn set_rate(broker: BrokerId, side: Side, value: Option<u64>) -> ClusterAction {
     let name = match side {
-        Side::Leader => "leader.replication.throttled.rate",
-        Side::Follower => "follower.replication.throttled.rate",
+        Side::Leader => LEADER_RATE,
+        Side::Follower => FOLLOWER_RATE,
     };
     let value = value.map(|rate| rate.to_string());
     ClusterAction {

@@ -17,7 +17,7 @@ const ORIGINS: [(&str, Origin); 3] =
 pub(super) fn add_source(field: &Field<'_>, facts: &mut ClusterFacts<'_>) -> Result<(), Error> {
     let object = field.object(
         "a source",
-        &["topics", "impliedTopics", "explicitSizes", "listing", "notes", "otherNotes"],
+        &["topics", "impliedTopics", "allTopics", "explicitSizes", "listing", "notes", "otherNotes"],
     )?;
     let by_part = |field: Field<'_>| {
         let (object, mut notes) =
@@ -30,6 +30,7 @@ pub(super) fn add_source(field: &Field<'_>, facts: &mut ClusterFacts<'_>) -> Res
     facts.scope.is_recorded = true;
     facts.scope.topics = object.required("topics", "the kind of input")?.choice(&ORIGINS)?;
     facts.scope.has_implied_topics = object.flag_or("impliedTopics", false)?;
+    facts.scope.lists_all_topics = object.flag_or("allTopics", false)?;
     facts.scope.explicit_sizes = object.get("explicitSizes")?.map(|flag| flag.flag()).transpose()?;
     if let Some(json) = object.optional_text("listing", "a listing", MAX_TEXT_BYTES)? {
         let listing = Value::from_json("source.listing", json)?;

@@ -7,7 +7,7 @@ use crate::{
     formats::records::ToolLogDirs,
     state::{
         BrokerList, BrokerThrottle, ClusterFacts, ClusterState, DiskCapacity, Group, Origin, Part, Quorum,
-        Settings, Sizes, Snapshot, Source, TopicState, Unknown, is_internal, lists_unread_rule,
+        Settings, Sizes, Snapshot, Source, TopicState, Unknown, lists_unread_rule,
     },
 };
 
@@ -85,10 +85,10 @@ pub(crate) enum Record {
 pub(crate) fn facts_json(facts: &ClusterFacts<'_>, record: Record) -> String {
     let ClusterFacts { snapshot, scope, .. } = facts;
     let topics = facts.topics.as_deref();
-    // The logs of all topics that a filtered listing omits would be strays.
-    let may_be_filtered = scope.topics == Origin::Text
-        && facts.sizes.is_some()
-        && topics.is_some_and(|state| !state.topics.iter().any(|topic| is_internal(&topic.name)));
+    // Without its source, a listing would pass for complete. That of kcat is, except that it cannot prove a log stray.
+    let is_complete = scope.lists_all_topics && facts.sizes.is_none() && record != Record::Exact;
+    let origin = if is_complete { Origin::Snapshot } else { scope.topics };
+    let may_be_filtered = origin != Origin::Snapshot && topics.is_some();
     let unread_rule = facts.rule_note().filter(|_| snapshot.settings.published.is_none());
     let loses_rule_topic = unread_rule.is_some() && !lists_unread_rule(topics, &[]);
     let filter = facts.notes.topic_filter();
@@ -103,8 +103,9 @@ pub(crate) fn facts_json(facts: &ClusterFacts<'_>, record: Record) -> String {
                 if has_notes { facts.other_notes.clone() } else { filter.into_iter().cloned().collect() };
             other_notes.extend(unread_rule);
             Source {
-                topics: scope.topics,
+                topics: origin,
                 implied_topics: record == Record::Exact && scope.has_implied_topics,
+                all_topics: origin != Origin::Snapshot && scope.lists_all_topics,
                 explicit_sizes: scope.explicit_sizes.or(facts.sizes.as_ref().map(|_| false)),
                 listing: facts.listing.as_ref().map(|listing| listing.json.clone()),
                 notes: has_notes.then(|| facts.notes.clone()),

@@ -167,7 +167,14 @@ fn read_format(
         (None, _) => return Err(unrecognized(source, text)),
         (Some(format), _) => format,
     };
-    Ok(Input::of_content(format, content_of(source, text, format, hints, notes)?))
+    let mut input = Input::of_content(format, content_of(source, text, format, hints, notes)?);
+    input.facts.scope.lists_all_topics = match format {
+        Format::Kcat => text.contains("Metadata for all topics"),
+        // No topic can have this name, so it is the query.
+        Format::KcatJson => text.contains("\"*\""),
+        _ => false,
+    };
+    Ok(input)
 }
 
 /// Reads JSON that a client or podstripe has written, or a pod map. Returns `None` for any other JSON.

@@ -51,10 +51,10 @@ pub(super) use ignored::Ignored;
 pub(super) use members::id_in_key;
 pub(crate) use new_configs::new_configs_from;
 pub(crate) use operations::{
-    capacities_from, described_quorum_from, disks_from, quorum_from, throttles_from,
+    capacities_from, described_quorum_from, disks_from, quorum_from, rate_from, throttles_from,
 };
 pub(super) use parsed_log_dirs::parsed_log_dirs_from;
-pub(crate) use placed_details::{details_from, is_placement};
+pub(crate) use placed_details::{details_from, is_placement, placement_details_from};
 pub(crate) use placed_rows::placed_rows;
 pub use plan::reassignment_json;
 pub(crate) use plan::write_reassignment;

@@ -67,11 +67,7 @@ pub(crate) fn throttles_from(field: &Field<'_>) -> Result<Vec<BrokerThrottle>, E
     for entry in field.list("brokers", MAX_BROKERS)? {
         let entry =
             entry.object("a broker's throttles", &["broker", "leaderRate", "followerRate", "logDirRate"])?;
-        let rate = |name| -> Result<Option<Decimal>, Error> {
-            let rate = entry.get(name)?.map(|rate| bytes_from(&rate)).transpose()?;
-            // Kafka's default, which means no limit.
-            Ok(rate.filter(|rate| *rate != i64::MAX.into()))
-        };
+        let rate = |name| rate_from(entry.get(name)?);
         throttles.push(BrokerThrottle {
             broker: entry.id("broker", "the broker's id")?,
             leader_rate: rate("leaderRate")?,
@@ -81,6 +77,11 @@ pub(crate) fn throttles_from(field: &Field<'_>) -> Result<Vec<BrokerThrottle>, E
     }
     throttles.order_by_key(|throttle| throttle.broker);
     Ok(throttles)
+}
+
+/// Reads a throttle. Kafka's default means that there is none.
+pub(crate) fn rate_from(field: Option<Field<'_>>) -> Result<Option<Decimal>, Error> {
+    Ok(field.as_ref().map(bytes_from).transpose()?.filter(|rate| *rate != i64::MAX.into()))
 }
 
 /// Reads `totalBytes` and `usableBytes` from any listing of log directories by broker.

@@ -8,15 +8,41 @@ use super::{
     plan::{SAVED_PLAN, TOPIC_CONFIGS},
 };
 use crate::{
-    error::Error,
-    limits::MAX_TOPICS,
-    state::{Details, PlacementDetails},
+    error::{Error, ErrorCode},
+    limits::{MAX_NAME_BYTES, MAX_TOPICS},
+    state::{Details, PlacementDetails, Unplaced},
     value::{Field, Value},
 };
 
 /// Returns whether plain data is a result of `place`.
 pub(crate) fn is_placement(value: &Value) -> bool {
     value.at("seed").is_some() && matches!(value.at("topics"), Some(Value::List(_)))
+}
+
+/// Like [`details_from`], with all that the check of a placement needs. `podstripe/place` does not link this.
+pub(crate) fn placement_details_from(field: &Field<'_>) -> Result<PlacementDetails, Error> {
+    let mut details = details_from(field)?;
+    let Some(Value::List(topics)) = field.value().at("topics").filter(|_| details.is_creation) else {
+        return Ok(details);
+    };
+    let object = field.open_object("a placement")?;
+    details.cluster_id =
+        object.optional_text("clusterId", "the cluster's id", MAX_NAME_BYTES)?.map(Into::into);
+    details.allows_protected_growth = object.flag_or("allowProtectedGrowth", false)?;
+    details.max_disk_percent = object.optional_number("maxDiskPercent", 100, ErrorCode::InvalidRequest)?;
+    for topic in topics {
+        let is_new = topic.at("startPartition").is_none_or(|start| start.is_int(0));
+        let error = topic
+            .at("error")
+            .filter(|error| !error.is_null())
+            .map(|error| error.text_at("message").unwrap_or("it has an error"));
+        if error.is_some()
+            || is_new && matches!(topic.at("replicas"), Some(Value::List(rows)) if rows.is_empty())
+        {
+            details.unplaced.push(Unplaced::new(topic.text_at("name").unwrap_or_default(), error));
+        }
+    }
+    Ok(details)
 }
 
 /// Reads the details of plain data. Any other plan has none.

@@ -87,7 +87,7 @@ pub(crate) fn write_reassignment<'a, E>(
 pub(crate) fn plan_from(field: &Field<'_>, notes: &mut Vec<Note>) -> Result<Plan, Error> {
     let mut ignored = Ignored::default();
     let what = "a reassignment plan {version, partitions}";
-    let list = if field.value().at(SAVED_PLAN).is_some_and(|version| version.is_int(2)) {
+    let list = if field.value().at(SAVED_PLAN).is_some_and(|version| version.is_int(2) || version.is_int(3)) {
         field.open_object(what)?.required("partitions", "a list of partitions")?
     } else {
         versioned(field, what, "partitions", "a list of partitions", &mut ignored)?

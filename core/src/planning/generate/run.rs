@@ -27,8 +27,8 @@ use serde::{Serialize, Serializer};
 use super::request::GenerateRequest;
 use crate::{
     analysis::{
-        BlockKind, BrokerStatus, Cause, Feasibility, Finding, InputFindings, KafkaVersion, Ledger,
-        PlanOptions, Review, Sizes,
+        BlockKind, BrokerStatus, Cause, Feasibility, Finding, InputFindings, KafkaVersion, Known, NotChecked,
+        Proposal, Review, Sizes,
     },
     cluster::{Broker, BrokerId, Cluster},
     error::{Error, ErrorCode, listed, named},
@@ -74,6 +74,8 @@ pub struct Generated {
     pub findings: Vec<Finding>,
     /// The root causes of the findings that `validate` also reports, most harmful first.
     pub causes: Vec<Cause>,
+    /// The checks that were skipped for lack of input.
+    pub not_checked: Vec<NotChecked>,
 }
 
 /// Proposes an assignment.
@@ -87,29 +89,29 @@ pub struct Generated {
 /// - Any error from [`place`](crate::api::place()).
 pub fn generate(request: GenerateRequest) -> Result<Generated, Error> {
     let sizes = request.log_dirs.as_ref().map(Sizes::from);
-    generate_on(request, sizes.as_ref(), None)
+    generate_on(request, &Known { sizes: sizes.as_ref(), ..Known::default() })
 }
 
-/// Proposes an assignment, and checks it with these sizes instead of the request's.
-pub(crate) fn generate_on(
-    mut request: GenerateRequest,
-    sizes: Option<&Sizes>,
-    min_isr: Option<u32>,
-) -> Result<Generated, Error> {
+/// Proposes an assignment, and checks it with the known sizes instead of the request's.
+pub(crate) fn generate_on(mut request: GenerateRequest, known: &Known<'_>) -> Result<Generated, Error> {
     let (brokers, whole) =
         (request.place.brokers.clone(), request.topics.as_ref().map(|_| request.current.clone()));
     let mut generated = propose(&mut request)?;
     let cluster = RuledCluster::new(Cluster::new(brokers)?)
         .with_rules(checked_rules(request.place.canary.as_ref(), &request.place.rules)?)
         .with_rack_aware(request.place.rack_aware);
-    (generated.causes, generated.findings) = cluster.judged(|judge| {
+    (generated.causes, generated.findings, generated.not_checked) = cluster.judged(|judge| {
         let (rows, current) = (generated.planned(), whole.as_ref().unwrap_or(&generated.current));
-        let options = PlanOptions { min_isr, kafka_version: request.kafka_version };
-        let mut review = Review::new(&rows, Some(judge), Some(current), options)?;
-        if let Some(sizes) = sizes {
-            review.check_disks(&rows, current, sizes, Ledger::new(current, sizes, &request.disks));
-        }
-        Ok((review.causes(Some(judge)), review.findings))
+        let version = Some(request.kafka_version);
+        let known = Known {
+            judge: Some(judge),
+            current: Some(current),
+            disks: Some(&request.disks),
+            version,
+            ..*known
+        };
+        let mut review = Review::of(Proposal::moving(&rows), &known)?;
+        Ok((review.causes(Some(judge)), review.findings, review.not_checked))
     })?;
     InputFindings::take(&mut generated.notes.clone(), &cluster.cluster)
         .explained_in(&mut generated.causes)
@@ -195,6 +197,7 @@ pub(crate) fn propose(request: &mut GenerateRequest) -> Result<Generated, Error>
         notes: mem::take(&mut request.notes),
         findings: Vec::new(),
         causes: Vec::new(),
+        not_checked: Vec::new(),
     })
 }
 
@@ -222,6 +225,7 @@ impl Serialize for Generated {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let Self { current, proposed, warnings, notes, findings, causes, .. } = self;
         GeneratedData {
+            not_checked: &self.not_checked,
             seed: proposed.seed.map(Decimal::from),
             algorithm: proposed.algorithm,
             spread: proposed.spread,
@@ -265,6 +269,8 @@ struct GeneratedData<'a> {
     findings: &'a [Finding],
     /// The root causes of the findings, most harmful first.
     causes: &'a [Cause],
+    /// The checks that were skipped for lack of input.
+    not_checked: &'a [NotChecked],
 }
 
 /// "; partitions would leave it: orders-9, orders-19", if there are any.

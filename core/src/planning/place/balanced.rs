@@ -101,7 +101,7 @@ pub(crate) fn place_balanced(
             .collect(),
         balance: Some(Balance { before, after, disks: Vec::new() }),
         brokers: judge.cluster().clone(),
-        ..Placement::new(request, eligibility, topics, warnings)
+        ..Placement::new(request, cluster.rules, eligibility, topics, warnings)
     })
 }
 

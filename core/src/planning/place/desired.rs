@@ -45,7 +45,7 @@ impl Comparison {
             differ("replicationFactor", other.to_string(), wanted.to_string());
         }
         for (name, wanted) in &desired.configs {
-            match topic.config(name) {
+            match topic.any_config(name) {
                 Some(value) if is_same(value, wanted) => {}
                 Some(value) => differ(name, value.into(), wanted.clone()),
                 // Inputs leave out empty values.

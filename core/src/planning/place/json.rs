@@ -28,14 +28,14 @@ use serde::{Serialize, Serializer};
 
 use super::{
     exposure::{Exposure, PodIndex},
-    report::{Balance, ExistingTopic},
+    report::{Balance, ExistingTopic, PlacementCheck},
     request::spread_name,
     result::Placement,
     topic::{TopicAnswer, TopicPlacement},
     warning::PlacementWarning,
 };
 use crate::{
-    analysis::BrokerLoad,
+    analysis::{BrokerLoad, Finding, NotChecked, Verdict},
     cluster::BrokerId,
     error::Error,
     placement::{Assignment, EligibleSet, Spread},
@@ -50,7 +50,7 @@ impl Serialize for Placement {
 }
 
 impl Placement {
-    /// Returns the JSON without `balance` and `existing`, so that `podstripe/place` links no code for them.
+    /// Returns the JSON without the check and the fields about a cluster, so that `podstripe/place` does not link them.
     #[doc(hidden)]
     #[must_use]
     pub fn to_subset_json(&self) -> String {
@@ -106,6 +106,25 @@ pub(crate) struct PlacementData<'a, const FULL: bool> {
     /// With a topics file, its topics that the cluster already has.
     #[serde(skip_serializing_if = "is_omitted::<FULL, _>")]
     existing: Option<&'a [ExistingTopic]>,
+    /// The cluster that the placement was made for, if its id is known.
+    #[serde(skip_serializing_if = "is_omitted::<FULL, _>")]
+    cluster_id: Option<&'a str>,
+    /// True if the placement may grow topics whose partition count others depend on.
+    #[serde(skip_serializing_if = "is_omitted::<FULL, _>")]
+    allow_protected_growth: Option<bool>,
+    /// The limit on disk use that was given. Later checks use it too.
+    #[serde(skip_serializing_if = "is_omitted::<FULL, _>")]
+    max_disk_percent: Option<u32>,
+    /// `"fine"` if no finding is an error or a warning. `placeFlat` and `podstripe/place` do not run the check,
+    /// and the JSON of a request with only brokers and rules leaves it out.
+    #[serde(skip_serializing_if = "is_omitted::<FULL, _>")]
+    verdict: Option<Verdict>,
+    /// The findings that `validate` reports for the placement.
+    #[serde(skip_serializing_if = "is_omitted::<FULL, _>")]
+    findings: Option<Vec<Finding>>,
+    /// The checks that were skipped for lack of input.
+    #[serde(skip_serializing_if = "is_omitted::<FULL, _>")]
+    not_checked: Option<Vec<NotChecked>>,
 }
 
 #[expect(clippy::ref_option, reason = "serde passes a reference to the field")]
@@ -118,6 +137,13 @@ impl<'a, const FULL: bool> PlacementData<'a, FULL> {
     pub(crate) fn new(placement: &'a Placement, lists: Lists) -> Complete<Self> {
         let Placement { seed, spread, eligible, topics, warnings, .. } = placement;
         let pods = placement.pod_index();
+        let check = if FULL && placement.shows_check && lists == Lists::Within {
+            Some(placement.check().into_owned())
+        } else {
+            None
+        };
+        let verdict = check.as_ref().map(PlacementCheck::verdict);
+        let (findings, not_checked) = check.map(|check| (check.findings, check.not_checked)).unzip();
         Complete(Self {
             seed: seed.map(Decimal::from),
             algorithm: placement.algorithm_name(),
@@ -129,6 +155,12 @@ impl<'a, const FULL: bool> PlacementData<'a, FULL> {
             notes: &placement.notes,
             balance: placement.balance.as_ref().map(WithNumbers::all),
             existing: placement.existing.as_deref(),
+            cluster_id: placement.cluster_id.as_deref().filter(|_| placement.shows_check),
+            allow_protected_growth: placement.allows_protected_growth.then_some(true),
+            max_disk_percent: placement.max_disk_percent,
+            verdict,
+            findings,
+            not_checked,
         })
     }
 }

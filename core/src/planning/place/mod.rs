@@ -1,6 +1,7 @@
 //! Places new topics and partitions.
 
 pub(crate) mod balanced;
+pub(crate) mod checked;
 pub(crate) mod checks;
 pub(crate) mod desired;
 pub(crate) mod diagnostics;

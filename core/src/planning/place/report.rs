@@ -3,7 +3,11 @@
 use alloc::{string::String, vec::Vec};
 use serde::Serialize;
 
-use crate::analysis::{BrokerDisk, BrokerLoad};
+use crate::{
+    analysis::{BrokerDisk, BrokerLoad, Finding, FindingCode, NotChecked, Severity, Verdict},
+    error::Error,
+    placement::IsolationRules,
+};
 
 /// The load of the whole cluster before and after a balanced placement, which is not the one that Kafka would choose.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -43,4 +47,42 @@ pub struct TopicDifference {
     pub current: String,
     /// The value in the file.
     pub desired: String,
+}
+
+/// What `validate` reports for a placement on the cluster that it was made for.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct PlacementCheck {
+    /// The findings, most severe first.
+    pub findings: Vec<Finding>,
+    /// The checks that were skipped for lack of input.
+    pub not_checked: Vec<NotChecked>,
+}
+
+impl PlacementCheck {
+    /// Returns `Fine` if there is no error or warning.
+    #[must_use]
+    pub fn verdict(&self) -> Verdict {
+        if self.findings.iter().all(|it| it.severity == Severity::Info) {
+            Verdict::Fine
+        } else {
+            Verdict::Findings
+        }
+    }
+
+    /// Reports rules that conflict. The placer does not notice them if it ignores one for lack of usable brokers.
+    pub(crate) fn of_conflict(error: &Error) -> Self {
+        let finding = Finding::new(FindingCode::ConflictingPodRules, Severity::Error, error);
+        Self { findings: [finding].into(), not_checked: Vec::new() }
+    }
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum Check {
+    Done(PlacementCheck),
+    /// Only the brokers are known. The check runs on demand, because it takes longer than Kafka's placer.
+    Deferred {
+        rules: IsolationRules,
+        rack_aware: bool,
+    },
 }

@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use super::{
     exposure::{Exposure, PodIndex},
-    report::{Balance, ExistingTopic},
+    report::{Balance, Check, ExistingTopic},
     request::{Algorithm, BALANCED, PlaceRequest},
     topic::{TopicAnswer, TopicPlacement},
     warning::PlacementWarning,
@@ -15,9 +15,9 @@ use crate::{
     cluster::{BrokerId, Cluster},
     error::Error,
     formats::{self, check_whole, one_topic, placed_client_call},
-    placement::{Eligibility, EligibleSet, Spread},
+    placement::{Eligibility, EligibleSet, IsolationRules, Spread},
     sorting::OrderBy as _,
-    state::{Details, PlacementDetails, Plan, Row},
+    state::{Details, PlacementDetails, Plan, Row, Unplaced},
     value::Note,
 };
 
@@ -39,7 +39,7 @@ use crate::{
 ///
 /// A topic that failed with `errors: "report"` has only `name` and `error`. A spec's `eligible` is an index into the
 /// result's `eligible`, so each broker set is written only once.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Placement {
     /// The seed, or `None` if another source of randomness was used.
@@ -62,8 +62,29 @@ pub struct Placement {
     pub balance: Option<Balance>,
     /// The desired topics that the cluster already has, or `None` if the request has no desired topics.
     pub existing: Option<Vec<ExistingTopic>>,
+    /// The cluster that the placement was made for, if its id is known.
+    pub cluster_id: Option<String>,
+    pub(crate) allows_protected_growth: bool,
+    pub(crate) max_disk_percent: Option<u32>,
+    pub(crate) check: Check,
+    /// Whether the JSON has the check and the cluster id. That of a bare request is the same as from `podstripe/place`.
+    pub(crate) shows_check: bool,
     pub(crate) brokers: Cluster,
 }
+
+/// The check and the cluster id do not count, so a cluster's placement equals that on its brokers and rules.
+impl PartialEq for Placement {
+    fn eq(&self, other: &Self) -> bool {
+        (self.seed, self.algorithm, self.spread) == (other.seed, other.algorithm, other.spread)
+            && (&self.brokers, &self.eligible, &self.isolated_pods)
+                == (&other.brokers, &other.eligible, &other.isolated_pods)
+            && (&self.topics, &self.balance, &self.existing)
+                == (&other.topics, &other.balance, &other.existing)
+            && (&self.warnings, &self.notes) == (&other.warnings, &other.notes)
+    }
+}
+
+impl Eq for Placement {}
 
 /// Consecutive partitions that were placed together over one set of brokers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -88,6 +109,7 @@ impl Placement {
     /// Creates a result without a seed and brokers.
     pub(crate) fn new(
         request: &PlaceRequest,
+        rules: &IsolationRules,
         eligibility: &Eligibility<'_>,
         topics: Vec<TopicAnswer>,
         warnings: Vec<PlacementWarning>,
@@ -104,6 +126,11 @@ impl Placement {
             balance: None,
             existing: None,
             brokers: Cluster::default(),
+            cluster_id: None,
+            shows_check: false,
+            allows_protected_growth: false,
+            max_disk_percent: None,
+            check: Check::Deferred { rules: rules.clone(), rack_aware: request.rack_aware },
         }
     }
 
@@ -113,14 +140,27 @@ impl Placement {
         if self.balance.is_some() { BALANCED } else { self.algorithm.name() }
     }
 
-    /// Returns the configs and expected sizes, which [`to_plan`](Self::to_plan) leaves out.
+    /// Returns the cluster id, configs and expected sizes, which [`to_plan`](Self::to_plan) leaves out.
     #[must_use]
     pub fn details(&self) -> PlacementDetails {
         let topics = self.placed().map(|(name, topic)| {
             let (configs, partition_bytes) = (topic.configs.clone(), topic.partition_bytes);
             (name.into(), Details { configs, partition_bytes, existing_replicas: Vec::new() })
         });
-        PlacementDetails::new(topics.collect(), true)
+        let mut details = PlacementDetails::new(topics.collect(), true);
+        details.cluster_id.clone_from(&self.cluster_id);
+        details.allows_protected_growth = self.allows_protected_growth;
+        details.max_disk_percent = self.max_disk_percent;
+        for TopicAnswer { name, outcome } in &self.topics {
+            match outcome {
+                Err(error) => details.unplaced.push(Unplaced::new(name, Some(error.message()))),
+                Ok(placed) if placed.assignment.flat().is_empty() && placed.assignment.start() == 0 => {
+                    details.unplaced.push(Unplaced::new(name, None));
+                }
+                Ok(_) => {}
+            }
+        }
+        details
     }
 
     /// Returns a topic's placement, if it has one.

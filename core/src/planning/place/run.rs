@@ -11,9 +11,10 @@ use super::{
     request::{Algorithm, OnError, PlaceRequest, TopicRequest},
     result::Placement,
     topic::{TopicAnswer, TopicPlacement},
+    warning::{PlacementWarning, WarningKind},
 };
 use crate::{
-    analysis::BrokerIndex,
+    analysis::{BrokerIndex, protected_topic},
     cluster::{Broker, BrokerId, Cluster, ClusterView},
     error::{Error, ErrorCode, listed, words},
     java::{JavaRandom, RandomBits},
@@ -224,8 +225,12 @@ pub(crate) fn run(
     if program == Program::Controller {
         warnings.extend(on_fenced(&ready.cluster, &topics));
         warnings.extend(pods_without_rule(request));
+        for topic in &request.topics {
+            let finding = protected_topic(&topic.name, topic.start_partition > 0, false);
+            warnings.extend(finding.map(|it| PlacementWarning::of_finding(WarningKind::ProtectedTopic, &it)));
+        }
     }
-    Ok(Placement::new(request, eligibility, topics, warnings))
+    Ok(Placement::new(request, &ready.rules, eligibility, topics, warnings))
 }
 
 fn place_topic(

@@ -12,17 +12,17 @@ use core::fmt::Display;
 use serde::{Deserialize, Serialize, de::DeserializeOwned};
 
 use super::{
-    report::{Balance, ExistingTopic, TopicDifference},
+    report::{Balance, Check, ExistingTopic, PlacementCheck, TopicDifference},
     request::Algorithm,
     result::Placement,
     topic::{TopicAnswer, TopicPlacement},
     warning::{PlacementWarning, WarningCode, WarningKind},
 };
 use crate::{
-    analysis::{BrokerDisk, BrokerLoad},
+    analysis::{BrokerDisk, BrokerLoad, Finding, FindingCode, NotChecked, Severity},
     cluster::{Broker, BrokerId, Cluster, Rack},
     error::{Body, Error, ErrorCode, refused},
-    placement::{Assignment, EligibleSet, PlacementSpec, Spread},
+    placement::{Assignment, EligibleSet, IsolationRules, PlacementSpec, Spread},
     spelling::Sentence,
     value::{Decimal, Note, NoteCode},
 };
@@ -35,7 +35,8 @@ impl Placement {
     /// Returns the whole placement as text.
     #[doc(hidden)]
     pub fn to_stored(&self) -> Result<String, Error> {
-        serde_json::to_string(&self.store()).map_err(Error::internal)
+        let form = PlacementForm { check: Some(self.check().store()), ..self.store() };
+        serde_json::to_string(&form).map_err(Error::internal)
     }
 
     /// Reads the result of [`to_stored`](Self::to_stored).
@@ -62,6 +63,8 @@ impl Placement {
             notes: Vec::new(),
             balance: None,
             existing: None,
+            cluster_id: None,
+            check: Check::Done(PlacementCheck::default()),
             ..*self
         }
     }
@@ -133,6 +136,7 @@ named! {
     Algorithm: Algorithm::NAMES.map(|(_, algorithm)| algorithm),
     Spread: Spread::NAMES.map(|(_, spread)| spread),
     ErrorCode: ErrorCode::ALL,
+    FindingCode: FindingCode::ALL,
     NoteCode: NoteCode::ALL,
     WarningCode: WarningCode::ALL,
     WarningKind: WarningKind::ALL,
@@ -143,6 +147,16 @@ structs! {
         seed: Option<i64>, algorithm: Algorithm, spread: Spread, brokers: Cluster, eligible: Vec<EligibleSet>,
         isolated_pods: Vec<String>, topics: Vec<TopicAnswer>, warnings: Vec<PlacementWarning>, notes: Vec<Note>,
         balance: Option<Balance>, existing: Option<Vec<ExistingTopic>>,
+        #[serde(default)] cluster_id: Option<String>,
+        #[serde(default)] allows_protected_growth: bool,
+        #[serde(default)] max_disk_percent: Option<u32>,
+        #[serde(default)] check: Check,
+        #[serde(default)] shows_check: bool,
+    }
+    PlacementCheck as CheckForm { findings: Vec<Finding>, not_checked: Vec<NotChecked> }
+    Finding as FindingForm {
+        code: FindingCode, severity: Severity, message: String, topic: Option<String>, partition: Option<i32>,
+        brokers: Vec<BrokerId>, cause: Option<FindingCode>,
     }
     Broker as BrokerForm {
         id: BrokerId, rack: Rack, pod: Option<String>, fenced: bool, in_controlled_shutdown: bool, cordoned: bool,
@@ -203,6 +217,15 @@ converted! {
         |(key, value)| (key.store(), value.store()),
         |(key, value)| K::restore(key).zip(V::restore(value));
     [&'static str] as String: |name| (*name).into(), |name| NUMBER_NAMES.into_iter().find(|it| *it == name);
+    // `to_stored` adds the check. A form without one is checked against its brokers alone.
+    [Check] as Option<CheckForm>: |_| None, |form| match form {
+        Some(form) => PlacementCheck::restore(form).map(Self::Done),
+        None => Some(Self::Deferred { rules: IsolationRules::default(), rack_aware: false }),
+    };
+    [NotChecked] as usize: |check| Self::OF_PLACEMENTS.iter().position(|it| it == check).unwrap_or(usize::MAX),
+        |index| Self::OF_PLACEMENTS.get(index).copied();
+    [Severity] as u8: |severity| *severity as u8,
+        |rank| [Self::Info, Self::Warning, Self::Error].into_iter().find(|it| *it as u8 == rank);
     [Sentence] as String: |sentence| sentence.to_string(), |text| Some(Self::new(text));
     [Decimal] as String: |number| number.to_string(), |text| text.parse::<i128>().ok().map(Self::from);
     [Error] as ErrorForm: |error| error.0.store(), |form| Some(Self(Body::restore(form)?.into()));

@@ -3,12 +3,7 @@
 use alloc::{format, string::String, vec::Vec};
 use serde::Serialize;
 
-use crate::{
-    analysis::{Finding, Severity},
-    cluster::BrokerId,
-    codes::codes,
-    error::named,
-};
+use crate::{analysis::Finding, cluster::BrokerId, codes::codes, error::named};
 
 /// Defines [`WarningKind`], and the part of it that is [`WarningCode`]. Each later kind names its closest code.
 macro_rules! warning_kinds {
@@ -45,7 +40,7 @@ macro_rules! warning_kinds {
 
 warning_kinds! {
     codes {
-        /// No broker has rack information, so replicas of a partition may share a rack.
+        /// The racks of some or all brokers are unknown, so replicas of a partition may share a rack.
         RacksUnknown = "RACKS_UNKNOWN",
         /// Only some brokers have a rack. The others count as one additional rack.
         RacksIncomplete = "RACKS_INCOMPLETE",
@@ -99,6 +94,16 @@ warning_kinds! {
         TopicDiffers = "TOPIC_DIFFERS" as ReplicationFactorChange,
         /// A topic to grow does not exist, so the placement creates it.
         TopicMissing = "TOPIC_MISSING" as EmptyTopic,
+        /// A topic grows although others depend on its partition count, or one of Kafka's or podstripe's is created by hand.
+        ProtectedTopic = "PROTECTED_TOPIC" as CannotFinish,
+        /// Topics or their settings may be missing from the input.
+        PartialView = "PARTIAL_VIEW" as CannotFinish,
+        /// The disk capacity of a broker that gets replicas is unknown, although that of others is known.
+        SizesUnknown = "SIZES_UNKNOWN" as UnavailableBrokersListed,
+        /// A topic that every pod depends on gets partitions in an isolated pod.
+        SharedTopicIsolated = "SHARED_TOPIC_ISOLATED" as PodlessBrokers,
+        /// New partitions may break the Confluent placement constraints of their topic.
+        PlacementConstraint = "PLACEMENT_CONSTRAINT" as UnevenRacks,
     }
 }
 
@@ -142,14 +147,11 @@ impl PlacementWarning {
         self.kind.name()
     }
 
-    /// Converts an error or warning of the checks of a creation.
-    pub(crate) fn of_finding(finding: &Finding) -> Option<Self> {
-        let kind = WarningKind::ALL.iter().find(|kind| kind.name() == finding.code.name());
-        let warning = Self::new(kind.copied().unwrap_or(WarningKind::CreationRejected), &finding.message);
-        let warning = warning
+    /// Converts a finding.
+    pub(crate) fn of_finding(kind: WarningKind, finding: &Finding) -> Self {
+        Self::new(kind, &finding.message)
             .with_topics(finding.topic.iter().cloned().collect())
-            .with_brokers(finding.brokers.clone());
-        (finding.severity > Severity::Info).then_some(warning)
+            .with_brokers(finding.brokers.clone())
     }
 
     /// One that is about nothing else.

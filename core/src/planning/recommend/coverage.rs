@@ -5,7 +5,7 @@ use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 use super::result::Coverage;
 use crate::{
     analysis::{Share, largest_factor},
-    state::TopicState,
+    state::{COMPRESSION, TopicState},
     value::brief,
 };
 
@@ -28,7 +28,7 @@ pub(crate) fn coverage<'a>(topics: impl Iterator<Item = &'a TopicState>, without
 /// Returns the properties of a topic that run different code on a broker.
 fn kinds_of(topic: &TopicState) -> impl Iterator<Item = String> {
     // With "producer", the default, the broker keeps whichever codec it receives.
-    let codec = topic.config("compression.type").filter(|codec| *codec != "producer");
+    let codec = topic.config(COMPRESSION).filter(|codec| *codec != "producer");
     [
         topic.is_compacted().then(|| "compacted".into()),
         topic.is_tiered().then(|| "tiered".into()),

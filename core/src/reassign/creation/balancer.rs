@@ -135,7 +135,7 @@ impl Balancer<'_> {
         if !self.load.judge.is_active(broker) {
             Objection::Down
         } else if ledger
-            .room(broker, ledger.preferred_percent())
+            .room_for_next(broker, ledger.preferred_percent())
             .is_some_and(|it| it < stated.unwrap_or(0).into())
         {
             Objection::Full

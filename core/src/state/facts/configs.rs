@@ -3,12 +3,7 @@
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use serde::Serialize;
 
-pub(crate) const MIN_ISR: &str = "min.insync.replicas";
-pub(crate) const BROKER_RACK: &str = "broker.rack";
-pub(crate) const BROKER_POD: &str = "broker.pod";
-pub(crate) const CORDONED_LOG_DIRS: &str = "cordoned.log.dirs";
-/// The configs that list a broker's log directories. The first one that is set applies.
-pub(crate) const LOG_DIRS: [&str; 2] = ["log.dirs", "log.dir"];
+use crate::state::{CORDONED_LOG_DIRS, LOG_DIRS, MIN_ISR};
 
 /// The configs of one topic or broker, by name.
 pub(super) type Entries = BTreeMap<String, String>;

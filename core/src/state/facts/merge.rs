@@ -61,6 +61,9 @@ impl ClusterFacts<'_> {
     pub(crate) fn merge(&mut self, mut later: Self, rank: Rank<'_>) -> Result<(), Error> {
         self.check_cluster(&later.snapshot, rank)?;
         let mut conflicts = Vec::new();
+        if let Rank::Input { .. } = rank {
+            self.drop_superseded(&later, &mut conflicts);
+        }
         for part in Part::ALL {
             self.merge_part(&mut later, part, rank.effect(Subject::Part(part)), &mut conflicts);
         }
@@ -144,6 +147,7 @@ impl ClusterFacts<'_> {
             Part::Topics => {
                 swap(&mut self.topics, &mut other.topics);
                 swap(&mut self.scope.topics, &mut other.scope.topics);
+                swap(&mut self.scope.lists_all_topics, &mut other.scope.lists_all_topics);
             }
             Part::LogDirs => {
                 swap(&mut self.sizes, &mut other.sizes);
@@ -195,6 +199,7 @@ impl ClusterFacts<'_> {
             }
             Part::Topics => {
                 scope.has_implied_topics &= other.has_implied_topics;
+                scope.lists_all_topics |= other.lists_all_topics;
                 if lifts_filter {
                     self.notes.of(part).retain(|note| note.code != NoteCode::TopicsFiltered);
                 }
@@ -224,7 +229,8 @@ impl ClusterFacts<'_> {
     /// Returns whether nothing suggests that the topics were listed with a filter. Most tools do not show theirs.
     fn is_unfiltered(&self) -> bool {
         let has_several = self.topics.as_ref().is_some_and(|state| state.topics.len() > 1);
-        self.notes.topic_filter().is_none() && (has_several || self.scope.topics == Origin::Snapshot)
+        self.notes.topic_filter().is_none()
+            && (has_several || self.scope.lists_all_topics || self.scope.topics == Origin::Snapshot)
     }
 
     /// Returns whether this list has the stopped brokers too, and omits none that the other has.

@@ -4,12 +4,14 @@
 //! refer to brokers and topics of other inputs.
 
 mod configs;
+mod coverage;
 mod fields;
 mod labels;
 mod merge;
 mod resolve;
 mod types;
 
-pub(crate) use configs::{BROKER_POD, BROKER_RACK, CORDONED_LOG_DIRS, Configs, LOG_DIRS, MIN_ISR};
+pub(crate) use configs::Configs;
+pub(crate) use coverage::Coverage;
 pub(crate) use merge::{Rank, Subject};
 pub(crate) use types::{ClusterFacts, Labels, Listing, Origin, Overrides, PartNotes, Scope, Source};

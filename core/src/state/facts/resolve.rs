@@ -8,7 +8,7 @@ use alloc::{
 use core::mem::take;
 
 use super::{
-    configs::{BROKER_POD, BROKER_RACK, CORDONED_LOG_DIRS, MIN_ISR, is_cordoned},
+    configs::is_cordoned,
     types::{ClusterFacts, Overrides},
 };
 use crate::{
@@ -16,8 +16,8 @@ use crate::{
     error::{Error, ErrorCode, count_of, listed, named, refused},
     placement::{IsolationRules, RULE_TOPIC},
     state::{
-        DeclaredRule, Fact, Part, Published, RuleSource, TopicState, Unknown, add_stopped_brokers,
-        pod_members, replacement_note, same_rules, unfit_topic,
+        BROKER_POD, BROKER_RACK, CORDONED_LOG_DIRS, DeclaredRule, Fact, MIN_ISR, Part, Published, RuleSource,
+        TopicState, Unknown, add_stopped_brokers, pod_members, replacement_note, same_rules, unfit_topic,
     },
     value::{Note, NoteCode, brief},
 };

@@ -42,6 +42,8 @@ pub(crate) struct Scope {
     pub(crate) topics: Origin,
     /// Whether the topics only came along with another argument, which may have been filtered or made before a topic.
     pub(crate) has_implied_topics: bool,
+    /// Whether a tool has stated that it lists all topics, as kcat does.
+    pub(crate) lists_all_topics: bool,
     /// Whether the log directories were an argument of their own, or `None` if no input could have had them.
     pub(crate) explicit_sizes: Option<bool>,
     /// Whether the list of brokers cannot show that one is fenced.
@@ -115,6 +117,9 @@ pub(crate) struct Source {
     /// Only the copies that travel between processes have this.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub(crate) implied_topics: bool,
+    /// Whether the tool has stated that it lists all topics.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub(crate) all_topics: bool,
     pub(crate) explicit_sizes: Option<bool>,
     /// A listing of the brokers' disks, as JSON.
     pub(crate) listing: Option<String>,
@@ -183,6 +188,7 @@ impl Scope {
     pub(crate) const SNAPSHOT: Self = Self {
         topics: Origin::Snapshot,
         has_implied_topics: false,
+        lists_all_topics: false,
         explicit_sizes: Some(false),
         hides_fenced: false,
         hides_cordoned: false,

@@ -33,7 +33,7 @@ export function rolledOut(
       ? viewed(of)
       : {
           // A design has dedicated controllers, and all of its replicas are in sync.
-          model: load(null, { brokers: of.brokers, voters: [] }).after(placed(of)),
+          model: load(null, { brokers: of.brokers, current: [], voters: [] }).after(placed(of)),
           ...ruleOf(of),
           settings: { ...ruleOf(of), minInsyncReplicas: of.minIsr },
         };

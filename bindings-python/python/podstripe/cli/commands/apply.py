@@ -17,9 +17,7 @@ from ..layout.page import say
 
 if TYPE_CHECKING:
     from ... import ApplyStep, Impact
-    from ...kafka import Part
 
-PARTS: tuple[Part, ...] = ("brokers", "topics", "log_dirs")
 UNTHROTTLED = -1
 """The value of `--throttle none`."""
 
@@ -123,7 +121,7 @@ def apply(
     with (
         resumable(journal, lambda: _state(log.last)),
         naming(names),
-        session.connect(PARTS, published=not cancel) as (cluster, shared),
+        session.connect("applyStep", published=not cancel) as (cluster, shared),
     ):
         from ...kafka import apply as run
         from ...kafka._execute.apply import rollback_path

@@ -49,7 +49,7 @@ def audit(
     from ..reports.audit import write_audit
 
     with naming(run.names, when_empty="--allow-empty"):
-        cluster = options.load(run, ("brokers", "topics"), ("log_dirs",), allow_empty=allow_empty)
+        cluster = options.load(run, "audit", allow_empty=allow_empty)
         report = cluster.audit(
             replication_factor=replication_factor, allow_empty=allow_empty, max_disk_percent=max_disk_percent
         )

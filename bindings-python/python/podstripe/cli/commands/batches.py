@@ -75,7 +75,7 @@ def batches(
     """
     from ..reports.batches import write_batches
 
-    cluster, whole = options.load_with_plan(run, run.read_argument("plan", plan), ("topics",), ("brokers", "log_dirs"))
+    cluster, whole = options.load_with_plan(run, run.read_argument("plan", plan), "batches")
     answer = cluster.batches(whole, **vars(limits), half=half, throttle=throttle, isolated=isolated)
     files = [] if output_dir is None else _write(answer, output_dir)
     server = options.source.bootstrap_server

@@ -47,7 +47,7 @@ def blast_radius(
     """
     from ..reports.blast_radius import write_radius
 
-    cluster = options.load(run, ("topics",), ("brokers", "log_dirs"), also=("groups",), voters=voters)
+    cluster = options.load(run, "blastRadius", voters=voters)
     flag, choices = selection.flag(), what_if.argument()
     if not cluster.brokers:
         values = {

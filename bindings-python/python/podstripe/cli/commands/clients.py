@@ -115,7 +115,7 @@ def assign(
     """
     from ..reports.clients import write_assigned
 
-    cluster = options.load(run, ("topics",))
+    cluster = options.load(run, "assignPartitions")
     assigned = podstripe.assign_partitions(
         run.read("members", "--members", members),
         current=cluster,

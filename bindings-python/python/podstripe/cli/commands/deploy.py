@@ -114,7 +114,7 @@ def deploy(
         if cancel and undo is not None:
             shared = stack.enter_context(session.connect_for_undo())
         else:
-            _, shared = stack.enter_context(session.connect(("brokers", "topics")))
+            _, shared = stack.enter_context(session.connect("deployStep"))
         if not cancel:
             client = probing.client(shared["admin"], session.server, session.command_config, session.timeout)
             shared |= {"probe": "auto" if probe is None else probe, "probe_client": stack.enter_context(client)}

@@ -45,7 +45,7 @@ def diff(
     from ..reports.diff import write_diff
 
     old, new = run.read_argument("before", before, read_input), run.read_argument("after", after, read_input)
-    cluster = options.load(run, uses=("brokers",))
+    cluster = options.load(run, "diff")
     run.notes = cluster.notes
     plans = topics.filtered({"before": old, "after": new})
     found = podstripe.diff(

@@ -59,7 +59,7 @@ def generate(
     from ..reports.generate import write_proposal
     from ..reports.sections.findings import finding_lines
 
-    cluster = options.load(run, ("brokers", "topics"), also=("log_dirs",))
+    cluster = options.load(run, "generate")
     selected = run.read("topics_to_move", "--topics-to-move-json-file", topics_to_move)
     if selected is None and topics:
         selected = topics.names({"current": cluster})["current"]

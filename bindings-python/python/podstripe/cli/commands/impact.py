@@ -110,7 +110,7 @@ def impact(
     from ..reports.impact import write_costs
 
     text = run.read_argument("plan", plan)
-    cluster, moves = options.load_with_plan(run, text, ("topics", "brokers"), ("log_dirs", "groups"))
+    cluster, moves = options.load_with_plan(run, text, "impact")
     found = cluster.impact(
         moves,
         half=half,

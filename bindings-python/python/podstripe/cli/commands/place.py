@@ -6,7 +6,7 @@ from typing import Annotated
 
 from ..errors import CommandError
 from ..framework.command import REPORT, AsAssignment, AsPlan, Result, SaveFile, command
-from ..framework.options import LIMITS, number
+from ..framework.options import LIMITS, number, option
 from ..framework.run import Run
 from ..framework.shared import PlacerOptions
 from ..framework.topics import BrokerChoice, NewTopics, PlacementCluster
@@ -27,6 +27,9 @@ def place(
         int | None,
         number("--max-disk-percent", "Disk use above which --balance avoids a broker. [default: 90]", LIMITS),
     ] = None,
+    allow_protected_growth: Annotated[
+        bool, option("--allow-protected-growth", "Grow a topic although Kafka or a shared service would break.")
+    ] = False,
 ) -> Result:
     """Place new topics and partitions.
 
@@ -51,11 +54,15 @@ def place(
       podstripe place --bootstrap-server b:9092 --topics-file topics.yaml \\
           --balance --save plan.json
       podstripe apply plan.json --bootstrap-server b:9092
+    \b
+    Exit codes: 0 placed, 1 a protected topic would grow, 2 bad input.
     """
     from ..reports.place import write_placement
 
     topics = new.arguments(run)
-    cluster = new.load(run, options, needs_sizes=choice.balance)
+    cluster = new.load(
+        run, options, needs_sizes=choice.balance or max_disk_percent is not None or new.expected_bytes is not None
+    )
     new.require_one("--replica-assignment supports", run.format == "--replica-assignment")
     placement = cluster.place(
         **topics,
@@ -64,17 +71,21 @@ def place(
         best_of=best_of,
         max_disk_percent=max_disk_percent,
         require_racks=True,
+        allow_protected_growth=allow_protected_growth,
     )
     if run.format == "--replica-assignment" and len(placement.topics) != 1:
         raise CommandError(f"--replica-assignment supports one topic; the files change {len(placement.topics)}")
     remarks = [] if placer.seed is not None and best_of is None else [f"seed {placement.seed}"]
     if placement.existing is not None and any(topic.configs for topic in placement.topics.values()):
         remarks.append("this output cannot hold the topics' configs; use --save and apply")
+    # The findings of a very large placement take time, so its warnings are looked at first.
+    findings = placement.findings if any(it.code == "PROTECTED_TOPIC" for it in placement.warnings) else ()
     return Result(
         placement,
         lambda page: write_placement(page, cluster.brokers, placement),
         streams={"--reassignment-json": placement.write_reassignment_json},
         formats={"--replica-assignment": placement.to_replica_assignment},
         remarks=remarks,
+        failed=any((it.code, it.severity) == ("PROTECTED_TOPIC", "error") for it in findings),
         saved=lambda: cluster.save_plan(placement),
     )

@@ -33,7 +33,7 @@ def elect(
       kafka-leader-election.sh --bootstrap-server b:9092 \\
           --election-type preferred --path-to-json-file elect.json
     """
-    answer = options.load(run, ("topics",), ("brokers",)).elect(run.read("plan", "--plan", plan), half=half)
+    answer = options.load(run, "elect").elect(run.read("plan", "--plan", plan), half=half)
     remarks = () if answer.partitions else ("found no partition that needs an election",)
     if run.format:
         return Result(answer)
@@ -58,6 +58,6 @@ def rollback(
     Examples:
       podstripe rollback plan.json --current describe.txt > rollback.json
     """
-    cluster, moves = options.load_with_plan(run, run.read_argument("plan", plan), ("topics",))
+    cluster, moves = options.load_with_plan(run, run.read_argument("plan", plan), "rollback")
     answer = cluster.rollback(moves, half=half)
     return Result(answer, text=None if run.format else answer.plan.to_json())

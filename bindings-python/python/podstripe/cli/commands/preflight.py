@@ -55,7 +55,7 @@ def preflight(
     """
     from ..reports.preflight import write_preflight
 
-    cluster = options.load(run, ("brokers",), ("topics",), also=("log_dirs",))
+    cluster = options.load(run, "preflight")
     if topic and factors is not None and len(factors) > 1:
         raise CommandError("--replication-factor: expected one number with --topic")
     if partitions is not None and not topic:

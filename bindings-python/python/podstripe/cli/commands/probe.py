@@ -62,7 +62,7 @@ def probe(
         naming_thresholds(),
         naming({"canaries": "--broker-list"} if canaries else {}),
         naming({"baseline": str(baseline)} if baseline else {}),
-        session.connect(("brokers", "topics")) as (_, shared),
+        session.connect("probeStep") as (_, shared),
         probing.client(shared["admin"], session.server, session.command_config, session.timeout) as client,
     ):
         from ...kafka import probe as run

@@ -89,7 +89,7 @@ def _plan(
     from ..reports.reassign import without_plan, write_plan_report
     from ..reports.sections.findings import finding_lines
 
-    cluster = options.cluster.load(run, ("brokers", "topics"), ("log_dirs",), also=("log_dirs",))
+    cluster = options.cluster.load(run, "reassign")
     topics, throttle = options.topics, options.throttle
     if topics.topic or topics.topic_regex:
         goal["topics"] = topics.names({"current": cluster})["current"]

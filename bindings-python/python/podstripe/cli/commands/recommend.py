@@ -85,9 +85,7 @@ def recommend(
     # Either option alone only narrows the search. As in every command, an interval of 0 says that there is no rule.
     drops_rule = rules.canary_interval == 0
     has_rule = drops_rule or (rules.canary_name is not None and rules.canary_interval is not None)
-    cluster = options.load(
-        run, ("brokers", "topics"), also=("log_dirs",), rules=None if has_rule else {}, voters=voters
-    )
+    cluster = options.load(run, "recommend", rules=None if has_rule else {}, voters=voters)
     found = cluster.recommend(
         max_exposure_percent=max_exposure_percent,
         include=include,

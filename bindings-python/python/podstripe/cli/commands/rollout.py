@@ -67,7 +67,7 @@ def rollout(
     """
     from ..reports.rollout import write_rollout
 
-    cluster = options.load(run, ("brokers", "topics"), voters=voters)
+    cluster = options.load(run, "rollout", voters=voters)
     order = cluster.rollout(
         rule="strict" if strict else None,
         margin=margin,

@@ -7,6 +7,7 @@ from typing import Annotated
 
 import podstripe
 
+from ..._reads import PARTS
 from ..._results.enums import ReadableFormat, WritableFormat
 from ..framework.cluster import ClusterId, Source
 from ..framework.command import REPORT, OutputFile, Result, command
@@ -60,7 +61,7 @@ def show(
 
     text = run.read("text", "", path, read_input)
     if text is None:
-        text, run.names["text"] = source.read(run, ("brokers", "topics")), source.name
+        text, run.names["text"] = source.read(run, PARTS), source.name
     if text is None:
         raise run.missing("argument 'FILE', --bootstrap-server or --snapshot")
     selected = topics.names({"text": text})["text"] if topics else None

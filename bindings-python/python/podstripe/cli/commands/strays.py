@@ -49,7 +49,7 @@ def strays(
     from ..reports.strays import write_strays
 
     only_one_of({"--incremental": incremental, "--all-topics": all_topics})
-    found = options.load(run, ("topics", "log_dirs")).find_strays(
+    found = options.load(run, "findStrays").find_strays(
         contains_all_replicas=False if incremental else True if all_topics else None,
         allow_empty_metadata=allow_empty_metadata or None,
     )

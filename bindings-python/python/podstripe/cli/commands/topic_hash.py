@@ -30,7 +30,7 @@ def topic_hash(
     """
     from ..reports.topic_hash import write_hashes
 
-    cluster = options.load(run, ("brokers", "topics"), ("groups",))
+    cluster = options.load(run, "topicHashes")
     if options.topics and (options.groups or options.source.snapshot or options.source.bootstrap_server):
         raise CommandError("--groups: the hash of a group covers all of its topics; omit the topic filters")
     hashes = cluster.topic_hashes()

@@ -37,7 +37,7 @@ def validate(
     """
     from ..reports.validate import write_validation
 
-    cluster, moves = options.load_with_plan(run, run.read_argument("plan", plan), (), ("brokers", "topics", "log_dirs"))
+    cluster, moves = options.load_with_plan(run, run.read_argument("plan", plan), "validate")
     checked = cluster.validate(moves, half=half, max_disk_percent=max_disk_percent)
     return Result(
         checked, lambda page: write_validation(page, checked, cluster.brokers, set(cluster.summary.isolated_pods))

@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
 from ... import PlacementError, load
+from ..._reads import READS
 from ..errors import CommandError, only_one_of
 from ..io.files import is_snapshot, name_of, read_input, read_json
 from ..io.settings import is_typed
@@ -153,33 +154,36 @@ class ClusterOptions:
     min_insync_replicas: MinIsr = None
     kafka_version: KafkaVersion = None
 
-    def load(self, run: Run, needs: Sequence[Part] = (), uses: Sequence[Part] = (), **more: Any) -> Cluster:
+    def load(self, run: Run, call: str | None = None, **more: Any) -> Cluster:
         """Like `load_with_plan`, without a plan."""
-        return self.load_with_plan(run, None, needs, uses, **more)[0]
+        return self.load_with_plan(run, None, call, **more)[0]
 
     def load_with_plan(
         self,
         run: Run,
         plan: str | None,
-        needs: Sequence[Part],
-        uses: Sequence[Part] = (),
+        call: str | None,
         *,
-        also: Sequence[Part] = (),
+        wants_all: bool = False,
         all_configs: bool = False,
         snapshot: str | Path | None = None,
         rules: Mapping[str, Any] | None = None,
         **keywords: Any,
     ) -> tuple[Cluster, Any]:
-        """Loads the parts that a command `needs`, and those that it `uses` if they are available.
+        """Loads the parts that the core declares for a call.
 
-        A live cluster is read only if one of them has no file, and then with the parts in `also`. `snapshot` and
-        `rules` replace the source and the rule options if the caller has read them. `keywords` are for `load`.
+        A live cluster is read only if one of them has no file. For its extras alone, the server must be on the command
+        line, or the options must need them, which `wants_all` tells. `snapshot` and `rules` replace the source and the
+        rule options if the caller has read them. `keywords` are for `load`.
+
         Returns the cluster and the plan, both with only the topics that pass the filter.
         """
         files = {"brokers": self.brokers, "topics": self.current, "log_dirs": self.log_dirs, "groups": self.groups}
-        missing = [part for part in (*needs, *uses) if files[part] is None]
-        if (missing or self.source.snapshot) and snapshot is None:
-            snapshot = self.source.read(run, [*missing, *also], all_configs=all_configs)
+        needs, uses, extras = (READS[call][tier] if call else [] for tier in ("needs", "uses", "extras"))
+        wanted = (*needs, *uses, *(extras if wants_all or is_typed("--bootstrap-server") else ()))
+        missing = [part for part in wanted if files[part] is None]
+        if call and (missing or self.source.snapshot) and snapshot is None:
+            snapshot = self.source.read(run, parts_of(call), all_configs=all_configs)
         if snapshot is not None:
             run.names |= dict.fromkeys(["inputs[0]", *(FIELDS[part] for part in missing)], self.source.name)
         current = run.read("current", "--current", self.current, read_input)
@@ -231,6 +235,11 @@ class ClusterOptions:
                 if error.value != "YAML" or error.field not in paths or not isinstance(parts[error.field], str):
                     raise
                 parts[error.field] = yaml_as_json(parts[error.field], name_of(paths.pop(error.field)))
+
+
+def parts_of(call: str) -> list[Part]:
+    """Returns all parts that the result of a call depends on."""
+    return [part for parts in READS[call].values() for part in parts]
 
 
 def _missing(run: Run, part: Part) -> Exception:

@@ -15,6 +15,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, Literal
 
+from ... import Placement
 from ..errors import FOUND, exit_code, only_one_of
 from ..io.files import check_standard_input
 from ..io.output import check_outputs, choose_colours, written_to
@@ -172,6 +173,9 @@ def _finish(run: Run, result: Result, options: OutputOptions, fail_on: str) -> i
 
 
 def _causes(answer: object) -> Sequence[Cause | Finding]:
+    if isinstance(answer, Placement):
+        # Its warnings stand for its findings.
+        return ()
     causes: Sequence[Cause | Finding] = getattr(answer, "causes", ()) or getattr(answer, "findings", ())
     return causes
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import signal
 import sys
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from pathlib import Path
@@ -15,7 +15,7 @@ from ..io.files import check_standard_input
 from ..io.live import DEFAULT_SECONDS, connected
 from ..io.output import choose_colours
 from ..layout.page import say
-from .cluster import ClusterId, ClusterOptions, CommandConfig, KafkaVersion, PodsFile, RacksFile, Timeout
+from .cluster import ClusterId, ClusterOptions, CommandConfig, KafkaVersion, PodsFile, RacksFile, Timeout, parts_of
 from .command import Color
 from .groups import Only, Without, call, options_of, typer_command
 from .options import LIVE, OUTPUT, option
@@ -24,7 +24,6 @@ from .run import Run
 
 if TYPE_CHECKING:
     from ... import Cluster
-    from ...kafka import Part
 
 Yes = Annotated[bool, option("--yes", "Do not ask for confirmation.", short="-y")]
 TakeOver = Annotated[
@@ -59,15 +58,15 @@ class Session:
         return self.bootstrap_server or ""
 
     @contextmanager
-    def connect(self, parts: Sequence[Part], *, published: bool = False) -> Iterator[tuple[Cluster, dict[str, Any]]]:
-        """Reads these parts of the cluster. Yields them, and the arguments that every driver takes.
+    def connect(self, call: str, *, published: bool = False) -> Iterator[tuple[Cluster, dict[str, Any]]]:
+        """Reads the parts of the cluster that a call declares. Yields them, and the arguments that every driver takes.
 
         A driver reads the published rule itself, so it is read here only with `published`.
         """
         with connected(self.server, self.command_config, self.timeout) as live:
             run = Run()
             rules = self.cluster.rules.arguments(run)
-            cluster = self.cluster.load(run, snapshot=live.read(parts, published=published), rules=rules)
+            cluster = self.cluster.load(run, snapshot=live.read(parts_of(call), published=published), rules=rules)
             shared = {"admin": live.admin, "timeout": live.seconds, "dry_run": self.dry_run, "brokers": cluster.brokers}
             if self.cluster.kafka_version is not None:
                 shared["kafka_version"] = self.cluster.kafka_version
@@ -117,7 +116,7 @@ def message_of(error: Exception) -> str:
     """Returns a driver's message, with the command's option in place of the library's argument."""
     from ...kafka import LeaseError
 
-    if isinstance(error, LeaseError) and error.option is not None:
+    if isinstance(error, LeaseError) and error.option is not None and str(error) != error.reason:
         return f"{error.reason}; to go on anyway, pass --{error.option.replace('_', '-')}"
     return str(error)
 

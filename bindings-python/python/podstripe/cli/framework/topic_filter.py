@@ -69,7 +69,10 @@ class TopicFilter:
         """Returns the inputs with only the selected topics."""
         if not self:
             return dict(texts)
-        return {name: parse(texts[name], topics=topics) for name, topics in self.names(texts).items()}
+        return {
+            name: _own_part(texts[name], set(topics)) or parse(texts[name], topics=topics)
+            for name, topics in self.names(texts).items()
+        }
 
     def _accepts(self) -> Callable[[str], bool]:
         wanted, unwanted = set(self.topic or ()), set(self.exclude_topic or ())
@@ -79,6 +82,23 @@ class TopicFilter:
         except (re.error, OverflowError, RecursionError, ValueError) as error:
             raise CommandError(f"--topic-regex: {error}") from error
         return lambda topic: (not wanted or topic in wanted) and topic not in unwanted and bool(matches(topic))
+
+
+def _own_part(text: object, topics: set[str]) -> str | None:
+    """Filters a saved plan or a placement, whose details `parse` would drop. Returns `None` for any other input."""
+    if not (topics and isinstance(text, str) and ('"podstripePlan"' in text or '"seed"' in text)):
+        return None
+    try:
+        data = json.loads(text.removeprefix("\ufeff"))
+        if "podstripePlan" not in data and "seed" not in data:
+            return None
+        field, name = ("partitions", "topic") if "podstripePlan" in data else ("topics", "name")
+        data[field] = [row for row in data[field] if row[name] in topics]
+        if configs := data.get("topicConfigs"):
+            data["topicConfigs"] = {topic: configs[topic] for topic in configs if topic in topics}
+    except (ValueError, KeyError, TypeError):
+        return None
+    return json.dumps(data)
 
 
 @contextmanager

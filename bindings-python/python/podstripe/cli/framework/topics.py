@@ -20,7 +20,6 @@ from .topic_filter import TopicFilter
 
 if TYPE_CHECKING:
     from ... import Cluster
-    from ...kafka import Part
 
 SUFFIXES = (".yaml", ".yml", ".json")
 
@@ -83,9 +82,8 @@ class NewTopics:
 
     def load(self, run: Run, options: ClusterOptions, *, needs_sizes: bool = False) -> Cluster:
         """Loads the parts of the cluster that the placement depends on."""
-        uses: list[Part] = ["topics", "log_dirs"] if needs_sizes else ["topics"] if self.topics_file else []
-        also: list[Part] = [] if options.current else ["topics"]
-        cluster = options.load(run, ("brokers",), uses, also=also, all_configs=bool(self.topics_file))
+        has_files = bool(self.topics_file)
+        cluster = options.load(run, run.name, wants_all=needs_sizes or has_files, all_configs=has_files)
         run.notes = cluster.notes
         return cluster
 

@@ -37,7 +37,6 @@ CONSENT = {
     "QUORUM_IN_POD": "--allow-uncontained to deploy anyway",
     "CANARY_NOT_DEPLOYED": "--allow-uncontained, without --soak, --check or --canary-only, to restart without a canary",
     "RULE_CONFLICT": "--ignore-cluster-rule to use your own settings; or remove them, or publish them",
-    "RULE_UNKNOWN": "--ignore-cluster-rule to go on without the cluster's rule",
     "RUN_UNFINISHED": "--cancel to end it",
 }
 """The option that lifts each error."""

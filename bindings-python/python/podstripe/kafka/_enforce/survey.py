@@ -57,7 +57,9 @@ class Survey:
         self.published = settings.published if settings else None
         if self.published and not policy.ignore_cluster_rule:
             if self.published.problem is not None:
-                raise LeaseError(f"the cluster's rule is unknown: {self.published.problem}", "ignore_cluster_rule")
+                raise LeaseError(
+                    f"the cluster's rule is unknown: {self.published.problem}", "ignore_cluster_rule", advises=False
+                )
             if self.cluster.summary.conflict is not None:
                 raise LeaseError(self.cluster.summary.conflict, "ignore_cluster_rule")
         drained = self.published.drained if self.published else ()

@@ -90,7 +90,9 @@ def apply(
             step = begin()
         if not is_cancelling:
             _check_topic_configs(step, cluster, warn)
-        if failures := cluster.validate_creations(step.creations, warn if dry_run else None):
+        if failures := cluster.validate_creations(
+            () if step.skips_validation else step.creations, warn if dry_run else None
+        ):
             if topic_configs:
                 raise ExecutionError(f"Kafka would not create topic {failures[0]['topic']}: {failures[0]['error']}")
             step = decide(plan=plan, first=True, failures=failures)

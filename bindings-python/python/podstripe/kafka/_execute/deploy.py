@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal
 
 from ..._calls import deploy_step
-from .._reader import PROBE_TOPIC
+from ..._reads import PROBE_TOPIC
 from .apply import ACTIVE
 from .commands import Command, Commands, arguments_of
 from .error import ExecutionError

@@ -10,8 +10,8 @@ class ExecutionError(Exception):
 class LeaseError(ExecutionError):
     """A driver would work against another run or the published rule, or cannot tell."""
 
-    def __init__(self, reason: str, option: str | None = None) -> None:
-        super().__init__(reason if option is None else f"{reason}; to go on anyway, pass {option}=True")
+    def __init__(self, reason: str, option: str | None = None, advises: bool = True) -> None:
+        super().__init__(f"{reason}; to go on anyway, pass {option}=True" if option and advises else reason)
         self.reason = reason
         """The message without the advice."""
         self.option = option

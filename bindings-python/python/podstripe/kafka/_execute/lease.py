@@ -172,7 +172,7 @@ class Lease:
                 step = self._settle()
             except FAILURES as error:
                 if isinstance(error, AuthorizationError) or time.monotonic() - answered > timeout:
-                    return self._give_up(cause_of(error))
+                    return self._give_up(cause_of(error), is_lasting=isinstance(error, AuthorizationError))
             else:
                 if step.status in ("held", "released"):
                     self._is_held = step.status == "held"
@@ -192,10 +192,10 @@ class Lease:
         with self._lock:
             return not self._publishes and self._state is None and not is_in_use({"ruleLog": self._topic.read()})
 
-    def _give_up(self, cause: str) -> bool:
+    def _give_up(self, cause: str, *, is_lasting: bool = True) -> bool:
         reason = f"cannot use the lease in topic {TOPIC}: {cause}"
         if not self._is_optional:
-            raise LeaseError(reason, "ignore_cluster_rule")
+            raise LeaseError(reason, "ignore_cluster_rule", advises=is_lasting)
         self._is_held = False
         self._warn(f"{reason}; going on without it")
         return False

@@ -11,9 +11,9 @@ from kafka.admin import ConfigSourceType
 from kafka.protocol.admin import DescribeLogDirsRequest
 
 from ... import _native
+from ..._reads import PROBE_TOPIC, RATE_CONFIGS
 from .._internals import addresses_of, forget_failed_logins, refresh_brokers
 from .._kafka_python import KafkaPython
-from .._reader import PROBE_TOPIC
 from .._requests import replicas_on
 from .._rule_log import TOPIC as RULE_TOPIC, is_in_use
 
@@ -160,9 +160,10 @@ class Observer(KafkaPython):
         # One that ends while the topics are read would otherwise look like a partition with too many replicas.
         return self._moving_before | super()._reassignments()
 
-    def _includes_rate(self, config: Any) -> bool:
-        # An inherited default must be restored by deleting the broker's own value.
-        return bool(config.config_source == ConfigSourceType.DYNAMIC_BROKER_CONFIG)
+    def _includes(self, config: Any) -> bool:
+        # An inherited rate must be restored by deleting the broker's own value.
+        is_own = config.config_source == ConfigSourceType.DYNAMIC_BROKER_CONFIG
+        return bool(is_own or config.is_sensitive or config.name not in RATE_CONFIGS)
 
     def _add_eligible(self, topics: list[dict[str, Any]]) -> None:
         """No decision depends on eligible leader replicas."""

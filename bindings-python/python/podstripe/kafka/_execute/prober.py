@@ -13,13 +13,14 @@ from kafka.admin import ConfigResource
 from kafka.errors import AuthorizationError, KafkaError, TopicAlreadyExistsError, UnknownTopicOrPartitionError
 from kafka.protocol.metadata import MetadataRequest
 
+from ..._reads import PROBE_TOPIC as TOPIC
 from .._internals import send
 from .._kafka_python import is_transient
 from .._probe.connection import Failure
 from .._probe.sampler import Sampler
 from .._probe.session import addresses_in
 from .._probe.tester import Tester
-from .._reader import PROBE_TOPIC as TOPIC, within
+from .._reader import within
 from .._requests import words_of
 from . import actions
 from .cluster import PAUSE_SECONDS, Cluster

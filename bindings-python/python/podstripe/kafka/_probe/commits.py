@@ -12,7 +12,7 @@ from kafka.errors import GroupAuthorizationFailedError
 from kafka.protocol.admin import DescribeClusterRequest, ListGroupsRequest
 from kafka.protocol.consumer import OffsetFetchRequest
 
-from .._reader import PROBE_TOPIC, PROBES
+from ..._reads import PROBE_TOPIC, PROBES
 
 Watched = dict[str, list[int]]
 """The partition ids of each topic."""

@@ -1,0 +1,86 @@
+//! A change to a cluster, and what is known about that cluster.
+
+use crate::{
+    analysis::{DiskLimits, Judge, KafkaVersion, Ledger, Sizes},
+    cluster::BrokerId,
+    state::{ClusterState, Coverage, Fact, PlacementDetails, Published, Row, Snapshot},
+};
+
+/// Partitions to move or to create.
+pub(crate) struct Proposal<'a> {
+    pub(crate) rows: &'a [Row<'a>],
+    pub(crate) details: &'a PlacementDetails,
+    /// Whether a partition that does not exist is created. Otherwise it is an error.
+    pub(crate) creates: bool,
+    pub(crate) disks: DiskUse,
+}
+
+/// What the caller has already worked out about the disks.
+pub(crate) enum DiskUse {
+    NotComputed,
+    /// The use before the change.
+    Before(Ledger),
+    /// The use after the moves have run in batches.
+    AfterBatches(Ledger),
+}
+
+impl<'a> Proposal<'a> {
+    pub(crate) const fn new(rows: &'a [Row<'a>], details: &'a PlacementDetails) -> Self {
+        Self { rows, details, creates: details.is_creation, disks: DiskUse::NotComputed }
+    }
+
+    /// Creates a change that only moves partitions.
+    pub(crate) const fn moving(rows: &'a [Row<'a>]) -> Self {
+        Self::new(rows, const { &PlacementDetails::NONE })
+    }
+}
+
+/// The facts that a change is checked against. By default, all are unknown.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Known<'a> {
+    pub(crate) judge: Option<&'a Judge<'a>>,
+    pub(crate) current: Option<&'a ClusterState>,
+    /// Whether `current` has all topics.
+    pub(crate) coverage: Coverage,
+    /// Whether the topics only came along with the brokers. What they lack is then not checked, and is no warning.
+    pub(crate) has_implied_topics: bool,
+    pub(crate) sizes: Option<&'a Sizes>,
+    pub(crate) disks: Option<&'a DiskLimits>,
+    /// The brokers' `min.insync.replicas`.
+    pub(crate) min_isr: Option<u32>,
+    pub(crate) version: Option<KafkaVersion>,
+    /// The cluster id, the quorum, and the facts that could not be read.
+    pub(crate) details: Option<&'a Snapshot>,
+    pub(crate) published: Option<&'a Published>,
+}
+
+impl Known<'_> {
+    /// Returns whether a topic that `current` lacks is taken not to exist.
+    pub(super) const fn has_all_topics(&self) -> bool {
+        match self.coverage {
+            Coverage::Complete => true,
+            Coverage::Unstated => !self.has_implied_topics,
+            Coverage::Partial | Coverage::Unknown => false,
+        }
+    }
+
+    pub(super) fn lacks(&self, fact: Fact) -> bool {
+        self.details.is_some_and(|details| details.lacks(fact))
+    }
+
+    /// Returns whether a broker is running. It is assumed to be if the brokers are unknown.
+    pub(super) fn is_live(&self, broker: BrokerId) -> bool {
+        self.judge.is_none_or(|judge| judge.is_active(broker))
+    }
+
+    /// Returns whether the cluster is known to have no controller quorum. Kafka 4.0 has removed that mode.
+    pub(super) fn uses_zookeeper(&self) -> bool {
+        let quorum = self.details.and_then(|details| details.quorum.as_ref());
+        quorum.is_some_and(|quorum| quorum.voters.is_empty()) && self.version.is_some_and(|it| it.major < 4)
+    }
+
+    /// Returns whether the controller may carry out a request that it should only validate (KAFKA-13324, KAFKA-13861).
+    pub(crate) fn ignores_validate_only(&self) -> bool {
+        !self.uses_zookeeper() && self.version.is_some_and(|version| version < KafkaVersion::new(3, 3))
+    }
+}

@@ -1,0 +1,89 @@
+//! Checks the brokers and disks of new partitions that Kafka would accept.
+
+use alloc::{collections::BTreeSet, format, vec::Vec};
+
+use super::{change::Known, creation::Creation};
+use crate::{
+    analysis::{
+        Finding, FindingCode, Ledger, Severity, Share, Topics,
+        partitions::checks::{About, PODLESS},
+        special_topics::special_topics,
+    },
+    cluster::BrokerId,
+    error::{Error, listed, named},
+    value::brief,
+};
+
+/// Checks the rules, the racks and the state of the brokers.
+pub(super) fn check_new_replicas(
+    creation: &Creation<'_>,
+    topics: &Topics<'_>,
+    known: &Known<'_>,
+    findings: &mut Vec<Finding>,
+) -> Result<(), Error> {
+    findings.extend(special_topics(creation.rows, known.judge, topics, true)?);
+    let Some(judge) = known.judge else { return Ok(()) };
+    let drained = known.published.map_or(&[][..], |published| &published.drained);
+    let has_rules = !judge.eligibility().active_rules().is_empty();
+    let is_podless = |id| has_rules && judge.broker(id).is_some_and(|broker| broker.pod.is_none());
+    let mut troubled = BTreeSet::<BrokerId>::new();
+    for row in creation.rows {
+        let (mut about, set) = (About { row, findings }, judge.set_for(row.topic, row.partition)?);
+        about.misplaced(judge, set, [FindingCode::IsolationBroken; 2]);
+        about.narrow(judge, set);
+        troubled.extend(
+            row.replicas
+                .iter()
+                .filter(|id| !judge.is_active(**id) || drained.contains(id) || is_podless(**id)),
+        );
+    }
+    let mut warn = |code, applies: &dyn Fn(BrokerId) -> bool, what: &str| {
+        let ids: Vec<BrokerId> = troubled.iter().copied().filter(|id| applies(*id)).collect();
+        if !ids.is_empty() {
+            let message = format!("{}: partitions on {} {what}", creation.topic, named(&ids));
+            findings.push(
+                Finding::new(code, Severity::Warning, message).with_topic(creation.topic).with_brokers(ids),
+            );
+        }
+    };
+    warn(
+        FindingCode::UnavailableBroker,
+        &|id| !judge.is_active(id),
+        "start under-replicated, because of a stopped broker",
+    );
+    warn(FindingCode::UnavailableBroker, &|id| drained.contains(&id), "use a broker that was drained");
+    warn(FindingCode::PodlessBroker, &is_podless, &format!("use a broker that {PODLESS}"));
+    Ok(())
+}
+
+/// Returns at most one error and one warning about the brokers on which the ledger has reserved new replicas.
+pub(super) fn full_disks(receivers: &BTreeSet<BrokerId>, ledger: &Ledger) -> Vec<Finding> {
+    let mut findings = Vec::<Finding>::new();
+    for (code, severity, limit) in [
+        (FindingCode::DiskFull, Severity::Error, ledger.allowed_percent()),
+        (FindingCode::DiskNearlyFull, Severity::Warning, ledger.preferred_percent()),
+    ] {
+        let (mut brokers, mut disks) = (Vec::new(), Vec::new());
+        for id in
+            receivers.iter().filter(|id| findings.iter().all(|it| it.brokers.binary_search(id).is_err()))
+        {
+            let Some(disk) = ledger.fullest_reserved(*id) else { continue };
+            if disk.used * 100 > disk.total * i128::from(limit) || disk.used >= disk.total {
+                let path = disk.path.map(|path| format!(" in {}", brief(path))).unwrap_or_default();
+                disks.push(format!(
+                    "broker {id} at {}%{path}",
+                    Share::of_wide(disk.used, disk.total).percent()
+                ));
+                brokers.push(*id);
+            }
+        }
+        if !brokers.is_empty() {
+            let message = format_args!(
+                "new partitions are on disks that would be over {limit}% full: {}; free space there, or use other brokers",
+                listed(&disks)
+            );
+            findings.push(Finding::new(code, severity, message).with_brokers(brokers));
+        }
+    }
+    findings
+}

@@ -1,0 +1,69 @@
+//! Finds brokers that are listed as running, and that other facts show to be unfit for a new replica.
+
+use alloc::{collections::BTreeSet, format, vec::Vec};
+
+use super::change::Known;
+use crate::{
+    analysis::{Finding, FindingCode, Severity, Sizes, Topics, located},
+    cluster::BrokerId,
+    error::named,
+    state::{ClusterState, Leader, Row, missing},
+};
+
+/// Warns about those of them that get a replica.
+pub(super) fn unfit_receivers(rows: &[Row<'_>], topics: &Topics<'_>, known: &Known<'_>) -> Vec<Finding> {
+    let failed = known.sizes.map(without_directory).unwrap_or_default();
+    let behind = known.current.map(never_in_sync).unwrap_or_default();
+    let mut findings = Vec::new();
+    for (code, unfit, what) in [
+        (FindingCode::LogDirectoryFailed, failed, "all log directories have failed"),
+        (FindingCode::UnavailableBroker, behind, "no replica is in sync, as on a stopped broker"),
+    ] {
+        let mut ids = BTreeSet::new();
+        for row in rows.iter().take_while(|_| !unfit.is_empty()) {
+            let before = located(topics, row).map_or(&[][..], |(_, now)| &now.replicas);
+            ids.extend(
+                missing(row.replicas, before)
+                    .into_iter()
+                    .filter(|id| unfit.contains(id) && known.is_live(*id)),
+            );
+        }
+        let ids = Vec::from_iter(ids);
+        if !ids.is_empty() {
+            let message = format!("new replicas go to {}, where {what}; use other brokers", named(&ids));
+            findings.push(Finding::new(code, Severity::Warning, message).with_brokers(ids));
+        }
+    }
+    findings
+}
+
+fn without_directory(sizes: &Sizes) -> BTreeSet<BrokerId> {
+    let mut ids: BTreeSet<BrokerId> = sizes.failed.iter().map(|dir| dir.broker).collect();
+    for dir in &sizes.dirs {
+        if ids.contains(&dir.broker)
+            && !sizes.failed.iter().any(|it| it.broker == dir.broker && it.log_dir == dir.log_dir)
+        {
+            ids.remove(&dir.broker);
+        }
+    }
+    ids
+}
+
+/// Returns the brokers that should be in the ISR of some partition, and are in none.
+fn never_in_sync(current: &ClusterState) -> BTreeSet<BrokerId> {
+    // The last replica of an offline partition stays in its ISR.
+    let online =
+        current.topics.iter().flat_map(|topic| &topic.partitions).filter(|now| now.leader != Leader::None);
+    let mut ids = BTreeSet::new();
+    for now in online.clone() {
+        if let Some(isr) = now.isr.as_ref().filter(|isr| isr.len() < now.replicas.len()) {
+            ids.extend(missing(&now.replicas, &[&isr[..], &now.adding, &now.observers].concat()));
+        }
+    }
+    if !ids.is_empty() {
+        for id in online.flat_map(|now| now.isr.iter().flatten()) {
+            ids.remove(id);
+        }
+    }
+    ids
+}
