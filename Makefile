@@ -129,9 +129,9 @@ test-python: $(VENV)/test.group python
 test-js: js
 	tests/js/run
 
-# The command, the cluster object and the older functions agree, and no input loses a fact, in Python and JavaScript.
+# The command, the cluster object and the older functions agree, no input loses a fact, and no harmful change is fine.
 test-parity: $(VENV)/test.group python js
-	$(BIN)/pytest -q -m "not slow" tests/parity tests/matrix
+	$(BIN)/pytest -q -m "not slow" tests/parity tests/matrix tests/verdicts
 
 DIR ?= tests/vectors
 test-vectors: python js $(BUILT)/conformance
@@ -293,6 +293,7 @@ test-calculator-long: calculator-built python
 test-slow: $(VENV)/test.group python js
 	$(BIN)/pytest -q -m "slow and not integration" bindings-python/tests
 	$(BIN)/pytest -q -m slow tests/parity
+	$(BIN)/pytest -q -n auto -m slow tests/verdicts
 
 # Live experiments, which together take hours. CLUSTERS_AT_ONCE clusters run side by side.
 .PHONY: kafka-applications kafka-builds kafka-enforce kafka-soaks kafka-containment kafka-upgrade synthetic-soaks
