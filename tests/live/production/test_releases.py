@@ -3,6 +3,8 @@
 import json
 import signal
 import socket
+import subprocess
+import sys
 import time
 from base64 import urlsafe_b64encode
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -12,10 +14,11 @@ from threading import Thread
 import pytest
 from builds import QUICK
 from cluster import until
-from confluent_kafka.admin import AclBinding, AdminClient, AlterConfigOpType, ConfigEntry, ConfigResource
+from confluent_kafka.admin import AclBinding, AdminClient, AlterConfigOpType, ConfigEntry, ConfigResource, NewPartitions
 from node_clients import CURRENT, KAFKAJS, NOT_IN_KAFKAJS, in_node, missing, unknown
 from release import NEWEST, PODS, RACKS, SECURITY, TOPICS, VOTERS
 
+from podstripe import load
 from podstripe.kafka import read
 
 RULE = ("--pods", "pods.json", "--canary-name", "canary", "--canary-interval", 2)
@@ -87,6 +90,46 @@ def test_the_commands_on_a_healthy_cluster(kafka):
     assert codes(order) == {"ISOLATION_BROKEN"}
     assert sorted(broker for step in order["steps"] for broker in step["brokers"]) == list(RACKS)
     assert (order["steps"][0]["pod"], order["notChecked"]) == ("canary", [])
+
+
+def without_free_space(value):
+    """Returns a result without what other processes change between two reads."""
+    if isinstance(value, dict):
+        changing = ("usableBytes", "percentBefore", "percentPeak", "percentAfter", "diskPercent")
+        return {key: without_free_space(it) for key, it in value.items() if not key.startswith(changing)}
+    return list(map(without_free_space, value)) if isinstance(value, list) else value
+
+
+def test_every_command_that_only_reads_agrees_with_a_snapshot(kafka):
+    server, rule = kafka.address("PLAIN"), " ".join(map(str, RULE))
+    (kafka.home / "whole.json").write_text(kafka.run("snapshot", server=server).stdout)
+    (kafka.home / "move.json").write_text('{"partitions": [{"topic": "orders", "partition": 1, "replicas": [4, 3]}]}')
+    (kafka.home / "members.json").write_text('[{"id": "a", "topics": ["orders"]}]')
+    new = "--topic new --partitions 4 --replication-factor 2 --seed 1"
+    ruled = ["audit", "preflight", "rollout", "recommend", "blast-radius --pod canary", "isolate", "fix", "rebalance"]
+    ruled += [
+        "balance-leaders",
+        "drain --broker-list 5",
+        "fill --broker-list 5",
+        "change-replication-factor --replication-factor 1",
+    ]
+    ruled += [f"place {new} --max-disk-percent 100", f"explain {new}", "generate --seed 1"]
+    ruled += ["validate move.json", "impact move.json", "batches move.json"]
+    others = [
+        "show",
+        "diff whole.json move.json",
+        "strays",
+        "topic-hash",
+        "elect",
+        "rollback move.json",
+        "assign --members members.json --canary-interval 2",
+    ]
+    for line in [*(f"{it} {rule}" for it in ruled), *others]:
+        live = kafka.run(*line.split(), "--json", server=server)
+        command = [sys.executable, "-m", "podstripe", *line.split(), "--json", "--snapshot", "whole.json"]
+        saved = subprocess.run(command, cwd=kafka.home, capture_output=True, text=True)
+        assert live.returncode == saved.returncode < 2, f"{line}: {live.stderr}{saved.stderr}"
+        assert without_free_space(json.loads(live.stdout)) == without_free_space(json.loads(saved.stdout)), line
 
 
 @pytest.mark.parametrize("user", ["narrow", "denied"])
@@ -282,6 +325,17 @@ def test_the_commands_right_after_a_broker_is_killed(kafka):
     assert order["down"] == [3]
     assert [step["brokers"] for step in order["steps"]] == ([[5]] if kafka.is_kraft else [[5], [1]])
     assert ("QUORUM_AT_RISK" in codes(order)) == kafka.is_kraft
+
+
+def test_growth_onto_a_stopped_broker_is_rejected_where_kafka_rejects_it(kafka):
+    """Runs after the test above, which stops broker 3."""
+    count, replicas = len(TOPICS["orders"]), [1, 3, 2][: len(TOPICS["orders"][0])]
+    row = {"topic": "orders", "partition": count, "replicas": replicas, "from": []}
+    plan = json.dumps({"version": 1, "podstripePlan": 1, "partitions": [row]})
+    findings = load(result(kafka, "snapshot")).validate(plan).findings
+    is_rejected = "CREATION_REJECTED" in [finding.code for finding in findings]
+    (answer,) = kafka.admin.create_partitions([NewPartitions("orders", count + 1, [replicas])]).values()
+    assert (is_rejected, answer.exception(60) is not None) == (not kafka.is_kraft, not kafka.is_kraft)
 
 
 @pytest.mark.slow
