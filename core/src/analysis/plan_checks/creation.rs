@@ -68,10 +68,14 @@ pub(crate) fn split<'a>(
             creations.push(Creation { topic, rows: new, existing, details: details.of(topic) });
         }
     }
-    if details.is_creation && !creations.is_empty() {
-        moves.clear();
-    }
     (creations, moves)
+}
+
+/// Returns the finding for a partition that an earlier attempt has created.
+pub(super) fn already_created(row: &Row<'_>) -> Finding {
+    let message = format_args!("{}-{}: already exists with these replicas", row.topic, row.partition);
+    let finding = Finding::new(FindingCode::NoOp, Severity::Info, message).with_topic(row.topic);
+    Finding { partition: Some(row.partition), ..finding }
 }
 
 /// Returns the creations that Kafka would accept. Each of the others gets one error.

@@ -4,7 +4,7 @@ use alloc::{borrow::Cow, collections::BTreeSet, vec::Vec};
 
 use super::{
     change::{DiskUse, Known, Proposal},
-    creation::{Creation, check_creations, split},
+    creation::{Creation, already_created, check_creations, split},
     new_replicas::{check_new_replicas, full_disks},
     origin::{other_cluster, stale_moves},
     outcome::Review,
@@ -33,7 +33,11 @@ impl Review {
                 sort_rows(sorted.to_mut());
             }
             // Without being asked to create, a plan may still grow a topic that came along with the brokers.
-            let (creations, moves) = split(&sorted, &topics, details, creates || known.has_all_topics());
+            let (creations, mut moves) = split(&sorted, &topics, details, creates || known.has_all_topics());
+            if details.is_creation && !creations.is_empty() {
+                review.findings.extend(moves.iter().map(already_created));
+                moves.clear();
+            }
             (creations, Cow::Owned(moves))
         } else {
             (Vec::new(), Cow::Borrowed(rows))
