@@ -88,6 +88,11 @@ def judge(view, call, intent, seen):
     if not creates and not rows.keys() <= view.truth.replicas.keys():
         yield "deleted", "own"
         return
+    if creates and rows and rows.items() <= view.truth.replicas.items():
+        # By chance, the placement repeats what exists. It is then no change, which a complete view must say.
+        if view.name == "snapshot" and "PLAN_CHANGES_NOTHING" not in serious(own):
+            yield "exists", "own"
+        return
     harms = view.truth.harms(rows, **intent)
     is_plain = view.name == "snapshot" and not harms and not view.truth.troubles
     seen.update([*harms, *["needless"] * is_plain, "differs", *["deleted"] * view.name.startswith("two")])
