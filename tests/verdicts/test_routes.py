@@ -303,5 +303,5 @@ def test_a_damaged_placement_is_not_an_empty_one(truth, replicas):
 
 def test_the_part_of_a_placement_that_exists_is_named(truth):
     placed = loaded(truth).place(NEW)
-    cluster = loaded(truth.after({("new", 0): list(placed.topics[0].replicas[0])})[0])
+    cluster = loaded(truth.after({("new", 0): list(placed.topics["new"].replicas[0])})[0])
     assert [(it.topic, it.partition) for it in cluster.validate(placed).findings if it.code == "NO_OP"] == [("new", 0)]
