@@ -305,3 +305,10 @@ def test_the_part_of_a_placement_that_exists_is_named(truth):
     placed = loaded(truth).place(NEW)
     cluster = loaded(truth.after({("new", 0): list(placed.topics["new"].replicas[0])})[0])
     assert [(it.topic, it.partition) for it in cluster.validate(placed).findings if it.code == "NO_OP"] == [("new", 0)]
+
+
+def test_the_report_of_place_says_that_the_disks_are_unknown(truth, tmp_path):
+    (tmp_path / "s.json").write_text(views.snapshot(truth, disks=None))
+    line = "place --snapshot s.json --topic new --partitions 3 --replication-factor 3 --expected-bytes 900TB"
+    report = subprocess.check_output([sys.executable, "-m", "podstripe", *line.split()], cwd=tmp_path, text=True)
+    assert "not checked: disk" in report

@@ -10,6 +10,7 @@ from ..layout.listing import write_listing
 from ..layout.page import BLANK, Page, Span, Tone
 from ..layout.summary import write_title
 from .sections.brokers import Roster, cluster_line
+from .sections.findings import write_not_checked
 from .sections.load import write_balance, write_load
 from .sections.partitions import PartitionTable
 
@@ -44,6 +45,8 @@ def write_placement(page: Page, brokers: Sequence[Broker], placement: Placement)
             page.paragraph(f"{page.isolated} {_reach(topic, exposure, podless)}", Tone.ISOLATED)
     if placement.existing is None and any(topic.start_partition for topic in topics):
         page.paragraph("adding partitions changes the partition of existing keys")
+    if any(topic.partition_bytes for topic in topics):
+        write_not_checked(page, placement.not_checked)
     if placement.balance is None:
         page.paragraph(f"seed {placement.seed}: the same seed gives the same placement")
     else:
