@@ -138,7 +138,7 @@ def test_all_routes_agree(folder, javascript, call):
         if call == "place" and route.endswith("function, files"):
             # The function takes disks only as part of a snapshot.
             others = {
-                key: [it for it in expected[key] if it["code"] != "DISK_NEARLY_FULL"]
+                key: [it for it in expected[key] if it["code"] not in ("DISK_NEARLY_FULL", "DISK_FULL")]
                 for key in ("warnings", "findings")
             }
             assert (
