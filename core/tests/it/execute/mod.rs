@@ -16,6 +16,7 @@ mod probed_deploy;
 mod random_runs;
 mod recovery;
 mod simulator;
+mod slow_consumers;
 mod soaks;
 mod stalls;
 mod stops;

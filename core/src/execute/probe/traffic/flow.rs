@@ -14,8 +14,9 @@ const COLLAPSE: u64 = 4;
 /// A stop lasts at least this long, and for as long as this many records usually take.
 const STOP_MILLIS: u64 = 15_000;
 const STOP_RECORDS: u64 = 20;
-/// The longest pause that counts as usual. It is assumed until one has been measured.
-const MAX_PAUSE_MILLIS: u64 = 60_000;
+/// The longest pause that counts as usual, and the one that is assumed until one has been measured.
+pub(super) const MAX_PAUSE_MILLIS: u64 = 300_000;
+const ASSUMED_PAUSE_MILLIS: u64 = 60_000;
 /// The shortest pause of a group that has been seen to commit only once: the default of Kafka Streams.
 const RARE_MILLIS: u64 = 30_000;
 /// A group has nothing to read while fewer records wait.
@@ -24,22 +25,22 @@ const MIN_WAITING: u64 = 5;
 /// A flow that was steady before it met the new build.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(super) struct Flow {
+pub(in crate::execute) struct Flow {
     /// Its lowest rate. If that is 0, only a complete stop is noticed.
     pub(super) per_minute: u64,
     /// Its longest pause, in milliseconds.
     pub(super) pause: Option<u64>,
     /// The brokers whose new build it has outlived.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
-    pub(super) passed: BTreeSet<BrokerId>,
+    pub(in crate::execute) passed: BTreeSet<BrokerId>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) stop: Option<Stop>,
+    pub(in crate::execute) stop: Option<Stop>,
 }
 
 /// A stop or collapse that has not ended.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
-pub(super) struct Stop {
+pub(in crate::execute) struct Stop {
     /// When the flow last ran, or `None` if that was not observed.
     pub(super) millis: Option<u64>,
     #[serde(default, skip_serializing_if = "Not::not")]
@@ -68,12 +69,17 @@ impl Flow {
     }
 
     pub(super) fn pause_millis(&self) -> u64 {
-        self.pause.map_or(MAX_PAUSE_MILLIS, |pause| pause.min(MAX_PAUSE_MILLIS))
+        self.pause.map_or(ASSUMED_PAUSE_MILLIS, |pause| pause.min(MAX_PAUSE_MILLIS))
     }
 
-    /// Returns the longest pause that it may have. A long one has been seen too rarely to be known.
+    /// Returns whether its pauses are known. Long ones have been seen too rarely for that.
+    fn is_regular(&self) -> bool {
+        self.pause.is_some_and(|pause| pause < RARE_MILLIS)
+    }
+
+    /// Returns the longest pause that it may have.
     pub(super) fn possible_pause_millis(&self) -> u64 {
-        self.pause.filter(|pause| *pause < RARE_MILLIS).unwrap_or(MAX_PAUSE_MILLIS)
+        self.pause_millis().max(if self.is_regular() { 0 } else { ASSUMED_PAUSE_MILLIS })
     }
 
     /// Returns the length of a pause that is a stop.
@@ -91,6 +97,8 @@ pub(super) struct Beat {
     pub(super) waiting: Option<u64>,
     /// Whether the readings have covered a whole pause, such as the time between two commits.
     pub(super) is_timed: bool,
+    /// Whether more records wait than one of the group's commits usually covers. Always true for writes.
+    pub(super) is_due: bool,
 }
 
 /// What the readings of one driver have shown of a flow.
@@ -120,8 +128,8 @@ impl Pulse {
         }
         if beat.records > 0 {
             let pause = self.read.saturating_sub(self.moved.max(self.idled).or(self.first).unwrap_or(now));
-            // An outage is no usual pause, unless the flow has no steady rate.
-            if flow.as_ref().is_none_or(|flow| flow.stop.is_none() || flow.per_minute == 0) {
+            // An outage is no usual pause, unless the flow has no known rhythm.
+            if flow.as_ref().is_none_or(|it| it.stop.is_none() || it.per_minute == 0 || !it.is_regular()) {
                 self.longest = self.longest.max(pause.saturating_add(INTERVAL_MILLIS));
             }
             (self.moved, self.moves) = (Some(now), self.moves.saturating_add(1));
@@ -146,7 +154,7 @@ impl Pulse {
         self.window = (now, 0);
         if is_running || is_idle {
             (self.ran, flow.stop) = (is_running.then_some(now).or(self.ran), None);
-        } else if millis >= flow.stop_millis() {
+        } else if millis >= flow.stop_millis() && beat.is_due {
             let stop = flow.stop.get_or_insert_with(|| Stop { millis: self.sound(), ..Stop::default() });
             stop.is_collapse = self.moved.is_some_and(|moved| now.saturating_sub(moved) <= millis / 2);
         } else {

@@ -8,7 +8,7 @@ use alloc::{collections::BTreeMap, vec::Vec};
 use super::{
     arithmetic::{median, scaled},
     baseline::{Measured, TopicBaseline, VERSION},
-    flow::{Flow, Pulse},
+    flow::{Flow, MAX_PAUSE_MILLIS, Pulse},
     partitions::{Partitions, Seen},
     plan::Choice,
     reading::OffsetReading,
@@ -23,8 +23,6 @@ const LUCK: u64 = 2;
 const BATCH: u64 = 10;
 /// The fewest records of a steady topic, and of a partition that gets records frequently.
 const STEADY_RECORDS: u64 = 6;
-/// A group keeps up if its lag is at most the records of this long.
-const LAG_MILLIS: u64 = 90_000;
 
 /// The end offsets of a partition at the borders of the thirds.
 type Ends = [Option<u64>; 4];
@@ -181,6 +179,23 @@ impl TopicBaseline {
         }
     }
 
+    /// Returns a group's lag when the baseline began, and the baseline's records in the same partitions.
+    fn lag_of(&self, group: &str) -> Option<(u64, u64)> {
+        let (mut lag, mut records): (u64, u64) = (0, 0);
+        for (first, base) in
+            self.groups.get(group)?.iter().filter_map(|(id, it)| Some((it, self.partitions.get(id)?)))
+        {
+            lag = lag.saturating_add(base.stable.unwrap_or(0).saturating_sub(*first));
+            records = records.saturating_add(base.records);
+        }
+        Some((lag, records))
+    }
+
+    /// Returns whether a group lacked at most the records of `millis` when the baseline of length `period` began.
+    pub(super) fn keeps_up(&self, group: &str, millis: u64, period: u64) -> bool {
+        self.lag_of(group).is_some_and(|(lag, records)| lag <= scaled(records, millis, period))
+    }
+
     /// Adds a group whose offsets have moved to the steady ones, if it was there before the new build and reads
     /// regularly. `period` is the length of the baseline.
     pub(super) fn add_group(
@@ -191,23 +206,18 @@ impl TopicBaseline {
         period: u64,
         trial: Trial<'_>,
     ) {
-        let firsts = self.groups.get(name);
-        if self.reads.contains_key(name) || firsts.is_none() && !trial.builds.new.is_empty() {
+        if self.reads.contains_key(name) || !self.groups.contains_key(name) && !trial.builds.new.is_empty() {
             return;
         }
-        let (mut lag, mut records): (u64, u64) = (0, 0);
-        for (first, base) in
-            firsts.into_iter().flatten().filter_map(|(id, it)| Some((it, self.partitions.get(id)?)))
-        {
-            lag = lag.saturating_add(base.stable.unwrap_or(0).saturating_sub(*first));
-            records = records.saturating_add(base.records);
-        }
+        let (_, records) = self.lag_of(name).unwrap_or_default();
         let per_minute = self.writes.as_ref().map_or(0, |it| it.per_minute);
         let flow = pulse.measured(per_minute, scaled(records, 60_000, period), is_timed);
         if is_timed && pulse.is_overdue(&flow) {
             // It has ended during the baseline, which a later driver could not tell from its first offsets.
             self.groups.remove(name);
-        } else if pulse.moves >= 2 || firsts.is_some() && lag <= scaled(records, LAG_MILLIS, period) {
+        } else if flow.pause <= Some(MAX_PAUSE_MILLIS)
+            && (pulse.moves >= 2 || self.keeps_up(name, MAX_PAUSE_MILLIS, period))
+        {
             self.reads.insert(name.into(), flow);
         }
     }

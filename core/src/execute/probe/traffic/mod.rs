@@ -12,7 +12,7 @@
 //! | `readers` | Finds a partition on which a group stops advancing, or a transaction stays open |
 //! | `flow`, `contact` | Find an application that stops, and whether that followed its contact with the new build |
 //! | `track`, `watch` | Pass each reading to those, for one topic and for all |
-//! | `stops`, `missing` | Report stopped applications, and lost evidence |
+//! | `stops`, `missing`, `unjudged` | Report stopped applications, lost evidence, and groups that could not be judged |
 //! | `verdict`, `result` | Sum up the findings |
 
 mod arithmetic;
@@ -29,6 +29,7 @@ pub(in crate::execute) mod result;
 mod silence;
 mod stops;
 mod track;
+mod unjudged;
 pub(super) mod verdict;
 pub(in crate::execute) mod watch;
 mod writes;

@@ -2,7 +2,8 @@
 //!
 //! As in Burrow, there is no limit on the lag. An offset is stuck if it has waited much longer than the same offset ever
 //! did on the control partitions, and if it still advances there. A group that commits rarely, or that restarts, waits on
-//! both sides alike.
+//! both sides alike. A sink that commits after so many records waits longer on a quiet partition, so more records must
+//! wait than one of its commits covers.
 
 use alloc::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
@@ -61,6 +62,9 @@ pub(super) struct Progress {
     /// When it last advanced, and how long before that.
     pub(super) advanced: Option<u64>,
     gap: Option<u64>,
+    /// The most records by which it has advanced at once.
+    #[serde(default)]
+    step: u64,
     /// Since when records have been waiting, and for how long that has been observed.
     waiting: Option<u64>,
     pub(super) waited: u64,
@@ -94,7 +98,7 @@ impl Reader {
                 self.alive = now;
             }
             let gap = track.advanced.map(|before| now.saturating_sub(before));
-            *track = Progress { moved: true, advanced: Some(now), gap, ..new };
+            *track = Progress { moved: true, advanced: Some(now), gap, step: track.step.max(records), ..new };
         }
         if track.leader != row.leader || !(is_old || builds.is_new(row.leader, now)) {
             (track.leader, track.waiting, track.waited) = (row.leader, None, 0);
@@ -135,6 +139,33 @@ impl Reader {
         lags.fold(0, u64::saturating_add)
     }
 
+    /// Returns the records that one commit covers on a partition. Until it has had two, the control partitions tell.
+    fn step_of(&self, track: &Progress, trial: Trial<'_>) -> u64 {
+        if track.gap.is_some() {
+            return track.step;
+        }
+        median(self.controls(trial).map(|it| it.step).filter(|step| *step > 0)).unwrap_or(0).max(track.step)
+    }
+
+    /// Returns whether more records wait in some partition than one commit covers.
+    pub(super) fn is_due(&self, trial: Trial<'_>) -> bool {
+        let usual = self.step_of(&Progress::default(), trial);
+        self.partitions.values().any(|it| it.moved && it.lag > if it.step > 0 { it.step } else { usual })
+    }
+
+    /// Returns whether a partition has missed the group's commits, but does not have the records for one yet.
+    pub(super) fn is_filling(&self, track: &Progress, trial: Trial<'_>) -> bool {
+        track.waited >= DOUBT_MILLIS
+            && self.interval_millis(trial).is_some_and(|interval| track.waited > interval.saturating_mul(2))
+            && track.lag <= self.step_of(track, trial)
+    }
+
+    /// Returns whether the offset is still that of before the new build, and records have waited for longer than `usual`.
+    pub(super) fn has_stood(&self, partition: i32, seen: &Seen, usual: u64) -> bool {
+        let both = self.partitions.get(&partition).zip(seen.met);
+        both.is_some_and(|(it, met)| it.offset <= met && it.waited > usual.max(DOUBT_MILLIS))
+    }
+
     /// Returns the usual time between two advances on the control partitions.
     fn interval_millis(&self, trial: Trial<'_>) -> Option<u64> {
         median(self.controls(trial).filter_map(|track| track.gap))
@@ -154,9 +185,13 @@ impl Reader {
         self.partitions.iter().filter(move |(_, it)| it.moved && trial.builds.is_new(it.leader, trial.now))
     }
 
+    pub(super) fn reads_new_build(&self, trial: Trial<'_>) -> bool {
+        self.on_new_build(trial).next().is_some()
+    }
+
     /// Returns whether there is something to compare on both sides.
     pub(super) fn is_judged(&self, trial: Trial<'_>) -> bool {
-        self.on_new_build(trial).next().is_some() && self.usual_millis(trial).is_some()
+        self.reads_new_build(trial) && self.usual_millis(trial).is_some()
     }
 
     /// Returns the partitions on the new build that are stuck or overdue.
@@ -172,9 +207,14 @@ impl Reader {
                 // On a quiet partition, the time between two commits is mostly that between two records.
                 let interval = self.interval_millis(trial)?.min(self.longest.saturating_add(INTERVAL_MILLIS));
                 let limit = patience.millis.saturating_add(interval.saturating_mul(patience.intervals));
-                let is_stuck = waited >= limit.max(usual.saturating_mul(2)) && silence <= waited / 2;
-                let is_overdue =
-                    track.waited >= scaled(usual, 5, 4) && silence <= usual.saturating_add(DOUBT_MILLIS);
+                // The last stable offset has no rhythm in records.
+                let step = if patience.intervals > 0 { self.step_of(track, trial) } else { 0 };
+                let is_stuck = waited >= limit.max(usual.saturating_mul(2))
+                    && silence <= waited / 2
+                    && track.lag > scaled(step, 3, 2);
+                let is_overdue = track.waited >= scaled(usual, 5, 4)
+                    && track.lag > step
+                    && silence <= usual.saturating_add(DOUBT_MILLIS);
                 (is_stuck || is_overdue).then_some((
                     *id,
                     track,

@@ -99,7 +99,7 @@ impl Track {
     fn take_writes(&mut self, mut base: Option<&mut TopicBaseline>, period: u64, trial: Trial<'_>) {
         let Application { pulse, contacts } = &mut self.producers;
         let records = self.partitions.values().map(|it| it.grown).fold(0, u64::saturating_add);
-        let beat = Beat { records, waiting: None, is_timed: true };
+        let beat = Beat { records, waiting: None, is_timed: true, is_due: true };
         pulse.take(beat, trial.now, base.as_mut().and_then(|base| base.writes.as_mut()));
         if let Some(TopicBaseline { partitions, writes: Some(flow), .. }) = base {
             let uses = |_, seen: &Seen| Some((seen.grown > 0 && seen.written.is_some()).into());
@@ -128,7 +128,12 @@ impl Track {
             let read = reader.take(row, [*offset, row.stable.or(row.end), first], GROUP, trial);
             records = read.saturating_add(records);
         }
-        let beat = Beat { records, waiting: Some(reader.waiting()), is_timed: reader.is_timed() };
+        let beat = Beat {
+            records,
+            waiting: Some(reader.waiting()),
+            is_timed: reader.is_timed(),
+            is_due: reader.is_due(trial),
+        };
         let Some(base) = base else { return pulse.take(beat, trial.now, None) };
         pulse.take(beat, trial.now, base.reads.get_mut(name));
         if reader.has_moved() {
@@ -136,7 +141,7 @@ impl Track {
         }
         if let Some(flow) = base.reads.get_mut(name) {
             let served = served(&self.partitions, &base.partitions, |id, seen| {
-                let progress = reader.progress(id, seen)?;
+                let progress = reader.progress(id, seen).filter(|it| !reader.is_filling(it, trial))?;
                 Some(if progress.advanced == Some(trial.now) {
                     uses_of_commit(seen, progress.offset)
                 } else {

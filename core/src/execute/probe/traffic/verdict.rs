@@ -50,6 +50,7 @@ impl Watch {
             warnings.push("there is no baseline from before the new build, so traffic that had already stopped is not noticed".into());
         }
         warnings.extend(stopped);
+        warnings.extend(baseline.into_iter().flat_map(|baseline| self.unjudged(baseline, trial)));
         warnings.extend(self.disregarded(baseline, trial));
         let message = if topics + groups > 0 {
             let writes = judged_percent.map_or("none".into(), |percent| format!("{percent}%"));
