@@ -32,7 +32,7 @@ class Simulated(Watcher):
     def __init__(self, topics):
         super().__init__({})
         self.topics, self.second, self.broker_seconds = topics, 0, 0.0
-        self._addresses = {id: Address(id, "", 0) for id in range(BROKERS)}
+        self._connections.addresses = {id: Address(id, "", 0) for id in range(BROKERS)}
 
     async def _ask(self, broker, request):
         request.encode(version=request._max_version)

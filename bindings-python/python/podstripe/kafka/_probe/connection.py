@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any, Literal
 
@@ -92,3 +92,38 @@ class Connection:
     def close(self) -> None:
         """Closes the connection."""
         self._link.close()
+
+
+class Connections:
+    """One connection to each broker, which is opened when it is needed. Its coroutines run on `loop`."""
+
+    def __init__(self, loop: Loop) -> None:
+        self.addresses: Mapping[int, Address] = {}
+        self._loop = loop
+        self._open: dict[int, Connection] = {}
+
+    def has(self, broker: int) -> bool:
+        """Returns whether a request would use an existing connection."""
+        return broker in self._open
+
+    async def ask(self, broker: int, request: Any, seconds: float = TIMEOUT_SECONDS) -> Any:
+        """Returns a broker's response, or `None`."""
+        if (address := self.addresses.get(broker)) is None:
+            return None
+        try:
+            if (connection := self._open.get(broker)) is None:
+                connection = self._open[broker] = Connection(self._loop, address)
+                await connection.connect()
+            connection.allow(seconds)
+            with during("request"):
+                return await connection.ask(request)
+        except Failure:
+            if broker in self._open:
+                self._open.pop(broker).close()
+            return None
+
+    def close(self) -> None:
+        """Closes all connections, and opens no more."""
+        self.addresses = {}
+        while self._open:
+            self._open.popitem()[1].close()

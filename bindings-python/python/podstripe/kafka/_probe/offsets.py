@@ -12,7 +12,7 @@ from kafka.protocol.consumer import ListOffsetsRequest
 
 from .._internals import Address, Loop
 from .commits import Commits, Watched
-from .connection import Connection, Failure, during
+from .connection import Connections
 
 if TYPE_CHECKING:
     from ... import TrafficWork
@@ -27,8 +27,7 @@ class Watcher:
 
     def __init__(self, config: Mapping[str, Any]) -> None:
         self._loop = Loop(config)
-        self._addresses: Mapping[int, Address] = {}
-        self._connections: dict[int, Connection] = {}
+        self._connections = Connections(self._loop)
         self._commits = Commits(self._ask)
         self._work: tuple[dict[str, dict[int, int]], bool, int] | None = None
         """The leader of each partition, whether this is a survey, and the interval."""
@@ -37,7 +36,7 @@ class Watcher:
 
     def follow(self, work: TrafficWork, addresses: Mapping[int, Address]) -> None:
         """Reads these partitions from the next round on."""
-        is_first, self._addresses = self._work is None, addresses
+        is_first, self._connections.addresses = self._work is None, addresses
         leaders = {it.topic: dict(zip(it.partitions, it.leaders, strict=True)) for it in work.topics}
         self._commits.preferred = {group for it in work.topics for group in it.groups or ()}
         self._work = leaders, work.survey, work.interval_seconds
@@ -53,9 +52,8 @@ class Watcher:
         """Closes all connections and ends the thread."""
 
         async def disconnect() -> None:
-            self._work, self._addresses = None, {}
-            while self._connections:
-                self._connections.popitem()[1].close()
+            self._work = None
+            self._connections.close()
 
         self._loop.run(disconnect)
         self._loop.close()
@@ -85,7 +83,8 @@ class Watcher:
         groups: dict[str, list[dict[str, Any]]] = {}
         if led and not is_survey:
             watched = {topic: list(partitions) for topic, partitions in leaders.items()}
-            await self._on_each(self._commits.plan(self._addresses), self._commits.read, watched, groups)
+            brokers = self._commits.plan(self._connections.addresses)
+            await self._on_each(brokers, self._commits.read, watched, groups)
         topics = [
             {"topic": name, "partitions": list(it.values()), "groups": groups.get(name)} for name, it in rows.items()
         ]
@@ -117,16 +116,4 @@ class Watcher:
 
     async def _ask(self, broker: int, request: Any) -> Any:
         """Returns a broker's response, or `None`."""
-        if (address := self._addresses.get(broker)) is None:
-            return None
-        try:
-            if (connection := self._connections.get(broker)) is None:
-                connection = self._connections[broker] = Connection(self._loop, address)
-                await connection.connect()
-            connection.allow()
-            with during("offsets"):
-                return await connection.ask(request)
-        except Failure:
-            if broker in self._connections:
-                self._connections.pop(broker).close()
-            return None
+        return await self._connections.ask(broker, request)
