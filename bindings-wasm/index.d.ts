@@ -677,6 +677,39 @@ export interface GroupOffsets {
   offsets: readonly Wide[];
 }
 
+/** The answers to one step's `inspecting`. A number that is missing or negative is unknown. */
+export interface Inspection {
+  /** When the round began. */
+  atMillis: Wide;
+  /** The brokers that answered every request. */
+  brokers: readonly InspectedBroker[];
+}
+
+/** The answers of one broker. */
+export interface InspectedBroker {
+  broker: number;
+  /** All its configs, if they were read. One that is unset or sensitive has an empty value. */
+  configs?: Readonly<Record<string, string>> | null;
+  /** Whether the driver is not permitted to read them. */
+  isDenied?: boolean | null;
+  /** Whether these are the first sizes that a broker of `restarting` reported after it had been unreachable. */
+  hasReturned?: boolean | null;
+  replicas?: readonly InspectedReplica[] | null;
+}
+
+/** One replica, as its own broker reports it. */
+export interface InspectedReplica {
+  topic: string;
+  partition: number;
+  /** The log start offset. */
+  start?: Wide | null;
+  bytes?: Wide | null;
+  /** The offset of the record that a leader found for `sinceMillis`, if there is one. */
+  recordOffset?: Wide | null;
+  /** That record's timestamp. */
+  recordMillis?: Wide | null;
+}
+
 /** The limits of the probe's verdict. */
 export interface ProbeThresholds {
   /** The successful samples that a broker needs to pass. Defaults to 20. */

@@ -16,6 +16,7 @@ import type {
   Exemptions,
   GroupLike,
   Half,
+  Inspection,
   KeyHash,
   LogDirsLike,
   LogState,
@@ -436,6 +437,15 @@ export interface DeployStepRequest {
   offsets?: readonly OffsetReading[] | null;
   /** The topics and groups whose traffic does not count. A topic includes its groups. */
   disregard?: readonly string[] | null;
+  /**
+   * Whether the driver reads each step's `inspecting`. A driver of `deployStep` must then perform `reassign`
+   * actions.
+   */
+  inspectsBrokers?: boolean | null;
+  /** The answers to `inspecting` since the previous step. */
+  inspections?: readonly Inspection[] | null;
+  /** The dangerous changes that are intended: the name of a broker config, `records`, or `records:` and a topic. */
+  acceptChanges?: readonly string[] | null;
 }
 
 export interface DiffOptions {
@@ -913,6 +923,15 @@ export interface ProbeStepRequest {
   measuresBaseline?: boolean | null;
   /** The topics and groups whose traffic does not count. A topic includes its groups. */
   disregard?: readonly string[] | null;
+  /**
+   * Whether the driver reads each step's `inspecting`. A driver of `deployStep` must then perform `reassign`
+   * actions.
+   */
+  inspectsBrokers?: boolean | null;
+  /** The answers to `inspecting` since the previous step. */
+  inspections?: readonly Inspection[] | null;
+  /** The dangerous changes that are intended: the name of a broker config, `records`, or `records:` and a topic. */
+  acceptChanges?: readonly string[] | null;
 }
 
 export interface ProbeVerdictRequest {

@@ -319,7 +319,8 @@ export type ProbeReason =
   | "reads"
   | "transactions"
   | "stopped"
-  | "lostEvidence";
+  | "lostEvidence"
+  | "endangersData";
 /** The status of a run's lease. */
 export type LeaseStatus = "pending" | "held" | "waiting" | "refused" | "lost" | "released" | "unknown";
 /** A percentage as a number. `"<0.1"` is 0.05 and `">99.9"` is 99.95. */
@@ -2866,6 +2867,12 @@ export interface DeployStep {
   watching?: TrafficWork;
   /** What to pass to the next step, or `null` if the last one still holds. */
   memory?: string;
+  /** What the driver must read from the brokers themselves, or `null` if it should read nothing. */
+  inspecting?: InspectionWork;
+  /** How the restarted brokers differ from their former selves, or `null` if they are not inspected. */
+  comparison?: BrokerComparison;
+  /** The brokers that are kept from leading, or `null` if there are none or that is still in progress. */
+  handBack?: HandBack;
 }
 /** What a driver must do to collect samples. */
 export interface ProbeWork {
@@ -2990,6 +2997,8 @@ export interface TrafficProblem {
   contactMillis?: number;
   /** For a stop, when the application last ran, if that is known. */
   stoppedMillis?: number;
+  /** For lost evidence, whether the offsets cannot be read at all. */
+  isUnreadable?: boolean;
 }
 /** The offsets that a driver must read. */
 export interface TrafficWork {
@@ -3011,6 +3020,77 @@ export interface WatchedTopic {
   /** The groups that read the topic in the baseline. A driver that limits its groups must prefer these. */
   groups?: string[];
 }
+/** One round of requests. A driver may skip it while the previous round is running. */
+export interface InspectionWork {
+  /** The brokers whose configs to read. */
+  configs: number[];
+  /** The replicas to read: first the followers' start offsets, then the leaders', and then all sizes. */
+  topics: TopicToInspect[];
+  /** The brokers that are being restarted. Report the sizes of all their replicas as soon as they answer again. */
+  restarting: number[];
+}
+/** The partitions of a topic whose replicas a driver must read. */
+export interface TopicToInspect {
+  /** The topic's name. */
+  topic: string;
+  /** The partitions. */
+  partitions: PartitionToInspect[];
+}
+/** A partition whose replicas a driver must read. */
+export interface PartitionToInspect {
+  /** The partition id. */
+  partition: number;
+  /** The leader. */
+  leader: number;
+  /** The other replicas on live brokers. */
+  followers: number[];
+  /** If set, also ask the leader for its first record with this timestamp or a later one. */
+  sinceMillis?: number;
+}
+/** How the restarted brokers differ from their former selves. */
+export interface BrokerComparison {
+  /** The brokers that have been compared, sorted by id. */
+  compared: number[];
+  /** The changed configs, in a few lines. The dangerous ones come first. */
+  differences: ConfigDifference[];
+  /** The replicas that lack records which another replica has. They must be rebuilt before they lead. */
+  lost: LostReplica[];
+  /** The changes that hold the run, sorted. To go on, pass them as `acceptChanges`. */
+  held: string[];
+  /** What was not compared, and what is unusual but does not hold the run. */
+  warnings: string[];
+}
+/** One line about changed configs. */
+export interface ConfigDifference {
+  /** The configs that it covers. */
+  names: string[];
+  /** The brokers on which they changed, sorted by id. */
+  brokers: number[];
+  /** Whether the change endangers data, even if it is accepted. */
+  isDangerous: boolean;
+  /** A description, with the values of the first broker. */
+  message: string;
+}
+/** A replica that lacks records. */
+export interface LostReplica {
+  /** The broker. */
+  broker: number;
+  /** The topic. */
+  topic: string;
+  /** The partition id. */
+  partition: number;
+}
+/** The brokers that a deployment keeps from leading. */
+export interface HandBack {
+  /** The brokers, sorted by id. */
+  brokers: number[];
+  /** The number of partitions whose replicas are not in their original order. */
+  reordered: number;
+  /** The partitions that these brokers still lead, or would lead after an election, such as `orders-9`. At most 1,000 are named. */
+  notHelped: string[];
+  /** A description with these figures. */
+  message: string;
+}
 /** The next step of a probe. */
 export interface ProbeStep {
   /** `running`, `done` if the build is good, or `stopped` if it is bad or the evidence stays inconclusive. */
@@ -3029,6 +3109,10 @@ export interface ProbeStep {
   memory?: string;
   /** In the last step of a run that measures the baseline, the text to store. */
   baseline?: string;
+  /** What the driver must read from the brokers themselves, or `null` if it should read nothing. */
+  inspecting?: InspectionWork;
+  /** How the canary brokers differ from the baseline, or `null` if they are not inspected. */
+  comparison?: BrokerComparison;
 }
 /** The next step of taking, keeping or releasing the lease. */
 export interface LeaseStep {

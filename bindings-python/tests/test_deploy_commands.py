@@ -17,7 +17,6 @@ from test_cli import KAFKA, podstripe
 
 from podstripe import ClusterAction, deploy_step, probe_step, probe_verdict
 from podstripe.cli.framework.probe_options import Thresholds
-from podstripe.cli.reports.execution import DeployLog
 from podstripe.kafka import ExecutionError, deploy, read
 from podstripe.kafka._connection import environment
 from podstripe.kafka._connection.options import client_options
@@ -200,15 +199,3 @@ def test_the_example_check_fails_once_the_application_counts_an_error(root, tmp_
         assert check() == (1, "produce_errors_total went from 7 to 8\n")
         server.shutdown()
     assert check()[0] == 1
-
-
-def test_a_hold_is_shown_once_with_the_options_that_end_it(capfd):
-    traffic = SimpleNamespace(held=["-orders", "billing $(x)"])
-    evidence = SimpleNamespace(traffic=traffic, brokers=())
-    step = SimpleNamespace(status="waiting", message="held", evidence=evidence, seconds_left=None, probing=None)
-    log = DeployLog(False)
-    log.write_progress(step)
-    log.write_progress(step)
-    undo, go_on = capfd.readouterr().err.splitlines()
-    assert "with --cancel, and with --undo COMMAND" in undo
-    assert go_on.endswith("with --disregard=-orders '--disregard=billing $(x)'")

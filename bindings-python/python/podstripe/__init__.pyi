@@ -119,20 +119,25 @@ from ._results.cluster_summary import ClusterSummary as ClusterSummary
 from ._results.common import (
     BlockedCreation as BlockedCreation,
     BrokerChange as BrokerChange,
+    BrokerComparison as BrokerComparison,
     BrokerDisk as BrokerDisk,
     BrokerLoad as BrokerLoad,
     BrokerTime as BrokerTime,
     Cause as Cause,
     ClusterAction as ClusterAction,
+    ConfigDifference as ConfigDifference,
     DiffSummary as DiffSummary,
     ExistingTopic as ExistingTopic,
     Exposure as Exposure,
     FeatureTarget as FeatureTarget,
     Finding as Finding,
+    InspectionWork as InspectionWork,
+    LostReplica as LostReplica,
     NotChecked as NotChecked,
     Note as Note,
     PartitionAt as PartitionAt,
     PartitionState as PartitionState,
+    PartitionToInspect as PartitionToInspect,
     PlacementBalance as PlacementBalance,
     PlacementWarning as PlacementWarning,
     Plan as Plan,
@@ -151,6 +156,7 @@ from ._results.common import (
     Share as Share,
     TopicDifference as TopicDifference,
     TopicState as TopicState,
+    TopicToInspect as TopicToInspect,
     TrafficProblem as TrafficProblem,
     TrafficVerdict as TrafficVerdict,
     TrafficWork as TrafficWork,
@@ -164,7 +170,7 @@ from ._results.comparison import (
 )
 from ._results.copy_time import CopyTime as CopyTime
 from ._results.create_step import CreateStep as CreateStep, TopicStep as TopicStep
-from ._results.deploy_step import DeployStep as DeployStep
+from ._results.deploy_step import DeployStep as DeployStep, HandBack as HandBack
 from ._results.diff import Diff as Diff, PartitionChange as PartitionChange
 from ._results.document import (
     BrokerSet as BrokerSet,

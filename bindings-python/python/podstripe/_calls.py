@@ -1512,6 +1512,9 @@ def deploy_step(
     watches_traffic: bool | None = None,
     offsets: Sequence[Mapping[str, Any]] | None = None,
     disregard: Sequence[str] | None = None,
+    inspects_brokers: bool | None = None,
+    inspections: Sequence[Mapping[str, Any]] | None = None,
+    accept_changes: Sequence[str] | None = None,
 ) -> DeployStep:
     """Return the next actions of a deployment, or the reason to wait or stop. Runs nothing.
 
@@ -1565,6 +1568,11 @@ def deploy_step(
         watches_traffic: Whether the driver reads the offsets in each step's `watching`.
         offsets: The readings of those offsets since the previous step.
         disregard: The topics and groups whose traffic does not count. A topic includes its groups.
+        inspects_brokers: Whether the driver reads each step's `inspecting`. A driver of `deploy_step` must then perform
+            `reassign` actions.
+        inspections: The answers to `inspecting` since the previous step.
+        accept_changes: The dangerous changes that are intended: the name of a broker config, `records`, or `records:`
+            and a topic.
     """
     result: DeployStep = call("deployStep", locals())
     return result
@@ -1590,6 +1598,9 @@ def probe_step(
     baseline: str | None = None,
     measures_baseline: bool | None = None,
     disregard: Sequence[str] | None = None,
+    inspects_brokers: bool | None = None,
+    inspections: Sequence[Mapping[str, Any]] | None = None,
+    accept_changes: Sequence[str] | None = None,
 ) -> ProbeStep:
     """Return the next step of comparing the canary brokers with the others. Changes nothing.
 
@@ -1616,6 +1627,11 @@ def probe_step(
         baseline: The stored baseline of the traffic before the rollout. It is needed in the first step only.
         measures_baseline: Whether the run only measures that baseline.
         disregard: The topics and groups whose traffic does not count. A topic includes its groups.
+        inspects_brokers: Whether the driver reads each step's `inspecting`. A driver of `deploy_step` must then perform
+            `reassign` actions.
+        inspections: The answers to `inspecting` since the previous step.
+        accept_changes: The dangerous changes that are intended: the name of a broker config, `records`, or `records:`
+            and a topic.
     """
     result: ProbeStep = call("probeStep", locals())
     return result

@@ -37,6 +37,7 @@ TOPIC_CONFIGS: Final = [
     "leader.replication.throttled.replicas",
     "follower.replication.throttled.replicas",
 ]
+RETENTION_CONFIGS: Final = ["retention.ms", "retention.bytes", "segment.bytes"]
 BROKER_CONFIGS: Final = [
     "leader.replication.throttled.rate",
     "follower.replication.throttled.rate",

@@ -15,6 +15,7 @@
 mod action;
 mod apply;
 mod deploy;
+mod inspection;
 mod journal;
 mod observed;
 mod probe;
@@ -32,8 +33,13 @@ pub use apply::{
 pub use deploy::{
     journal::DeployJournal,
     request::{CommandState, DeployRequest},
-    result::DeployStep,
+    result::{DeployStep, HandBack},
     step::deploy_step,
+};
+pub use inspection::{
+    reading::{InspectedBroker, InspectedReplica, Inspection},
+    report::{BrokerComparison, ConfigDifference, LostReplica},
+    work::{InspectionWork, PartitionToInspect, TopicToInspect},
 };
 pub use probe::{
     coordinators::FeatureTarget,
@@ -41,7 +47,8 @@ pub use probe::{
     memory::ProbeMemory,
     request::{ProbeFeature, ProbeOutcome, ProbeSample, ProbeThresholds, ProbeVerdictRequest},
     status::{ProbeReason, ProbeStatus},
-    step::{ProbeRequest, ProbeStep, probe_step},
+    step::{ProbeStep, probe_step},
+    step_request::ProbeRequest,
     topic::{ProbeTarget, ProbeWork},
     traffic::{
         baseline::TrafficBaseline,

@@ -20,6 +20,11 @@ pub(crate) const USED_TOPIC_CONFIGS: [&str; 7] = [
     THROTTLED_REPLICAS[1],
 ];
 
+/// Only a deployment and a probe read these three topic configs, to notice lost records.
+pub(crate) const RETENTION_MILLIS: &str = "retention.ms";
+pub(crate) const RETENTION_BYTES: &str = "retention.bytes";
+pub(crate) const SEGMENT_BYTES: &str = "segment.bytes";
+
 pub(crate) const BROKER_RACK: &str = "broker.rack";
 pub(crate) const BROKER_POD: &str = "broker.pod";
 pub(crate) const CORDONED_LOG_DIRS: &str = "cordoned.log.dirs";

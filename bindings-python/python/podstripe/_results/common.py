@@ -617,6 +617,38 @@ class TrafficWork:
 
 
 @with_added_fields
+@with_rows
+@dataclass(frozen=True, slots=True)
+class InspectionWork:
+    """One round of requests. A driver may skip it while the previous round is running."""
+
+    configs: tuple[int, ...]
+    """The brokers whose configs to read."""
+    topics: Rows[TopicToInspect]
+    """The replicas to read: first the followers' start offsets, then the leaders', and then all sizes."""
+    restarting: tuple[int, ...]
+    """The brokers that are being restarted. Report the sizes of all their replicas as soon as they answer again."""
+
+
+@with_added_fields
+@with_rows
+@dataclass(frozen=True, slots=True)
+class BrokerComparison:
+    """How the restarted brokers differ from their former selves."""
+
+    compared: tuple[int, ...]
+    """The brokers that have been compared, sorted by id."""
+    differences: Rows[ConfigDifference]
+    """The changed configs, in a few lines. The dangerous ones come first."""
+    lost: Rows[LostReplica]
+    """The replicas that lack records which another replica has. They must be rebuilt before they lead."""
+    held: tuple[str, ...]
+    """The changes that hold the run, sorted. To go on, pass them as `accept_changes`."""
+    warnings: tuple[str, ...]
+    """What was not compared, and what is unusual but does not hold the run."""
+
+
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ProbeTarget:
     """A broker and its partition of the probe's topic."""
@@ -722,6 +754,46 @@ class WatchedTopic:
 
 
 @with_added_fields
+@with_rows
+@dataclass(frozen=True, slots=True)
+class TopicToInspect:
+    """The partitions of a topic whose replicas a driver must read."""
+
+    topic: str
+    """The topic's name."""
+    partitions: Rows[PartitionToInspect]
+    """The partitions."""
+
+
+@with_added_fields
+@dataclass(frozen=True, slots=True)
+class ConfigDifference:
+    """One line about changed configs."""
+
+    names: tuple[str, ...]
+    """The configs that it covers."""
+    brokers: tuple[int, ...]
+    """The brokers on which they changed, sorted by id."""
+    is_dangerous: bool
+    """Whether the change endangers data, even if it is accepted."""
+    message: str
+    """A description, with the values of the first broker."""
+
+
+@with_added_fields
+@dataclass(frozen=True, slots=True)
+class LostReplica:
+    """A replica that lacks records."""
+
+    broker: int
+    """The broker."""
+    topic: str
+    """The topic."""
+    partition: int
+    """The partition id."""
+
+
+@with_added_fields
 @dataclass(frozen=True, slots=True)
 class TrafficProblem:
     """A partition on a broker with the new build whose traffic is worse than on the old build, has stopped, or is
@@ -752,3 +824,20 @@ class TrafficProblem:
     """For a stop, when the new build first served the partition, if that is known."""
     stopped_millis: int | None = None
     """For a stop, when the application last ran, if that is known."""
+    is_unreadable: bool | None = None
+    """For lost evidence, whether the offsets cannot be read at all."""
+
+
+@with_added_fields
+@dataclass(frozen=True, slots=True)
+class PartitionToInspect:
+    """A partition whose replicas a driver must read."""
+
+    partition: int
+    """The partition id."""
+    leader: int
+    """The leader."""
+    followers: tuple[int, ...]
+    """The other replicas on live brokers."""
+    since_millis: int | None = None
+    """If set, also ask the leader for its first record with this timestamp or a later one."""

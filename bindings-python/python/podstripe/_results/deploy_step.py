@@ -7,8 +7,10 @@ from .._answer import Answer, Rows, with_rows
 from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
+    BrokerComparison,
     ClusterAction,
     Finding,
+    InspectionWork,
     ProbeVerdict,
     ProbeWork,
     RolloutStep,
@@ -63,3 +65,25 @@ class DeployStep(Answer):
     """The offsets that the driver must read, or `None` if it should read none."""
     memory: str | None = None
     """What to pass to the next step, or `None` if the last one still holds."""
+    inspecting: InspectionWork | None = None
+    """What the driver must read from the brokers themselves, or `None` if it should read nothing."""
+    comparison: BrokerComparison | None = None
+    """How the restarted brokers differ from their former selves, or `None` if they are not inspected."""
+    hand_back: HandBack | None = None
+    """The brokers that are kept from leading, or `None` if there are none or that is still in progress."""
+
+
+@with_added_fields
+@dataclass(frozen=True, slots=True)
+class HandBack:
+    """The brokers that a deployment keeps from leading."""
+
+    brokers: tuple[int, ...]
+    """The brokers, sorted by id."""
+    reordered: int
+    """The number of partitions whose replicas are not in their original order."""
+    not_helped: tuple[str, ...]
+    """The partitions that these brokers still lead, or would lead after an election, such as `orders-9`. At most 1,000
+    are named."""
+    message: str
+    """A description with these figures."""

@@ -380,6 +380,7 @@ ProbeReason = Literal[
     "transactions",
     "stopped",
     "lostEvidence",
+    "endangersData",
 ]
 """Why a broker has its status."""
 

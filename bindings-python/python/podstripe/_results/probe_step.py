@@ -6,6 +6,8 @@ from dataclasses import dataclass
 from .._answer import Answer
 from .._pickles import with_added_fields
 from .common import (
+    BrokerComparison,
+    InspectionWork,
     ProbeVerdict,
     ProbeWork,
     TrafficWork,
@@ -36,3 +38,7 @@ class ProbeStep(Answer):
     """What to pass to the next step."""
     baseline: str | None = None
     """In the last step of a run that measures the baseline, the text to store."""
+    inspecting: InspectionWork | None = None
+    """What the driver must read from the brokers themselves, or `None` if it should read nothing."""
+    comparison: BrokerComparison | None = None
+    """How the canary brokers differ from the baseline, or `None` if they are not inspected."""

@@ -4,6 +4,7 @@ use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::{
     inputs::{OBSERVATION, OVERRIDE, RUN, cluster_from, now_from},
+    inspections::{self, accepted_from, inspections_from},
     offsets::{self, disregard_from, memory_from, readings_from},
     probe::{samples_from, thresholds_from},
 };
@@ -84,6 +85,7 @@ pub(crate) const SIGNATURE: Signature = Signature {
         OVERRIDE,
         offsets::FIELDS,
         offsets::DISREGARD,
+        inspections::FIELDS,
     ],
     required: &["cluster", "now", "build"],
 };
@@ -148,6 +150,9 @@ impl DeployRequest {
                 watches_traffic: object.flag_or("watchesTraffic", false)?,
                 offsets: readings_from(&object)?,
                 disregard: disregard_from(&object)?,
+                inspects_brokers: object.flag_or("inspectsBrokers", false)?,
+                inspections: inspections_from(&object)?,
+                accept_changes: accepted_from(&object)?,
             })
         })
     }

@@ -4,6 +4,7 @@ pub(super) mod apply;
 pub(super) mod create;
 pub(super) mod deploy;
 mod inputs;
+mod inspections;
 pub(super) mod lease;
 mod offsets;
 pub(super) mod probe;

@@ -95,6 +95,6 @@ fn group_from(field: Field<'_>, partitions: usize) -> Result<GroupOffsets, Error
 }
 
 /// Kafka reports -1 for an offset that it does not have.
-fn offset_from(field: Field<'_>) -> Result<Option<u64>, Error> {
+pub(super) fn offset_from(field: Field<'_>) -> Result<Option<u64>, Error> {
     if matches!(field.value(), Value::Null) { Ok(None) } else { Ok(field.wide_integer()?.try_into().ok()) }
 }

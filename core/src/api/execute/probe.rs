@@ -4,6 +4,7 @@ use alloc::vec::Vec;
 
 use super::{
     inputs::{OBSERVATION, cluster_from, now_from},
+    inspections::{self, accepted_from, inspections_from},
     offsets::{self, disregard_from, memory_from, readings_from},
 };
 use crate::{
@@ -93,6 +94,7 @@ pub(crate) const STEP: Signature = Signature {
         offsets::FIELDS,
         BASELINE_FIELDS,
         offsets::DISREGARD,
+        inspections::FIELDS,
     ],
     required: &["cluster", "now"],
 };
@@ -150,6 +152,9 @@ impl ProbeRequest {
                 disregard: disregard_from(&object)?,
                 baseline: baseline.map(TrafficBaseline::from_text).transpose()?,
                 measures_baseline: object.flag_or("measuresBaseline", false)?,
+                inspects_brokers: object.flag_or("inspectsBrokers", false)?,
+                inspections: inspections_from(&object)?,
+                accept_changes: accepted_from(&object)?,
             })
         })
     }

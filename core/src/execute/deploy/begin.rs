@@ -30,9 +30,9 @@ pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<
         let mut rollout = order(request, observed, judge, Some(request.pod_order.clone()))?;
         let mut brokers = members(request, judge, &rollout);
         // The brokers of a failed deployment keep its build, so an undo has to include them.
-        let failed = request.journal.as_ref().map(|journal| &journal.0).filter(|earlier| {
-            earlier.stage == Stage::Failed && earlier.cluster_id == request.cluster.cluster_id
-        });
+        let earlier = request.journal.as_ref().map(|journal| &journal.0);
+        let earlier = earlier.filter(|it| it.cluster_id == request.cluster.cluster_id);
+        let failed = earlier.filter(|it| it.stage == Stage::Failed);
         let touched = failed.map(|earlier| earlier.ids(|member| member.touched)).unwrap_or_default();
         for member in &mut brokers {
             member.touched = touched.binary_search(&member.id).is_ok();
@@ -41,6 +41,7 @@ pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<
                 failed.and_then(|it| it.brokers.iter().find(|it| it.id == member.id && it.touched))
             {
                 member.host = earlier.host.clone().or(member.host.take());
+                member.is_doubted = earlier.is_doubted;
             }
         }
         let mut findings = core::mem::take(&mut rollout.findings);
@@ -79,6 +80,12 @@ pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<
             traffic: failed
                 .filter(|earlier| earlier.is_begun())
                 .and_then(|it| Some(it.traffic.clone()?.reused())),
+            history: earlier.and_then(|it| Some(it.history.clone()?.inherited(&touched))),
+            latest: Vec::new(),
+            upcoming: Vec::new(),
+            reordered: earlier.map(|it| it.reordered.clone()).unwrap_or_default(),
+            experiment: None,
+            releasing: None,
         };
         let count = count_of("broker", deployment.ids(|member| member.state == MemberState::Pending).len());
         let canaries = deployment.ids(|member| member.canary);

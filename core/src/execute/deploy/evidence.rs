@@ -8,8 +8,10 @@ use alloc::{
 };
 
 use super::{
+    experiment::experiment,
     journal::{Deployment, Member},
     request::DeployRequest,
+    trust::Trusts,
     turn::Turn,
 };
 use crate::{
@@ -103,6 +105,10 @@ pub(super) fn assess(
     }
     let millis = |seconds: u64| seconds.saturating_mul(1000);
     let new = deployment.brokers.iter().filter(|member| member.has_new_build());
+    // The evidence that the promotion needs can come only while the brokers lead.
+    let trusts = Trusts::new(deployment);
+    let is_leading =
+        deployment.experiment.is_none() && new.clone().all(|it| trusts.of_broker(it.id).may_lead());
     let builds = Builds {
         new: new.map(|member| (member.id, member.serving_since.map_or(u64::MAX, millis))).collect(),
         old: Some(deployment.ids(|it| !it.touched && observed.is_live(it.id)).into_iter().collect()),
@@ -110,7 +116,7 @@ pub(super) fn assess(
             _ if deployment.is_restarting() => u64::MAX,
             since => millis(since.unwrap_or(0).saturating_add(1)),
         },
-        phase: match deployment.must_soak() && !deployment.is_restarting() {
+        phase: match deployment.must_soak() && !deployment.is_restarting() && is_leading {
             _ if deployment.promoted => Phase::Promoted,
             true => Phase::Soak,
             false => Phase::Pod,
@@ -131,6 +137,10 @@ pub(super) fn assess(
         memory.traffic.take(&request.offsets, &mut deployment.traffic, trial, is_late);
         verdict.add_traffic(trial.traffic(memory, deployment.traffic.as_ref()));
     }
+    if deployment.history.is_some() && deployment.failing.is_none() {
+        experiment(deployment, request, &mut verdict);
+    }
+    verdict.add_holds(&deployment.holds());
     (!verdict.brokers.is_empty()).then_some(verdict)
 }
 
@@ -190,6 +200,10 @@ pub(super) fn missing_evidence<'t>(turn: &Turn<'t, '_>) -> Option<&'t ProbedBrok
 
 /// Explains why the deployment holds, and how to end that.
 pub(super) fn hold(turn: &Turn<'_, '_>) -> Option<String> {
+    turn.comparison_hold().or_else(|| traffic_hold(turn))
+}
+
+fn traffic_hold(turn: &Turn<'_, '_>) -> Option<String> {
     let traffic = turn.evidence?.traffic.as_ref()?;
     let problem = traffic.problems.iter().find(|problem| problem.reason.holds())?;
     let names: Vec<String> = traffic.held.iter().map(|name| format!("{}", brief(name))).collect();

@@ -34,23 +34,39 @@ impl Turn<'_, '_> {
                 ..DeployStep::new(StepStatus::Confirm, message)
             }));
         }
+        // The first gate also waits for the baseline.
+        let measuring = if request.watches_traffic { request.thresholds.baseline_seconds } else { 0 };
+        let limit = self.probe_deadline() + u64::from(measuring);
+        if self.is_leadership_pending(&[]) {
+            let doing =
+                if is_undoing { "handing leadership to the old build" } else { "restoring the leaders" };
+            return Ok(if self.elapsed() < limit {
+                running(doing.into(), Vec::new())
+            } else {
+                wait(doing, limit, limit)
+            });
+        }
         let down = self.stopped_by_the_build();
         if !down.is_empty() {
             return Ok(self.start(&down));
         }
-        if self.deployment.must_soak() {
+        // The soak counts only while the canary brokers lead.
+        if self.deployment.must_soak()
+            && self.comparison_hold().or_else(|| self.missing_comparison()).is_none()
+        {
             self.deployment.baseline = observed.health();
             return Ok(Outcome::Enter(Stage::Soak));
+        }
+        let is_patient = !is_undoing || self.elapsed() < UNDO_PATIENCE_SECONDS.min(request.deadline());
+        let reason = hold(self).or_else(|| self.unfinished_test().filter(|_| is_patient));
+        if let Some(reason) = reason {
+            return Ok(wait(&reason, self.elapsed(), self.probe_deadline()));
         }
         let Some(next) = self.deployment.next() else {
             return Ok(Outcome::Enter(if is_undoing { Stage::Undone } else { Stage::Done }));
         };
-        if let Some(reason) = hold(self) {
-            return Ok(wait(&reason, self.elapsed(), self.probe_deadline()));
-        }
         let doubt = if is_undoing {
-            let patience = UNDO_PATIENCE_SECONDS.min(request.deadline());
-            doubt_about_replicas(request, observed).filter(|_| self.elapsed() < patience)
+            doubt_about_replicas(request, observed).filter(|_| is_patient)
         } else {
             doubt(request, observed)
         };
@@ -58,8 +74,7 @@ impl Turn<'_, '_> {
             return Ok(self.wait(&doubt));
         }
         if let Some(reason) = missing_baseline(self) {
-            let measuring = if request.watches_traffic { request.thresholds.baseline_seconds } else { 0 };
-            return Ok(wait(&reason, self.elapsed(), self.probe_deadline() + u64::from(measuring)));
+            return Ok(wait(&reason, self.elapsed(), limit));
         }
         let wave = self.deployment.ids(|member| member.is_pending() && member.pod == next.pod);
         let pod_of = |id| self.deployment.brokers.iter().find(|member| member.id == id)?.pod.clone();
@@ -71,8 +86,11 @@ impl Turn<'_, '_> {
             |ids: &[BrokerId]| ids.iter().copied().filter(|id| wave.contains(id)).collect::<Vec<_>>();
         if let Some(ids) = rollout.steps.iter().map(|step| in_wave(&step.brokers)).find(|ids| !ids.is_empty())
         {
-            let alone = untested_coordinator(self, &ids).map(|id| [id].into());
-            return Ok(self.start(&alone.unwrap_or(ids)));
+            let ids = untested_coordinator(self, &ids).map_or(ids, |id| [id].into());
+            return Ok(match self.unprepared(&ids) {
+                Some(reason) => wait(&reason, self.elapsed(), limit),
+                None => self.start(&ids),
+            });
         }
         let blocking =
             rollout.findings.iter().find(|finding| finding.brokers.iter().any(|id| wave.contains(id)));
@@ -90,7 +108,7 @@ impl Turn<'_, '_> {
 
     pub(super) fn start(&mut self, ids: &[BrokerId]) -> Outcome {
         let (observed, deployment) = (self.observed, &mut *self.deployment);
-        choose_witnesses(&mut deployment.brokers, observed, |member| ids.contains(&member.id));
+        choose_witnesses(deployment, observed, |member| ids.contains(&member.id));
         deployment.baseline = observed.health();
         let outcome = start(deployment, ids, self.request.now, |member| !observed.is_live(member.id));
         record_epochs(deployment, self.request, observed);
@@ -115,6 +133,7 @@ pub(super) fn start(
         member.state = MemberState::Restarting { exited: false, seen: is_down(member) };
         actions.push(member.command(kind));
     }
+    deployment.note_started(ids);
     deployment.enter(Stage::Restart, now);
     running(format!("{verb} {}", named(ids)), actions)
 }

@@ -4,17 +4,19 @@ use alloc::{string::String, vec::Vec};
 use core::ops::Not;
 use serde::{Deserialize, Serialize};
 
+use super::handed_back::{Experiment, Reordered};
 use crate::{
     cluster::BrokerId,
     execute::{
-        ActionKind, ClusterAction, ProbeVerdict, journal::journal, observed::Baseline,
-        probe::traffic::baseline::Measured,
+        ActionKind, ClusterAction, ProbeVerdict, inspection::history::History, journal::journal,
+        observed::Baseline, probe::traffic::baseline::Measured,
     },
 };
 
 /// The format version. Version 1 lacks the fields that have a default, and the stages `verify` and `settle`. Version 2
-/// lacks `traffic`, here and in the evidence. Version 3 has a baseline of version 1.
-pub(super) const VERSION: u32 = 4;
+/// lacks `traffic`, here and in the evidence. Version 3 has a baseline of version 1. Version 4 lacks `history` and the
+/// fields after it, and `isDoubted`.
+pub(super) const VERSION: u32 = 5;
 
 journal! {
     /// The state of a run of [`deploy_step`](crate::api::deploy_step), including the brokers that have the new build.
@@ -62,6 +64,21 @@ pub(super) struct Deployment {
     /// could not measure that again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) traffic: Option<Measured>,
+    /// The brokers before and after their restart, or `None` if the driver does not inspect them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) history: Option<History>,
+    /// The brokers of the last restart, and those that the gate wants to restart next.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) latest: Vec<BrokerId>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub(super) upcoming: Vec<BrokerId>,
+    #[serde(default, skip_serializing_if = "Reordered::is_empty")]
+    pub(super) reordered: Reordered,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) experiment: Option<Experiment>,
+    /// Since when a cancellation without an undo is restoring the replica order.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) releasing: Option<u64>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -91,6 +108,7 @@ pub(super) enum Undoing {
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
+#[expect(clippy::struct_excessive_bools, reason = "each is an independent fact")]
 pub(super) struct Member {
     pub(super) id: BrokerId,
     pub(super) pod: Option<String>,
@@ -115,6 +133,9 @@ pub(super) struct Member {
     /// Since when it has been in the cluster without answering the driver.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) silent_since: Option<u64>,
+    /// Whether it may not lead until its next restart, because the deployment has failed or is being undone.
+    #[serde(default, skip_serializing_if = "Not::not")]
+    pub(super) is_doubted: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -191,6 +212,7 @@ impl Member {
             host: None,
             serving_since: None,
             silent_since: None,
+            is_doubted: false,
         }
     }
 

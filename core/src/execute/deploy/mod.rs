@@ -11,16 +11,26 @@
 //!
 //! A restart counts only if a snapshot shows it: the broker is down, it has lost the leadership of a partition that it
 //! led as the preferred leader, or that partition's leader epoch shows that it lost and regained it.
+//!
+//! Who leads is independent of the stage. `trust` ranks the replicas, from the `comparison` of each broker with its former
+//! self, the `experiment` and a failure. In every step, `leadership` returns the actions that make the cluster follow.
 
 mod begin;
 mod blind;
+mod comparison;
 mod evidence;
+mod experiment;
 mod gate;
+mod hand_back;
+mod handed_back;
 pub(super) mod journal;
+mod leadership;
+mod release;
 pub(super) mod request;
 mod restart;
 pub(super) mod result;
 mod signs;
 pub(super) mod step;
+mod trust;
 mod turn;
 mod watch;

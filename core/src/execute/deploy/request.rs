@@ -5,7 +5,7 @@ use alloc::{collections::BTreeMap, string::String, vec::Vec};
 use super::journal::DeployJournal;
 use crate::{
     cluster::BrokerId,
-    execute::{OffsetReading, ProbeMemory, ProbeSample, ProbeThresholds},
+    execute::{Inspection, OffsetReading, ProbeMemory, ProbeSample, ProbeThresholds},
     planning::ruled_cluster::RuledCluster,
     state::Snapshot,
 };
@@ -89,6 +89,13 @@ pub struct DeployRequest {
     pub offsets: Vec<OffsetReading>,
     /// The topics and groups whose traffic does not count. A topic includes its groups.
     pub disregard: Vec<String>,
+    /// Whether the driver reads each step's `inspecting`, and performs `reassign` actions. Without it, brokers are neither
+    /// compared with their former selves nor kept from leading.
+    pub inspects_brokers: bool,
+    /// The answers to `inspecting` since the previous step.
+    pub inspections: Vec<Inspection>,
+    /// The dangerous changes that are intended: the name of a broker config, `records`, or `records:` and a topic.
+    pub accept_changes: Vec<String>,
 }
 
 impl DeployRequest {
@@ -133,6 +140,9 @@ impl DeployRequest {
             watches_traffic: false,
             offsets: Vec::new(),
             disregard: Vec::new(),
+            inspects_brokers: false,
+            inspections: Vec::new(),
+            accept_changes: Vec::new(),
         }
     }
 

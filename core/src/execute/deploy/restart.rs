@@ -3,17 +3,22 @@
 use alloc::{format, string::String, vec::Vec};
 
 use super::{
+    comparison::has_returned,
     journal::{Deployment, Member, MemberState, Stage},
+    leadership::forget_restored,
     request::DeployRequest,
     result::DeployStep,
-    signs::{choose_witnesses, doubt, elections, has_dropped_out, not_in_sync},
-    turn::{Outcome, Turn, running},
+    signs::{choose_witnesses, doubt, has_dropped_out, not_in_sync},
+    turn::{ELECTING, Outcome, Turn, running},
 };
 use crate::{
     cluster::BrokerId,
     error::named,
     execute::{ActionKind, StepStatus},
 };
+
+/// How long the election waits for the comparison. A broker that takes longer is probed while it may not lead.
+const COMPARISON_SECONDS: u64 = 5;
 
 /// The state of the restart or undo commands.
 pub(super) enum Commands {
@@ -52,7 +57,8 @@ impl Turn<'_, '_> {
         let (request, observed) = (self.request, self.observed);
         let is_undoing = self.deployment.undoing.is_some();
         for member in self.deployment.brokers.iter_mut().filter(|member| member.is_restarting()) {
-            let has_dropped_out = has_dropped_out(member, request, observed);
+            let has_dropped_out = has_dropped_out(member, request, observed)
+                || member.witness.is_none() && has_returned(request, member.id);
             if let MemberState::Restarting { seen, .. } = &mut member.state {
                 *seen |= has_dropped_out;
             }
@@ -74,6 +80,9 @@ impl Turn<'_, '_> {
                 pending
             }
         };
+        if pending.is_none() {
+            self.deployment.note_back(request.now);
+        }
         self.deployment.agreeing =
             if pending.is_none() { self.deployment.agreeing.saturating_add(1) } else { 0 };
         match pending {
@@ -127,11 +136,11 @@ impl Turn<'_, '_> {
 
     /// Repeats the command for brokers that are back. Unless they lead a partition, their next restart could be missed.
     fn elect_and_repeat(&mut self) -> Outcome {
-        let actions = elections(&self.deployment.ids(Member::is_restarting), self.observed);
-        if actions.is_empty() || self.elapsed() >= self.request.deadline() {
-            self.repeat()
+        let ids = self.deployment.ids(Member::is_restarting);
+        if self.is_leadership_pending(&ids) && self.elapsed() < self.request.deadline() {
+            Outcome::Elect(ids)
         } else {
-            running("electing preferred leaders".into(), actions)
+            self.repeat()
         }
     }
 
@@ -168,19 +177,30 @@ impl Turn<'_, '_> {
         }
     }
 
-    /// Gives the restarted brokers their partitions back, so that the new build serves clients.
+    /// Gives the restarted brokers their partitions back, so that the new build serves clients. One that is in doubt
+    /// finishes without them.
     pub(super) fn elect(&mut self) -> Outcome {
+        self.deployment.note_back(self.request.now);
+        let unchecked = self.deployment.unchecked(Member::is_restarting);
+        if !unchecked.is_empty() && self.elapsed() < COMPARISON_SECONDS {
+            return running(
+                format!("comparing {} before and after the restart", named(&unchecked)),
+                Vec::new(),
+            );
+        }
         let ids =
             self.deployment.ids(|member| member.is_restarting() || member.state == MemberState::Finished);
-        let actions = elections(&ids, self.observed);
-        if !actions.is_empty() {
+        if self.is_leadership_pending(&ids) {
             // An election would hide a dropout.
-            return self
-                .dropouts()
-                .map_or_else(|| self.work("electing preferred leaders".into(), actions), Outcome::Fail);
+            return match self.dropouts() {
+                Some(failure) => Outcome::Fail(failure),
+                None if self.elapsed() < self.request.deadline() => Outcome::Elect(ids),
+                None => self.work(ELECTING.into(), Vec::new()),
+            };
         }
         let is_undoing = self.deployment.undoing.is_some();
-        choose_witnesses(&mut self.deployment.brokers, self.observed, Member::is_restarting);
+        forget_restored(self.deployment, self.observed);
+        choose_witnesses(self.deployment, self.observed, Member::is_restarting);
         for member in self.deployment.brokers.iter_mut().filter(|member| member.is_restarting()) {
             (member.state, member.touched) = (MemberState::Finished, !is_undoing);
         }

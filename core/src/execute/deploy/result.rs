@@ -7,7 +7,10 @@ use super::journal::DeployJournal;
 use crate::{
     analysis::{Counts, Finding, RolloutStep, Verdict},
     cluster::BrokerId,
-    execute::{ClusterAction, ProbeMemory, ProbeVerdict, ProbeWork, StepStatus, TrafficWork},
+    execute::{
+        BrokerComparison, ClusterAction, InspectionWork, ProbeMemory, ProbeVerdict, ProbeWork, StepStatus,
+        TrafficWork,
+    },
 };
 
 /// The next step of a deployment.
@@ -59,6 +62,31 @@ pub struct DeployStep {
     /// What to pass to the next step, or `None` if the last one still holds.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub memory: Option<ProbeMemory>,
+    /// What the driver must read from the brokers themselves, or `None` if it should read nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub inspecting: Option<InspectionWork>,
+    /// How the restarted brokers differ from their former selves, or `None` if they are not inspected.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub comparison: Option<BrokerComparison>,
+    /// The brokers that are kept from leading, or `None` if there are none or that is still in progress.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub hand_back: Option<HandBack>,
+}
+
+/// The brokers that a deployment keeps from leading.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
+#[serde(rename_all = "camelCase")]
+#[non_exhaustive]
+pub struct HandBack {
+    /// The brokers, sorted by id.
+    pub brokers: Vec<BrokerId>,
+    /// The number of partitions whose replicas are not in their original order.
+    pub reordered: u32,
+    /// The partitions that these brokers still lead, or would lead after an election, such as `orders-9`. At most 1,000 are named.
+    pub not_helped: Vec<String>,
+    /// A description with these figures.
+    pub message: String,
 }
 
 impl DeployStep {

@@ -7,14 +7,10 @@ use super::{
     request::DeployRequest,
 };
 use crate::{
-    analysis::{Judge, Rollout, RolloutOptions, Safeguards, is_electable, lagging, rollout::rollout},
+    analysis::{Judge, Rollout, RolloutOptions, Safeguards, lagging, rollout::rollout},
     cluster::BrokerId,
     error::{Error, count_of, named},
-    execute::{
-        ActionKind, ClusterAction,
-        action::MAX_ACTIONS,
-        observed::{Observed, partition},
-    },
+    execute::observed::{Observed, partition},
     state::{Fact, Leader, PartitionState, Quorum},
 };
 
@@ -58,14 +54,17 @@ pub(super) fn order(
     rollout(observed.state, judge, &options, safeguards)
 }
 
-/// Gives each matching broker a partition that it leads as the preferred leader, if there is one.
+/// Gives each matching broker a partition that it leads as the preferred leader, in its original order, if there is one.
 pub(super) fn choose_witnesses(
-    members: &mut [Member],
+    deployment: &mut Deployment,
     observed: &Observed<'_>,
     matches: impl Fn(&Member) -> bool,
 ) {
     let mut led = BTreeMap::new();
     for (topic, now) in observed.partitions().filter(|(_, now)| !now.is_moving()) {
+        if deployment.reordered.get(&topic.name).is_some_and(|it| it.contains_key(&now.partition)) {
+            continue;
+        }
         if let Some(id) = now.replicas.first().filter(|id| now.leader == Leader::Broker(**id)) {
             // A partition with one replica gets its leader back at once.
             let entry = led.entry(*id).or_insert((topic, now));
@@ -74,7 +73,7 @@ pub(super) fn choose_witnesses(
             }
         }
     }
-    for member in members.iter_mut().filter(|member| matches(member)) {
+    for member in deployment.brokers.iter_mut().filter(|member| matches(member)) {
         member.epoch = None;
         member.witness = led.get(&member.id).map(|(topic, now)| (topic.name.clone(), now.partition));
     }
@@ -175,16 +174,4 @@ pub(super) fn not_in_sync(ids: &[BrokerId], observed: &Observed<'_>, offline: u6
     }
     let voter = observed.snapshot.quorum.as_ref()?.lagging.as_ref()?.iter().find(|id| is_wanted(id))?;
     Some(format!("broker {voter} is behind in the controller quorum"))
-}
-
-/// Returns the elections that give these brokers, which are sorted, their partitions back.
-pub(super) fn elections(ids: &[BrokerId], observed: &Observed<'_>) -> Vec<ClusterAction> {
-    let due = observed.partitions().filter(|(_, now)| {
-        now.replicas.first().is_some_and(|id| ids.binary_search(id).is_ok())
-            && !now.is_moving()
-            && is_electable(now, &now.replicas, |id| observed.is_live(id))
-    });
-    due.take(MAX_ACTIONS)
-        .map(|(topic, now)| ClusterAction::on(ActionKind::Elect, &topic.name, now.partition))
-        .collect()
 }

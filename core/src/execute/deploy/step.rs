@@ -6,18 +6,22 @@ use super::{
     begin::{begin, digest},
     blind::{undo_blindly, unreadable, unreliable},
     evidence::{assess, probing, watching},
+    hand_back::{doubt, hand_back, must_hand_back, with_leadership},
+    handed_back::Reorder,
     journal::{DeployJournal, Deployment, Member, MemberState, Stage, Undoing},
+    leadership::{Leadership, forget_restored},
+    release::{begin_release, release},
     request::DeployRequest,
     result::DeployStep,
     signs::{record_epochs, silence},
-    turn::{Outcome, Turn, running},
+    turn::{ELECTING, Outcome, Turn, running},
 };
 use crate::{
     analysis::{Finding, FindingCode, Severity},
     error::{Error, count_of, named},
     execute::{
-        ProbeMemory, ProbeStatus, ProbeVerdict, ProbeWork, StepStatus, observed::Observed,
-        probe::memory::Memory,
+        ProbeMemory, ProbeStatus, ProbeVerdict, ProbeWork, StepStatus, inspection::history::History,
+        observed::Observed, probe::memory::Memory,
     },
     state::{ids_where, missing},
 };
@@ -33,8 +37,10 @@ pub fn deploy_step(request: &DeployRequest) -> Result<DeployStep, Error> {
     let cluster = request.cluster.without_probe_topic();
     let (cancels, retries) = (request.first && request.cancel, request.first && request.retry);
     let stored = request.journal.as_ref().map(|journal| &journal.0);
-    let Some(stored) = stored.filter(|it| !it.has_ended() || cancels || retries && it.stage == Stage::Failed)
-    else {
+    let is_releasing = !request.first && stored.is_some_and(|it| it.releasing.is_some());
+    let is_open =
+        |it: &&Deployment| !it.has_ended() || cancels || is_releasing || retries && it.stage == Stage::Failed;
+    let Some(stored) = stored.filter(is_open) else {
         return if !cancels {
             match unreadable(&cluster) {
                 Some(why) => Ok(DeployStep::new(StepStatus::Stopped, why)),
@@ -71,14 +77,33 @@ pub fn deploy_step(request: &DeployRequest) -> Result<DeployStep, Error> {
     for member in deployment.brokers.iter_mut().filter(|member| member.host.is_none()) {
         member.host = request.hosts.get(&member.id).cloned();
     }
-    let step = if cancels && !request.has_undo {
+    if request.inspects_brokers {
+        let deployed = deployment.ids(Member::has_new_build);
+        let history = deployment.history.get_or_insert_with(|| History::after(&deployed));
+        history.accept(&request.accept_changes);
+        if let Some(observed) = observed {
+            history.take(&request.inspections, observed);
+        }
+    } else if deployment.history.is_some() && deployment.reordered.is_empty() {
+        (deployment.history, deployment.experiment) = (None, None);
+    }
+    let step = if deployment.history.is_some() && !request.inspects_brokers {
+        DeployStep::new(
+            StepStatus::Stopped,
+            "replica lists are reordered, which needs a driver that inspects brokers",
+        )
+    } else if is_releasing {
+        release(&mut deployment, request, observed)
+    } else if cancels && !request.has_undo {
         if !deployment.has_ended() {
             deployment.enter(Stage::Failed, request.now);
         }
-        DeployStep::new(StepStatus::Cancelled, "the deployment is cancelled")
+        begin_release(&mut deployment, observed, request.now);
+        release(&mut deployment, request, observed)
     } else if deployment.undoing.is_some() && !request.has_undo {
         DeployStep::new(StepStatus::Stopped, "the deployment is being undone, which needs the undo command")
     } else {
+        deployment.releasing = None;
         if cancels {
             undo(&mut deployment, Undoing::Cancelled, request.now);
         } else if request.first {
@@ -86,6 +111,11 @@ pub fn deploy_step(request: &DeployRequest) -> Result<DeployStep, Error> {
         }
         run(request, view.as_ref(), &mut deployment)?
     };
+    Ok(completed(step, deployment, observed))
+}
+
+/// Adds the state of the deployment to a step.
+fn completed(step: DeployStep, deployment: Deployment, observed: Option<&Observed<'_>>) -> DeployStep {
     let deployed = deployment.ids(|member| member.touched);
     let current = observed.map(|it| ids_where(it.brokers, |_| true)).unwrap_or_default();
     let mut all = [deployment.ids(|_| true), current].concat();
@@ -98,7 +128,12 @@ pub fn deploy_step(request: &DeployRequest) -> Result<DeployStep, Error> {
     } else {
         step
     };
-    Ok(DeployStep {
+    let mut entries = deployment.reordered.values().flat_map(|it| it.values());
+    let is_settled = step.status.is_final() || entries.all(Reorder::is_settled);
+    let observed_settled = observed.filter(|_| is_settled && deployment.history.is_some());
+    DeployStep {
+        comparison: deployment.history.as_ref().map(|it| it.report(observed, &deployment.holds())),
+        hand_back: observed_settled.and_then(|it| hand_back(&deployment, it, step.status.is_final())),
         remaining: missing(&all, &deployed),
         deployed,
         unconfirmed: deployment.ids(|member| member.touched && !member.confirmed),
@@ -106,7 +141,7 @@ pub fn deploy_step(request: &DeployRequest) -> Result<DeployStep, Error> {
         is_undoing: deployment.undoing.is_some() && !deployment.has_ended(),
         journal: Some(DeployJournal(deployment)),
         ..step
-    })
+    }
 }
 
 /// Runs stages until one has something to report. `view` is the cluster, or why it cannot be read.
@@ -137,18 +172,30 @@ fn run(
         if is_last && deployment.evidence.is_none() {
             deployment.evidence.clone_from(&evidence);
         }
-        match (outcome, deployment.undoing.clone()) {
-            (Outcome::Report(step), _) => {
-                let watching =
-                    view.ok().and_then(|observed| watching(request, observed, deployment, &mut memory));
-                let memory = (probing.is_some() || watching.is_some()).then_some(ProbeMemory(memory));
-                return Ok(DeployStep { probing, evidence, watching, memory, ..step });
+        // The metadata of a cluster without a controller is frozen.
+        let reliable = view.ok().filter(|it| unreliable(it).is_none());
+        let (step, electing) = match (outcome, deployment.undoing.clone()) {
+            (Outcome::Report(step), _) => (step, Vec::new()),
+            (Outcome::Elect(ids), _) => {
+                let is_handing_back =
+                    reliable.is_some_and(|it| Leadership::new(deployment, it, &ids).is_handing_back());
+                let doing = if is_handing_back { "reordering replicas" } else { ELECTING };
+                (DeployStep::new(StepStatus::Running, doing), ids)
             }
-            (Outcome::Enter(stage), _) => deployment.enter(stage, now),
+            (Outcome::Enter(stage), _) => {
+                deployment.enter(stage, now);
+                continue;
+            }
             (Outcome::Fail(failure), None) if request.has_undo => {
-                let message = format!("{failure}; undoing the deployment");
+                let step = DeployStep::new(StepStatus::Running, format!("{failure}; undoing the deployment"));
                 undo(deployment, Undoing::Failed(failure), now);
-                return Ok(DeployStep::new(StepStatus::Running, message));
+                return Ok(with_leadership(step, deployment, reliable, &[], now));
+            }
+            (Outcome::Fail(failure), None) if must_hand_back(deployment, reliable) => {
+                let step =
+                    DeployStep::new(StepStatus::Running, format!("{failure}; handing leadership back"));
+                deployment.failing = Some(failure);
+                (step, Vec::new())
             }
             (Outcome::Fail(failure), undoing) => {
                 deployment.enter(Stage::Failed, now);
@@ -159,7 +206,14 @@ fn run(
                 };
                 return Ok(DeployStep::new(StepStatus::Stopped, message));
             }
-        }
+        };
+        let step = with_leadership(step, deployment, reliable, &electing, now);
+        let watching = view.ok().and_then(|observed| watching(request, observed, deployment, &mut memory));
+        let memory = (probing.is_some() || watching.is_some()).then_some(ProbeMemory(memory));
+        return Ok(DeployStep { probing, evidence, watching, memory, ..step });
+    }
+    if let Ok(observed) = view {
+        forget_restored(deployment, observed);
     }
     Ok(match (deployment.stage, &deployment.undoing) {
         (Stage::Done, _) => {
@@ -196,6 +250,7 @@ fn stage(
         deployment.evidence = bad.cloned();
     }
     if let Some(failure) = deployment.failing.clone() {
+        doubt(deployment);
         // Terminating an installation halfway would leave the broker in an unknown state.
         let is_busy = |member: &Member| member.is_restarting() && request.is_busy(member.id);
         let has_time = request.now.saturating_sub(deployment.since) < request.deadline();
@@ -224,6 +279,7 @@ fn stage(
 /// Turns a deployment round. The brokers with the new build are restarted again, the latest first.
 fn undo(deployment: &mut Deployment, why: Undoing, now: u64) {
     if deployment.undoing.is_none() {
+        doubt(deployment);
         deployment.brokers.reverse();
     }
     for member in &mut deployment.brokers {
@@ -241,11 +297,18 @@ fn resume(deployment: &mut Deployment, request: &DeployRequest, observed: Option
     }
     for member in &mut deployment.brokers {
         (member.serving_since, member.silent_since) = (None, None);
+        // The restart of a broker that leads nothing leaves no sign, so it may have happened unseen.
+        if member.witness.is_none() && member.state == (MemberState::Restarting { exited: true, seen: false })
+        {
+            member.state = MemberState::Restarting { exited: false, seen: false };
+        }
     }
+    deployment.note_resumed(request.now);
     if request.retry {
         deployment.failing = None;
         for member in &mut deployment.brokers {
             (member.witness, member.epoch) = (None, None);
+            member.is_doubted &= deployment.undoing.is_some();
             member.state = match (member.state, observed.is_none_or(|it| it.is_live(member.id))) {
                 (MemberState::Restarting { .. }, _) => MemberState::Pending,
                 (MemberState::Finished, false) if member.touched => MemberState::Pending,

@@ -4,16 +4,24 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{
     journal::{Deployment, Stage},
+    leadership::Leadership,
     request::DeployRequest,
     result::DeployStep,
     signs::dropouts,
 };
-use crate::execute::{ClusterAction, ProbeVerdict, ProbeWork, StepStatus, observed::Observed};
+use crate::{
+    cluster::BrokerId,
+    execute::{ClusterAction, ProbeVerdict, ProbeWork, StepStatus, observed::Observed},
+};
+
+pub(super) const ELECTING: &str = "electing preferred leaders";
 
 /// The result of a stage.
 #[expect(clippy::large_enum_variant, reason = "only one exists at a time")]
 pub(super) enum Outcome {
     Report(DeployStep),
+    /// Reports that these brokers get their partitions back.
+    Elect(Vec<BrokerId>),
     Enter(Stage),
     Fail(String),
 }
@@ -64,6 +72,12 @@ impl Turn<'_, '_> {
         } else {
             Outcome::Fail(format!("timed out after {deadline} s: {what}"))
         }
+    }
+
+    /// Returns whether the leaders or the replica order still have to change. `electing` get their partitions back.
+    pub(super) fn is_leadership_pending(&mut self, electing: &[BrokerId]) -> bool {
+        self.deployment.note_stopped();
+        Leadership::new(self.deployment, self.observed, electing).is_pending()
     }
 
     pub(super) fn dropouts(&self) -> Option<String> {

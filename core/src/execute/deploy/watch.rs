@@ -4,6 +4,7 @@ use alloc::{format, string::String};
 
 use super::{
     evidence::{hold, missing_evidence},
+    handed_back::Experiment,
     journal::{Member, MemberState, Stage},
     result::DeployStep,
     signs::{doubt, not_in_sync},
@@ -61,19 +62,26 @@ impl Turn<'_, '_> {
             return Outcome::Fail(format!("after the soak, {failure}"));
         }
         let (others, is_held) = (self.deployment.ids(Member::is_pending), hold(self).is_some());
-        if !others.is_empty() && !is_held && (self.request.canary_only || !self.request.promote) {
+        let is_tested = !is_held && self.deployment.experiment.is_none();
+        if !others.is_empty() && is_tested && (self.request.canary_only || !self.request.promote) {
             let message = format!("the soak passed; next, deploy to {}", named(&others));
             return Outcome::Report(DeployStep {
                 awaits_promotion: true,
                 ..DeployStep::new(StepStatus::Confirm, message)
             });
         }
-        if self.elapsed() > CHECK_SECONDS || missing_evidence(self).is_some() {
+        let is_open = is_held || missing_evidence(self).is_some() || self.unfinished_test().is_some();
+        if self.elapsed() > CHECK_SECONDS || is_open {
             self.deployment.soaked = true;
             return Outcome::Enter(Stage::Soak);
         }
         self.deployment.promoted = true;
         Outcome::Enter(Stage::Gate)
+    }
+
+    /// Explains which comparison or experiment is not over, if any.
+    pub(super) fn unfinished_test(&self) -> Option<String> {
+        self.deployment.experiment.as_ref().map(Experiment::describe).or_else(|| self.missing_comparison())
     }
 
     /// Describes what is wrong with the canary pod or the cluster, if anything.
@@ -106,15 +114,18 @@ impl Turn<'_, '_> {
         let is_checking = check.is_some_and(|(_, command)| command.exit_code.is_none());
         let started = check.map(|(started, _)| started);
         let held = hold(self);
-        let (message, is_over) = match missing_evidence(self) {
-            _ if now < end => (doing.into(), false),
-            Some(missing) if now - end >= self.probe_deadline() => {
-                let reason =
-                    held.unwrap_or_else(|| format!("the probe is inconclusive: {}", missing.message));
-                return Some(wait(&reason, now - end, self.probe_deadline()));
-            }
-            Some(missing) => (format!("collecting evidence on broker {}", missing.broker), false),
-            None => ("running the check command".into(), true),
+        let (unfinished, missing) = (self.unfinished_test(), missing_evidence(self));
+        let inconclusive = missing.map(|it| format!("the probe is inconclusive: {}", it.message));
+        let obstacle = held.clone().or_else(|| unfinished.clone()).or(inconclusive);
+        if let Some(reason) = obstacle.as_ref().filter(|_| now.saturating_sub(end) >= self.probe_deadline()) {
+            return Some(wait(reason, now - end, self.probe_deadline()));
+        }
+        let is_over = now >= end && obstacle.is_none();
+        let message = match (unfinished, missing) {
+            (Some(unfinished), _) => unfinished,
+            _ if now < end => doing.into(),
+            (None, Some(missing)) => format!("collecting evidence on broker {}", missing.broker),
+            (None, None) => "running the check command".into(),
         };
         let has_final_check = started.is_some_and(|started| started >= end);
         if is_over && (checks == Checks::Never || has_final_check && !is_checking) {

@@ -16,11 +16,15 @@ use super::{
     request::{ProbeOutcome, ProbeSample, ProbeVerdictRequest},
     samples::{Comparison, figures},
     status::{Judgment, ProbeReason, ProbeStatus},
-    traffic::{baseline::Measured, result::Judged, verdict::replay},
+    traffic::{
+        baseline::Measured,
+        result::{Judged, TrafficProblem},
+        verdict::replay,
+    },
     trial::{Builds, Trial},
     verdict::{ProbeFigures, ProbeVerdict, ProbedBroker},
 };
-use crate::{cluster::BrokerId, error::named, sorting::OrderBy as _};
+use crate::{cluster::BrokerId, error::named, execute::inspection::report::Hold, sorting::OrderBy as _};
 
 /// Compares each broker that has a new build with those that have the old one, over the same period.
 ///
@@ -127,6 +131,41 @@ impl ProbeVerdict {
         (self.status, self.message) = summary(&self.brokers, passed);
         self.traffic = Some(judged.verdict);
         self.warnings.extend(judged.warnings);
+    }
+}
+
+impl ProbeVerdict {
+    /// Gives a broker this judgment, unless it has a worse one.
+    pub(in crate::execute) fn overrule(&mut self, broker: BrokerId, judgment: Judgment) {
+        if let Some(row) =
+            self.brokers.iter_mut().find(|row| row.broker == broker && row.status != ProbeStatus::Bad)
+        {
+            *row = ProbedBroker::new(broker, judgment, row.figures);
+            (self.status, self.message) = summary(&self.brokers, "the probe");
+        }
+    }
+
+    /// Keeps the brokers that endanger data from passing.
+    pub(in crate::execute) fn add_holds(&mut self, holds: &[Hold]) {
+        for hold in holds {
+            self.overrule(
+                hold.broker,
+                (ProbeStatus::Inconclusive, ProbeReason::EndangersData, hold.message.clone()),
+            );
+        }
+    }
+
+    /// Adds the problems of applications that have not returned. After a hand-back, the readings may no longer show them.
+    pub(in crate::execute) fn keep_holding(&mut self, problems: Vec<TrafficProblem>) {
+        for problem in problems {
+            let name = problem.group.as_ref().unwrap_or(&problem.topic);
+            let Some(traffic) = &mut self.traffic else { return };
+            let Err(at) = traffic.held.binary_search(name) else { continue };
+            traffic.held.insert(at, name.clone());
+            traffic.status = traffic.status.max(problem.status);
+            traffic.problems.push(problem.clone());
+            self.overrule(problem.broker, (problem.status, problem.reason, problem.message));
+        }
     }
 }
 

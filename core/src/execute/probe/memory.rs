@@ -8,7 +8,10 @@ use super::{
     totals::Totals,
     traffic::{baseline::Measured, watch::Watch},
 };
-use crate::{cluster::BrokerId, execute::journal::journal};
+use crate::{
+    cluster::BrokerId,
+    execute::{inspection::history::History, journal::journal},
+};
 
 const VERSION: u32 = 1;
 
@@ -29,6 +32,9 @@ pub(in crate::execute) struct Memory {
     pub(in crate::execute) traffic: Watch,
     /// The baseline of a probe. A deployment keeps its own in the journal.
     pub(super) baseline: Option<Measured>,
+    /// The same for the brokers before and after their restart.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) history: Option<History>,
 }
 
 impl Memory {
@@ -40,6 +46,7 @@ impl Memory {
             proven: BTreeSet::new(),
             traffic: Watch::default(),
             baseline: None,
+            history: None,
         };
         earlier.map_or_else(empty, |memory| memory.0.clone())
     }

@@ -11,6 +11,7 @@
 //! `step` runs all of it as a gate on its own. A deployment uses the same parts. What must outlast the recent samples is
 //! in `memory`.
 
+mod comparison;
 pub(super) mod coordinators;
 mod features;
 pub(super) mod judge;
@@ -21,6 +22,7 @@ mod samples;
 mod statistics;
 pub(super) mod status;
 pub(super) mod step;
+pub(super) mod step_request;
 pub(super) mod topic;
 mod totals;
 pub(super) mod traffic;

@@ -52,6 +52,8 @@ pub enum ProbeReason {
     Stopped,
     /// A partition or group that was judged in the baseline cannot be judged on the new build.
     LostEvidence,
+    /// Since its restart, the broker has a config that endangers data, or has lost records.
+    EndangersData,
 }
 
 impl ProbeReason {
@@ -60,14 +62,14 @@ impl ProbeReason {
         matches!(self, Self::Healthy | Self::WarmingUp | Self::NoBaseline)
     }
 
-    /// Returns whether a deployment holds until the traffic returns or is disregarded.
+    /// Returns whether a deployment holds until the cause is gone, disregarded or accepted.
     pub(in crate::execute) const fn holds(self) -> bool {
-        matches!(self, Self::Stopped | Self::LostEvidence)
+        matches!(self, Self::Stopped | Self::LostEvidence | Self::EndangersData)
     }
 }
 
 /// A status, its reason, and a description that follows the broker's name.
-pub(super) type Judgment = (ProbeStatus, ProbeReason, String);
+pub(in crate::execute) type Judgment = (ProbeStatus, ProbeReason, String);
 
 /// Returns the first judgment with the worst status.
 pub(super) fn worst(judgments: impl IntoIterator<Item = Judgment>) -> Option<Judgment> {

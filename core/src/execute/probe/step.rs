@@ -8,83 +8,22 @@ use alloc::{
 use serde::Serialize;
 
 use super::{
+    comparison::{Compared, compare},
     coordinators::feature_targets,
     memory::{Memory, ProbeMemory},
-    request::{ProbeSample, ProbeThresholds},
     status::ProbeStatus,
+    step_request::ProbeRequest,
     topic::ProbeWork,
-    traffic::{baseline::TrafficBaseline, plan::TrafficWork, reading::OffsetReading},
+    traffic::{baseline::TrafficBaseline, plan::TrafficWork},
     trial::{Builds, Phase, Trial},
     verdict::ProbeVerdict,
 };
 use crate::{
     cluster::{Broker, BrokerId},
     error::{Error, ErrorCode, are, count_of, named},
-    execute::{StepStatus, observed::Observed},
-    planning::ruled_cluster::RuledCluster,
-    state::{Snapshot, missing},
+    execute::{BrokerComparison, InspectionWork, StepStatus, observed::Observed},
+    state::missing,
 };
-
-/// Request for [`probe_step`].
-#[derive(Clone, Debug)]
-#[non_exhaustive]
-pub struct ProbeRequest {
-    /// The cluster as it is now. It needs the brokers, the probe's topic if that exists, and the topics of
-    /// coordinators. To watch the traffic it needs all topics, until a step's `watching` is no survey, and then those.
-    pub cluster: Snapshot,
-    /// The current time in seconds.
-    pub now: u64,
-    /// When the run started, in seconds.
-    pub started: u64,
-    /// The recent samples.
-    pub samples: Vec<ProbeSample>,
-    /// The pods and rules. Pods with a rule have the new build.
-    pub rules: Option<RuledCluster>,
-    /// The brokers with the new build, in place of those pods.
-    pub canaries: Option<Vec<BrokerId>>,
-    /// The shortest time to probe a good build. Defaults to 60.
-    pub duration_seconds: Option<u32>,
-    /// The limits of the verdict.
-    pub thresholds: ProbeThresholds,
-    /// The memory of the previous step. Without it, the verdict describes only the recent samples.
-    pub memory: Option<ProbeMemory>,
-    /// Whether the driver tests the features in each step's `probing`.
-    pub tests_features: bool,
-    /// Whether the driver reads the offsets in each step's `watching`.
-    pub watches_traffic: bool,
-    /// The readings since the previous step.
-    pub offsets: Vec<OffsetReading>,
-    /// The traffic before the rollout. It is needed in the first step only.
-    pub baseline: Option<TrafficBaseline>,
-    /// Whether the run only measures that baseline. The driver then ignores `probing`.
-    pub measures_baseline: bool,
-    /// The topics and groups whose traffic does not count. A topic includes its groups.
-    pub disregard: Vec<String>,
-}
-
-impl ProbeRequest {
-    /// Creates the request for the first step, with the default options.
-    #[must_use]
-    pub fn new(cluster: Snapshot, now: u64) -> Self {
-        Self {
-            cluster,
-            now,
-            started: now,
-            samples: Vec::new(),
-            rules: None,
-            canaries: None,
-            duration_seconds: None,
-            thresholds: ProbeThresholds::default(),
-            memory: None,
-            tests_features: false,
-            watches_traffic: false,
-            offsets: Vec::new(),
-            baseline: None,
-            measures_baseline: false,
-            disregard: Vec::new(),
-        }
-    }
-}
 
 /// The next step of a probe.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -111,6 +50,12 @@ pub struct ProbeStep {
     /// In the last step of a run that measures the baseline, the text to store.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub baseline: Option<TrafficBaseline>,
+    /// What the driver must read from the brokers themselves, or `None` if it should read nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub inspecting: Option<InspectionWork>,
+    /// How the canary brokers differ from the baseline, or `None` if they are not inspected.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub comparison: Option<BrokerComparison>,
 }
 
 /// Returns the next step of comparing the canary brokers with the others.
@@ -146,8 +91,10 @@ pub fn probe_step(request: &ProbeRequest) -> Result<ProbeStep, Error> {
     let samples = request.samples.iter().filter(|sample| sample.at_millis >= oldest).collect();
     let mut evidence = trial.probe(Some(samples), &probing.features, &mut memory);
     let watching = watch(request, &observed, trial, &canaries, &mut memory)?;
+    let Compared { work: inspecting, report: comparison, holds, missing: unread } =
+        compare(request, &observed, &canaries, &mut memory);
     if request.measures_baseline {
-        let (status, message, baseline) = measured(request, &mut memory);
+        let (status, message, baseline) = measured(request, unread, &mut memory);
         let memory = Some(ProbeMemory(memory));
         return Ok(ProbeStep {
             status,
@@ -158,15 +105,18 @@ pub fn probe_step(request: &ProbeRequest) -> Result<ProbeStep, Error> {
             watching,
             memory,
             baseline,
+            inspecting,
+            comparison,
         });
     }
     if watching.is_some() {
         evidence.add_traffic(trial.traffic(&memory, memory.baseline.as_ref()));
     }
+    evidence.add_holds(&holds);
     let end = request.started.saturating_add(request.duration_seconds.unwrap_or(60).into());
     let down: Vec<BrokerId> = canaries.iter().copied().filter(|id| !observed.is_live(*id)).collect();
     let obstacle = if down.is_empty() {
-        (evidence.status != ProbeStatus::Good).then(|| evidence.message.clone())
+        (evidence.status != ProbeStatus::Good).then(|| evidence.message.clone()).or(unread)
     } else {
         Some(format!("{} {} down", named(&down), are(down.len())))
     };
@@ -174,12 +124,25 @@ pub fn probe_step(request: &ProbeRequest) -> Result<ProbeStep, Error> {
         _ if evidence.status == ProbeStatus::Bad => (StepStatus::Stopped, evidence.message.clone()),
         _ if request.now < end => (StepStatus::Running, format!("probing {}", named(&canaries))),
         None => (StepStatus::Done, evidence.message.clone()),
-        Some(obstacle) if request.now - end >= history || !down.is_empty() => (StepStatus::Stopped, obstacle),
+        Some(obstacle) if request.now - end >= history || !down.is_empty() || !holds.is_empty() => {
+            (StepStatus::Stopped, obstacle)
+        }
         Some(_) => (StepStatus::Running, "waiting for a conclusive verdict".into()),
     };
     let seconds_left = end.checked_sub(request.now).and_then(|left| left.try_into().ok());
     let memory = Some(ProbeMemory(memory));
-    Ok(ProbeStep { status, message, seconds_left, probing, evidence, watching, memory, baseline: None })
+    Ok(ProbeStep {
+        status,
+        message,
+        seconds_left,
+        probing,
+        evidence,
+        watching,
+        memory,
+        baseline: None,
+        inspecting,
+        comparison,
+    })
 }
 
 /// Takes the new readings, and returns the next ones to make.
@@ -203,12 +166,18 @@ fn watch(
     }))
 }
 
-/// Returns the status, the message and the result of a run that measures the baseline.
-fn measured(request: &ProbeRequest, memory: &mut Memory) -> (StepStatus, String, Option<TrafficBaseline>) {
+/// Returns the status, the message and the result of a run that measures the baseline. `unread` is what the
+/// inspection has not read yet.
+fn measured(
+    request: &ProbeRequest,
+    unread: Option<String>,
+    memory: &mut Memory,
+) -> (StepStatus, String, Option<TrafficBaseline>) {
     let limits = &request.thresholds;
     let limit = u64::from(limits.baseline_seconds) + u64::from(limits.history_seconds());
-    match memory.baseline.take() {
+    match memory.baseline.take_if(|_| unread.is_none()) {
         Some(mut baseline) => {
+            baseline.history = memory.history.take();
             baseline.cluster_id.clone_from(&request.cluster.cluster_id);
             let ((topics, busy), seconds) =
                 (baseline.count_topics(), baseline.millis.saturating_add(500) / 1000);
@@ -221,7 +190,10 @@ fn measured(request: &ProbeRequest, memory: &mut Memory) -> (StepStatus, String,
         None if request.now.saturating_sub(request.started) < limit => {
             (StepStatus::Running, "measuring the applications' traffic".into(), None)
         }
-        None => (StepStatus::Stopped, format!("the offsets could not be read within {limit} s"), None),
+        None => {
+            let what = unread.unwrap_or_else(|| "the offsets could not be read".into());
+            (StepStatus::Stopped, format!("{what} within {limit} s"), None)
+        }
     }
 }
 

@@ -10,7 +10,7 @@ use podstripe::{
     },
 };
 
-use super::{applications::Applications, simulator::Kafka};
+use super::{applications::Applications, brokers::Brokers, simulator::Kafka};
 
 /// Drives a deployment. Every command returns at once, and its broker restarts a little later.
 pub(super) struct Deployer {
@@ -43,6 +43,14 @@ pub(super) struct Deployer {
     pub(super) distort: fn(&mut Self),
     /// When each restart and check command started.
     pub(super) times: Vec<(ActionKind, u64)>,
+    pub(super) brokers: Brokers,
+    /// Whether Kafka elects the preferred leaders in every tick.
+    pub(super) elects_automatically: bool,
+    pub(super) rejects_reassignments: bool,
+    /// The brokers that have led an application's partition with the new build.
+    pub(super) led_with_new_build: BTreeSet<i32>,
+    /// A counter for `distort`.
+    pub(super) seconds_down: u64,
 }
 
 impl Deployer {
@@ -53,7 +61,8 @@ impl Deployer {
             .nodes
             .iter_mut()
             .for_each(|(id, node)| node.pod = Some(if *id > 3 { "canary" } else { "stable" }));
-        let mut request = DeployRequest::new(kafka.snapshot(), 0, "v2");
+        let mut request = DeployRequest::new(Brokers::default().snapshot(&kafka), 0, "v2");
+        request.inspects_brokers = true;
         (request.first, request.promote, request.pod_order) = (true, true, vec!["canary".into()]);
         (request.soak_seconds, request.deadline_seconds) = (Some(40), Some(30));
         let (ran, events) = (Vec::new(), Vec::new());
@@ -76,6 +85,11 @@ impl Deployer {
             min_isr: 2,
             distort: |_| {},
             times: Vec::new(),
+            brokers: Brokers::default(),
+            elects_automatically: false,
+            rejects_reassignments: false,
+            led_with_new_build: BTreeSet::new(),
+            seconds_down: 0,
         }
     }
 
@@ -92,7 +106,7 @@ impl Deployer {
         request.journal = self.journal.as_deref().map(|text| DeployJournal::from_text(text).unwrap());
         let step = deploy_step(request).unwrap();
         self.journal = step.journal.as_ref().map(DeployJournal::to_text).or(self.journal.take());
-        (request.first, request.offsets) = (false, Vec::new());
+        (request.first, request.offsets, request.inspections) = (false, Vec::new(), Vec::new());
         request.memory = step.memory.clone().or(request.memory.take());
         if step.status.is_final() {
             self.crash();
@@ -105,7 +119,8 @@ impl Deployer {
     }
 
     pub(super) fn act(&mut self, step: &DeployStep) {
-        if step.actions.iter().any(|action| action.kind != ActionKind::Elect) {
+        if step.actions.iter().any(|action| !matches!(action.kind, ActionKind::Elect | ActionKind::Reassign))
+        {
             self.request.commands.clear();
         }
         if let Some(work) = step.probing.as_ref().filter(|_| step.status != StepStatus::Confirm) {
@@ -123,13 +138,26 @@ impl Deployer {
         }
         self.test_features(step);
         self.read_offsets(step);
+        if let Some(work) =
+            step.inspecting.as_ref().filter(|it| !it.configs.is_empty() || !it.topics.is_empty())
+        {
+            self.request.inspections.push(self.brokers.inspect(work, &self.kafka, &self.upgraded));
+        }
         for action in &step.actions {
             self.times.push((action.kind, self.kafka.now));
             match (action.kind, action.broker) {
                 (ActionKind::Verify, id) => {
                     self.request.commands.push(CommandState::new(id, Some(self.verify_code)));
                 }
-                (ActionKind::Elect, _) => self.kafka.perform(action).unwrap(),
+                (ActionKind::Reassign, _) if self.rejects_reassignments => {}
+                (ActionKind::Elect | ActionKind::Reassign, _) => {
+                    let members = |kafka: &Kafka| -> Vec<BTreeSet<i32>> {
+                        kafka.partitions().map(|it| it.replicas.iter().copied().collect()).collect()
+                    };
+                    let before = members(&self.kafka);
+                    self.kafka.perform(action).unwrap();
+                    assert_eq!(members(&self.kafka), before, "copies data");
+                }
                 (kind, Some(id)) => {
                     self.ran.push((kind, id));
                     self.request.commands.push(CommandState::new(Some(id), Some(self.exit_code)));
@@ -199,6 +227,10 @@ impl Deployer {
             if !up {
                 let counts = |kafka: &Kafka| kafka.partitions().map(|it| it.isr.len()).collect::<Vec<_>>();
                 let before = counts(&self.kafka);
+                // Kafka elects the first replica that is in sync.
+                for it in self.kafka.topics.values_mut().flat_map(|topic| &mut topic.partitions) {
+                    it.isr.sort_by_key(|id| it.replicas.iter().position(|other| other == id));
+                }
                 self.kafka.stop(id);
                 assert!(
                     counts(&self.kafka)
@@ -209,7 +241,19 @@ impl Deployer {
                 );
             }
         }
-        self.request.cluster = self.kafka.snapshot();
+        for (name, topic) in &mut self.kafka.topics {
+            for it in &mut topic.partitions {
+                let preferred = it.replicas[0];
+                if self.elects_automatically && it.isr.contains(&preferred) && self.kafka.nodes[&preferred].up
+                {
+                    it.leader = Some(preferred);
+                }
+                let leader = it.leader.filter(|id| name == "t" && self.upgraded.contains(id));
+                self.led_with_new_build.extend(leader);
+            }
+        }
+        self.brokers.replicate(&self.kafka);
+        self.request.cluster = self.brokers.snapshot(&self.kafka);
         self.request.unreachable.clear();
         (self.distort)(self);
     }

@@ -3,10 +3,13 @@
 mod applications;
 mod apply;
 mod blocked_writes;
+mod brokers;
+mod compared;
 mod deploy;
 mod deployer;
 mod driver;
 mod gates;
+mod hand_back;
 mod holds;
 mod lease;
 mod pacing;

@@ -141,6 +141,9 @@ fn the_journals_of_deploy_open_whole_and_resume() {
             "{name}: {step:?}"
         );
         assert_eq!(deployer.brokers(ActionKind::Restart), restarted, "{name}");
+        let warnings = step.comparison.unwrap().warnings;
+        let is_warned = warnings.iter().any(|it| it.ends_with("before the restart are unknown"));
+        assert_eq!(is_warned, restarted.len() < 6, "{name}: {warnings:?}");
     }
 }
 
@@ -165,11 +168,12 @@ fn the_journals_of_deploy_are_undone() {
 }
 
 #[test]
-fn journals_of_versions_2_to_4_open_whole() {
-    let texts = [2, 3, 4].map(|version| files::read(&format!("tests/compat/deploy-journal-{version}.json")));
+fn journals_of_versions_2_to_5_open_whole() {
+    let texts =
+        [2, 3, 4, 5].map(|version| files::read(&format!("tests/compat/deploy-journal-{version}.json")));
     for text in &texts {
         assert_eq!(DeployJournal::from_text(text).unwrap().to_text(), text.trim_end());
     }
-    let error = DeployJournal::from_text(&texts[2].replace("Deploy\":4", "Deploy\":5")).unwrap_err();
-    assert_eq!(error.message(), "journal: expected version 4 or older, got 5");
+    let error = DeployJournal::from_text(&texts[2].replace("Deploy\":4", "Deploy\":6")).unwrap_err();
+    assert_eq!(error.message(), "journal: expected version 5 or older, got 6");
 }

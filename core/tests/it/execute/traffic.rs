@@ -297,11 +297,12 @@ fn a_saved_baseline_shows_writes_that_stopped_before_the_probe_began() {
 }
 
 #[test]
-fn baselines_of_versions_1_and_2_open_whole() {
-    let texts = [1, 2].map(|version| files::read(&format!("tests/compat/traffic-baseline-{version}.json")));
+fn baselines_of_versions_1_to_3_open_whole() {
+    let texts =
+        [1, 2, 3].map(|version| files::read(&format!("tests/compat/traffic-baseline-{version}.json")));
     for text in &texts {
         assert_eq!(TrafficBaseline::from_text(text).unwrap().to_text(), text.trim_end());
     }
-    let error = TrafficBaseline::from_text(&texts[1].replace("Baseline\":2", "Baseline\":3")).unwrap_err();
-    assert_eq!(error.message(), "baseline: expected version 2 or older, got 3");
+    let error = TrafficBaseline::from_text(&texts[1].replace("Baseline\":2", "Baseline\":4")).unwrap_err();
+    assert_eq!(error.message(), "baseline: expected version 3 or older, got 4");
 }

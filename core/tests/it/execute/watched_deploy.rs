@@ -104,7 +104,8 @@ fn the_first_stable_coordinator_restarts_alone() {
     deployer.kafka.topics.values_mut().for_each(|topic| topic.min_isr = 1);
     deployer.request.at_once = Some(2);
     deployer.min_isr = 1;
-    assert_eq!(deployer.until(|step| step.deployed.iter().any(|id| *id < 4)).deployed, [2, 4, 5, 6]);
+    let step = deployer.until(|step| step.deployed.iter().any(|id| *id < 4));
+    assert_eq!(step.deployed, [2, 4, 5, 6], "{}", step.message);
 }
 
 #[test]

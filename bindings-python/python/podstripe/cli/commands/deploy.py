@@ -51,7 +51,9 @@ def deploy(
     retry: Annotated[
         bool, option("--retry", "Repeat the step that failed or was interrupted, instead of starting again.")
     ] = False,
-    cancel: Annotated[bool, option("--cancel", "End the deployment, and run --undo if it is given.")] = False,
+    cancel: Annotated[
+        bool, option("--cancel", "End the deployment, run --undo if given, and restore the replica order.")
+    ] = False,
     journal: Annotated[Path, file("--journal", "State of the deployment.")] = Path("deploy.journal"),
     at_once: Annotated[int | None, number("--at-once", "Maximum brokers per step. [default: 1]")] = None,
     margin: Margin = None,
@@ -79,10 +81,11 @@ def deploy(
 ) -> int:
     """Deploy a build, canary pod first.
 
-    Runs your command for each broker in the order of rollout, when a restart keeps min ISR and the quorum. Waits until
-    the broker has restarted and is back in sync. Probes all brokers as a client, and compares the applications' traffic
-    on both builds. After the canary pod, watches the cluster and asks before it goes on. Run the same command again to
-    resume. Commands are not run by a shell; {broker}, {host} and {pod} are replaced in them.
+    Runs your command for each broker in the order of rollout, when a restart keeps min ISR and the quorum. A restarted
+    broker leads only once it is in sync, and its configs and replicas show no danger to the data. Probes all brokers as
+    a client, and compares the applications' traffic on both builds. In doubt, hands leadership back to the old build.
+    After the canary pod, watches the cluster and asks before it goes on. Run the same command again to resume. Commands
+    are not run by a shell; {broker}, {host} and {pod} are replaced in them.
 
     \b
     Examples:
@@ -145,6 +148,7 @@ def deploy(
             allow_downtime=allow_downtime,
             take_over=take_over,
             ignore_cluster_rule=ignore_cluster_rule,
+            accept_changes=probing.accept_changes,
             warn=say,
             **shared,
         )

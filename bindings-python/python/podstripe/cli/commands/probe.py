@@ -24,10 +24,10 @@ def probe(
         numbers("--broker-list", "Brokers with the new build. [default: the canary pod]", metavar="IDS"),
     ] = None,
     baseline: Annotated[
-        Path | None, file("--baseline", "The traffic before the rollout, from --save-baseline.", PROBE)
+        Path | None, file("--baseline", "The state before the rollout, from --save-baseline.", PROBE)
     ] = None,
     save_baseline: Annotated[
-        Path | None, file("--save-baseline", "Before the rollout, only measure the traffic and save it.", PROBE)
+        Path | None, file("--save-baseline", "Before the rollout, only save the traffic, configs and replicas.", PROBE)
     ] = None,
     probing: ProbeOptions,
     session: Annotated[Session, Without(Yes, KafkaVersion)],
@@ -36,8 +36,8 @@ def probe(
 
     Writes to and reads from every broker, and compares errors, damaged records and latency of the canary brokers with
     those of the others. Compares the applications' traffic too. Run it with --save-baseline before your operator or
-    playbook restarts the canary pod, and with --baseline afterwards. It creates the topic __podstripe_probe and
-    deletes it at the end.
+    playbook restarts the canary pod, and with --baseline afterwards, which also compares their configs and replicas. It
+    creates the topic __podstripe_probe and deletes it at the end.
 
     \b
     Examples:
@@ -76,6 +76,7 @@ def probe(
             thresholds=probing.thresholds,
             traffic=probing.traffic is not False,
             disregard=probing.disregard,
+            accept_changes=probing.accept_changes,
             baseline=stored,
             measures_baseline=save_baseline is not None,
             **shared,

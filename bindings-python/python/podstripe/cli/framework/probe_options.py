@@ -81,6 +81,15 @@ class ProbeOptions:
         list[str] | None,
         option("--disregard", "A topic or group whose traffic does not count. Repeatable.", PROBE, metavar="NAME"),
     ] = None
+    accept_changes: Annotated[
+        list[str] | None,
+        option(
+            "--accept-change",
+            "A change that endangers data and is intended, such as log.retention.ms. Repeatable.",
+            PROBE,
+            metavar="NAME",
+        ),
+    ] = None
     limits: Thresholds = field(default_factory=Thresholds)
 
     @property

@@ -17,7 +17,7 @@ from ..layout.summary import Fact, write_summary
 from .impact import cost_facts, timed
 from .rollout import write_restart_steps
 from .sections.disks import write_disks
-from .sections.evidence import TONES as VERDICT_TONES, hold_options, write_evidence, write_warnings
+from .sections.evidence import TONES as VERDICT_TONES, hold_options, write_differences, write_evidence, write_warnings
 from .sections.findings import verdict_line, write_findings, write_not_checked
 
 Step = TypeVar("Step", ApplyStep, DeployStep, ProbeStep)
@@ -27,6 +27,7 @@ CheckedStep = ApplyStep | DeployStep
 HEARTBEAT_SECONDS = 15
 INDENT = " " * len("00:00:00  ")
 TONES = {"done": Tone.GOOD, "waiting": Tone.WARNING, "stopped": Tone.BAD, "rejected": Tone.BAD}
+DRIVER_FIELDS = ("memory", "watching", "baseline", "inspecting")
 CONSENT = {
     "REPLICATION_FACTOR_CHANGE": "--allow-replication-factor-change if the change is intended",
     "ISOLATION_BROKEN": "--allow-isolation-violations if that is intended",
@@ -66,6 +67,10 @@ class _Log(Generic[Step]):
                 self._page.paragraph(f"{time.strftime('%H:%M:%S')}  {line}", TONES.get(step.status, Tone.NORMAL))
                 self._write_details(step)
                 sys.stdout.flush()
+        self._write_news(step)
+
+    def _write_news(self, step: Step) -> None:
+        """Writes what a step in progress is the first to show, even if its line is not written."""
 
     def _write_details(self, step: Step) -> None:
         """Writes what follows the line of a step in progress."""
@@ -74,7 +79,7 @@ class _Log(Generic[Step]):
         if self._as_json:
             fields = json.loads(step.to_json())
             fields |= {"journal": None} if "journal" in fields else {}
-            fields = {name: value for name, value in fields.items() if name not in ("memory", "watching", "baseline")}
+            fields = {name: value for name, value in fields.items() if name not in DRIVER_FIELDS}
             write_bytes(json.dumps(fields, ensure_ascii=False, separators=(",", ":")))
         return self._as_json
 
@@ -148,6 +153,21 @@ class _ProbedLog(_Log[ProbedStep]):
 
     _table_at = 0.0
     _warned: Collection[str] = ()
+    _changed: frozenset[str] = frozenset()
+    _cautioned: frozenset[str] = frozenset()
+
+    def _write_news(self, step: ProbedStep) -> None:
+        self._write_comparison(step)
+
+    def _write_comparison(self, step: ProbedStep, *, is_final: bool = False) -> None:
+        if (comparison := step.comparison) is None or self._as_json:
+            return
+        differences = [it for it in comparison.differences if is_final or not self._changed.issuperset(it.names)]
+        write_differences(self._page, differences)
+        write_warnings(self._page, [it for it in comparison.warnings if is_final or it not in self._cautioned])
+        self._changed = self._changed.union(*(it.names for it in differences))
+        self._cautioned = frozenset(comparison.warnings)
+        sys.stdout.flush()
 
     def _write_details(self, step: ProbedStep) -> None:
         # The commands write to the same terminal, so the table is repeated rather than redrawn.
@@ -178,24 +198,45 @@ class ProbeLog(_ProbedLog[ProbeStep]):
         if self._wrote_json(step):
             return
         if step.baseline is not None:
+            self._write_comparison(step)
             return self._page.paragraph(f"saved {saved}: {step.message}", Tone.GOOD)
         if step.evidence.brokers:
             self._write_table(step, is_final=True)
+        self._write_comparison(step, is_final=True)
         verdict = "good" if step.status == "done" else "bad" if step.evidence.status == "bad" else "inconclusive"
         self._page.paragraph(f"{verdict}: {step.message}", VERDICT_TONES[verdict])
-        if verdict == "inconclusive" and (options := hold_options(step.evidence)):
-            say(f"if the build is not the cause, run the same command with {options}")
+        if verdict == "inconclusive" and (options := hold_options(step.evidence, step.comparison)):
+            say(f"if {_excuse(options)}, run the same command with {options}")
 
 
 class DeployLog(_ProbedLog[DeployStep]):
     """The report of `deploy`."""
 
     _held = ""
+    _handed_back: str | None = None
+
+    def _describe(self, step: DeployStep) -> tuple[object, str]:
+        state, line = super()._describe(step)
+        # A JSON reader gets the step on which a comparison or a hand-back has changed.
+        return (state, step.comparison, step.hand_back) if self._as_json else state, line
+
+    def _write_hand_back(self, step: DeployStep, *, is_final: bool = False) -> None:
+        # An undo changes the report with each broker.
+        is_repeated = step.is_undoing and self._handed_back is not None
+        if step.hand_back is None or self._as_json or (is_repeated and not is_final):
+            return
+        if is_final or step.hand_back.message != self._handed_back:
+            self._handed_back = step.hand_back.message
+            self._page.paragraph(f"leadership: {step.hand_back.message}", Tone.WARNING)
+            sys.stdout.flush()
 
     def write_progress(self, step: DeployStep) -> None:
         """Also says how to end a hold, when it begins."""
         super().write_progress(step)
-        held = hold_options(step.evidence) if step.status == "waiting" else ""
+        self._write_hand_back(step)
+        if step.hand_back is None and not step.actions and not step.is_undoing:
+            self._handed_back = None
+        held = hold_options(step.evidence, step.comparison) if step.status == "waiting" else ""
         if held and held != self._held:
             _say_choices(held, "press Ctrl-C and ")
         self._held = held
@@ -205,6 +246,8 @@ class DeployLog(_ProbedLog[DeployStep]):
         if self._wrote_json(step):
             return
         self._write_table(step, is_final=True)
+        self._write_comparison(step, is_final=True)
+        self._write_hand_back(step, is_final=True)
         self._page.paragraph(step.message if step.awaits_promotion else f"plan: {step.message}", Tone.TITLE)
         if not step.awaits_promotion:
             if canary_only:
@@ -216,6 +259,8 @@ class DeployLog(_ProbedLog[DeployStep]):
     def write_end(self, step: DeployStep) -> None:
         """Also writes the evidence, and lists the brokers by build unless all have the new one."""
         self._write_table(step, is_final=True)
+        self._write_comparison(step, is_final=step.status != "done")
+        self._write_hand_back(step, is_final=True)
         super().write_end(step)
         if step.deployed and step.status != "done" and not self._as_json:
             builds = {
@@ -226,8 +271,15 @@ class DeployLog(_ProbedLog[DeployStep]):
             write_summary(self._page, [Fact(label, ids(brokers)) for label, brokers in builds.items() if brokers])
         if step.status == "stopped" and self._held:
             _say_choices(self._held)
+        elif step.hand_back is not None and step.hand_back.reordered:
+            first = f"repair broker {ids(step.hand_back.brokers)}, and then " if step.hand_back.brokers else ""
+            say(f"to restore the replica order, {first}run deploy --cancel with the same journal")
+
+
+def _excuse(options: str) -> str:
+    return "the change is intended" if "--accept-change=" in options else "the build is not the cause"
 
 
 def _say_choices(options: str, first: str = "") -> None:
     say(f"to undo the deployment, {first}run the same command with --cancel, and with --undo COMMAND if it has none")
-    say(f"to go on, if the build is not the cause, {first}run the same command with {options}")
+    say(f"to go on, if {_excuse(options)}, {first}run the same command with {options}")

@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from kafka.errors import AuthorizationError, KafkaError, NotControllerError
 
+from ..._reads import TOPIC_CONFIGS
 from .._connection.bootstrap import NO_TOKEN, security_failure
 from .._internals import forget_controller, prepare
 from .._kafka_python import is_transient
@@ -52,6 +53,8 @@ class Cluster:
         self.observer: Observer | None = None
         """The observer of the latest snapshot."""
         self.topic_configs = topic_configs or {}
+        self.wanted_configs: Collection[str] = TOPIC_CONFIGS
+        """The topic configs that snapshots have."""
         self.reads_rule = True
         """Whether snapshots have the published rule. A repair must not wait for it."""
         self.rule_facts: dict[str, Any] = {}
@@ -79,6 +82,7 @@ class Cluster:
 
         def read(admin: Any) -> tuple[Observer, float, str]:
             observer = Observer(admin, self.observer, only if self._knows_rule else ())
+            observer.configs = self.wanted_configs
             return observer, time.monotonic(), observer.snapshot(sizes=sizes, rule=rule, reads_rule=self.reads_rule)
 
         while True:

@@ -27,6 +27,9 @@ from .watch import Watch
 if TYPE_CHECKING:
     from ... import DeployStep
 
+LEADERSHIP = ("reassign", "elect")
+"""The actions that go to Kafka. The others start commands."""
+
 
 def deploy(
     admin: Any,
@@ -64,6 +67,10 @@ def deploy(
     default is to do that if the probe is asked for, even if it turns out not to be permitted. An application that stops
     at its first contact with the build holds the deployment, unless `disregard` names its topic or group.
 
+    A restarted broker leads only after its configs and replicas have been compared with those before the restart. A
+    change that endangers data holds the deployment, unless `accept_changes` names it. A hold or a failure moves the
+    brokers in doubt to the end of their replica lists, and the order is restored when they are cleared.
+
     The state is kept in the file `journal`, and a call with the same file resumes the deployment. `confirm` is asked
     before the first restart and after the soak. Without it, the deployment ends after the soak unless `promote=True`.
     `progress` receives the other steps. With `dry_run`, the first step is returned and nothing is written or run.
@@ -92,10 +99,11 @@ def deploy(
     options |= {f"has_{kind}": kind in templates for kind in ("check", "undo", "verify")}
     options |= {"build": shlex.join(templates.get("restart", ())), "has_probe": bool(probe) or probe_client is not None}
     options |= {"tests_features": True, "watches_traffic": options["has_probe"] if traffic is None else traffic}
+    options |= {"inspects_brokers": True}
     with opened(Path(journal), read_only=dry_run) as stored, ExitStack() as stack:
         is_optional = bool(options.get("ignore_cluster_rule"))
         lease = Lease("deploy", stored.identify, warn, take_over=take_over, is_optional=is_optional)
-        driver = _Driver(View(admin, timeout, stack), stored, Commands(templates), options, lease)
+        driver = _Driver(View(admin, timeout, stack), stored, Commands(templates), options, lease, warn)
         stack.callback(driver.clean_up, dry_run)
         step = driver.begin(probe_client, may_skip_probe=probe == "auto" and probe_client is None)
         try:
@@ -113,14 +121,18 @@ class _Driver:
     commands: Commands
     options: dict[str, Any]
     lease: Lease
+    warn: Callable[[str], None]
     prober: Prober | None = None
     watch: Watch = field(default_factory=Watch)
+    reported: set[str] = field(default_factory=set)
 
     def begin(self, probe_client: Any, *, may_skip_probe: bool) -> DeployStep:
         """Returns the first step, once it is known whether the probe can run."""
         if self.journal.text is not None:
             # The brokers with the new build must be known before the first read, so that it can avoid them.
-            peek = partial(deploy_step, unreadable("not read yet"), 0, "", journal=self.journal.text)
+            peek = partial(
+                deploy_step, unreadable("not read yet"), 0, "", journal=self.journal.text, inspects_brokers=True
+            )
             self.view.deployed, self.view.reads_rule = peek(first=True, cancel=True).deployed, not peek().is_undoing
         self.view.reads_rule &= not self.options.get("cancel")
         step = self.decide(first=True)
@@ -214,18 +226,29 @@ class _Driver:
         return all(action.kind != "restart" for action in step.actions) or self.lease.confirm()
 
     def _act(self, step: DeployStep) -> None:
-        self.commands.start([action for action in step.actions if action.kind != "elect"])
+        self.commands.start([action for action in step.actions if action.kind not in LEADERSHIP])
         if (cluster := self.view.cluster) is None:
             return time.sleep(1)
+        # The build may be the cause of an error, so it must not keep the undo from running.
+        tolerated = [ExecutionError] if self.options["has_undo"] and step.deployed else []
+        # Stopping the probe can take seconds, which a hand-back must not wait for.
+        with suppress(*tolerated):
+            self._report(cluster.perform([action for action in step.actions if action.kind == "reassign"]))
+            cluster.perform([action for action in step.actions if action.kind == "elect"])
+        self.watch.follow(step, cluster.admin)
         if self.prober is not None and step.probing is None:
             self.prober.stop()
-        self.watch.follow(step, cluster.admin)
-        # The build may be the cause of an error, so it must not keep the undo from running.
-        with suppress(*[ExecutionError] if self.options["has_undo"] and step.deployed else []):
-            cluster.perform([action for action in step.actions if action.kind == "elect"])
-            if self.prober is not None and step.probing is not None:
+        elif self.prober is not None and step.probing is not None:
+            with suppress(*tolerated):
                 self.prober.follow(step.probing)
         return cluster.pause()
+
+    def _report(self, rejections: list[dict[str, Any]]) -> None:
+        """Warns once about each reason for which Kafka rejects a replica order, such as a cordoned broker."""
+        for it in rejections:
+            if it["error"] not in self.reported:
+                self.reported.add(it["error"])
+                self.warn(f"Kafka rejects a new replica order for {it['topic']}-{it['partition']}: {it['error']}")
 
     def clean_up(self, dry_run: bool) -> None:
         """Deletes the probe's topic and releases the lease. Cancelling also deletes a topic that was left over."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import random
+import time
 from collections.abc import Collection
 from operator import itemgetter
 from typing import Any
@@ -11,7 +12,7 @@ from kafka.admin import ConfigSourceType
 from kafka.protocol.admin import DescribeLogDirsRequest
 
 from ... import _native
-from ..._reads import PROBE_TOPIC, RATE_CONFIGS
+from ..._reads import PROBE_TOPIC, RATE_CONFIGS, RETENTION_CONFIGS, TOPIC_CONFIGS
 from .._internals import addresses_of, forget_failed_logins, refresh_brokers
 from .._kafka_python import KafkaPython
 from .._requests import replicas_on
@@ -21,6 +22,12 @@ _Visibility = tuple[set[str], set[str], list[dict[str, str]]]
 """The visible topics, the hidden ones, and the notes that there may be others."""
 
 COORDINATOR_TOPICS = ("__consumer_offsets", "__transaction_state")
+
+INSPECTED_CONFIGS = (*TOPIC_CONFIGS, *RETENTION_CONFIGS)
+"""The topic configs of a run that inspects brokers."""
+
+FULL_READ_SECONDS = 10
+"""The shortest time between two reads of all topics by a probe."""
 
 WITNESSES = 3
 """The number of brokers whose metadata is compared with a snapshot."""
@@ -45,6 +52,10 @@ class ProbeObserver:
         """The applications' topics to read, or `None` for all."""
         self._constant: dict[str, Any] | None = None
         self._hidden: dict[str, Any] = {}
+        self.inspects = False
+        """Whether snapshots also have all other topics and the configs, which are read less often."""
+        self._all: dict[str, Any] = {}
+        self._next_full_read = 0.0
 
     def snapshot(self, admin: Any) -> str:
         """Returns a snapshot. The published rule, and which brokers are cordoned, are read once."""
@@ -55,8 +66,16 @@ class ProbeObserver:
         topics = [topic for topic in admin.describe_topics(names) if topic["partitions"]]
         if names is None:
             self._hidden = self._hidden or _hidden_facts(reader, {topic["name"] for topic in topics})
+        facts = {"topics": topics, **self._hidden}
+        if self.inspects:
+            if (started := time.monotonic()) >= self._next_full_read:
+                reader.configs = INSPECTED_CONFIGS
+                self._all = {**reader.topics(), "unknown": reader.unknown}
+                self._next_full_read = started + max(FULL_READ_SECONDS, 10 * (time.monotonic() - started))
+            by_name = {topic["name"]: topic for topic in (*self._all["topics"], *topics)}
+            facts = {**self._all, "topics": list(by_name.values())}
         cluster = {"clusterId": reader._cluster["cluster_id"], "brokers": reader._cluster["brokers"]}
-        text: str = _native.call("snapshot", {**cluster, "topics": topics, **self._constant, **self._hidden})
+        text: str = _native.call("snapshot", {**cluster, **self._constant, **facts})
         return text
 
 

@@ -38,7 +38,8 @@ def probe(
     receives every step. With `dry_run`, the permissions are checked and the first step is returned.
 
     With `traffic`, the applications' offsets are judged too, against the text in `baseline`. Before the rollout, a call
-    with `measures_baseline=True` changes nothing, and returns that text as the step's `baseline`.
+    with `measures_baseline=True` changes nothing, and returns that text as the step's `baseline`. The canary
+    brokers are also compared with their former selves in it, as `deploy` does.
 
     Raises `ExecutionError` without a permission, or if the cluster does not respond for `timeout` seconds.
     """
@@ -56,6 +57,7 @@ def probe(
         # The first read may go to a canary that hides a topic, so it serves only to find the canaries.
         canaries += (row.broker for row in decide().evidence.brokers)
         observer.watched = None if traffic or only_measures or options.get("baseline") else ()
+        observer.inspects = options["inspects_brokers"] = only_measures or bool(options.get("baseline"))
         step = decide()
         options.pop("baseline", None)
         # A topic that exists already may be in use by a deployment.

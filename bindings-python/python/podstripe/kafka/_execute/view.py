@@ -10,6 +10,7 @@ from ... import _native
 from .._requests import words_of
 from .cluster import Cluster
 from .error import ExecutionError
+from .observer import INSPECTED_CONFIGS
 from .routing import avoiding
 
 
@@ -49,6 +50,7 @@ class View:
         except Exception as error:
             raise ExecutionError(words_of(error)) from error
         self.cluster = cluster = Cluster(admin, self._timeout)
+        cluster.wanted_configs = INSPECTED_CONFIGS
 
         def distrusted() -> Collection[int]:
             return {*self.deployed, *(cluster.observer.unreachable if cluster.observer else ())}

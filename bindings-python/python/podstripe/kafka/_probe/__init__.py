@@ -10,4 +10,5 @@ They send the requests themselves, because kafka-python's producer and consumer 
 | `sampler` | Samples each broker several times a second |
 | `tester` | Tests each broker with each feature |
 | `offsets`, `commits` | Read the offsets of the applications' topics and groups |
+| `inspector` | Reads each broker's configs, and the start and size of its replicas |
 """

@@ -9,13 +9,14 @@ use super::{arithmetic::scaled, flow::Flow};
 use crate::{
     cluster::BrokerId,
     execute::{
+        inspection::history::History,
         journal::journal,
         probe::trial::{Phase, Trial},
     },
 };
 
-/// The format version. Version 1 lacks the fields that have a default.
-pub(super) const VERSION: u32 = 2;
+/// The format version. Version 1 lacks the fields that have a default, and version 2 only `history`.
+pub(super) const VERSION: u32 = 3;
 
 journal! {
     /// The applications' traffic before a rollout, against which [`probe_step`](crate::api::probe_step) judges it afterwards.
@@ -30,13 +31,16 @@ pub(in crate::execute) struct Measured {
     /// The length of the period.
     pub(in crate::execute) millis: u64,
     /// Whether some broker already had the new build.
-    pub(super) is_late: bool,
+    pub(in crate::execute) is_late: bool,
     /// The records a minute in each canary broker's partitions that are not watched.
     pub(super) unwatched: BTreeMap<BrokerId, u64>,
     pub(super) topics: BTreeMap<String, TopicBaseline>,
     /// Whether Kafka may have hidden topics from the user.
     #[serde(default, skip_serializing_if = "Not::not")]
     pub(super) is_partial: bool,
+    /// In a saved baseline, the brokers before their restart.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(in crate::execute) history: Option<History>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -114,6 +118,12 @@ impl Measured {
             flow.passed.clear();
         }
         self.upgraded()
+    }
+
+    /// Returns a topic's writes, or a group's reads of it, if they were steady.
+    pub(in crate::execute) fn flow(&self, topic: &str, group: Option<&str>) -> Option<&Flow> {
+        let topic = self.topics.get(topic)?;
+        group.map_or(topic.writes.as_ref(), |group| topic.reads.get(group))
     }
 
     pub(super) fn flows(&mut self) -> impl Iterator<Item = &mut Flow> {

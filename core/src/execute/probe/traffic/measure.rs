@@ -67,6 +67,7 @@ impl Measured {
             cluster_id: None,
             millis,
             is_late,
+            history: None,
             topics: topics.collect(),
             is_partial: choice.is_partial,
             unwatched: choice.unwatched,

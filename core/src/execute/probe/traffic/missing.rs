@@ -90,23 +90,24 @@ impl Place<'_> {
         }
         let seen = self.track.and_then(|track| track.partitions.get(&self.id));
         let (home, is_gate) = (self.partition.leader, trial.builds.phase.is_gate());
-        let (broker, reason, message) =
-            match seen.filter(|it| self.latest.saturating_sub(it.read) <= PARTITION_MILLIS) {
-                None => {
-                    let what = "which has no leader, is gone, or does not report its offsets";
-                    (home, ProbeReason::LostEvidence, format!("cannot be judged on {}, {what}", self.name()))
-                }
-                Some(_) if !is_gate || !self.partition.is_judged() => return None,
-                Some(seen) if !trial.builds.new.contains_key(&seen.leader) => {
-                    let what = format!("which broker {} leads with the old build", seen.leader);
-                    (home, ProbeReason::LostEvidence, format!("cannot be judged on {}, {what}", self.name()))
-                }
-                Some(seen) if flow.is_some_and(|flow| flow.stop.is_none()) && seen.written.is_none() => {
-                    (seen.leader, awaited(trial), format!("has got no record for {} yet", self.name()))
-                }
-                Some(_) => return None,
-            };
-        Some(TrafficProblem::new(broker, reason, (self.topic, self.id, None), message))
+        let seen = seen.filter(|it| self.latest.saturating_sub(it.read) <= PARTITION_MILLIS);
+        let (broker, reason, message) = match seen {
+            None => {
+                let what = "which has no leader, is gone, or does not report its offsets";
+                (home, ProbeReason::LostEvidence, format!("cannot be judged on {}, {what}", self.name()))
+            }
+            Some(_) if !is_gate || !self.partition.is_judged() => return None,
+            Some(seen) if !trial.builds.new.contains_key(&seen.leader) => {
+                let what = format!("which broker {} leads with the old build", seen.leader);
+                (home, ProbeReason::LostEvidence, format!("cannot be judged on {}, {what}", self.name()))
+            }
+            Some(seen) if flow.is_some_and(|flow| flow.stop.is_none()) && seen.written.is_none() => {
+                (seen.leader, awaited(trial), format!("has got no record for {} yet", self.name()))
+            }
+            Some(_) => return None,
+        };
+        let problem = TrafficProblem::new(broker, reason, (self.topic, self.id, None), message);
+        Some(TrafficProblem { is_unreadable: seen.is_none(), ..problem })
     }
 
     fn reads(&self, trial: Trial<'_>) -> impl Iterator<Item = TrafficProblem> {
@@ -125,7 +126,9 @@ impl Place<'_> {
                 brief(group)
             );
             let place = (self.topic, self.id, Some(group.as_str()));
-            TrafficProblem::new(self.partition.leader, ProbeReason::LostEvidence, place, message)
+            let problem =
+                TrafficProblem::new(self.partition.leader, ProbeReason::LostEvidence, place, message);
+            TrafficProblem { is_unreadable: true, ..problem }
         })
     }
 }

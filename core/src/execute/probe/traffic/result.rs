@@ -43,6 +43,9 @@ pub struct TrafficProblem {
     /// For a stop, when the application last ran, if that is known.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub stopped_millis: Option<u64>,
+    /// For lost evidence, whether the offsets cannot be read at all.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not")]
+    pub is_unreadable: bool,
 }
 
 /// The verdict on the applications' traffic.
@@ -97,6 +100,7 @@ impl TrafficProblem {
             message,
             contact_millis: None,
             stopped_millis: None,
+            is_unreadable: false,
         }
     }
 

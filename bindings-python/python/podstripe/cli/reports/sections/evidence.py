@@ -5,9 +5,9 @@ from __future__ import annotations
 import shlex
 from collections.abc import Iterable
 
-from .... import ProbedBroker, ProbeVerdict
+from .... import BrokerComparison, ConfigDifference, ProbedBroker, ProbeVerdict
 from ...layout.grid import Column, write_table
-from ...layout.listing import numbers
+from ...layout.listing import ids, numbers
 from ...layout.page import Page, Span, Tone
 from .shares import count_cell
 
@@ -23,6 +23,7 @@ REASONS = {
     "transactions": "open transaction",
     "stopped": "an application stopped",
     "lostEvidence": "lost evidence",
+    "endangersData": "endangers data",
 }
 
 
@@ -52,8 +53,17 @@ def write_warnings(page: Page, warnings: Iterable[str]) -> None:
         page.paragraph(f"warning: {warning}", Tone.WARNING)
 
 
-def hold_options(verdict: ProbeVerdict | None) -> str:
+def write_differences(page: Page, differences: Iterable[ConfigDifference]) -> None:
+    """Writes how restarted brokers differ from their former selves."""
+    for it in differences:
+        brokers = f"broker{'s' * (len(it.brokers) > 1)} {ids(it.brokers)}"
+        page.paragraph(f"{brokers}: {it.message}", Tone.WARNING if it.is_dangerous else Tone.NORMAL)
+
+
+def hold_options(verdict: ProbeVerdict | None, comparison: BrokerComparison | None) -> str:
     """Returns the options that end a hold, quoted for a shell, or an empty text without a hold."""
+    if comparison is not None and comparison.held:
+        return shlex.join(f"--accept-change={name}" for name in comparison.held)
     names = verdict.traffic.held or () if verdict is not None and verdict.traffic is not None else ()
     return shlex.join(f"--disregard={name}" for name in names)
 

@@ -1,0 +1,155 @@
+//! Applies the comparison of brokers to a deployment: when each is read, and what the deployment waits for.
+
+use alloc::{format, string::String, vec::Vec};
+
+use super::{
+    journal::{Deployment, Member, MemberState},
+    request::DeployRequest,
+    trust::{Trust, Trusts},
+    turn::Turn,
+};
+use crate::{
+    analysis::in_sync,
+    cluster::BrokerId,
+    error::{listed, named},
+    execute::{
+        InspectionWork,
+        inspection::{report::Hold, restart::Restart},
+        observed::Observed,
+    },
+    state::Leader,
+    value::brief,
+};
+
+impl Deployment {
+    /// Notes that the commands of these brokers have started.
+    pub(super) fn note_started(&mut self, ids: &[BrokerId]) {
+        let Some(history) = &mut self.history else { return };
+        for &id in ids {
+            history
+                .set_restart(id, if history.is_unchecked(id) { Restart::Stopped } else { Restart::Started });
+        }
+        (self.latest, self.upcoming) = (ids.into(), Vec::new());
+    }
+
+    /// Notes the restarts that have been seen.
+    pub(super) fn note_stopped(&mut self) {
+        let Some(history) = &mut self.history else { return };
+        for member in &self.brokers {
+            let is_seen = matches!(member.state, MemberState::Restarting { seen: true, .. });
+            if is_seen && matches!(history.restart_of(member.id), None | Some(Restart::Started)) {
+                history.set_restart(member.id, Restart::Stopped);
+            }
+        }
+    }
+
+    /// Notes that the restarted brokers are in sync, and so can be compared. Any doubt was about their previous build.
+    pub(super) fn note_back(&mut self, now: u64) {
+        self.note_stopped();
+        let Some(history) = &mut self.history else { return };
+        for member in self.brokers.iter_mut().filter(|member| member.is_restarting()) {
+            if history.restart_of(member.id) == Some(Restart::Stopped) {
+                history.set_restart(member.id, Restart::Due { since: now });
+                member.is_doubted = false;
+            }
+        }
+    }
+
+    /// Has the brokers that were handed back compared again, because they may have lost records while no driver ran.
+    pub(super) fn note_resumed(&mut self, now: u64) {
+        let Some(history) = &mut self.history else { return };
+        for entry in self.reordered.values_mut().flat_map(|it| it.values_mut()) {
+            entry.tries = 0;
+            if let Some(id) =
+                entry.displaced().filter(|id| history.restart_of(*id) == Some(Restart::Compared))
+            {
+                history.set_restart(id, Restart::Due { since: now });
+            }
+        }
+    }
+
+    /// Returns the matching brokers that have not been compared since their restart.
+    pub(super) fn unchecked(&self, matches: impl Fn(&Member) -> bool) -> Vec<BrokerId> {
+        self.ids(|it| matches(it) && self.history.as_ref().is_some_and(|history| history.is_unchecked(it.id)))
+    }
+
+    /// Returns the reasons to hold. A broker that is still to be restarted holds nothing, because that may cure it.
+    pub(super) fn holds(&self) -> Vec<Hold> {
+        let deployed = self.ids(|member| member.touched && !member.is_pending());
+        let history = self.history.as_ref().filter(|_| self.undoing.is_none());
+        history.map(|it| it.holds(|id| deployed.contains(&id))).unwrap_or_default()
+    }
+
+    /// Returns what the driver must read next.
+    pub(super) fn inspecting(&mut self, observed: &Observed<'_>, now: u64) -> Option<InspectionWork> {
+        let next = self.next().map(|member| member.id);
+        let brokers = self.ids(|it| {
+            it.canary && it.touched
+                || Some(it.id) == next
+                || self.latest.contains(&it.id)
+                || self.upcoming.contains(&it.id)
+        });
+        Some(self.history.as_mut()?.plan(observed, &brokers, now))
+    }
+}
+
+/// Returns whether the driver's reader has seen a broker come back.
+pub(super) fn has_returned(request: &DeployRequest, broker: BrokerId) -> bool {
+    let mut answers = request.inspections.iter().flat_map(|it| &it.brokers);
+    answers.any(|it| it.broker == broker && it.has_returned)
+}
+
+impl Turn<'_, '_> {
+    /// Explains why a difference holds the deployment, and how to end that.
+    pub(super) fn comparison_hold(&self) -> Option<String> {
+        let holds = self.deployment.holds();
+        let Hold { broker, message, names } = holds.first()?;
+        let names: Vec<String> = names.iter().map(|name| format!("{}", brief(name))).collect();
+        Some(format!(
+            "held: broker {broker} {message}; to undo the deployment, cancel it with an undo command; if this is \
+             intended, run it again and accept the change {}",
+            listed(&names)
+        ))
+    }
+
+    /// Explains which comparison the next restart waits for, if any.
+    pub(super) fn missing_comparison(&self) -> Option<String> {
+        let history = self.deployment.history.as_ref()?;
+        let ids = self.deployment.unchecked(|member| member.state == MemberState::Finished);
+        if !ids.is_empty() {
+            return Some(format!(
+                "waiting for the configs and start offsets of {}, which may not lead until then",
+                named(&ids)
+            ));
+        }
+        (self.deployment.brokers.iter().any(|it| it.state == MemberState::Finished)
+            && !history.is_current(self.request.now))
+        .then(|| "waiting for the start offsets of the replicas".into())
+    }
+
+    /// Explains why these brokers may not restart yet, if they may not.
+    pub(super) fn unprepared(&mut self, ids: &[BrokerId]) -> Option<String> {
+        let history = self.deployment.history.as_ref()?;
+        if self.deployment.undoing.is_none() && !ids.iter().all(|id| history.knows(*id, self.request.now)) {
+            self.deployment.upcoming = ids.into();
+            return Some(format!("reading the configs and replicas of {} before the restart", named(ids)));
+        }
+        let trusts = Trusts::new(self.deployment);
+        self.observed.partitions().find_map(|(topic, now)| {
+            let is_lost = |id: BrokerId| trusts.of(&topic.name, now.partition, id) == Trust::Lost;
+            let Leader::Broker(leader) = now.leader else { return None };
+            if !ids.contains(&leader) || is_lost(leader) {
+                return None;
+            }
+            let heirs: Vec<BrokerId> = in_sync(now).iter().copied().filter(|id| !ids.contains(id)).collect();
+            (!heirs.is_empty() && heirs.iter().all(|id| is_lost(*id))).then(|| {
+                format!(
+                    "restarting broker {leader} would give {}-{} to {}, which has lost records; rebuild that replica first",
+                    brief(&topic.name),
+                    now.partition,
+                    named(&heirs)
+                )
+            })
+        })
+    }
+}

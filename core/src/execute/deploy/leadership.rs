@@ -1,0 +1,211 @@
+//! Keeps the brokers that are in doubt from leading, by moving them to the end of their replica lists.
+//!
+//! # Goals
+//! 1. A broker that is in doubt does not lead while a better replica is in sync. Kafka's automatic election chooses the
+//!    first replica, so an election alone would not last.
+//! 2. No data is copied: a list keeps its members.
+//! 3. Every list gets its original order back, whenever the driver is killed.
+//! 4. A partition that someone else changes is theirs. While it moves it is left alone, and its new list is the original.
+//!
+//! The wanted order is a function of the original order and of the [`Trust`] in each replica. Every step compares it with
+//! the cluster, so handing back and restoring are the same operation.
+
+use alloc::vec::Vec;
+
+use super::{
+    handed_back::{MAX_TRIES, Reorder},
+    journal::Deployment,
+    trust::{Trust, Trusts},
+};
+use crate::{
+    analysis::{in_sync, is_electable},
+    cluster::BrokerId,
+    execute::{ActionKind, ClusterAction, action::MAX_ACTIONS, observed::Observed},
+    sorting::OrderBy as _,
+    state::{Leader, PartitionState, TopicState},
+};
+
+/// What one partition needs.
+struct Change<'a> {
+    topic: &'a str,
+    partition: i32,
+    entry: Reorder,
+    reorders: bool,
+    elects: bool,
+    /// Whether a broker that is in doubt leads it.
+    is_urgent: bool,
+}
+
+/// The difference between the wanted leadership and the cluster.
+#[derive(Default)]
+pub(super) struct Leadership<'a> {
+    changes: Vec<Change<'a>>,
+    /// The entries that need no action, and must be kept.
+    kept: Vec<(&'a str, i32, Reorder)>,
+}
+
+/// Returns the order in which the replicas should lead.
+fn wanted_order(
+    original: &[BrokerId],
+    now: &PartitionState,
+    trust_in: &dyn Fn(BrokerId) -> Trust,
+) -> Vec<BrokerId> {
+    let mut order = original.to_vec();
+    let leader = match now.leader {
+        Leader::Broker(id) => trust_in(id),
+        _ => Trust::Old,
+    };
+    let first = original.first().map_or(Trust::Old, |id| trust_in(*id));
+    // During an ordinary restart, only the partitions that the broker would lead are changed.
+    let has_doubt = original.iter().any(|id| trust_in(*id).is_lasting());
+    if first.may_lead() && leader.may_lead() && !has_doubt {
+        return order;
+    }
+    order.order_by_key(|id| trust_in(*id).rank());
+    let isr = in_sync(now);
+    if first.is_lasting() || !leader.may_lead() {
+        let candidates =
+            order.iter().enumerate().filter(|(_, id)| isr.contains(id) && trust_in(**id).may_lead());
+        let best = candidates.min_by_key(|(at, id)| (trust_in(**id), *at)).map(|(at, _)| at);
+        if let Some(front) = best.and_then(|at| order.get_mut(..=at)) {
+            front.rotate_right(1);
+        }
+    }
+    order
+}
+
+impl<'a> Leadership<'a> {
+    /// Compares the cluster with the wanted leadership. The brokers in `electing` also get their partitions back.
+    pub(super) fn new(deployment: &Deployment, observed: &Observed<'a>, electing: &[BrokerId]) -> Self {
+        let (trusts, mut found) = (Trusts::new(deployment), Self::default());
+        for topic in &observed.state.topics {
+            let entries = deployment.reordered.get(&topic.name);
+            for now in &topic.partitions {
+                let entry = entries.and_then(|it| it.get(&now.partition));
+                if now.is_moving() {
+                    found.kept.extend(entry.map(|it| (topic.name.as_str(), now.partition, it.clone())));
+                } else if entry.is_some()
+                    || now.replicas.iter().any(|id| trusts.is_limited(*id))
+                    || now.replicas.first().is_some_and(|id| electing.contains(id))
+                {
+                    let place = Place { topic, now, observed, trusts: &trusts };
+                    place.compare(entry.filter(|it| it.describes(topic, now)), electing, &mut found);
+                }
+            }
+        }
+        found.changes.order_by_key(|it| !it.is_urgent);
+        found
+    }
+
+    /// Returns whether there is work that the deployment should wait for. An ordinary election is awaited without limit.
+    pub(super) fn is_pending(&self) -> bool {
+        self.changes.iter().any(|it| it.entry.tries < MAX_TRIES || !it.reorders && !it.is_urgent)
+    }
+
+    /// Returns whether some of that work takes a partition from a broker that is in doubt.
+    pub(super) fn is_handing_back(&self) -> bool {
+        self.changes
+            .iter()
+            .any(|it| it.entry.tries < MAX_TRIES && (it.is_urgent || it.entry.latest() != it.entry.original))
+    }
+
+    /// Records the next changes in the journal, and returns their actions.
+    pub(super) fn commit(self, deployment: &mut Deployment, observed: &Observed<'_>) -> Vec<ClusterAction> {
+        // A topic that is only hidden keeps its entries.
+        let is_complete = observed.snapshot.has_all_topics();
+        let mut earlier = core::mem::take(&mut deployment.reordered);
+        let (mut actions, mut elections, mut kept) = (Vec::new(), Vec::new(), self.kept);
+        for (at, Change { topic, partition, mut entry, reorders, elects, .. }) in
+            self.changes.into_iter().enumerate()
+        {
+            if at >= MAX_ACTIONS {
+                let stored = earlier.get_mut(topic).and_then(|it| it.remove(&partition));
+                kept.extend(stored.map(|it| (topic, partition, it)));
+                continue;
+            }
+            if reorders {
+                actions.push(ClusterAction::reassign(topic, partition, entry.latest()));
+            }
+            if elects {
+                elections.push(ClusterAction::on(ActionKind::Elect, topic, partition));
+            }
+            // Losing this partition would look like a dropout.
+            for member in &mut deployment.brokers {
+                let is_witness =
+                    member.witness.as_ref().is_some_and(|(name, id)| name == topic && *id == partition);
+                if is_witness && entry.latest().first() != Some(&member.id) {
+                    (member.witness, member.epoch) = (None, None);
+                }
+            }
+            entry.tries = entry.tries.saturating_add(1).min(MAX_TRIES);
+            kept.push((topic, partition, entry));
+        }
+        earlier.retain(|topic, _| !is_complete && !observed.topics.contains_key(topic.as_str()));
+        deployment.reordered = earlier;
+        for (topic, partition, entry) in kept {
+            deployment.reordered.entry(topic.into()).or_default().insert(partition, entry);
+        }
+        actions.append(&mut elections);
+        actions
+    }
+}
+
+/// Drops the entries of the partitions that are restored. Call it only when no work is pending, because it sends nothing.
+pub(super) fn forget_restored(deployment: &mut Deployment, observed: &Observed<'_>) {
+    Leadership::new(deployment, observed, &[]).commit(deployment, observed);
+}
+
+/// One partition that is not being reassigned.
+struct Place<'p, 'a> {
+    topic: &'a TopicState,
+    now: &'a PartitionState,
+    observed: &'p Observed<'a>,
+    trusts: &'p Trusts<'p>,
+}
+
+impl<'a> Place<'_, 'a> {
+    fn compare(&self, stored: Option<&Reorder>, electing: &[BrokerId], found: &mut Leadership<'a>) {
+        let Self { topic, now, observed, trusts } = *self;
+        let trust_in = |id| trusts.of(&topic.name, now.partition, id);
+        let mut entry = stored.cloned().unwrap_or_else(|| Reorder {
+            topic_id: topic.id.clone(),
+            original: now.replicas.clone(),
+            sent: Vec::new(),
+            tries: 0,
+        });
+        let order = wanted_order(&entry.original, now, &trust_in);
+        // A new order is requested even if the snapshot shows it, because the snapshot may predate the previous request.
+        let is_new = order != entry.latest();
+        if is_new {
+            entry.sent.retain(|other| *other != order);
+            entry.sent.push(order.clone());
+            entry.tries = 0;
+        }
+        let rank = |ids: &[BrokerId]| ids.first().map_or(0, |id| trust_in(*id).rank());
+        let leader = match now.leader {
+            Leader::Broker(id) => rank(&[id]),
+            _ => 0,
+        };
+        let is_urgent = rank(&order) < leader;
+        let is_owed = rank(&order) == 0
+            && (order.first().is_some_and(|id| electing.contains(id))
+                || !entry.sent.is_empty() && order == entry.original && trusts.elects_on_restoring());
+        let needs_election = (is_urgent || is_owed) && is_electable(now, &order, |id| observed.is_live(id));
+        let reorders = is_new || order != now.replicas;
+        if reorders || needs_election {
+            // If Kafka rejects the new order, the election goes to the first replica of the old one.
+            let elects = needs_election && rank(&now.replicas) <= leader;
+            let is_urgent = is_urgent && needs_election;
+            found.changes.push(Change {
+                topic: &topic.name,
+                partition: now.partition,
+                entry,
+                reorders,
+                elects,
+                is_urgent,
+            });
+        } else if order != entry.original {
+            found.kept.push((&topic.name, now.partition, Reorder { tries: 0, ..entry }));
+        }
+    }
+}

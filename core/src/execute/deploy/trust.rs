@@ -1,0 +1,113 @@
+//! Decides how far each replica of a deployment may be trusted to lead.
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    vec::Vec,
+};
+
+use super::journal::{Deployment, MemberState};
+use crate::{cluster::BrokerId, execute::inspection::history::History};
+
+/// The best comes first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Trust {
+    Old,
+    /// It has the new build, and nothing speaks against it.
+    New,
+    /// The build has failed, or is the suspect of a hold.
+    Doubted,
+    /// It has restarted, and has not been compared with its former self.
+    Unchecked,
+    /// Its configs endanger data.
+    Endangering,
+    /// The replica lacks records that another has.
+    Lost,
+}
+
+impl Trust {
+    pub(super) const fn may_lead(self) -> bool {
+        matches!(self, Self::Old | Self::New)
+    }
+
+    /// Returns whether it may not lead, for a reason that outlasts an ordinary restart.
+    pub(super) const fn is_lasting(self) -> bool {
+        !self.may_lead() && !matches!(self, Self::Unchecked)
+    }
+
+    /// Returns its place in a replica list. All that may lead are equal.
+    pub(super) const fn rank(self) -> u8 {
+        if self.may_lead() { 0 } else { self as u8 }
+    }
+}
+
+/// The trust in every replica at one step.
+pub(super) struct Trusts<'d> {
+    history: Option<&'d History>,
+    brokers: BTreeMap<BrokerId, Trust>,
+    with_losses: BTreeSet<BrokerId>,
+    is_releasing: bool,
+}
+
+impl<'d> Trusts<'d> {
+    pub(super) fn new(deployment: &'d Deployment) -> Self {
+        let (history, is_releasing) = (deployment.history.as_ref(), deployment.releasing.is_some());
+        let mut brokers = BTreeMap::new();
+        for member in &deployment.brokers {
+            let Some(history) = history else { break };
+            let trust = if history.is_endangering(member.id) {
+                Trust::Endangering
+            } else if is_releasing {
+                // The user has ended the deployment, so only a known danger to the data counts.
+                Trust::Old
+            } else if history.is_unchecked(member.id) {
+                Trust::Unchecked
+            } else if member.is_doubted
+                || deployment.experiment.as_ref().is_some_and(|it| it.doubts(member.id))
+            {
+                Trust::Doubted
+            } else if member.touched && (deployment.undoing.is_none() || member.is_pending()) {
+                Trust::New
+            } else {
+                Trust::Old
+            };
+            brokers.insert(member.id, trust);
+        }
+        let with_losses = history.map(History::brokers_with_losses).unwrap_or_default();
+        Self { history, brokers, with_losses, is_releasing }
+    }
+
+    pub(super) fn of_broker(&self, broker: BrokerId) -> Trust {
+        self.brokers.get(&broker).copied().unwrap_or(Trust::Old)
+    }
+
+    pub(super) fn of(&self, topic: &str, partition: i32, broker: BrokerId) -> Trust {
+        let has_lost =
+            |it: &History| self.with_losses.contains(&broker) && it.has_lost(topic, partition, broker);
+        if self.history.is_some_and(has_lost) { Trust::Lost } else { self.of_broker(broker) }
+    }
+
+    /// Returns whether some replica of a broker may not lead.
+    pub(super) fn is_limited(&self, broker: BrokerId) -> bool {
+        !self.of_broker(broker).may_lead() || self.with_losses.contains(&broker)
+    }
+
+    /// Returns whether a restored order is followed by an election. Cancelling does not elect a build that is in doubt.
+    pub(super) const fn elects_on_restoring(&self) -> bool {
+        !self.is_releasing
+    }
+}
+
+/// Returns the brokers that stop leading if these are in doubt.
+///
+/// In the canary pod, that is every restarted broker, because they have the same build. After the promotion, the few
+/// brokers with the old build might not carry all leaders, so it is the given ones, or else those of the last restart.
+pub(super) fn suspects(deployment: &Deployment, named: &[BrokerId]) -> Vec<BrokerId> {
+    deployment.ids(|member| {
+        let has_restarted = match member.state {
+            MemberState::Restarting { seen, .. } => seen,
+            state => state == MemberState::Finished,
+        };
+        let is_named = if named.is_empty() { &deployment.latest } else { named }.contains(&member.id);
+        member.touched && has_restarted && (!deployment.promoted || is_named)
+    })
+}

@@ -1,0 +1,292 @@
+//! Notices that a replica of one partition has lost records. Changing these types changes the formats of the journal and
+//! the baseline.
+//!
+//! Kafka deletes records from the start of a log. So the partition gets a **witness**: one of the oldest records that its
+//! retention time still covers. A replica that starts after the witness, and is below the size limit, has deleted too much.
+//!
+//! | Who lacks the witness | Meaning |
+//! |---|---|
+//! | A follower, but not the leader | The follower has lost records, and must not lead |
+//! | A leader that was not restarted | A client has deleted records |
+//! | A restarted leader that is watched, and has not shrunk | The same, because `DeleteRecords` frees the space only later |
+//! | Any other restarted leader | The records are gone, because followers adopt their leader's start |
+//!
+//! A replica that has the witness, but is much smaller than another or than its former self, has lost a later segment.
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
+    vec::Vec,
+};
+use core::ops::Not;
+use serde::{Deserialize, Serialize};
+
+use super::{reading::InspectedReplica, retention::Retention};
+use crate::cluster::BrokerId;
+
+/// The longest time between two readings of a log that is being watched.
+const WATCHED_MILLIS: u64 = 60_000;
+
+/// Sizes may differ by a tenth, and at most by this: a quarter of a segment of the default size.
+const MAX_TOLERANCE_BYTES: u64 = 256 << 20;
+
+/// What is known about one partition.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, rename_all = "camelCase", deny_unknown_fields)]
+pub(super) struct Log {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    witness: Option<Witness>,
+    /// The leader's size in the last two readings. A deletion can fall between the requests of one reading.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    sizes: Vec<u64>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    previous: Option<LeaderReading>,
+    /// The replicas before their restart. Only these are judged.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) former: BTreeMap<BrokerId, Former>,
+    /// The replicas that seemed to lack records in the last reading. Its requests may have straddled an election.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub(super) suspected: BTreeSet<BrokerId>,
+    /// The replicas that lack records which another has, with the evidence.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) lost: BTreeMap<BrokerId, String>,
+    /// The restarted brokers that have lost records which no replica has, with the evidence.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub(super) gone: BTreeMap<BrokerId, String>,
+    /// Whether records were deleted on a restarted leader in the way that a client does it.
+    #[serde(skip_serializing_if = "Not::not")]
+    pub(super) is_trimmed: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+struct Witness {
+    offset: u64,
+    millis: u64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", deny_unknown_fields)]
+struct LeaderReading {
+    leader: BrokerId,
+    is_restarted: bool,
+    at_millis: u64,
+    start: u64,
+}
+
+/// A replica before its restart. What it lacked then is not blamed on the build.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct Former {
+    start: u64,
+    /// The offset of the witness, or else the start.
+    kept: u64,
+    bytes: u64,
+    /// The difference between the largest replica and the smallest. Each frees deleted segments in its own time.
+    spread: u64,
+    /// Its smallest size since the restart.
+    pub(super) least: u64,
+    /// The bytes that it lacked when it was last judged without a loss, or when the loss was found.
+    lacked: u64,
+}
+
+/// The replicas of one partition that answered in one round.
+pub(super) struct Answers<'a> {
+    pub(super) replicas: Vec<(BrokerId, &'a InspectedReplica)>,
+    pub(super) leader: BrokerId,
+    pub(super) retention: Retention,
+    /// Whether a client deletes the topic's records. A former leader can then be ahead of its successor.
+    pub(super) is_purged: bool,
+    /// The brokers that have run with another cleanup policy. Any shortfall of theirs is a loss.
+    pub(super) distrusted: &'a BTreeSet<BrokerId>,
+    pub(super) at_millis: u64,
+}
+
+impl Answers<'_> {
+    fn of(&self, broker: BrokerId) -> Option<&InspectedReplica> {
+        self.replicas.iter().find(|(id, _)| *id == broker).map(|(_, replica)| *replica)
+    }
+
+    pub(super) fn start(&self, broker: BrokerId) -> Option<u64> {
+        self.of(broker)?.start
+    }
+
+    pub(super) fn bytes(&self, broker: BrokerId) -> Option<u64> {
+        self.of(broker)?.bytes
+    }
+
+    /// Returns the size of the largest replica that starts no earlier than this offset.
+    fn largest(&self, start: u64) -> u64 {
+        let later = self.replicas.iter().filter(|(_, it)| it.start >= Some(start));
+        later.filter_map(|(_, it)| it.bytes).max().unwrap_or(0)
+    }
+
+    /// Returns whether the size limit may explain what a replica has deleted.
+    fn is_full(&self, broker: BrokerId) -> bool {
+        self.retention.bytes < u64::MAX
+            && self.bytes(broker).is_none_or(|bytes| bytes >= self.retention.bytes)
+    }
+}
+
+/// Returns whether a size is so far below another that a follower's lag does not explain it.
+fn is_far_below(bytes: u64, other: u64) -> bool {
+    bytes < other - (other / 10).min(MAX_TOLERANCE_BYTES)
+}
+
+impl Former {
+    /// Returns whether the replica has been much smaller than both its former size and this one.
+    fn has_regrown(&self, bytes: u64) -> bool {
+        is_far_below(self.least, self.bytes.min(bytes))
+    }
+}
+
+impl Log {
+    pub(super) fn has_witness(&self, retention: Retention, at_millis: u64) -> bool {
+        self.witness.is_some_and(|it| retention.keeps(it.millis, at_millis))
+    }
+
+    /// Follows the leader's start offset. Returns whether a client has deleted records that the topic's limits cover.
+    pub(super) fn take_leader(&mut self, answers: &Answers<'_>, is_restarted: bool) -> bool {
+        let leader = answers.leader;
+        let Some((own, start)) = answers.of(leader).zip(answers.start(leader)) else { return false };
+        if !self.has_witness(answers.retention, answers.at_millis) {
+            self.witness = None;
+        }
+        let had_witness = self.witness.is_some();
+        let deleted = self.witness.take_if(|it| start > it.offset);
+        if self.witness.is_none() {
+            self.witness =
+                own.record_offset.zip(own.record_millis).map(|(offset, millis)| Witness { offset, millis });
+        }
+        // Over a longer time, new records hide that the log has shrunk.
+        let previous = self.previous.filter(|it| {
+            (it.leader, it.is_restarted) == (leader, is_restarted)
+                && answers.at_millis.saturating_sub(it.at_millis) <= WATCHED_MILLIS
+        });
+        let is_trimmed = previous.is_some_and(|it| start > it.start)
+            && own.bytes.is_some_and(|bytes| self.sizes.iter().all(|earlier| bytes >= *earlier));
+        match deleted {
+            _ if answers.is_full(leader) || answers.is_purged => false,
+            // Kafka's search finds no witness while whole segments before the start wait to be freed.
+            None => is_trimmed && !had_witness,
+            Some(_) if !is_restarted => true,
+            Some(_) if is_trimmed => {
+                self.is_trimmed = true;
+                true
+            }
+            Some(witness) => {
+                let evidence =
+                    format!("its log starts at offset {start}, and should have {}", witness.offset);
+                self.gone.entry(leader).or_insert(evidence);
+                false
+            }
+        }
+    }
+
+    /// Remembers the leader's answer. Call this last.
+    pub(super) fn take_size(&mut self, answers: &Answers<'_>, is_restarted: bool) {
+        let Answers { leader, at_millis, .. } = *answers;
+        if let Some((start, bytes)) = answers.start(leader).zip(answers.bytes(leader)) {
+            self.sizes.insert(0, bytes);
+            self.sizes.truncate(2);
+            self.previous = Some(LeaderReading { leader, is_restarted, at_millis, start });
+        }
+    }
+
+    /// Records a replica whose broker has not been restarted.
+    pub(super) fn remember(&mut self, broker: BrokerId, answers: &Answers<'_>) {
+        if let Some(start) = answers.start(broker) {
+            let bytes = answers.bytes(broker).unwrap_or(0);
+            let smallest = answers.replicas.iter().filter_map(|(_, it)| it.bytes).fold(bytes, u64::min);
+            let spread = answers.largest(start).saturating_sub(smallest);
+            self.former.insert(
+                broker,
+                Former {
+                    start,
+                    kept: self.witness.map_or(start, |it| it.offset),
+                    bytes,
+                    spread,
+                    least: bytes,
+                    lacked: 0,
+                },
+            );
+        }
+    }
+
+    /// Decides whether an in-sync replica lacks records. Without an answer, the earlier decision stays.
+    pub(super) fn judge(&mut self, broker: BrokerId, answers: &Answers<'_>) {
+        let Some((start, leader_start)) = answers.start(broker).zip(answers.start(answers.leader)) else {
+            return;
+        };
+        let former = self.former.get(&broker).copied().unwrap_or_default();
+        let is_lost = self.lost.contains_key(&broker);
+        let evidence = match self.witness {
+            _ if answers.is_full(broker) || answers.is_purged && !is_lost => None,
+            Some(witness) if start > witness.offset.max(former.start).max(leader_start) => {
+                Some(format!("its log starts at offset {start}, and the leader's at {leader_start}"))
+            }
+            Some(_) if !answers.retention.is_compacted => {
+                let Some(bytes) = answers.bytes(broker) else { return };
+                self.judge_size(broker, start, bytes, answers)
+            }
+            _ => None,
+        };
+        let was_suspected = self.suspected.remove(&broker);
+        match evidence {
+            None => drop(self.lost.remove(&broker)),
+            Some(_) if is_lost => {}
+            Some(evidence) if was_suspected => drop(self.lost.insert(broker, evidence)),
+            Some(_) => drop(self.suspected.insert(broker)),
+        }
+    }
+
+    /// Returns the evidence that a replica is smaller than another. Records it as gone if all have shrunk alike.
+    fn judge_size(
+        &mut self,
+        broker: BrokerId,
+        start: u64,
+        bytes: u64,
+        answers: &Answers<'_>,
+    ) -> Option<String> {
+        let former = self.former.entry(broker).or_default();
+        let lacked = answers.largest(start).saturating_sub(bytes);
+        // A log can begin in the middle of a segment. Its size then changes only with its start, or if it is copied again.
+        let is_rewritten = match self.lost.get(&broker) {
+            Some(evidence) if lacked > former.lacked / 2 && lacked / 2 < former.lacked => {
+                return Some(evidence.clone());
+            }
+            Some(_) => true,
+            None => {
+                former.lacked = lacked;
+                start != former.start || former.has_regrown(bytes)
+            }
+        };
+        let unused = if start > 0 && is_rewritten { answers.retention.segment_bytes } else { 0 };
+        let most = bytes.saturating_add(former.spread).saturating_add(unused);
+        // The leader's earlier sizes allow for a follower's lag.
+        let expected = self.sizes.iter().copied().fold(answers.largest(start), u64::min);
+        if is_far_below(most, expected) || answers.distrusted.contains(&broker) && most < expected {
+            return Some(format!("it has {bytes} of {expected} bytes"));
+        }
+        if start <= former.start && is_far_below(most.max(answers.largest(start)), former.bytes) {
+            self.gone
+                .entry(broker)
+                .or_insert(format!("it has shrunk from {} to {bytes} bytes", former.bytes));
+        }
+        None
+    }
+
+    /// Returns whether a replica was much smaller after its restart, and has copied the same records again.
+    pub(super) fn is_copied_again(&self, broker: BrokerId, answers: &Answers<'_>) -> bool {
+        let (Some(former), Some(start), Some(bytes)) =
+            (self.former.get(&broker), answers.start(broker), answers.bytes(broker))
+        else {
+            return false;
+        };
+        // A broker that was down for longer than its records last also starts again from nothing.
+        let has_old_records = start <= former.kept.max(former.start);
+        // A compacted log shrinks and grows by itself.
+        has_old_records && former.has_regrown(bytes) && (!answers.retention.is_compacted || former.least == 0)
+    }
+}

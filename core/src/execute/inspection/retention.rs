@@ -1,0 +1,114 @@
+//! The records that a topic's configs require every replica to keep.
+//!
+//! A topic's limits come from the snapshot, and so from any broker. A limit that equals some broker's default is taken
+//! as inherited. It is replaced by the shortest default that is permitted, so that a build cannot excuse its own losses.
+
+use alloc::{collections::BTreeSet, string::String, vec::Vec};
+
+use super::{
+    configs::Configs,
+    guards::{CLEANUP, Guard, RETENTION_SIZE, RETENTION_TIME, limit},
+};
+use crate::state::{
+    CLEANUP_POLICY, PROBE_TOPIC, RETENTION_BYTES, RETENTION_MILLIS, SEGMENT_BYTES, TopicState,
+};
+
+/// A witness is chosen so that it has this long to live, or a tenth of the retention if that is longer.
+const LIFETIME_MILLIS: u64 = 60_000;
+/// The allowed difference between the clocks of the driver and a broker.
+const SKEW_MILLIS: u64 = 30_000;
+
+/// The limits of one topic. `u64::MAX` is unlimited.
+#[derive(Clone, Copy)]
+pub(super) struct Retention {
+    millis: u64,
+    pub(super) bytes: u64,
+    /// The most bytes that a log keeps before its start offset.
+    pub(super) segment_bytes: u64,
+    pub(super) is_compacted: bool,
+}
+
+impl Retention {
+    /// Returns the oldest timestamp of a new witness.
+    pub(super) fn since_millis(&self, now_millis: u64) -> u64 {
+        now_millis.saturating_sub(self.millis - LIFETIME_MILLIS.max(self.millis / 10))
+    }
+
+    /// Returns whether a record with this timestamp is too young to be deleted.
+    pub(super) const fn keeps(&self, timestamp: u64, now_millis: u64) -> bool {
+        timestamp.saturating_add(self.millis) > now_millis.saturating_add(SKEW_MILLIS)
+    }
+}
+
+/// The brokers' configs, and the changes to them that the user has accepted.
+#[derive(Clone, Copy)]
+pub(super) struct Permitted<'a> {
+    pub(super) former: &'a Configs,
+    pub(super) current: &'a Configs,
+    pub(super) accepted: &'a BTreeSet<String>,
+    /// Whether the configs of some broker may not be read.
+    pub(super) is_denied: bool,
+}
+
+/// The brokers' defaults for one limit.
+struct Defaults {
+    known: Vec<u64>,
+    shortest: u64,
+    /// Whether a shorter default is accepted, and could not be read.
+    is_open: bool,
+}
+
+impl Defaults {
+    fn new(guard: &Guard, Permitted { former, current, accepted, is_denied }: Permitted<'_>) -> Self {
+        let before: BTreeSet<u64> = former.brokers().filter_map(|id| guard.number(former, id)).collect();
+        let after: BTreeSet<u64> = current.brokers().filter_map(|id| guard.number(current, id)).collect();
+        let is_accepted = guard.is_among(accepted);
+        let permitted = before.iter().chain(after.iter().filter(|_| is_accepted));
+        Self {
+            shortest: permitted.copied().min().unwrap_or(u64::MAX),
+            known: if before.is_empty() { Vec::new() } else { before.union(&after).copied().collect() },
+            is_open: is_accepted && is_denied,
+        }
+    }
+
+    fn applied_to(&self, value: Option<&str>) -> Option<u64> {
+        let value = limit(value?).filter(|_| !self.is_open)?;
+        Some(if self.known.contains(&value) { self.shortest } else { value })
+    }
+}
+
+/// Answers what each topic must keep.
+pub(super) struct Retentions {
+    millis: Defaults,
+    bytes: Defaults,
+    has_other_policy: bool,
+}
+
+impl Retentions {
+    pub(super) fn new(permitted: Permitted<'_>) -> Self {
+        Self {
+            millis: Defaults::new(&RETENTION_TIME, permitted),
+            bytes: Defaults::new(&RETENTION_SIZE, permitted),
+            has_other_policy: CLEANUP.is_among(permitted.accepted),
+        }
+    }
+
+    /// Returns a topic's limits, or `None` if it is tiered, keeps its records only briefly, or has unknown limits.
+    ///
+    /// The same goes for one that both compacts and expires. Compaction can remove the witness that keeps a segment alive.
+    pub(super) fn of(&self, topic: &TopicState) -> Option<Retention> {
+        let policy = topic.config(CLEANUP_POLICY)?;
+        let mut retention = Retention {
+            millis: u64::MAX,
+            bytes: u64::MAX,
+            segment_bytes: limit(topic.any_config(SEGMENT_BYTES)?)?,
+            is_compacted: topic.is_compacted() || self.has_other_policy,
+        };
+        if self.has_other_policy || policy.split(',').any(|it| it.trim() == "delete") {
+            retention.millis = self.millis.applied_to(topic.any_config(RETENTION_MILLIS))?;
+            retention.bytes = self.bytes.applied_to(topic.any_config(RETENTION_BYTES))?;
+        }
+        let is_opaque = topic.is_tiered() || retention.is_compacted && retention.millis < u64::MAX;
+        (!is_opaque && topic.name != PROBE_TOPIC && retention.millis > LIFETIME_MILLIS).then_some(retention)
+    }
+}

@@ -1,0 +1,203 @@
+//! Hand-backs of the leadership, and the experiment with a stopped application. `APPLY_RUNS` sets the number of runs.
+
+use podstripe::execute::{ActionKind, DeployStep, ProbeOutcome, StepStatus};
+
+use super::{
+    compared::{changing, deleting},
+    deployer::Deployer,
+    random_runs::{Seed, runs},
+    simulator::Partition,
+};
+use crate::support::{Dice, quick_or_long};
+
+/// Stops the only application while a broker with the new build leads any of its partitions.
+fn blocking(deployer: &mut Deployer) {
+    let partitions = &deployer.kafka.topics["t"].partitions;
+    let is_blocked = partitions.iter().any(|it| it.leader.is_some_and(|id| deployer.upgraded.contains(&id)));
+    deployer.writes = if is_blocked { |_, _| 0 } else { |_, _| 5 };
+    deployer.seconds_down += u64::from(is_blocked);
+}
+
+fn watching(distort: fn(&mut Deployer)) -> Deployer {
+    let mut deployer = Deployer { distort, ..changing(&[]) };
+    deployer.request.watches_traffic = true;
+    deployer
+}
+
+fn is_held(step: &DeployStep) -> bool {
+    step.message.starts_with("held: ")
+}
+
+fn assert_restored(deployer: &Deployer) {
+    assert_eq!(deployer.kafka.replicas("t"), Deployer::new().kafka.replicas("t"));
+}
+
+#[test]
+fn an_application_that_stops_twice_makes_the_build_bad() {
+    let mut deployer = watching(blocking);
+    deployer.until(is_held);
+    assert_eq!(deployer.kafka.topics["t"].partitions[3].leader, Some(5), "in the step of the hold");
+    let report = deployer.until(|step| step.hand_back.is_some()).hand_back.unwrap();
+    assert_eq!(report.message, "broker 4 is last in the replica lists of 2 partitions");
+    let step = deployer.finish();
+    assert!(
+        step.message.ends_with("happened again when it led once more; the deployment was undone"),
+        "{step:?}"
+    );
+    assert_eq!(deployer.ran, [(ActionKind::Restart, 4), (ActionKind::Undo, 4)]);
+    assert!(deployer.seconds_down < 60, "{}", deployer.seconds_down);
+    assert_restored(&deployer);
+}
+
+#[test]
+fn an_application_that_stops_once_lets_the_deployment_go_on() {
+    let mut deployer = watching(blocking);
+    deployer.until(is_held);
+    deployer.distort = |_| {};
+    deployer.writes = |_, _| 5;
+    let (step, since) = (deployer.until(|step| !is_held(step)), deployer.kafka.now);
+    assert_eq!(step.message, "the traffic returned after the hand-back; testing broker 4 once more");
+    deployer.until(|step| step.deployed.len() > 1);
+    assert!(deployer.kafka.now - since >= 60);
+    assert_eq!(deployer.finish().status, StepStatus::Done);
+    assert_restored(&deployer);
+}
+
+#[test]
+fn an_application_that_does_not_return_keeps_the_hold_and_the_hand_back() {
+    let mut deployer = watching(blocking);
+    deployer.until(is_held);
+    deployer.distort = |_| {};
+    deployer.writes = |_, _| 0;
+    let step = deployer.finish();
+    assert!(step.message.starts_with("waited 120 s: held: broker 4 first served t-3"), "{step:?}");
+    assert_eq!(
+        (step.hand_back.unwrap().brokers, deployer.kafka.replicas("t")[3].clone()),
+        (vec![4], vec![5, 6, 4])
+    );
+}
+
+#[test]
+fn a_failure_without_an_undo_hands_back_and_names_what_it_could_not_help() {
+    let serves = |id, is_new, _| (if is_new && id == 6 { ProbeOutcome::Error } else { ProbeOutcome::Ok }, 5);
+    let mut deployer = Deployer::probing(serves);
+    deployer.kafka.topic("t").partitions.push(Partition::new(&[4, 5, 1], 10));
+    let step = deployer.finish();
+    assert!(step.message.starts_with("the soak failed: broker 6 failed"), "{step:?}");
+    assert_eq!(step.hand_back.unwrap().not_helped, ["t-3", "t-4", "t-5"]);
+    let mixed = &deployer.kafka.topics["t"].partitions[6];
+    assert_eq!((mixed.leader, mixed.replicas.as_slice()), (Some(1), &[1, 4, 5][..]));
+
+    // Cancelling restores the order, and leaves the election to Kafka.
+    deployer.request.cancel = true;
+    assert_eq!(deployer.finish().status, StepStatus::Cancelled);
+    let mixed = &deployer.kafka.topics["t"].partitions[6];
+    assert_eq!((mixed.leader, mixed.replicas.as_slice()), (Some(1), &[4, 5, 1][..]));
+}
+
+#[test]
+fn after_the_promotion_only_the_failed_broker_hands_back() {
+    let serves = |id, is_new, _| (if is_new && id == 2 { ProbeOutcome::Error } else { ProbeOutcome::Ok }, 5);
+    let mut deployer = Deployer::probing(serves);
+    assert_eq!(deployer.finish().hand_back.unwrap().brokers, [2]);
+    assert_eq!(deployer.kafka.replicas("t")[..3], [[1, 3, 2], [3, 1, 2], [3, 1, 2]]);
+}
+
+#[test]
+fn a_hand_back_that_kafka_rejects_does_not_keep_the_undo_from_running() {
+    let mut deployer = watching(blocking);
+    deployer.until(|step| step.message.starts_with("collecting"));
+    deployer.rejects_reassignments = true;
+    let step = deployer.until(|step| step.hand_back.is_some());
+    assert_eq!((step.status, step.hand_back.unwrap().not_helped), (StepStatus::Waiting, vec!["t-3".into()]));
+    deployer.crash();
+    deployer.request.cancel = true;
+    assert_eq!(deployer.finish().message, "the deployment was undone");
+    assert_restored(&deployer);
+}
+
+#[test]
+fn an_order_that_kafka_does_not_restore_is_reported_and_does_not_stop_the_undo() {
+    let mut deployer = watching(blocking);
+    deployer.until(|step| step.hand_back.is_some());
+    deployer.crash();
+    (deployer.request.cancel, deployer.rejects_reassignments) = (true, true);
+    let step = deployer.finish();
+    assert_eq!(step.message, "the deployment was undone");
+    assert_eq!(step.hand_back.unwrap().message, "the replica order of 2 partitions is not restored");
+}
+
+#[test]
+fn a_run_that_is_killed_at_any_step_restores_the_order() {
+    let mut whole = watching(blocking);
+    whole.finish();
+    // The quick form leaves out the steps that only wait.
+    let distance = quick_or_long(1, 1_000);
+    let is_near_action = |second: &u64| whole.times.iter().any(|(_, at)| at.abs_diff(second + 1) <= distance);
+    for (second, ending) in (28..whole.kafka.now)
+        .filter(is_near_action)
+        .flat_map(|second| (0..6).map(move |ending| (second, ending)))
+    {
+        let mut deployer = watching(blocking);
+        while deployer.kafka.now < second {
+            deployer.until(|_| true);
+        }
+        deployer.tick();
+        let mut step = deployer.decide();
+        // It has stored the journal, and has performed none or half of the actions.
+        step.actions.truncate(step.actions.len().div_ceil(2) * (ending % 2));
+        deployer.act(&step);
+        if step.status.is_final() {
+            continue;
+        }
+        deployer.crash();
+        (deployer.request.cancel, deployer.request.has_undo) = (ending >= 2, ending < 4);
+        let step = deployer.finish();
+        let expected = if ending >= 2 { StepStatus::Cancelled } else { StepStatus::Stopped };
+        assert_eq!(step.status, expected, "{second} {ending}: {}", step.message);
+        assert!(ending >= 4 || step.message.ends_with("was undone"), "{second} {ending}: {}", step.message);
+        assert_eq!(deployer.kafka.replicas("t"), Deployer::new().kafka.replicas("t"), "{second} {ending}");
+    }
+}
+
+#[test]
+fn seeded_runs_lose_no_record_and_leave_other_reassignments_alone() {
+    for seed in 0..runs(40) {
+        let _context = Seed(seed);
+        let dice = &mut Dice::new(seed);
+        let loses = dice.chance(50);
+        let mut deployer = watching(if loses { deleting } else { blocking });
+        deployer.kafka.nodes.insert(7, deployer.kafka.nodes[&1].clone());
+        let (mut expected, moved_at) = (deployer.kafka.replicas("t"), 30 + dice.below(60) as u64);
+        let target: &[i32] = [&[5, 6, 7][..], &[6, 5, 4], &[5, 7, 6]][dice.below(3)];
+        for _ in 0..2_000 {
+            deployer.tick();
+            let partition = &mut deployer.kafka.topic("t").partitions[3];
+            if deployer.request.now + 1 == moved_at && partition.replicas != target {
+                partition.reassign(target);
+                expected[3] = target.into();
+                deployer.request.cluster = deployer.brokers.snapshot(&deployer.kafka);
+            }
+            let mut step = deployer.decide();
+            // A broker that restarts while no driver runs is not protected.
+            let crashes = dice.chance(10) && deployer.kafka.nodes[&4].up;
+            step.actions.truncate(if crashes { dice.below(step.actions.len() + 1) } else { usize::MAX });
+            deployer.act(&step);
+            if step.message.ends_with("was undone") && deployer.kafka.now > moved_at {
+                break;
+            }
+            if crashes {
+                deployer.crash();
+            }
+            deployer.request.cancel |= deployer.kafka.now > 120 || step.status.is_final();
+        }
+        let mut lists = deployer.kafka.replicas("t");
+        if loses {
+            assert!(deployer.brokers.logs.keys().all(|(_, broker)| *broker == 4), "another replica followed");
+            for list in lists.iter_mut().chain(&mut expected) {
+                list.retain(|id| *id != 4);
+            }
+        }
+        assert_eq!(lists, expected);
+    }
+}
