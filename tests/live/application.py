@@ -92,8 +92,11 @@ def reader(bootstrap, group, topic, commit_seconds=5, lifetime=float("inf"), dow
     return read
 
 
-def plain_writer(bootstrap, topic, partitions, client_id=CLIENT_ID):
-    """Writes ten records of zeros a second, to one partition after the other, and waits for each."""
+def plain_writer(bootstrap, topic, partitions, client_id=CLIENT_ID, times=None):
+    """Writes ten records of zeros a second, to one partition after the other, and waits for each.
+
+    The time at which each write ends is added to `times`.
+    """
 
     def write(ended):
         with producing(bootstrap, **{"client.id": client_id, "message.timeout.ms": 300_000}) as producer:
@@ -101,6 +104,8 @@ def plain_writer(bootstrap, topic, partitions, client_id=CLIENT_ID):
                 producer.produce(topic, bytes(1200), partition=partition)
                 while producer.flush(0.3) and not ended.is_set():
                     pass
+                if times is not None:
+                    times.append(time.time())
                 if ended.wait(0.1):
                     return
 

@@ -158,6 +158,10 @@ def held_by(step):
     return ((step.get("evidence") or {}).get("traffic") or {}).get("held", [])
 
 
+def comparison_of(step):
+    return step.get("comparison") or {"held": [], "lost": [], "warnings": [], "differences": []}
+
+
 def deploy(shell, build, options="", status=1, program="podstripe", interrupts=lambda _: False, proxies=None):
     """Deploys a build with an undo command. Returns the steps, the restarted brokers, and when a signal was sent.
 

@@ -24,6 +24,8 @@ RACKS = {1: "a", 2: "b", 3: "c", 4: "a", 5: "b", 6: "c"}
 JAVA = ("java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData")
 WITHOUT_JAR = "without.jar"
 """Not Kafka's setting: a part of the name of a jar that a build lacks."""
+WITHOUT_FILES = "without.files"
+"""Not Kafka's setting either: a pattern for what a build deletes in the log directories before it starts."""
 SETTINGS = {
     "controller.listener.names": "CONTROLLER",
     "listener.security.protocol.map": "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,INTERNAL:PLAINTEXT",
@@ -172,6 +174,12 @@ class Cluster:
             present = [jar for entry in jars for jar in glob(entry)]
             jars = [jar for jar in present if missing not in Path(jar).name]
             assert jars != present
+        if isinstance(name, int) and (pattern := self.builds.get(name, {}).get(WITHOUT_FILES)):
+            for path in [path for directory in self.log_dirs(name) for path in directory.glob(pattern)]:
+                if path.is_dir():
+                    shutil.rmtree(path)
+                else:
+                    path.unlink()
         with open(self.home / f"{name}.log", "ab") as log:
             self.processes[name] = subprocess.Popen(
                 [*JAVA, "-cp", os.pathsep.join(jars), "podstripe.live.Live", *arguments],

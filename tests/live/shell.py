@@ -70,14 +70,20 @@ class Shell:
         self(f"kafka-topics.sh --create --topic {topic} --replica-assignment {placed} --bootstrap-server $KAFKA")
         return placed
 
-    def create_striped(self, topic: str, partitions: int) -> None:
+    def create_striped(self, topic: str, partitions: int, *configs: str) -> None:
         """Creates an isolated topic in which broker 4 leads partition 9, broker 5 partition 19, and so on."""
         rows = [
             [4 + (id // 10 + at) % 3 if id % 10 == 9 else 1 + (id + at) % 3 for at in range(3)]
             for id in range(partitions)
         ]
         placed = ",".join(":".join(map(str, row)) for row in rows)
-        self(f"kafka-topics.sh --create --topic {topic} --replica-assignment {placed} --bootstrap-server $KAFKA")
+        options = " ".join((f"--replica-assignment {placed}", *(f"--config {config}" for config in configs)))
+        self(f"kafka-topics.sh --create --topic {topic} {options} --bootstrap-server $KAFKA")
+
+    def replica_lists(self) -> dict[tuple[str, int], list[int]]:
+        """The replicas of every partition, in their order."""
+        topics = parse(self("kafka-topics.sh --describe --bootstrap-server $KAFKA")).topics or ()
+        return {(it.name, row.partition): list(row.replicas) for it in topics for row in it.partitions}
 
     def delete(self, topics: list[str]) -> None:
         """Deletes topics, after clearing their configs.

@@ -3,11 +3,11 @@
 import json
 import re
 import signal
-from contextlib import ExitStack, closing
+from contextlib import closing
 
 import pytest
-from application import plain_writer, reader, running, steady_writer, strict_reader
-from builds import BUILDS, QUICK, RULE, STOPPING, deploy, held_by, is_stopped_and_undone
+from application import reader, running, steady_writer
+from builds import BUILDS, QUICK, RULE, is_stopped_and_undone
 from confluent_kafka import Consumer, TopicPartition
 from kafka import __version__ as kafka_python_version
 from records import Writer, client, count
@@ -79,31 +79,6 @@ def test_a_build_that_fails_clients_is_stopped_and_undone(shell, name):
     """`make kafka-builds` tries all the others."""
     is_stopped_and_undone(shell, BUILDS[name])
     assert "podstripe" not in shell("kafka-topics.sh --list --bootstrap-server $KAFKA")
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(("name", "culprit"), [("writer", "orders"), ("reader", "billing")])
-def test_an_application_that_stops_altogether_holds_the_deployment(shell, name, culprit):
-    shell.create_striped("orders", 20)
-    bootstrap, build = shell.cluster.bootstrap, STOPPING[name]
-    jobs = plain_writer(bootstrap, "orders", 20), strict_reader(bootstrap, "billing", "orders")
-    with running(*jobs), ExitStack() as proxies:
-
-        def held():
-            return deploy(shell, build, status=130, interrupts=lambda steps: held_by(steps[-1]), proxies=proxies)
-
-        steps, restarted, _ = held()
-        step, contact = steps[-1], next(step["at"] for step in steps if step.get("evidence"))
-        print(f"after {step['at'] - contact:.0f} s: {step['message']}")
-        assert (step["status"], held_by(step), restarted) == ("waiting", [culprit], [4])
-        assert build.failure in step["message"]
-        steps, restarted, _ = held()
-        assert (steps[-1]["message"], restarted) == (step["message"], [])
-        options = f"--disregard {culprit}"
-        steps, _, _ = deploy(shell, build, options, 130, interrupts=lambda it: 5 in it[-1]["deployed"], proxies=proxies)
-        assert not any(map(held_by, steps))
-        steps, _, _ = deploy(shell, build, "--cancel", 0)
-    assert (steps[-1]["status"], steps[-1]["deployed"]) == ("cancelled", [])
 
 
 @pytest.mark.slow

@@ -1,9 +1,12 @@
 """Runs the command, and appends each reading of the offsets to the file `readings`: python recording.py ARGUMENTS"""
 
 import json
+import os
 import sys
+from importlib import import_module
 from pathlib import Path
 
+from podstripe import deploy_step
 from podstripe.__main__ import main
 from podstripe.kafka._probe.offsets import Watcher
 
@@ -52,4 +55,8 @@ def recorded(watcher, readings=Watcher.readings):
 
 if __name__ == "__main__":
     Watcher.readings = recorded
+    if os.environ.get("RECORD_TRACES"):
+        # The traces show what the applications do if nothing is handed back.
+        driver = import_module("podstripe.kafka._execute.deploy")
+        driver.deploy_step = lambda *given, **options: deploy_step(*given, **options | {"inspects_brokers": False})
     sys.exit(main())

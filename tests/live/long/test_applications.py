@@ -13,10 +13,11 @@ from pathlib import Path
 
 import pytest
 from application import CLIENT_ID, plain_writer, producing, running, strict_reader
-from builds import STOPPING, Build, deploy, held_by
+from builds import STOPPING, Build, comparison_of, deploy, held_by
 from cluster import JAVA, ROOT, kafka_classpath, until
 from confluent_kafka import ConsumerGroupTopicPartitions
 from confluent_kafka.admin import AdminClient
+from kafka import KafkaConsumer, TopicPartition
 from prometheus_client import CollectorRegistry, Counter, start_http_server
 from proxy import PRODUCE, of_client
 from recording import COMMAND, save_trace
@@ -92,6 +93,25 @@ def test_a_good_build_passes_with_killed_and_restarting_consumers(shell, classpa
     assert evidence["traffic"]["judgedPercent"] >= 80, "the unkeyed producer writes more than half of the records"
 
 
+def test_a_streams_application_that_purges_its_topics_passes(shell, classpath):
+    shell.create_striped("keyed", 20)
+    with (
+        java(shell, classpath, "keyed:keyed", "repartitioning:keyed:shuffle"),
+        closing(KafkaConsumer(bootstrap_servers=shell.cluster.bootstrap)) as consumer,
+    ):
+
+        def purged():
+            names = [name for name in consumer.topics() if name.endswith("-repartition")]
+            places = [TopicPartition(name, id) for name in names for id in range(20)]
+            return sum(consumer.beginning_offsets(places).values()) if places else 0
+
+        until("Kafka Streams has purged records", purged, 180)
+        before, build = purged(), Build("", "", {"log.retention.check.interval.ms": "1000"})
+        steps, _, _ = deploy(shell, build, "--canary-only --soak 30s", 0)
+        assert purged() > before
+    assert [step["message"] for step in steps if comparison_of(step)["held"] or comparison_of(step)["warnings"]] == []
+
+
 def test_every_application_that_stops_is_named(shell, classpath):
     stopped = {"synchronous", "waiting", "classic", "consumer", "streams", "streams-classic", "librdkafka"}
     build = replace(STOPPING["writer"], fault=STOPPING["reader"].fault, faults=STOPPING["reader"].faults)
@@ -108,7 +128,9 @@ def test_every_application_that_stops_is_named(shell, classpath):
         steps, restarted, _ = deploy(shell, build, "--disregard keyed --disregard unkeyed", 130, COMMAND, is_over)
     record("bad", shell, steps)
     print(f"held after these seconds: {seconds}\n{steps[-1]['message']}")
-    assert (set(held_by(steps[-1])), restarted) == (stopped, [4])
+    # The consumers have exited, so the hold stays although the hand-back lets the producers go on.
+    assert (set(seconds), restarted) == (stopped, [4])
+    assert set(held_by(steps[-1])) >= stopped - {"synchronous", "waiting"}
 
 
 def test_a_check_on_the_error_count_stops_writes_that_are_never_acknowledged(shell):

@@ -50,6 +50,7 @@ final class Applications {
         }
       }
       case "streams", "streams-classic" -> stream(config, words[0].replace("streams-", ""), words[1], words[2]);
+      case "repartitioning" -> repartition(config, words[1], words[2]);
       default -> throw new IllegalArgumentException(words[0]);
     }
   }
@@ -78,6 +79,16 @@ final class Applications {
         consumer.poll(Duration.ofSeconds(1));
       }
     }
+  }
+
+  /** Kafka Streams deletes the records of a repartition topic once it has processed them. */
+  private static void repartition(Properties config, String topic, String group) {
+    config.putAll(Map.of("application.id", group, "replication.factor", 3, "topic.segment.ms", "5000"));
+    config.putAll(Map.of("commit.interval.ms", 1000, "repartition.purge.interval.ms", 2000));
+    var builder = new StreamsBuilder();
+    config.putAll(Map.of("default.key.serde", Serdes.ByteArraySerde.class, "default.value.serde", Serdes.ByteArraySerde.class));
+    builder.stream(topic).repartition().foreach((key, value) -> {});
+    new KafkaStreams(builder.build(), config).start();
   }
 
   private static void stream(Properties config, String protocol, String topic, String group) {

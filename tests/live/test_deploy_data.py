@@ -1,0 +1,150 @@
+"""Builds that endanger data, and changes that must pass."""
+
+import json
+from contextlib import closing, suppress
+
+import pytest
+from application import running
+from builds import QUICK, RULE, Build, comparison_of, deploy
+from cluster import WITHOUT_FILES
+from kafka import KafkaConsumer, TopicPartition
+from kafka.admin import KafkaAdminClient
+from kafka.errors import KafkaError
+from records import Writer, count
+
+CHECKS_OFTEN = {"log.retention.check.interval.ms": "1000"}
+SHORT_RETENTION = CHECKS_OFTEN | {"log.retention.ms": "3000", "log.roll.ms": "1000"}
+CANARIES = [("orders", 9), ("orders", 19)]
+PASSING = f"{QUICK} --canary-only --soak 20s"
+
+
+def build_with(settings):
+    return Build("", "", settings)
+
+
+def is_held(steps):
+    return bool(comparison_of(steps[-1])["held"]) and "handBack" in steps[-1]
+
+
+def write_segments(shell, topic, megabytes=3):
+    """Writes small batches to each canary partition. The default is several segments of the smallest size."""
+    writer = Writer(shell.cluster.bootstrap, [(topic, 9), (topic, 19)])
+    for _ in range(10 * megabytes):
+        writer.once(100)
+        writer.flush()
+    return writer.written
+
+
+def test_a_shorter_retention_holds_and_no_record_is_lost(shell):
+    shell.create_striped("orders", 20)
+    build, before = build_with(SHORT_RETENTION), shell.replica_lists()
+    with Writer(shell.cluster.bootstrap, CANARIES) as writer:
+        steps, restarted, _ = deploy(
+            shell, build, QUICK, 130, interrupts=lambda it: len(comparison_of(it[-1])["lost"]) == 2
+        )
+        assert (comparison_of(steps[-1])["held"], restarted) == (["log.retention.ms"], [4])
+        assert "broker 4 has shorter retention: log.retention.ms is 3000, in place of" in steps[-1]["message"]
+        steps, _, _ = deploy(shell, build, "--cancel", 0)
+        assert comparison_of(steps[-1])["warnings"][0].startswith("broker 4 must not lead orders-9, orders-19, because")
+        shell("kafka-leader-election.sh --election-type preferred --all-topic-partitions --bootstrap-server $KAFKA")
+    assert count(shell.cluster.bootstrap, "orders", 20) == writer.written
+
+    # The advice works.
+    shell.cluster.install({4: {WITHOUT_FILES: "orders-*"}})
+    shell.wait_for_replicas()
+    assert "the replica order is restored" in shell(f"podstripe deploy --bootstrap-server $KAFKA {RULE} --cancel --yes")
+    assert shell.replica_lists() == before
+    shell("kafka-leader-election.sh --election-type preferred --all-topic-partitions --bootstrap-server $KAFKA")
+    assert count(shell.cluster.bootstrap, "orders", 20) == writer.written
+
+
+@pytest.mark.slow
+def test_another_rack_holds_at_the_first_broker_that_differs(shell):
+    shell.create_striped("orders", 20)
+    build, before = build_with({"broker.rack": "a"}), shell.replica_lists()
+    steps, restarted, _ = deploy(shell, build, QUICK, 130, interrupts=is_held)
+    assert restarted == [4, 5]
+    assert steps[-1]["message"].startswith("held: broker 5 has another rack: broker.rack changed from b to a;")
+    deploy(shell, build, "--cancel", 0)
+    assert shell.replica_lists() == before
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("position", [0, 1], ids=["first", "middle"])
+def test_a_build_that_deletes_a_segment_holds(shell, position):
+    shell.create_striped("orders", 20, "segment.bytes=1048576")
+    written = write_segments(shell, "orders")
+    segment = sorted(shell.cluster.log_dirs(4)[0].glob("orders-9/*.log"))[position]
+    build = build_with({WITHOUT_FILES: f"orders-9/{segment.stem}.*"})
+    steps, restarted, _ = deploy(shell, build, QUICK, 130, interrupts=is_held)
+    assert (comparison_of(steps[-1])["held"], restarted) == (["records:orders"], [4])
+    deploy(shell, build, "--cancel", 0)
+    assert shell.replica_lists()["orders", 9] == [5, 6, 4]
+    assert count(shell.cluster.bootstrap, "orders", 20) == written
+
+
+@pytest.mark.slow
+def test_a_broker_that_copies_a_topic_again_is_a_warning(shell):
+    shell.create_striped("orders", 20)
+    write_segments(shell, "orders", 20)
+    steps, _, _ = deploy(shell, build_with({WITHOUT_FILES: "orders-*"}), f"{QUICK} --canary-only --soak 0", 0)
+    expected = [f"broker {id} started without data of orders, and copied it again" for id in (4, 5, 6)]
+    assert (steps[-1]["awaitsPromotion"], comparison_of(steps[-1])["warnings"]) == (True, expected)
+
+
+@pytest.mark.slow
+def test_an_accepted_retention_and_harmless_changes_pass(shell):
+    shell.create_striped("orders", 20)
+    secret = {"sasl.oauthbearer.token.endpoint.url": "https://u:hunter2@127.0.0.1/t", "ssl.key.password": "hunter2"}
+    build, before = build_with(SHORT_RETENTION | secret | {"num.io.threads": "4"}), shell.replica_lists()
+    with Writer(shell.cluster.bootstrap, CANARIES):
+        steps, _, _ = deploy(shell, build, f"{PASSING} --accept-change log.retention.ms", 0)
+    differences = [it["message"] for it in comparison_of(steps[-1])["differences"]]
+    assert differences[0].endswith("(accepted)") and "num.io.threads changed from 8 to 4" in differences
+    assert not any(step["message"].startswith("held") for step in steps)
+    assert "hunter2" not in shell.read("steps") + shell.read("deploy.journal")
+    assert shell.replica_lists() == before
+
+
+@pytest.mark.slow
+def test_retention_compaction_and_deleted_records_pass(shell):
+    small, rolled = "segment.bytes=1048576", "segment.ms=10000"
+    shell.create_striped("timed", 20, "retention.ms=70000", rolled)
+    shell.create_striped("sized", 20, "retention.bytes=100000", rolled)
+    shell.create_striped("compacted", 20, "cleanup.policy=compact", "min.cleanable.dirty.ratio=0.01", rolled)
+    shell.create_striped("purged", 20, rolled)
+    shell.create_striped("trimmed", 20, small)
+    bootstrap = shell.cluster.bootstrap
+    places = [(topic, id) for topic in ("timed", "sized", "purged", "trimmed") for id in (0, 9)]
+
+    def delete_and_overwrite(ended):
+        with closing(KafkaAdminClient(bootstrap_servers=bootstrap)) as admin:
+            while not ended.wait(7):
+                for place in [("purged", 0), ("purged", 9), ("trimmed", 9)]:
+                    with suppress(KafkaError):
+                        admin.delete_records({TopicPartition(*place): max(0, writer.written[place] - 5)})
+                for _ in range(20):
+                    writer.producer.produce("compacted", bytes(1000), b"key", partition=9)
+
+    with Writer(bootstrap, places) as writer, running(delete_and_overwrite):
+        steps, _, _ = deploy(shell, build_with(CHECKS_OFTEN), f"{QUICK} --canary-only --soak 1m", 0)
+    assert [step["message"] for step in steps if comparison_of(step)["held"] or comparison_of(step)["lost"]] == []
+    assert [it for it in comparison_of(steps[-1])["warnings"] if not it.endswith("as a client does it")] == []
+    with closing(KafkaConsumer(bootstrap_servers=bootstrap)) as consumer:
+        starts = consumer.beginning_offsets([TopicPartition(topic, id) for topic, id in places if id == 9])
+    assert all(starts.values()), starts
+
+
+@pytest.mark.slow
+def test_the_probe_compares_the_brokers_with_its_baseline(shell):
+    shell.create_striped("orders", 20, "segment.bytes=1048576")
+    write_segments(shell, "orders")
+    probe = f"podstripe probe --bootstrap-server $KAFKA {RULE} {QUICK}"
+    shell(f"{probe} --save-baseline before.json")
+    shell.cluster.install({4: {"log.retention.hours": "24"}, 5: {WITHOUT_FILES: f"orders-9/{0:020}.*"}})
+    shell.wait_for_replicas()
+    probe += " --baseline before.json --duration 5"
+    step = json.loads(shell(f"{probe} --json", status=3).splitlines()[-1])
+    assert comparison_of(step)["held"] == ["log.retention.ms", "records:orders"]
+    printed = shell(f"{probe} --accept-change log.retention.hours --accept-change records:orders")
+    assert "broker 4: shorter retention: log.retention.hours changed from 168 to 24 (accepted)" in printed
