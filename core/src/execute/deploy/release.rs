@@ -7,7 +7,7 @@ use alloc::{string::String, vec::Vec};
 
 use super::{
     journal::Deployment, leadership::Leadership, request::DeployRequest, result::DeployStep,
-    signs::not_in_sync,
+    signs::not_in_sync, trust::Trusts,
 };
 use crate::execute::{StepStatus, inspection::restart::Restart, observed::Observed};
 
@@ -56,14 +56,17 @@ pub(super) fn release(
     if elapsed >= COMPARISON_SECONDS || !deployment.brokers.iter().any(|member| is_due(member.id)) {
         actions = Leadership::new(deployment, observed, &[]).commit(deployment, observed);
         if actions.is_empty() {
-            deployment.releasing = None;
+            let trusts = Trusts::new(deployment);
             let mut message = String::from("the deployment is cancelled");
             if deployment.reordered.is_empty() {
                 message +=
                     ", and the replica order is restored; Kafka's next election lets every broker lead again";
-            } else {
+            } else if deployment.brokers.iter().any(|it| trusts.is_limited(it.id)) {
                 message += ", but brokers that endanger data are still kept from leading";
+            } else {
+                message += "; partitions that someone else is reassigning are left alone";
             }
+            deployment.releasing = None;
             return DeployStep::new(StepStatus::Cancelled, message);
         }
     }

@@ -122,6 +122,13 @@ impl Answers<'_> {
         later.filter_map(|(_, it)| it.bytes).max().unwrap_or(0)
     }
 
+    /// Returns whether a replica starts no later than its leader, and is about as large.
+    fn equals_leader(&self, broker: BrokerId) -> bool {
+        let sizes = self.bytes(broker).zip(self.bytes(self.leader));
+        self.start(broker) <= self.start(self.leader)
+            && sizes.is_none_or(|(own, led)| !is_far_below(own, led))
+    }
+
     /// Returns whether the size limit may explain what a replica has deleted.
     fn is_full(&self, broker: BrokerId) -> bool {
         self.retention.bytes < u64::MAX
@@ -221,6 +228,10 @@ impl Log {
         };
         let former = self.former.get(&broker).copied().unwrap_or_default();
         let is_lost = self.lost.contains_key(&broker);
+        let can_judge = self.witness.is_some() && !answers.retention.is_compacted;
+        if is_lost && !can_judge && !answers.equals_leader(broker) {
+            return;
+        }
         let evidence = match self.witness {
             _ if answers.is_full(broker) || answers.is_purged && !is_lost => None,
             Some(witness) if start > witness.offset.max(former.start).max(leader_start) => {

@@ -13,14 +13,14 @@ use super::{
     log::{Answers, Log},
     reading::{InspectedBroker, InspectedReplica, Inspection},
     restart::{Restart, Restarts},
-    retention::Retentions,
+    retention::{Retention, Retentions},
     work::{PartitionToInspect, TopicToInspect},
 };
 use crate::{
     analysis::in_sync,
     cluster::BrokerId,
     execute::observed::{Observed, partition},
-    state::{Leader, PartitionState},
+    state::{Leader, PartitionState, TopicState},
 };
 
 /// The partitions of each topic that are inspected on other brokers. They show whether a client purges the topic.
@@ -73,6 +73,12 @@ const fn leader_of(now: &PartitionState) -> Option<BrokerId> {
     }
 }
 
+/// Returns the limits of a topic that is to be inspected. A topic with a known loss is, whatever its configs become.
+fn retention_of(topic: &TopicState, logs: Option<&TopicLogs>, retentions: &Retentions) -> Option<Retention> {
+    let has_loss = logs.is_some_and(|it| it.partitions.values().any(|log| !log.lost.is_empty()));
+    retentions.of(topic).or((has_loss && topic.configs.is_some()).then_some(Retention::UNKNOWN))
+}
+
 impl Logs {
     pub(super) fn entries(&self) -> impl Iterator<Item = Entry<'_>> {
         self.topics.iter().flat_map(|(topic, logs)| {
@@ -107,7 +113,7 @@ impl Logs {
         let (mut earlier, mut topics) = (core::mem::take(&mut self.topics), Vec::new());
         for topic in &observed.state.topics {
             let known = earlier.remove(&topic.name).filter(|it| it.id == topic.id);
-            let Some(retention) = retentions.of(topic) else {
+            let Some(retention) = retention_of(topic, known.as_ref(), retentions) else {
                 // A failed read of the configs must not erase a loss.
                 self.topics
                     .extend(known.filter(|_| topic.configs.is_none()).map(|it| (topic.name.clone(), it)));
@@ -187,7 +193,7 @@ impl Logs {
             let Some(topic) = observed.topics.get(name.as_str()).filter(|it| it.id == logs.id) else {
                 continue;
             };
-            let Some(retention) = retentions.of(topic) else { continue };
+            let Some(retention) = retention_of(topic, Some(logs), retentions) else { continue };
             logs.is_purged |= name.ends_with(REPARTITION_SUFFIX);
             for (id, log) in &mut logs.partitions {
                 let Some((now, leader)) = partition(topic, *id).and_then(|now| Some((now, leader_of(now)?)))

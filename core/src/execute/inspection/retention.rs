@@ -29,9 +29,13 @@ pub(super) struct Retention {
 }
 
 impl Retention {
+    /// Covers no record, so it reveals no loss. A known loss can still be seen to end.
+    pub(super) const UNKNOWN: Self =
+        Self { millis: 0, bytes: u64::MAX, segment_bytes: u64::MAX, is_compacted: true };
+
     /// Returns the oldest timestamp of a new witness.
     pub(super) fn since_millis(&self, now_millis: u64) -> u64 {
-        now_millis.saturating_sub(self.millis - LIFETIME_MILLIS.max(self.millis / 10))
+        now_millis.saturating_sub(self.millis.saturating_sub(LIFETIME_MILLIS.max(self.millis / 10)))
     }
 
     /// Returns whether a record with this timestamp is too young to be deleted.

@@ -171,6 +171,35 @@ fn a_replica_that_has_lost_records_is_not_elected_until_it_is_rebuilt() {
 }
 
 #[test]
+fn a_loss_is_remembered_when_the_topic_can_no_longer_be_judged() {
+    let changes: [fn(&mut Deployer); 2] = [
+        |it| it.request.accept_changes = vec!["log.cleanup.policy".into()],
+        |it| it.brokers.topic_configs = &[("cleanup.policy", "compact,delete")],
+    ];
+    for change in changes {
+        let mut deployer = Deployer { distort: deleting, ..changing(&[]) };
+        deployer.finish();
+        change(&mut deployer);
+        assert_eq!(comparison(&deployer.finish()).held, ["records:t"]);
+        assert!(deployer.led_with_new_build.is_empty());
+
+        deployer.distort = |_| {};
+        deployer.brokers.logs.clear();
+        assert_eq!(deployer.finish().status, StepStatus::Done);
+    }
+}
+
+#[test]
+fn a_loss_is_remembered_while_the_leader_finds_no_witness() {
+    let mut deployer = Deployer { distort: deleting, ..changing(&[]) };
+    deployer.finish();
+    // A client deletes the witness, but fewer records than broker 4 has lost.
+    deployer.brokers.hides_records_of = Some(3);
+    deployer.brokers.logs.extend([5, 6].map(|broker| ((3, broker), Log::from(100))));
+    assert_eq!(comparison(&deployer.finish()).lost.len(), 3);
+}
+
+#[test]
 fn after_another_cleanup_policy_a_few_missing_bytes_are_a_loss() {
     let mut deployer = changing(&[("log.cleanup.policy", "compact")]);
     deployer.finish();
