@@ -27,10 +27,9 @@ not checked: disk space (needs the current assignment and log directories)
   severity  cause
   x error   broker 99 is not registered: 1 partition is in a reassignment that cannot finish; start the broker, \
 or move its replicas to other brokers
-  x error   t-0: broker 1 appears more than once in the replica list; replace the duplicate replica
 
   severity  code               finding
-  x error   DUPLICATE_REPLICA  t-0: broker 1 appears more than once in the replica list
+  x error   DUPLICATE_REPLICA  t-0: broker 1 appears more than once in the replica list; replace the duplicate replica
   x error   UNKNOWN_BROKER     t-1: broker 99 is not registered; Kafka rejects a plan that puts a new replica there
 
 load per broker, from the plan only

@@ -56,23 +56,35 @@ def write_not_checked(page: Page, checks: Sequence[NotChecked]) -> None:
 
 
 def write_findings(page: Page, judged: Judged | Diff | Generated) -> None:
-    """Write the causes, with what to do about each, then a row for each finding."""
-    causes = getattr(judged, "causes", ())
-    if causes and not _only_repeats(causes, judged):
+    """Write the causes, with what to do about each, then a row for each finding.
+
+    A cause that only repeats a visible finding has no row of its own. Its advice follows that finding.
+    """
+    findings, causes = unbuilt(judged, "findings"), getattr(judged, "causes", ())
+    places = list(page.window.shown(range(len(findings)), ()))
+    shown = [row for place in places for row in findings[place.start : place.stop]]
+    messages = {(row.cause, row.message) for row in shown}
+    merged = {it.code: it for it in causes if (it.code, it.message) in messages}
+    if summaries := [it for it in causes if it.code not in merged]:
         write_listing(
             page,
-            causes,
+            summaries,
             lambda rows: [Column("severity", [_severity(page, row) for row in rows])],
             noun="cause",
             sentence=_cause,
             about="cause",
         )
         page.lines([BLANK])
-    write_finding_rows(page, unbuilt(judged, "findings"))
+    write_finding_rows(page, shown if len(places) == 1 else findings, merged)
 
 
-def write_finding_rows(page: Page, findings: Sequence[Finding]) -> None:
-    """Writes a row for each finding."""
+def write_finding_rows(page: Page, findings: Sequence[Finding], causes: Mapping[str, Cause] | None = None) -> None:
+    """Writes a row for each finding. That of one which is also one of the `causes` says what to do."""
+
+    def sentence(row: Finding) -> Span:
+        cause = (causes or {}).get(row.cause or "")
+        return _cause(cause) if cause and cause.message == row.message else Span(printable(row.message))
+
     write_listing(
         page,
         findings,
@@ -81,7 +93,7 @@ def write_finding_rows(page: Page, findings: Sequence[Finding]) -> None:
             Column("code", [Span(row.code, TONES[row.severity]) for row in rows]),
         ],
         noun="finding",
-        sentence=lambda row: Span(printable(row.message)),
+        sentence=sentence,
         about="finding",
     )
 
@@ -98,14 +110,6 @@ def finding_lines(result: Generated | Reassigned) -> list[str]:
     rows += [(cause, cause.advice) for cause in repeated.values()]
     warned = {warning.code for warning in getattr(result, "warnings", ())}
     return [f"{row.severity} {row.code}: {_advised(row.message, fix)}" for row, fix in rows if row.code not in warned]
-
-
-def _only_repeats(causes: Sequence[Cause], judged: Judged | Diff | Generated) -> bool:
-    """Return whether the causes add nothing to a single informational finding."""
-    cause = causes[0]
-    if len(causes) > 1 or cause.severity != "info" or cause.advice or cause.remedy:
-        return False
-    return [finding.message for finding in unbuilt(judged, "findings")[:2]] == [cause.message]
 
 
 def _advised(message: str, advice: str | None) -> str:
