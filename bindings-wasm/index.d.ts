@@ -129,10 +129,16 @@ export interface TopicWithDefaults extends Omit<Topic, "replicationFactor"> {
 
 /**
  * Topics as they should be: the text or bytes of a file in YAML or JSON, or a decoded Strimzi resource, list of resources,
- * topicctl config or `{topics}`.
+ * topicctl config or `{topics}`. A file with `pathInFolder` was found in a folder, and is skipped if it has no topics.
  * @group Start here
  */
-export type TopicsFile = string | Uint8Array | { kind: string } | { meta: object } | { topics: readonly object[] };
+export type TopicsFile =
+  | string
+  | Uint8Array
+  | { kind: string }
+  | { meta: object }
+  | { topics: readonly object[] }
+  | { pathInFolder: string; text?: string | null };
 
 /**
  * The topics to place.

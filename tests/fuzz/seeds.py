@@ -109,6 +109,11 @@ WRITTEN = {
         '"replicas":[1],"isr":[1],"offline_replicas":[]}]}],"brokers":[]}',
     },
     "reassignment": {"any": PLAN, "plain": '{"partitions":[{"topic":"t","partition":1,"replicas":[2]}]}'},
+    "topics-file": {
+        "map": "defaults: &d {num_partitions: 1_0, rf: -1}\ntopics:\n  a: {<<: *d, retention_hours: 1}\n  b:\n",
+        "pairs": "- topic: {name: a, configs: [{name: x, value: 0x1}], partitons: 3}\n",
+        "kustomization": "resources: [a.yaml]\nnamespace: b\n---\nkafka: {topics: [{name: a}]}\n",
+    },
     "topics-to-move": {"two": '{"topics":[{"topic":"a"},{"topic":"b.c"}],"version":1}'},
     "broker-list": {"plain": "0,1,2", "blanks": " 5, 2147483647 ,6\n"},
     "replica-assignment": {"plain": "0:1:2,1:2:0,2:0:1", "blanks": " 0 : 1 , 1 : 0\n"},
@@ -173,6 +178,8 @@ def texts():
             yield target, Path(file).stem, (ROOT / "examples/data/kafka-4.4" / file).read_text()
     for target, file in OTHER_TOOLS.items():
         yield target, Path(file).stem, (ROOT / "examples/data/other-tools" / file).read_text()
+    for file in sorted((ROOT / "examples/data/topics").iterdir()):
+        yield "topics-file", file.stem, file.read_text()
     for case in sorted((ROOT / "tests/cases").glob("*.json")):
         given = json.loads(case.read_text())["input"]
         name = case.stem[:3]

@@ -71,7 +71,7 @@ pub use ids::{missing, repeated};
 pub use log_dirs::{FailedLogDir, LogDir, LogDirs, ReplicaSize};
 pub(crate) use name::{check_name, name_fault};
 pub use new_topics::{DesiredTopic, PlacementDetails};
-pub(crate) use new_topics::{Details, Start, TopicConfigs, Unplaced, as_configs};
+pub(crate) use new_topics::{Details, Start, TopicConfigs, Unplaced, add_default_configs, as_configs};
 pub use operations::{BrokerThrottle, DiskCapacity, Quorum};
 pub use plan::{Plan, PlanEntry, Row};
 pub(crate) use plan::{PrintedPlan, partition_repeated, sort_rows};

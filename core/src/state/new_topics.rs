@@ -51,6 +51,15 @@ impl DesiredTopic {
     }
 }
 
+/// Adds the defaults that a topic does not set itself.
+pub(crate) fn add_default_configs(configs: &mut TopicConfigs, defaults: &TopicConfigs) {
+    for default in defaults {
+        if let Err(at) = configs.binary_search_by(|(name, _)| name.cmp(&default.0)) {
+            configs.insert(at, default.clone());
+        }
+    }
+}
+
 /// What a placement says about one topic, apart from the replicas of its new partitions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Details {
@@ -94,6 +103,8 @@ pub struct PlacementDetails {
     topics: Vec<(String, Details)>,
     /// Whether the plan only creates partitions.
     pub(crate) is_creation: bool,
+    /// Whether it was made from topics files. Any replicas within the rules then serve as well as the planned ones.
+    pub(crate) is_desired_state: bool,
     /// The cluster that the plan was made for.
     pub(crate) cluster_id: Option<String>,
     pub(crate) allows_protected_growth: bool,
@@ -109,6 +120,7 @@ impl PlacementDetails {
     pub(crate) const NONE: Self = Self {
         topics: Vec::new(),
         is_creation: false,
+        is_desired_state: false,
         cluster_id: None,
         allows_protected_growth: false,
         max_disk_percent: None,

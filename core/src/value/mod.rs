@@ -16,6 +16,7 @@
 mod arguments;
 mod budget;
 mod decimal;
+mod distance;
 mod field;
 mod json;
 mod key;
@@ -31,6 +32,7 @@ mod visitor;
 pub use budget::Budget;
 pub use decimal::Decimal;
 pub(crate) use decimal::as_decimal;
+pub(crate) use distance::distance;
 pub(crate) use field::Field;
 pub use json::ToJson;
 pub(crate) use json::{add_text, json_text};

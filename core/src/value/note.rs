@@ -110,6 +110,8 @@ codes! {
         TopicsFiltered = "TOPICS_FILTERED",
         /// The cluster is the result of `after` for a change that has errors.
         ChangeRejected = "CHANGE_REJECTED",
+        /// New topics have taken a default for their partition count or replication factor.
+        DefaultUsed = "DEFAULT_USED",
     }
 }
 

@@ -1,12 +1,12 @@
 //! Brokers by what they have in common, a pod or a rack; and what to say of a name that none of them has.
 
-use alloc::{collections::BTreeMap, format, string::String, vec, vec::Vec};
+use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use crate::{
     cluster::{Broker, BrokerId},
     error::listed,
     sorting::OrderBy as _,
-    value::{brief, quoted},
+    value::{brief, distance, quoted},
 };
 
 /// The brokers of one pod or rack.
@@ -93,38 +93,11 @@ fn nearest<'n>(wanted: &str, names: &[&'n str]) -> Option<&'n str> {
     best.map(|(_, name)| name)
 }
 
-/// How many letters have to be put in, taken out or replaced (Levenshtein); capitals count as small letters.
-fn distance(left: &[u8], right: &[u8]) -> usize {
-    let mut row: Vec<usize> = (0..=right.len()).collect();
-    for (at, letter) in left.iter().enumerate() {
-        let mut next = vec![at + 1];
-        for ((other, both), above) in right.iter().zip(&row).zip(row.iter().skip(1)) {
-            let replaced = both + usize::from(!letter.eq_ignore_ascii_case(other));
-            let before = next.last().copied().unwrap_or_default();
-            next.push(replaced.min(above + 1).min(before + 1));
-        }
-        row = next;
-    }
-    row.last().copied().unwrap_or_default()
-}
-
 #[cfg(test)]
 mod tests {
-    use super::*;
+    use alloc::vec;
 
-    #[test]
-    fn letters_put_in_taken_out_and_replaced_count_one_each() {
-        for (left, right, far) in [
-            ("", "", 0),
-            ("canary", "", 6),
-            ("canray", "canary", 2),
-            ("Canary", "canary", 0),
-            ("rack", "crack", 1),
-        ] {
-            assert_eq!(distance(left.as_bytes(), right.as_bytes()), far, "{left} {right}");
-            assert_eq!(distance(right.as_bytes(), left.as_bytes()), far, "{right} {left}");
-        }
-    }
+    use super::*;
 
     #[test]
     fn the_nearest_name_is_one_that_may_be_meant() {

@@ -1,5 +1,6 @@
 //! The calls that place topics and export placements.
 
+mod defaults;
 pub(super) mod existing;
 pub(super) mod explain;
 pub(super) mod export;

@@ -1,6 +1,6 @@
 //! The options of `place`, `addPartitions` and `explain`.
 
-use alloc::{format, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 
 use super::wanted::Wanted;
 use crate::{
@@ -14,7 +14,7 @@ use crate::{
     },
     cluster::{BrokerId, BrokerOrder},
     error::{Error, ErrorCode},
-    formats::refused,
+    formats::{new_configs_from, refused},
     placement::Spread,
     planning::place::{
         request::{Algorithm, BALANCED, OnError, TopicRequest},
@@ -55,12 +55,18 @@ options! {
         exclude_brokers: Vec<BrokerId> = IDS,
         /// The disk use in percent above which `balance` avoids a broker, and any placement warns. Defaults to 90.
         max_disk_percent: Option<u32> = DISK_PERCENT,
-        /// The number of partitions of a new topic whose file gives none.
+        /// The number of partitions of a new topic that gives none, or -1.
         default_partitions: Option<u32> = COUNT,
-        /// The replication factor of a new topic that gives none.
+        /// The replication factor of a new topic that gives none, or -1.
         default_replication_factor: Option<u32> = FACTOR,
         /// Whether to allow the growth of a topic whose partition count Kafka, podstripe or a shared service depends on.
         allow_protected_growth: bool = FLAG,
+        /// The configs of every new topic that does not set them itself.
+        default_configs: Vec<(String, String)> = Kind::new("newConfigs", |field, _| new_configs_from(field)),
+        /// The controller's `num.partitions`, for a new topic that has neither a count nor a default.
+        cluster_partitions: Option<u32> = COUNT,
+        /// The controller's `default.replication.factor`, likewise.
+        cluster_replication_factor: Option<u32> = FACTOR,
     } and {
         /// The topics, which are placed in order from one random stream. One that exists and has a total count grows.
         pub topics: Vec<TopicRequest>,
@@ -146,14 +152,14 @@ pub(crate) const PLACE: Signature = Signature {
     required: &["brokers", "topics"],
 };
 
-/// It has all options but the two defaults for new topics.
+/// It has all options but the defaults for new topics.
 pub(crate) const ADD_PARTITIONS: Signature = Signature {
     what: "an addPartitions request",
     groups: &[GROWTH, between(0, 12), parts::RULES, parts::RACK_AWARE, between(14, 15)],
     required: &["topic"],
 };
 
-/// It has neither `bestOf` nor `maxDiskPercent`.
+/// It has no `bestOf`, `maxDiskPercent` or `defaultConfigs`.
 pub(crate) const EXPLAIN: Signature = Signature {
     what: "an explain request",
     groups: &[
@@ -166,6 +172,7 @@ pub(crate) const EXPLAIN: Signature = Signature {
         parts::RACK_AWARE,
         RESONANCE,
         parts::CURRENT,
+        between(16, 18),
     ],
     required: &["brokers", "topics"],
 };

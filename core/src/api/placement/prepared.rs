@@ -3,9 +3,10 @@
 use alloc::{boxed::Box, vec::Vec};
 
 use super::{
+    defaults::{Count, Defaults},
     place_options::PlaceOptions,
     placers::Placers,
-    wanted::{Defaults, Fitted, Wanted, has_file},
+    wanted::{Fitted, Wanted, has_file},
 };
 use crate::{
     api::{
@@ -44,12 +45,14 @@ pub(super) struct Prepared {
 }
 
 impl PlaceOptions {
-    fn defaults(&self) -> Defaults {
+    const fn defaults(&self) -> Defaults<'_> {
         Defaults {
-            partitions: self.default_partitions.map(|count| count.try_into().unwrap_or(i32::MAX)),
-            replication_factor: self
-                .default_replication_factor
-                .map(|count| count.try_into().unwrap_or(i16::MAX)),
+            partitions: Count { given: self.default_partitions, cluster: self.cluster_partitions },
+            replication_factor: Count {
+                given: self.default_replication_factor,
+                cluster: self.cluster_replication_factor,
+            },
+            configs: &self.default_configs,
         }
     }
 

@@ -2,6 +2,7 @@
 
 use alloc::{format, string::String, vec::Vec};
 
+use super::defaults::Defaults;
 use crate::{
     api::{
         model::cluster::ClusterModel,
@@ -17,7 +18,7 @@ use crate::{
         warning::{PlacementWarning, WarningKind},
     },
     spelling::Name,
-    state::{Coverage, DesiredTopic, TopicConfigs, TopicState},
+    state::{Coverage, DesiredTopic, TopicConfigs, TopicState, add_default_configs},
     value::{Field, Note, Value, quoted},
 };
 
@@ -35,19 +36,20 @@ pub(super) struct NewTopic {
     pub(super) request: TopicRequest,
     pub(super) configs: TopicConfigs,
     pub(super) expected_bytes: Option<u64>,
+    has_default_partitions: bool,
+    has_default_factor: bool,
 }
 
 impl From<TopicRequest> for NewTopic {
     fn from(request: TopicRequest) -> Self {
-        Self { request, configs: Vec::new(), expected_bytes: None }
+        Self {
+            request,
+            configs: Vec::new(),
+            expected_bytes: None,
+            has_default_partitions: false,
+            has_default_factor: false,
+        }
     }
-}
-
-/// The counts of new topics that give none.
-#[derive(Clone, Copy)]
-pub(super) struct Defaults {
-    pub(super) partitions: Option<i32>,
-    pub(super) replication_factor: Option<i16>,
 }
 
 /// The partitions that a call places.
@@ -70,7 +72,7 @@ impl ClusterModel<'_> {
     pub(super) fn wanted_from(
         &self,
         field: &Field<'_>,
-        defaults: Defaults,
+        defaults: Defaults<'_>,
         notes: &mut Vec<Note>,
     ) -> Result<Vec<Wanted>, Error> {
         let items: Vec<Field<'_>> = if TopicFiles::is_file(field.value()) {
@@ -86,20 +88,29 @@ impl ClusterModel<'_> {
                 wanted.push(Wanted::Placed(self.new_topic_from(&item, defaults)?));
             }
         }
-        notes.extend(files.notes());
+        notes.extend(files.finish()?);
         Ok(wanted)
     }
 
-    fn new_topic_from(&self, field: &Field<'_>, defaults: Defaults) -> Result<NewTopic, Error> {
+    fn new_topic_from(&self, field: &Field<'_>, defaults: Defaults<'_>) -> Result<NewTopic, Error> {
         let object = field.object("a topic", &TOPIC_FIELDS)?;
         let name = object.text("name", "the topic's name", MAX_NAME_BYTES)?;
-        let (partitions, start) =
-            (partitions_in(&object)?, object.optional_id("startPartition")?.unwrap_or(0));
-        let grows = start > 0 || matches!(partitions, Partitions::Total(_));
-        let known = self.topic(name).filter(|_| grows).map(factor_of).or(defaults.replication_factor);
-        let replication_factor = match known {
-            _ if object.has("replicationFactor")? => factor_in(&object)?,
-            None if grows && self.topics().is_some() => {
+        let start = object.optional_id("startPartition")?.unwrap_or(0);
+        let grows = start > 0 || object.has("totalPartitions")?;
+        let lacks = |name| Ok::<_, Error>(object.get(name)?.is_none_or(|count| count.value().is_int(-1)));
+        let (lacks_partitions, lacks_factor) = (lacks("partitions")? && !grows, lacks("replicationFactor")?);
+        let existing = self.topic(name);
+        if existing.is_some() && !grows && lacks_factor && defaults.replication_factor.given.is_none() {
+            let what = format_args!("topic {name} exists; to add partitions, give their new total");
+            let total = format!("{}.{}", field.path(), Name("totalPartitions"));
+            return Err(refused(&total, ErrorCode::InvalidRequest, what, &"null"));
+        }
+        let default = defaults.partitions().filter(|_| lacks_partitions);
+        let partitions =
+            default.map_or_else(|| partitions_in(&object), |count| Ok(Partitions::New(count)))?;
+        let own = existing.filter(|_| grows).map(factor_of);
+        let replication_factor = match own.or(defaults.replication_factor()).filter(|_| lacks_factor) {
+            None if grows && self.topics().is_some() && !object.has("replicationFactor")? => {
                 return Err(self.no_such_topic(&format!("{}.name", field.path()), name));
             }
             known => known.map_or_else(|| factor_in(&object), Ok)?,
@@ -113,11 +124,17 @@ impl ClusterModel<'_> {
         }
         let request =
             TopicRequest { name: name.into(), partitions, replication_factor, start_partition: start };
-        Ok(NewTopic { request, configs, expected_bytes: expected_bytes_in(&object)? })
+        Ok(NewTopic {
+            request,
+            configs,
+            expected_bytes: expected_bytes_in(&object)?,
+            has_default_partitions: default.is_some(),
+            has_default_factor: lacks_factor && own.is_none(),
+        })
     }
 
     /// Starts each topic that grows at its current partition count, and leaves out the desired ones that are complete.
-    pub(super) fn fit(&self, wanted: Vec<Wanted>, defaults: Defaults) -> Result<Fitted, Error> {
+    pub(super) fn fit(&self, wanted: Vec<Wanted>, defaults: Defaults<'_>) -> Result<Fitted, Error> {
         let (mut fitted, mut existing, mut absent) = (Fitted::default(), Vec::new(), Vec::<String>::new());
         for topic in wanted {
             let mut topic = match topic {
@@ -142,6 +159,18 @@ impl ClusterModel<'_> {
             }
             fitted.topics.push(topic);
         }
+        let (mut without_count, mut without_factor) = (Vec::new(), Vec::new());
+        for NewTopic { request, configs, has_default_partitions, has_default_factor, .. } in
+            &mut fitted.topics
+        {
+            if request.start_partition == 0 {
+                add_default_configs(configs, defaults.configs);
+            }
+            without_count.extend(has_default_partitions.then_some(request.name.as_str()));
+            without_factor.extend(has_default_factor.then_some(request.name.as_str()));
+        }
+        fitted.notes.extend(defaults.partitions.note("partition count", &without_count));
+        fitted.notes.extend(defaults.replication_factor.note("replication factor", &without_factor));
         fitted.notes.extend(exists_note(existing).into_iter().chain(fitted.comparison.note()));
         fitted.warnings = fitted.comparison.warnings();
         if !absent.is_empty() {
@@ -172,7 +201,7 @@ impl ClusterModel<'_> {
     fn missing_part_of(
         &self,
         desired: DesiredTopic,
-        defaults: Defaults,
+        defaults: Defaults<'_>,
         comparison: &mut Comparison,
     ) -> Result<Option<NewTopic>, Error> {
         if let Some(state) = self.topic(&desired.name) {
@@ -188,12 +217,18 @@ impl ClusterModel<'_> {
             let field = format!("{}", Name(field));
             refused(&field, ErrorCode::InvalidRequest, message, &"null").with_topic(&desired.name)
         };
-        let count = desired.partitions.or(defaults.partitions);
+        let count = desired.partitions.or(defaults.partitions());
         let count = count.ok_or_else(|| lacks("defaultPartitions", "partition count"))?;
-        let factor = desired.replication_factor.or(defaults.replication_factor);
+        let factor = desired.replication_factor.or(defaults.replication_factor());
         let factor = factor.ok_or_else(|| lacks("defaultReplicationFactor", "replication factor"))?;
-        let DesiredTopic { name, configs, expected_bytes, .. } = desired;
-        Ok(Some(NewTopic { request: TopicRequest::new(name, count, factor), configs, expected_bytes }))
+        let DesiredTopic { name, configs, expected_bytes, partitions, replication_factor } = desired;
+        Ok(Some(NewTopic {
+            request: TopicRequest::new(name, count, factor),
+            configs,
+            expected_bytes,
+            has_default_partitions: partitions.is_none(),
+            has_default_factor: replication_factor.is_none(),
+        }))
     }
 }
 

@@ -28,7 +28,7 @@ const OPTIONS: [&str; 9] = [
 ];
 
 /// The options, and the fields of a topic, that only the full library supports.
-pub(crate) const FULL_OPTIONS: [&str; 7] = [
+pub(crate) const FULL_OPTIONS: [&str; 10] = [
     "balance",
     "brokerIds",
     "excludeBrokers",
@@ -36,6 +36,9 @@ pub(crate) const FULL_OPTIONS: [&str; 7] = [
     "defaultPartitions",
     "defaultReplicationFactor",
     "allowProtectedGrowth",
+    "defaultConfigs",
+    "clusterPartitions",
+    "clusterReplicationFactor",
 ];
 pub(crate) const FULL_TOPIC_FIELDS: [&str; 2] = ["configs", "expectedBytes"];
 

@@ -49,7 +49,7 @@ pub(super) use fields::{
 pub(crate) use groups::{groups_from, names_from};
 pub(super) use ignored::Ignored;
 pub(super) use members::id_in_key;
-pub(crate) use new_configs::new_configs_from;
+pub(crate) use new_configs::{add_new_config, new_configs_from};
 pub(crate) use operations::{
     capacities_from, described_quorum_from, disks_from, quorum_from, rate_from, throttles_from,
 };

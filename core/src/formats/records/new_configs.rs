@@ -14,18 +14,22 @@ use crate::{
 pub(crate) fn new_configs_from(field: &Field<'_>) -> Result<TopicConfigs, Error> {
     let mut configs = TopicConfigs::new();
     for (name, value) in field.entries("configs {name: value}", MAX_TOPIC_CONFIGS)? {
-        let at = configs.partition_point(|(other, _)| other.as_str() < name);
-        if configs.get(at).is_some_and(|(other, _)| other == name) {
-            return Err(value.error(ErrorCode::InvalidConfig, format_args!("this config is given twice")));
-        }
-        if name.is_empty() || name.len() > MAX_NAME_BYTES || !name.bytes().all(|it| it.is_ascii_graphic()) {
-            return Err(
-                value.error(ErrorCode::InvalidConfig, format_args!("this is not the name of a config"))
-            );
-        }
-        configs.insert(at, (name.into(), value_from(&value)?));
+        add_new_config(&mut configs, name, &value)?;
     }
     Ok(configs)
+}
+
+/// Reads the value of one config.
+pub(crate) fn add_new_config(configs: &mut TopicConfigs, name: &str, value: &Field<'_>) -> Result<(), Error> {
+    let at = configs.partition_point(|(other, _)| other.as_str() < name);
+    if configs.get(at).is_some_and(|(other, _)| other == name) {
+        return Err(value.error(ErrorCode::InvalidConfig, format_args!("this config is given twice")));
+    }
+    if name.is_empty() || name.len() > MAX_NAME_BYTES || !name.bytes().all(|it| it.is_ascii_graphic()) {
+        return Err(value.error(ErrorCode::InvalidConfig, format_args!("this is not the name of a config")));
+    }
+    configs.insert(at, (name.into(), value_from(value)?));
+    Ok(())
 }
 
 fn value_from(field: &Field<'_>) -> Result<String, Error> {

@@ -1,9 +1,17 @@
 //! Files that declare topics: Strimzi's `KafkaTopic` resources, topicctl's configs and plain lists, as YAML or JSON.
+//!
+//! A file is read or rejected, and never guessed at. `layout` first decides what kind of document it is.
 
+mod declared;
+mod kustomize;
+mod layout;
+mod plain;
 mod reader;
 mod resources;
+mod scalars;
+mod spellings;
 mod yaml;
 
+pub(crate) use declared::expected_bytes_in;
 pub(crate) use reader::TopicFiles;
 pub use reader::parse_topics_files;
-pub(crate) use resources::expected_bytes_in;

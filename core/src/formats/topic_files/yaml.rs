@@ -1,11 +1,15 @@
-//! Converts YAML documents to plain data.
-//!
-//! A plain scalar keeps its spelling unless it is unambiguous, so `no`, `010` and `1.10` stay text.
+//! Converts YAML documents to plain data, in memory that is proportional to the file.
 
-use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
-use core::fmt::Display;
-use saphyr_parser::{Event, Parser, ScalarStyle, StrInput, Tag};
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
+    vec::Vec,
+};
+use core::{cell::Cell, fmt::Display, str::Chars};
+use saphyr_parser::{BufferedInput, Event, Parser, ScalarStyle, Tag};
 
+use super::scalars::{resolve, unquoted};
 use crate::{
     error::{Error, ErrorCode},
     formats::text::Line,
@@ -15,11 +19,42 @@ use crate::{
 
 /// What a value costs apart from its text. It bounds the memory of a file that has many tiny values, or many aliases.
 const VALUE_BYTES: usize = 8;
+/// How many times its own size a file may cost. A short line can merge a long list of configs.
+const MAX_EXPANSION: usize = 256;
+/// The most punctuation that the parser may read for one event. A list in brackets could turn out to be a key, so the
+/// parser keeps all its tokens, at about 200 bytes for each mark.
+const MAX_LOOKAHEAD: usize = 1 << 20;
 
-/// Returns the documents that are not empty, each with its first line.
-pub(super) fn documents(source: &str, text: &str) -> Result<Vec<(u32, Value)>, Error> {
-    let parser = Parser::new_from_str(text);
-    let mut reader = Reader { source, text, parser, line: 1, anchors: BTreeMap::new(), bytes: 0 };
+/// A document that is not empty.
+pub(super) struct Document {
+    pub(super) line: u32,
+    pub(super) value: Value,
+    /// The keys whose values are used by aliases.
+    pub(super) templates: BTreeSet<String>,
+}
+
+/// The characters of a file. They end early once the parser has read too far ahead.
+struct Input<'t> {
+    letters: Chars<'t>,
+    lookahead: &'t Cell<usize>,
+}
+
+impl Iterator for Input<'_> {
+    type Item = char;
+
+    fn next(&mut self) -> Option<char> {
+        let letter = self.letters.next().filter(|_| self.lookahead.get() <= MAX_LOOKAHEAD)?;
+        self.lookahead.set(self.lookahead.get() + usize::from(letter.is_ascii_punctuation()));
+        Some(letter)
+    }
+}
+
+/// Returns the documents that are not empty.
+pub(super) fn documents(source: &str, text: &str) -> Result<Vec<Document>, Error> {
+    let lookahead = &Cell::new(0);
+    let parser = Parser::new_from_iter(Input { letters: text.chars(), lookahead });
+    let (anchors, templates) = (BTreeMap::new(), BTreeSet::new());
+    let mut reader = Reader { source, text, parser, lookahead, line: 1, anchors, templates, bytes: 0 };
     // The parser takes a NUL for the end of the file.
     if let Some(at) = text.find(|letter: char| letter.is_ascii_control() && !letter.is_ascii_whitespace()) {
         reader.line = u32::try_from(text.split_at(at).0.matches('\n').count() + 1).unwrap_or(u32::MAX);
@@ -31,27 +66,42 @@ pub(super) fn documents(source: &str, text: &str) -> Result<Vec<(u32, Value)>, E
             Event::StreamEnd => return Ok(documents),
             Event::StreamStart | Event::DocumentStart(_) | Event::DocumentEnd | Event::Nothing => {}
             event => {
-                let (line, value) = (reader.line, reader.value(event, 0)?);
-                documents.extend((!value.is_null()).then_some((line, value)));
+                let (line, mut value) = (reader.line, reader.value(event, 0, "")?);
+                resolve(&mut value, "", false);
+                let templates = core::mem::take(&mut reader.templates);
+                documents.extend((!value.is_null()).then_some(Document { line, value, templates }));
             }
         }
     }
 }
 
+struct Anchor {
+    value: Value,
+    bytes: usize,
+    /// The key that it is the value of, or empty.
+    key: String,
+}
+
 struct Reader<'t> {
     source: &'t str,
     text: &'t str,
-    parser: Parser<'t, StrInput<'t>>,
+    parser: Parser<'t, BufferedInput<Input<'t>>>,
+    lookahead: &'t Cell<usize>,
     /// The line of the latest event.
     line: u32,
-    /// The value of each anchor, with its cost.
-    anchors: BTreeMap<usize, (Value, usize)>,
+    anchors: BTreeMap<usize, Anchor>,
+    templates: BTreeSet<String>,
     bytes: usize,
 }
 
 impl<'t> Reader<'t> {
     fn next(&mut self) -> Result<Event<'t>, Error> {
-        let (line, event) = match self.parser.next_event() {
+        let event = self.parser.next_event();
+        if self.lookahead.replace(0) > MAX_LOOKAHEAD {
+            let what = "a list or object in brackets is too long; write it as JSON, or one item per line with dashes";
+            return Err(self.error(ErrorCode::LimitExceeded, what));
+        }
+        let (line, event) = match event {
             Some(Ok((event, span))) => (span.start.line(), Ok(event)),
             Some(Err(error)) => (error.marker().line(), Err(error)),
             None => return Ok(Event::StreamEnd),
@@ -60,7 +110,7 @@ impl<'t> Reader<'t> {
         event.map_err(|error| self.invalid(error.info()))
     }
 
-    fn value(&mut self, event: Event<'t>, depth: u32) -> Result<Value, Error> {
+    fn value(&mut self, event: Event<'t>, depth: u32, key: &str) -> Result<Value, Error> {
         if depth >= MAX_DEPTH {
             let what = format_args!("lists and objects are nested too deeply, the limit is {MAX_DEPTH}");
             return Err(self.error(ErrorCode::LimitExceeded, what));
@@ -69,15 +119,19 @@ impl<'t> Reader<'t> {
         self.spend(VALUE_BYTES)?;
         let (value, anchor) = match event {
             Event::Alias(anchor) => {
-                self.spend(self.anchors.get(&anchor).map_or(0, |(_, bytes)| *bytes))?;
-                let value = self.anchors.get(&anchor).map(|(value, _)| value);
+                self.spend(self.anchors.get(&anchor).map_or(0, |it| it.bytes))?;
+                let anchor = self.anchors.get_mut(&anchor);
+                let value = anchor.map(|Anchor { value, key, .. }| {
+                    self.templates.extend(Some(core::mem::take(key)).filter(|key| !key.is_empty()));
+                    &*value
+                });
                 let value = value.filter(|value| depth + depth_of(value) < MAX_DEPTH).cloned();
                 (value.ok_or_else(|| self.invalid("an alias contains itself, or is nested too deeply"))?, 0)
             }
             Event::Scalar(text, style, anchor, tag) => {
                 self.spend(text.len())?;
                 let is_text = self.is_text(tag.as_deref())? || style != ScalarStyle::Plain;
-                (if is_text { Value::Text(text.into()) } else { plain(&text) }, anchor)
+                (if is_text { Value::Text(text.into()) } else { unquoted(&text) }, anchor)
             }
             Event::SequenceStart(anchor, tag) => {
                 self.is_text(tag.as_deref())?;
@@ -85,7 +139,7 @@ impl<'t> Reader<'t> {
                 loop {
                     match self.next()? {
                         Event::SequenceEnd => break (Value::List(items), anchor),
-                        event => items.push(self.value(event, depth + 1)?),
+                        event => items.push(self.value(event, depth + 1, "")?),
                     }
                 }
             }
@@ -98,7 +152,7 @@ impl<'t> Reader<'t> {
         if anchor > 0 {
             let bytes = self.bytes - before;
             self.spend(bytes)?;
-            self.anchors.insert(anchor, (value.clone(), bytes));
+            self.anchors.insert(anchor, Anchor { value: value.clone(), bytes, key: key.into() });
         }
         Ok(value)
     }
@@ -111,12 +165,17 @@ impl<'t> Reader<'t> {
                 Event::Scalar(key, ..) if entries.contains_key(&*key) => {
                     return Err(self.invalid(format_args!("the key {} is given twice", brief(&key))));
                 }
+                Event::Scalar(key, ScalarStyle::Plain, ..)
+                    if key.starts_with("//") || key.starts_with("/*") =>
+                {
+                    return Err(self.invalid("a comment must start with #"));
+                }
                 Event::Scalar(key, ..) => key,
-                _ => return Err(self.invalid("expected a name as the key; render a template first")),
+                _ => return Err(self.invalid("expected a name as the key")),
             };
             self.spend(VALUE_BYTES + key.len())?;
             let event = self.next()?;
-            match (&*key, self.value(event, depth + 1)?) {
+            match (&*key, self.value(event, depth + 1, &key)?) {
                 ("<<", Value::List(maps)) => defaults.extend(maps),
                 ("<<", map) => defaults.push(map),
                 (_, value) => drop(entries.insert(key.into(), value)),
@@ -143,7 +202,7 @@ impl<'t> Reader<'t> {
 
     fn spend(&mut self, bytes: usize) -> Result<(), Error> {
         self.bytes = self.bytes.saturating_add(bytes);
-        if self.bytes <= 2 * MAX_TOPIC_FILE_BYTES {
+        if self.bytes <= self.text.len().saturating_mul(MAX_EXPANSION).min(2 * MAX_TOPIC_FILE_BYTES) {
             return Ok(());
         }
         Err(self.error(ErrorCode::LimitExceeded, "the file has too many values, including those of aliases"))
@@ -167,18 +226,4 @@ fn depth_of(value: &Value) -> u32 {
         _ => value.entries().iter().map(|(_, value)| depth_of(value)).max(),
     };
     deepest.map_or(0, |depth| depth + 1)
-}
-
-fn plain(text: &str) -> Value {
-    match text {
-        "" | "~" | "null" | "Null" | "NULL" => Value::Null,
-        "true" | "True" | "TRUE" => Value::Bool(true),
-        "false" | "False" | "FALSE" => Value::Bool(false),
-        _ => {
-            let integer = text.parse().ok().filter(|number: &i64| format!("{number}") == text);
-            // kubectl prints some large integers as 6.048e+08.
-            let float = || serde_json::from_str(text).ok().filter(|_| text.contains("e+")).map(Value::Float);
-            integer.map(Value::Int).or_else(float).unwrap_or_else(|| Value::Text(text.into()))
-        }
-    }
 }

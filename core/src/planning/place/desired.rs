@@ -49,7 +49,7 @@ impl Comparison {
                 Some(value) if is_same(value, wanted) => {}
                 Some(value) => differ(name, value.into(), wanted.clone()),
                 // Inputs leave out empty values.
-                None if wanted.is_empty() => {}
+                None if wanted.is_empty() && topic.configs.is_some() => {}
                 None => drop(self.unknown.insert(name.clone())),
             }
         }
@@ -85,8 +85,8 @@ impl Comparison {
 
     pub(crate) fn note(&self) -> Option<Note> {
         let message = format_args!(
-            "not compared, because the inputs do not show them for every existing topic: {}; read all configs from the \
-             live cluster, or add the output of kafka-configs --describe --all",
+            "not compared, because the inputs do not show them for every existing topic: {}; check their spelling, \
+             and read all configs from the live cluster, or add the output of kafka-configs --describe --all",
             listed(self.unknown.iter().map(|name| brief(name)))
         );
         (!self.unknown.is_empty()).then(|| Note::new(NoteCode::ConfigsUnknown, message))
@@ -94,7 +94,7 @@ impl Comparison {
 }
 
 /// Returns whether Kafka reads two values of a config as the same. It prints lists, booleans and numbers in one form.
-fn is_same(left: &str, right: &str) -> bool {
+pub(crate) fn is_same(left: &str, right: &str) -> bool {
     let items = |value: &str| {
         let normal = |item: &str| {
             let item = item.trim().to_ascii_lowercase();

@@ -7,7 +7,7 @@
 //! ```
 
 use podstripe::{
-    formats::{Content, Format, Half, parse_name_map, read_document},
+    formats::{Content, Format, Half, parse_name_map, parse_topics_files, read_document},
     state::Plan,
     value::ToJson as _,
 };
@@ -20,6 +20,17 @@ pub(crate) fn check_name_map(text: &str) -> bool {
     match &read {
         Ok(map) => assert!(map.keys().all(|id| *id >= 0)),
         Err(error) => check_error(error),
+    }
+    read.is_ok()
+}
+
+/// A topics file. What it declares has valid counts, and each config once.
+pub(crate) fn check_topics_file(text: &str) -> bool {
+    let read = parse_topics_files(&[("topics", text)], &mut Vec::new());
+    for topic in read.as_ref().inspect_err(|error| check_error(error)).into_iter().flatten() {
+        assert!(topic.partitions.is_none_or(|count| count > 0), "{topic:?}");
+        assert!(topic.replication_factor.is_none_or(|count| count > 0), "{topic:?}");
+        assert!(topic.configs.is_sorted_by(|left, right| left.0 < right.0), "{topic:?}");
     }
     read.is_ok()
 }

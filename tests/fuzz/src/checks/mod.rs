@@ -7,8 +7,8 @@ mod formats;
 
 pub(crate) use calls::CALL;
 
-/// The targets that are neither a format nor a call: a map of names, and a text whose kind is to be found out.
-const OTHERS: [&str; 2] = ["name-map", "any"];
+/// The targets that are neither a format nor a call: a map of names, a topics file, and a text whose kind is to be found out.
+const OTHERS: [&str; 3] = ["name-map", "topics-file", "any"];
 
 /// The name of every target: each format that can be read, the others, and each call.
 pub(crate) fn targets() -> impl Iterator<Item = String> {
@@ -24,6 +24,7 @@ pub(crate) fn check(target: &str, bytes: &[u8]) -> bool {
     }
     match target {
         "name-map" => formats::check_name_map(&text),
+        "topics-file" => formats::check_topics_file(&text),
         "any" => formats::check_any(&text),
         _ => {
             let format = Format::readable().find(|(name, _)| *name == target);

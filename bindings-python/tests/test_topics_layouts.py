@@ -1,0 +1,235 @@
+"""The layouts, spellings and folders of topics files: each is read as it is meant, or rejected with its cause."""
+
+import pytest
+from test_topics_files import BROKERS, declared, resource
+
+from podstripe import PlacementError, place
+
+COMPACT = {"cleanup.policy": "compact", "retention.ms": "-1"}
+EVENTS = resource("events", spec="partitions: 3, replicas: 3")
+
+
+def folder(**files):
+    """Returns files as the command passes those of a folder. In a name, `_` is a dot and `__` a slash."""
+    paths = {name.replace("__", "/").replace("_", "."): text for name, text in files.items()}
+    return [{"path_in_folder": f"./topics/{path}", "text": text} for path, text in paths.items()]
+
+
+def notes(topics):
+    return " ".join(it.message for it in place(BROKERS, topics, seed=1).notes)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "- {name: a, partitions: 6, replication_factor: 3, cleanup_policy: compact, retention_ms: -1}",
+        "- {topic: a, numPartitions: 6, replication: 3, cleanupPolicy: compact, RETENTION-MS: '-1'}",
+        "- {name: b, topicName: a, partitions_count: 6, rf: 3, config: {cleanup_policy: compact, retention.ms: -1}}",
+        "topics:\n  a: {partitions: 6, replicas: 3, cleanup.policy: compact, retention_hours: -1}",
+        "topics:\n  alias: {name: a, partitions: 6, replicas: 3, options: {cleanupPolicy: compact, retentionMs: -1}}",
+        "a: {partitions: 6, replicas: 3, cleanup.policy: compact, retention.ms: -1, sla: gold}",
+        "- a: {partitions: 6, replicas: 3, cleanup.policy: compact, retention.ms: -1}",
+        "topics:\n- topic: {name: a, partitions: 6, replicas: 3, cleanup.policy: compact, retention.ms: -1}",
+        "defaults: {partitions: 6, replicas: 3, config: {cleanup.policy: compact, retention.ms: -1}}\ntopics: [a]",
+        "defaults: {partitions: 1, replicas: 3, retention_ms: 5}\ntopics: {a: {partitions: 6, configs: {"
+        "cleanup.policy: compact, retention.ms: -1}}}",
+        "default_partitions: 6\ndefaultReplicationFactor: 3\n"
+        "default_config: {cleanup.policy: compact, retention.ms: -1}\nkafka_topics: {a: }",
+        "- {name: a, configs: [{name: num.partitions, value: 6}, {name: replication.factor, value: 3}, "
+        "{name: cleanup.policy, value: compact}, {retention.ms: -1}]}",
+        "x-common: &common {partitions: 6, replicas: 3}\nkeep: &keep {cleanup.policy: compact, retention.ms: -1}\n"
+        "topics:\n- {<<: *common, name: a, config: *keep}",
+        "name: shop\nversion: 1\nconsumer_groups: [{name: g, replicas: 2}]\ntopics:\n"
+        "- {name: a, partitions: 6, replicas: 3, cleanup_policy: compact, retention_ms: -1, partition_key: id, "
+        "owner: ops, state: present}\n- {name: b, state: absent}",
+    ],
+)
+@pytest.mark.parametrize("is_in_folder", [False, True])
+def test_the_spellings_of_a_plain_list_win_over_the_defaults(text, is_in_folder):
+    topics = folder(t_yaml=text) if is_in_folder else text
+    assert declared(topics, default_partitions=12, default_replication_factor=2) == {"a": (6, 3, COMPACT)}
+
+
+@pytest.mark.parametrize(
+    ("field", "configs"),
+    [("retention_days: 7", "604800000"), ("retentionMinutes: 1", "60000"), ("retention.ms: 86_400_000", "86400000")],
+)
+def test_a_retention_with_a_unit_is_converted(field, configs):
+    assert declared(f"- {{name: 1_0, partitions: 1, replicas: 1, {field}}}") == {
+        "1_0": (1, 1, {"retention.ms": configs})
+    }
+
+
+@pytest.mark.parametrize(
+    ("typed", "value"),
+    [("86_400_000", "86400000"), ("864e5", "86400000"), ("86400000.0", "86400000"), ("010", "8"), ("0x10", "16"),
+     ("+5", "5"), (".5", "0.5"), ("yes", "true"), ("Off", "false"), ("'010'", "010"), ("compact", "compact"),
+     ("1.0-IV0", "1.0-IV0"), ("2.8.1", "2.8.1"), ("9_223_372_036_854_775_807", "9223372036854775807")],
+)  # fmt: skip
+def test_kubectl_and_topicctl_read_yaml_1_1(typed, value):
+    strimzi = resource("no", spec=f"partitions: 0o10, replicas: 1.0, config: {{x: {typed}}}")
+    topicctl = f"meta: {{name: no}}\nspec: {{partitions: 8, replicationFactor: 1, settings: {{x: {typed}}}}}"
+    assert declared(strimzi) == declared(topicctl) == {"no": (8, 1, {"x": value})}
+
+
+@pytest.mark.parametrize(
+    ("text", "words"),
+    [
+        ("- {name: a, partitons: 6}", "partitons: .* did you mean partitions"),
+        ("- {name: a, replica_assignment: [[1]]}", "did you mean replicationFactor"),
+        ("- {name: a, retention: 7d}", "retention: .* did you mean retention.ms"),
+        ("- {name: a, compacted: true}", "did you mean cleanup.policy"),
+        ("- {name: a, confg: {x: 1}}", "under configs"),
+        ("- {name: a, confluent.value.schema.validation: true}", "under configs"),
+        ("- {name: a, partitions: 1, overrides: {prod: {replicas: 3}}}", "overrides.prod.replicas"),
+        ("- {name: a, retention_ms: 1, config: {retention.ms: 2}}", "given twice"),
+        ("- {name: a, topic: b}", "is given too"),
+        ("prefix: dev\ntopics: [{name: a}]", "write each name in full"),
+        ("replication_factor: 3\ntopics: [{name: a}]", "replicationFactor under defaults"),
+        ("settings: {topics: {defaults: {replication: 3}}}\ntopics: {a: }", "settings.topics.defaults.replication"),
+        ("topics: [{name: a}]\nprod: {topics: [{name: b}]}", "prod.topics"),
+        ("topics: {core: {a: {}, b: {}}}", "it may not be a topic"),
+        ("topics: [{name: team, topics: [a]}]", "cannot be in groups"),
+        ('{"name": "a", "config": {\n  // "retention.ms": "1000",\n  "x": 1}}', "line 2"),
+        ("- name: a\n  // retention.ms: 1000", "line 2: .* a comment must start with #"),
+        ("- {name: a, _partitions: 50}", "did you mean partitions"),
+        ("- {nmae: a, partitions: 1}", "did you mean name"),
+        ("topcis: [{name: a, partitions: 1}]", "did you mean topics"),
+        ("- {name: a, policy: compact}", "did you mean cleanup.policy"),
+        ("- {name: a, retention.ms: 7d}", "expected a whole number of milliseconds"),
+        ("- {name: a, cleanup.policy: true}", "expected delete, compact or both"),
+        (resource("a").replace("spec:", "sepc:"), "sepc is not a known field"),
+        (resource("a", spec="cofnig: {x: 1}"), "did you mean spec.config"),
+        ("defualts: {rf: 3}\ntopics: [{name: a}]", "did you mean defaults"),
+        ("base: {rf: 3, retention.ms: -1}\ntopics: [a]", "base is not a known field"),
+        ("- {name: a, configs: {retention.mss: 5}}", "did you mean retention.ms"),
+        ("defaults: {replication_factor: 3}", "only to the topics of their own document"),
+        ("- {name: '${ENV}.a'}", "render the template"),
+        ("- {name: a, retention_ms: '{{ week }}'}", "retention.ms is a placeholder"),
+        ("{{- range .Values.topics }}\nkind: KafkaTopic\n{{- end }}", "line 1 has a placeholder; .*helm template"),
+        ("provisioning: {topics: [{name: a, partitions: 6}]}", "provisioning.topics: .* Helm values"),
+        ("kafka: {partitions: 3, replicationFactor: 3}", "nested in other settings"),
+        ("apiVersion: cluster.redpanda.com/v1\nkind: Topic\nspec: {}", "a Topic of cluster.redpanda.com/v1"),
+        ("apiVersion: kafka.jikkou.io/v1\nkind: KafkaTopicList\nitems: []", "a KafkaTopicList of kafka.jikkou.io"),
+        (
+            "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nspec: {values: {topics: [{partitions: 3}]}}",
+            "nested",
+        ),
+        ("kind: Kustomization\npatches: [{path: a.yaml}]", "changes its resources with patches; run kubectl kustomize"),
+        (resource("a", spec="replicationFactor: 3"), "did you mean spec.replicas"),
+        (resource("a", spec="retention.ms: 3"), "did you mean retention.ms in spec.config"),
+        (resource("a") + "config: {retention.ms: 3}", "did you mean spec.config"),
+        (resource("a").replace("KafkaTopic", "KafkaTopc"), "expected KafkaTopic"),
+    ],
+)
+@pytest.mark.parametrize("is_in_folder", [False, True])
+def test_what_would_be_planned_wrongly_is_rejected_with_its_cause(text, words, is_in_folder):
+    with pytest.raises(PlacementError, match=words):
+        topics = folder(events_yaml=EVENTS, t_yaml=text) if is_in_folder else text
+        declared(topics, default_partitions=1, default_replication_factor=1)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "apiVersion: v2\nname: streams\nversion: 1.0.0\n",
+        "name: demo\nservices: {kafka: {environment: {KAFKA_NUM_PARTITIONS: 3}}}\n",
+        "name: ci\non: push\njobs: {test: {steps: [{name: topics}]}}\n",
+        "- {name: install, hosts: all, tasks: [{name: a}]}\n",
+        "groupId: billing\ntopics: {input: orders}\nbootstrap: {servers: k}\n",
+        '{"version": 1, "podstripePlan": 1, "partitions": []}',
+        '{"name": "sink", "config": {"connector.class": "S3", "topics": "events"}}',
+        "- {name: billing, acls: [{topic: events}]}\n",
+        "topics: {input: a, output: b}",
+        "# kind: KafkaTopic\n",
+        "",
+        "apiVersion: v1\nkind: Service\nmetadata:\n  name: {{ .Release.Name }}\n",
+        None,
+    ],
+)
+def test_a_file_without_topics_is_named_in_a_folder(text):
+    files = folder(events_yaml=EVENTS, other_yaml=text)
+    assert list(declared(files, default_partitions=1, default_replication_factor=1)) == ["events"]
+    assert "have no topics: ./topics/other.yaml" in notes(files)
+    with pytest.raises(PlacementError, match="none of the files has topics"):
+        declared(files[1:])
+
+
+def test_a_file_without_topics_is_an_error_if_it_was_chosen():
+    with pytest.raises(PlacementError, match="this is the description of a Helm chart"):
+        declared("apiVersion: v2\nname: streams\nversion: 1.0.0\n")
+    with pytest.raises(PlacementError, match="this is not a KafkaTopic"):
+        declared(folder(events_yaml=EVENTS, topics_yaml="streams: [{id: a}]"))
+
+
+def test_an_empty_config_is_named_and_a_count_may_have_a_point():
+    text = '[{"name": "a", "partitions": 2.0, "replicas": "1.0", "cleanup_policy": null}]'
+    assert declared(text) == {"a": (2, 1, {})} and "ignored fields of topics: cleanup_policy" in notes(text)
+
+
+@pytest.mark.parametrize("text", ["- {name: a, sla: gold}", "- a", "a:", "a: {replicas: 1}", "site: x\ntopics: [a]"])
+def test_a_mere_name_is_a_topic_only_if_its_file_was_chosen_or_says_so(text):
+    for topics in (text + "\n", folder(topics_yaml=text)):
+        assert list(declared(topics, default_partitions=1, default_replication_factor=1)) == ["a"]
+    with pytest.raises(PlacementError, match="unclear whether this declares topics"):
+        declared(folder(a_yaml=text))
+    assert list(declared(folder(events_yaml=EVENTS, teams_yaml=text))) == ["events"]
+
+
+def test_resources_of_other_kinds_may_have_counts_of_their_own():
+    kafka = "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nspec: {kafka: {replicas: 3, config: {num.partitions: 3}}}"
+    queue = "apiVersion: sns.aws.upbound.io/v1\nkind: Topic\nspec: {}"
+    assert list(declared(folder(events_yaml=EVENTS, kafka_yaml=kafka, queue_yaml=queue))) == ["events"]
+
+
+def test_a_kustomization_that_changes_no_topic_is_skipped():
+    files = folder(
+        kustomization_yaml="namespace: kafka\nresources: [./base/]\npatches: []",
+        base__kustomization_yaml="resources: [events.yaml]",
+        base__events_yaml=EVENTS,
+    )
+    assert list(declared(files)) == ["events"]
+
+
+@pytest.mark.parametrize(
+    ("kustomization", "words"),
+    [
+        ("resources: [events.yaml]", "leaves out topics/retired.yaml"),
+        ("resources: [events.yaml, retired.yaml, ../base]", "includes base, which is not in the folder"),
+        ("resources: [events.yaml, retired.yaml]\nnamePrefix: prod-", "changes its resources with namePrefix"),
+        ("commonAnnotations: {strimzi.io/managed: 'false'}", "with commonAnnotations"),
+    ],
+)
+def test_a_kustomization_must_leave_the_topics_as_they_are(kustomization, words):
+    with pytest.raises(PlacementError, match=words):
+        declared(folder(events_yaml=EVENTS, kustomization_yaml=kustomization, retired_yaml=resource("retired")))
+
+
+@pytest.mark.parametrize(
+    ("text", "words"),
+    [
+        ("- [[" + ":," * 1_000_000 + "a]]", "in brackets is too long"),
+        (
+            f"defaults: {{config: {{x: {'a' * 30_000}}}}}\ntopics: [{', '.join(map(str, range(3000)))}]",
+            "bytes of configs",
+        ),
+    ],
+    ids=["brackets", "defaults"],
+)
+def test_a_small_file_cannot_take_much_memory(text, words):
+    with pytest.raises(PlacementError, match=words):
+        declared(text)
+
+
+def test_a_missing_count_takes_the_given_default_and_then_the_clusters():
+    topics = ["- {name: a, partitions: -1, replicas: -1}", {"name": "b"}, {"name": "c", "configs": {"x": 2}}]
+    options = {"default_partitions": 5, "cluster_partitions": 7, "cluster_replication_factor": 2}
+    assert declared(topics, default_configs={"x": 1}, **options) == {
+        "a": (5, 2, {"x": "1"}),
+        "b": (5, 2, {"x": "1"}),
+        "c": (5, 2, {"x": "2"}),
+    }
+    assert [it.message for it in place(BROKERS, topics, **options).notes if it.code == "DEFAULT_USED"] == [
+        "topics a, b, c: the partition count is 5, which is the given default",
+        "topics a, b, c: the replication factor is 2, which is the cluster's default",
+    ]

@@ -1,0 +1,199 @@
+//! The names of the fields of a plain list. They are compared by their letters, without case or punctuation.
+
+use alloc::string::String;
+
+use crate::{
+    state::CLEANUP_POLICY,
+    value::{Value, distance},
+};
+
+/// What a field says.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Meaning {
+    Topics,
+    Defaults,
+    Name,
+    /// The name in Kafka, which takes precedence over [`Name`](Self::Name).
+    TopicName,
+    Partitions,
+    Factor,
+    Configs,
+    ExpectedBytes,
+    /// Whether the topic should exist.
+    Enabled,
+    Disabled,
+    /// `retention.ms` in a unit of this many milliseconds.
+    Retention(i64),
+    /// A topic config of Kafka.
+    Config(&'static str),
+    Description,
+    Unknown,
+}
+
+/// The first spelling of each row is the usual one.
+const SPELLINGS: [(Meaning, &str); 16] = [
+    (Meaning::Topics, "topics items kafkaTopics topicConfigs topicList"),
+    (Meaning::Defaults, "defaults default topicDefaults"),
+    (Meaning::Name, "name topic"),
+    (Meaning::TopicName, "topicName"),
+    (
+        Meaning::Partitions,
+        "partitions partition numPartitions numOfPartitions numberOfPartitions partitionCount partitionsCount \
+         partitionNum partitionsNum",
+    ),
+    (
+        Meaning::Factor,
+        "replicationFactor replicas replication replica rf replicaFactor numReplicas replicaCount",
+    ),
+    (Meaning::Configs, "configs config configuration configEntries topicConfig settings properties options"),
+    (Meaning::ExpectedBytes, "expectedBytes"),
+    (Meaning::Enabled, "enabled state ensure create"),
+    (Meaning::Disabled, "disabled delete deleted"),
+    (Meaning::Retention(1_000), "retentionSeconds"),
+    (Meaning::Retention(60_000), "retentionMinutes"),
+    (Meaning::Retention(3_600_000), "retentionHours"),
+    (Meaning::Retention(86_400_000), "retentionDays"),
+    (Meaning::Config("min.insync.replicas"), "minIsr minimumInSyncReplicas"),
+    (Meaning::Description, "description desc comment note notes owner owners team tags labels purpose"),
+];
+
+/// The topic configs of Kafka 2.8 to 4.4.
+const CONFIGS: &str = "cleanup.policy compression.gzip.level compression.lz4.level compression.type \
+    compression.zstd.level delete.retention.ms file.delete.delay.ms flush.messages flush.ms \
+    follower.replication.throttled.replicas index.interval.bytes leader.replication.throttled.replicas \
+    local.retention.bytes local.retention.ms max.compaction.lag.ms max.message.bytes message.downconversion.enable \
+    message.format.version message.timestamp.after.max.ms message.timestamp.before.max.ms \
+    message.timestamp.difference.max.ms message.timestamp.type min.cleanable.dirty.ratio min.compaction.lag.ms \
+    min.insync.replicas preallocate remote.log.copy.disable remote.log.delete.on.disable remote.storage.enable \
+    retention.bytes retention.ms segment.bytes segment.index.bytes segment.jitter.ms segment.ms \
+    unclean.leader.election.enable";
+
+/// The parts of an unknown name that suggest a meaning. The first match counts.
+const STEMS: [(&str, Meaning); 12] = [
+    ("insync isr", Meaning::Config("min.insync.replicas")),
+    ("retentionbytes retentionsize", Meaning::Config("retention.bytes")),
+    ("retention retain ttl", Meaning::Config("retention.ms")),
+    ("cleanup compact", Meaning::Config(CLEANUP_POLICY)),
+    ("compress", Meaning::Config("compression.type")),
+    ("segment", Meaning::Config("segment.bytes")),
+    ("messagebytes messagesize maxbytes", Meaning::Config("max.message.bytes")),
+    ("tiered remotestorage", Meaning::Config("remote.storage.enable")),
+    ("partition shard", Meaning::Partitions),
+    ("replic copies", Meaning::Factor),
+    ("config", Meaning::Configs),
+    ("prefix suffix topicname", Meaning::Name),
+];
+
+/// A name with one of these parts explains a topic or concerns its clients, such as `partitionKey`.
+const EXPLAINING: &str = "key reason rationale description note comment owner average avg typical estimated consumer \
+    producer group";
+
+const MOST_TYPOS: usize = 2;
+
+fn letters(name: &str) -> impl Iterator<Item = u8> {
+    name.bytes().filter(u8::is_ascii_alphanumeric).map(|it| it.to_ascii_lowercase())
+}
+
+/// Returns the letters and digits of a name, in lower case.
+pub(super) fn folded(name: &str) -> String {
+    letters(name).map(char::from).collect()
+}
+
+/// Returns whether a name contains one of these words, which are separated by spaces.
+pub(super) fn mentions(name: &str, words: &str) -> bool {
+    let name = folded(name);
+    words.split(' ').any(|word| name.contains(word))
+}
+
+/// Returns the meaning of the first spelling that matches.
+fn find(matches: &dyn Fn(&str) -> bool) -> Meaning {
+    match SPELLINGS.iter().find(|(_, names)| names.split(' ').any(matches)) {
+        Some((meaning, _)) => *meaning,
+        None => CONFIGS.split(' ').find(|name| matches(name)).map_or(Meaning::Unknown, Meaning::Config),
+    }
+}
+
+impl Meaning {
+    /// Returns the meaning of a name. One with other punctuation, such as `// partitions`, has none.
+    pub(super) fn of(key: &str) -> Self {
+        let is_name = key.starts_with(|it: char| it.is_ascii_alphabetic())
+            && key.bytes().all(|it| it.is_ascii_alphanumeric() || b"._- ".contains(&it));
+        if is_name { find(&|name| letters(name).eq(letters(key))) } else { Self::Unknown }
+    }
+
+    /// Returns the meaning of a name, or else of one that it is a typo of.
+    pub(super) fn nearest(key: &str) -> Self {
+        let (known, own) = (Self::of(key), folded(key));
+        if known != Self::Unknown {
+            return known;
+        }
+        find(&|name| {
+            let sum = |name: &str| letters(name).map(usize::from).sum::<usize>();
+            // One letter in five may be wrong, or two may be swapped.
+            let allowed = if sum(name) == sum(key) && name.len() > 3 {
+                MOST_TYPOS
+            } else {
+                (name.len() / 5).min(MOST_TYPOS)
+            };
+            own.len().abs_diff(letters(name).count()) <= allowed
+                && distance(own.as_bytes(), folded(name).as_bytes()) <= allowed
+        })
+    }
+
+    /// Returns what an unused field seems to set, if it looks like a count, a name or a config.
+    pub(super) fn likely(key: &str, value: &Value) -> Option<Self> {
+        let known = Self::of(key);
+        if value.is_null() || known == Self::Unknown && mentions(key, EXPLAINING) {
+            return None;
+        }
+        let is_policy = matches!(value, Value::Text(text) if text == "compact" || text == "compacted");
+        let stem = STEMS.iter().find(|(stems, _)| mentions(key, stems)).map(|(_, meaning)| *meaning);
+        let meaning = match Self::nearest(key) {
+            Self::Unknown if is_policy => Self::Config(CLEANUP_POLICY),
+            Self::Unknown if key.contains('.') && !key.contains('/') => stem.unwrap_or(Self::Configs),
+            Self::Unknown => stem?,
+            meaning => meaning,
+        };
+        let is_prose =
+            matches!(value, Value::Text(text) if !text.starts_with(|it: char| it.is_ascii_digit()));
+        match meaning {
+            Self::Description | Self::Enabled | Self::Disabled => None,
+            Self::Defaults | Self::Topics if !matches!(value, Value::Map(_) | Value::List(_)) => None,
+            Self::Partitions | Self::Factor | Self::Configs
+                if is_prose && known == Self::Unknown && !key.contains('.') =>
+            {
+                None
+            }
+            _ => Some(meaning),
+        }
+    }
+
+    /// Returns the usual spelling.
+    pub(super) fn name(self) -> &'static str {
+        match self {
+            Self::Config(name) => name,
+            Self::Retention(_) => "retention.ms",
+            _ => {
+                let row = SPELLINGS.iter().find(|(meaning, _)| *meaning == self);
+                row.and_then(|(_, names)| names.split(' ').next()).unwrap_or_default()
+            }
+        }
+    }
+
+    /// Returns whether it sets a topic config.
+    pub(super) const fn is_config(self) -> bool {
+        matches!(self, Self::Config(_) | Self::Retention(_))
+    }
+}
+
+/// Returns what Kafka expects of a config, if it would reject this value.
+pub(super) fn expected_instead(config: &str, value: &str) -> Option<&'static str> {
+    let is_policy = |policy: &str| ["", "delete", "compact"].contains(&policy.trim());
+    match config.rsplit('.').next() {
+        _ if !CONFIGS.split(' ').any(|name| name == config) => None,
+        Some("policy") if !value.split(',').all(is_policy) => Some("delete, compact or both"),
+        Some("ms") if value.trim().parse::<i64>().is_err() => Some("a whole number of milliseconds"),
+        Some("bytes") if value.trim().parse::<i64>().is_err() => Some("a whole number of bytes"),
+        _ => None,
+    }
+}
