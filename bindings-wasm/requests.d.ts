@@ -21,6 +21,7 @@ import type {
   LogDirsLike,
   LogState,
   Member,
+  NonNullable,
   OffsetReading,
   PlanLike,
   ProbeSample,
@@ -118,6 +119,11 @@ export interface ApplyStepRequest {
   rackAware?: boolean | null;
   /** Whether to go on although the cluster's published rule is unknown, or differs from the given one. */
   ignoreClusterRule?: boolean | null;
+  /**
+   * The partition count that Kafka has confirmed for each topic. With it, a plan that only creates partitions runs
+   * without a journal: every call has the plan and all final `failures`, and the snapshot may stay the same.
+   */
+  created?: Readonly<Record<string, number>> | null;
 }
 
 export interface AssignPartitionsRequest {
@@ -518,9 +524,9 @@ export interface ExplainRequest {
   brokerIds?: readonly number[] | string | null;
   /** The brokers that get no replica. The rules still apply. */
   excludeBrokers?: readonly number[] | string | null;
-  /** The number of partitions of a new topic whose file gives none. */
+  /** The number of partitions of a new topic that gives none, or -1. */
   defaultPartitions?: number | null;
-  /** The replication factor of a new topic that gives none. */
+  /** The replication factor of a new topic that gives none, or -1. */
   defaultReplicationFactor?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
@@ -532,6 +538,10 @@ export interface ExplainRequest {
   resonance?: { seeds?: number | null } | null;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;
+  /** The controller's `num.partitions`, for a new topic that has neither a count nor a default. */
+  clusterPartitions?: number | null;
+  /** The controller's `default.replication.factor`, likewise. */
+  clusterReplicationFactor?: number | null;
 }
 
 export interface FollowerStartRequest {
@@ -817,12 +827,18 @@ export interface PlaceRequest {
   excludeBrokers?: readonly number[] | string | null;
   /** The disk use in percent above which `balance` avoids a broker, and any placement warns. Defaults to 90. */
   maxDiskPercent?: number | null;
-  /** The number of partitions of a new topic whose file gives none. */
+  /** The number of partitions of a new topic that gives none, or -1. */
   defaultPartitions?: number | null;
-  /** The replication factor of a new topic that gives none. */
+  /** The replication factor of a new topic that gives none, or -1. */
   defaultReplicationFactor?: number | null;
   /** Whether to allow the growth of a topic whose partition count Kafka, podstripe or a shared service depends on. */
   allowProtectedGrowth?: boolean | null;
+  /** The configs of every new topic that does not set them itself. */
+  defaultConfigs?: NonNullable<Topic["configs"]> | null;
+  /** The controller's `num.partitions`, for a new topic that has neither a count nor a default. */
+  clusterPartitions?: number | null;
+  /** The controller's `default.replication.factor`, likewise. */
+  clusterReplicationFactor?: number | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
   /** Further isolation rules. */

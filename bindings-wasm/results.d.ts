@@ -100,7 +100,8 @@ export type NoteCode =
   | "RULE_UNKNOWN"
   | "CONFIGS_UNKNOWN"
   | "TOPICS_FILTERED"
-  | "CHANGE_REJECTED";
+  | "CHANGE_REJECTED"
+  | "DEFAULT_USED";
 /** A Kafka placement algorithm. */
 export type Algorithm = "striped" | "classic" | "balanced";
 /** How partitions are passed to the placer: `"controller"` restarts it for each consecutive run, as Kafka does, and `"grouped"` places all partitions of a broker set together. */
@@ -2726,6 +2727,8 @@ export interface ApplyStep {
   records?: RuleRecord[];
   /** Whether the driver must not send `creations` for validation, because this controller may carry them out. */
   skipsValidation?: boolean;
+  /** Whether the run follows the request's `created`, and needs neither a journal nor the lease. The first of `creations` is then sent before the others, so only a dry run needs to validate it. */
+  isCreation?: boolean;
 }
 /** A change to the cluster, or a command to start. */
 export interface ClusterAction {

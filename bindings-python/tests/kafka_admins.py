@@ -128,6 +128,7 @@ def kafka_python(version=(4, 3), **others: Any) -> Admin:
     addresses: dict[int, Any] = {}
     cluster = SimpleNamespace(addresses=addresses, broker_metadata=addresses.get, refresh_metadata=refresh_metadata)
     manager = SimpleNamespace(send=send, run=run, broker_version=version, cluster=cluster, _auth_failures={})
+    manager._conns = {}
     admin.__dict__.update(_manager=manager, _send_request_to_controller=to_controller, config={"request_timeout_ms": 9})
     return admin
 

@@ -61,7 +61,7 @@ def test_anchors_supply_defaults():
 
 def test_what_is_skipped_is_named():
     documents = [
-        resource("a", spec="partitions: 1, replicas: 1, confg: {}"),
+        resource("a", spec="partitions: 1, replicas: 1, owner: ops"),
         resource("b", "annotations: {strimzi.io/managed: 'false'}"),
         resource("c", "annotations: {strimzi.io/pause-reconciliation: 'true'}"),
         "kind: KafkaUser\n",
@@ -70,7 +70,7 @@ def test_what_is_skipped_is_named():
     assert list(declared("---\n".join(documents))) == ["a", "d"]
     assert notes("---\n".join(documents)) == [
         "skipped b (unmanaged), c (paused), resources of kind KafkaUser",
-        "ignored fields of topics: spec.confg, spec.placement",
+        "ignored fields of topics: spec.owner, spec.placement",
     ]
 
 
@@ -95,11 +95,14 @@ def bomb():
         ([resource("a", spec="config: {retention: {ms: 1}}")], "retention: expected a string"),
         ([resource("a", spec="config: {retention.ms: }")], "expected a string"),
         ([resource("a", spec="partitions: 1, partitions: 2")], "line 4: .* partitions is given twice"),
-        ([resource("a", spec="partitions: {{ .Values.count }}")], "render a template first"),
+        (
+            [resource("a", spec="partitions: {{ .Values.count }}")],
+            "line 4 has a placeholder; render the template first",
+        ),
         ([resource("a").replace("strimzi.io", "banzaicloud.io")], "kafka.strimzi.io"),
         ([resource("a").replace("KafkaTopic", "Kafkatopic")], "kind: expected KafkaTopic"),
         ([resource("a").replace("KafkaTopic", "Kafka Topic")], "kind: expected KafkaTopic"),
-        (["meta: {name: a}\nspec: {retentionMinutes: 1, settings: {retention.ms: 1}}"], "retention.ms too"),
+        (["meta: {name: a}\nspec: {retentionMinutes: 1, settings: {retention.ms: 1}}"], "retention.ms is given too"),
         (["- {name: a, replicas: 1, replicationFactor: 2}"], "is given too"),
         (["- name: a\n\0  partitions: 3\n"], "line 2: .* control character"),
         (["- !include other.yaml\n"], "custom tags"),
@@ -208,4 +211,5 @@ def test_a_stored_plan_and_journal_with_configs_open_whole_and_resume():
     assert load(cluster).save_plan(plan) == plan
     assert apply_step(cluster, 0, plan=plan, first=True).journal == journal
     actions = apply_step(cluster, 0, journal=journal, first=True).actions
+    assert apply_step(cluster, 0, plan=plan, journal=journal, first=True, created={}).actions == actions
     assert {it.topic: it.configs or {} for it in actions} == {"audit_log": {}, "prices": COMPACTED}

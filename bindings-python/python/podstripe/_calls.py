@@ -144,6 +144,9 @@ def place(
     default_partitions: int | None = None,
     default_replication_factor: int | None = None,
     allow_protected_growth: bool | None = None,
+    default_configs: Mapping[str, str | int | float | bool | Sequence[str]] | None = None,
+    cluster_partitions: int | None = None,
+    cluster_replication_factor: int | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
@@ -175,10 +178,13 @@ def place(
         exclude_brokers: The brokers that get no replica. The rules still apply.
         max_disk_percent: The disk use in percent above which `balance` avoids a broker, and any placement warns.
             Defaults to 90.
-        default_partitions: The number of partitions of a new topic whose file gives none.
-        default_replication_factor: The replication factor of a new topic that gives none.
+        default_partitions: The number of partitions of a new topic that gives none, or -1.
+        default_replication_factor: The replication factor of a new topic that gives none, or -1.
         allow_protected_growth: Whether to allow the growth of a topic whose partition count Kafka, podstripe or a
             shared service depends on.
+        default_configs: The configs of every new topic that does not set them itself.
+        cluster_partitions: The controller's `num.partitions`, for a new topic that has neither a count nor a default.
+        cluster_replication_factor: The controller's `default.replication.factor`, likewise.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -1239,6 +1245,8 @@ def explain(
     rack_aware: bool | None = None,
     resonance: Mapping[str, int] | None = None,
     current: CurrentLike | None = None,
+    cluster_partitions: int | None = None,
+    cluster_replication_factor: int | None = None,
 ) -> Explanation:
     """Place topics as `place` does, explain each replica's location, and report the balance under other seeds.
 
@@ -1260,14 +1268,16 @@ def explain(
             it.
         broker_ids: The only brokers that may get replicas. The rules still apply.
         exclude_brokers: The brokers that get no replica. The rules still apply.
-        default_partitions: The number of partitions of a new topic whose file gives none.
-        default_replication_factor: The replication factor of a new topic that gives none.
+        default_partitions: The number of partitions of a new topic that gives none, or -1.
+        default_replication_factor: The replication factor of a new topic that gives none, or -1.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         resonance: `seeds` is the number of seeds to sample for the leader distribution, or 0 for none. Defaults to 100.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
+        cluster_partitions: The controller's `num.partitions`, for a new topic that has neither a count nor a default.
+        cluster_replication_factor: The controller's `default.replication.factor`, likewise.
 
     >>> brokers = [{"id": id, "rack": None, "pod": "canary" if id > 3 else "stable"} for id in range(1, 7)]
     >>> topic = {"name": "orders", "partitions": 20, "replicationFactor": 3}
@@ -1430,6 +1440,7 @@ def apply_step(
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
     ignore_cluster_rule: bool | None = None,
+    created: Mapping[str, int] | None = None,
 ) -> ApplyStep:
     """Return the next actions for applying a plan, or the reason to wait or stop. Changes nothing.
 
@@ -1464,6 +1475,9 @@ def apply_step(
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         ignore_cluster_rule: Whether to go on although the cluster's published rule is unknown, or differs from the
             given one.
+        created: The partition count that Kafka has confirmed for each topic. With it, a plan that only creates
+            partitions runs without a journal: every call has the plan and all final `failures`, and the snapshot may
+            stay the same.
     """
     result: ApplyStep = call("applyStep", locals())
     return result

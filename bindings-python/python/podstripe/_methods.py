@@ -133,6 +133,9 @@ class Methods(Loaded):
         default_partitions: int | None = None,
         default_replication_factor: int | None = None,
         allow_protected_growth: bool | None = None,
+        default_configs: Mapping[str, str | int | float | bool | Sequence[str]] | None = None,
+        cluster_partitions: int | None = None,
+        cluster_replication_factor: int | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
@@ -161,10 +164,14 @@ class Methods(Loaded):
             exclude_brokers: The brokers that get no replica. The rules still apply.
             max_disk_percent: The disk use in percent above which `balance` avoids a broker, and any placement warns.
                 Defaults to 90.
-            default_partitions: The number of partitions of a new topic whose file gives none.
-            default_replication_factor: The replication factor of a new topic that gives none.
+            default_partitions: The number of partitions of a new topic that gives none, or -1.
+            default_replication_factor: The replication factor of a new topic that gives none, or -1.
             allow_protected_growth: Whether to allow the growth of a topic whose partition count Kafka, podstripe or a
                 shared service depends on.
+            default_configs: The configs of every new topic that does not set them itself.
+            cluster_partitions: The controller's `num.partitions`, for a new topic that has neither a count nor a
+                default.
+            cluster_replication_factor: The controller's `default.replication.factor`, likewise.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -980,6 +987,8 @@ class Methods(Loaded):
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
         resonance: Mapping[str, int] | None = None,
+        cluster_partitions: int | None = None,
+        cluster_replication_factor: int | None = None,
     ) -> Explanation:
         """Place topics as `place` does, explain each replica's location, and report the balance under other seeds.
 
@@ -999,14 +1008,17 @@ class Methods(Loaded):
                 support it.
             broker_ids: The only brokers that may get replicas. The rules still apply.
             exclude_brokers: The brokers that get no replica. The rules still apply.
-            default_partitions: The number of partitions of a new topic whose file gives none.
-            default_replication_factor: The replication factor of a new topic that gives none.
+            default_partitions: The number of partitions of a new topic that gives none, or -1.
+            default_replication_factor: The replication factor of a new topic that gives none, or -1.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             resonance: `seeds` is the number of seeds to sample for the leader distribution, or 0 for none. Defaults to
                 100.
+            cluster_partitions: The controller's `num.partitions`, for a new topic that has neither a count nor a
+                default.
+            cluster_replication_factor: The controller's `default.replication.factor`, likewise.
         """
         result: Explanation = call("explain", locals())
         return result

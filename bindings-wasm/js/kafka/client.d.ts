@@ -65,6 +65,6 @@ export interface Client {
   groups(brokers: number[], lacks: (why: string) => void): Promise<GroupLike[]>;
   /** Reads the first partition of a topic to its end. */
   records(topic: DescribedTopic): Promise<RuleLog>;
-  /** Creates or grows one topic. */
-  perform(action: ClusterAction): Promise<void>;
+  /** Creates or grows one topic. While a quota delays that, it calls `wait`, which may end the attempt by throwing. */
+  perform(action: ClusterAction, wait: (millis: number) => Promise<void>): Promise<void>;
 }

@@ -1,10 +1,19 @@
 // @ts-check
 // Sends the requests of `createStep`, one topic at a time, because a request fails as a whole in some clients.
 import { setTimeout as sleep } from "node:timers/promises";
-import { ClusterError, INVALID_PARTITIONS, REQUEST_TIMED_OUT, TOPIC_EXISTS } from "./error.js";
+import {
+  ClusterError,
+  INVALID_PARTITIONS,
+  QUOTA_EXCEEDED,
+  REQUEST_TIMED_OUT,
+  TOPIC_EXISTS,
+  kafkaError,
+} from "./error.js";
 
 /** The pauses, in milliseconds, before each check of whether a broker has caught up with the controller. */
 const PAUSES = [100, 200, 400, 800, 1600];
+/** The shortest pause for a quota, and the longest wait for one request, as in `podstripe apply`. */
+const [MIN_PAUSE, MAX_WAIT] = [100, 900_000];
 
 /** @typedef {import("podstripe").CreateStep["topics"][number]} TopicStep */
 /** @typedef {import("./index.js").TopicOutcome} Outcome */
@@ -16,12 +25,16 @@ export class Creator {
    * @type {Outcome[]}
    */
   #taken = [];
+  /** How long a quota has delayed the requests, in milliseconds. */
+  throttledMillis = 0;
 
   /**
    * @param {import("./client.js").Client} client
    * @param {() => Promise<import("podstripe").CreateStep>} plan reads the cluster, and returns what is left to do
+   * @param {((message: string) => void) | null | undefined} warn
    */
-  constructor(client, plan) {
+  constructor(client, plan, warn) {
+    this.warn = warn;
     this.client = client;
     this.plan = plan;
   }
@@ -36,7 +49,7 @@ export class Creator {
     let stop;
     for (const step of steps) {
       if (signal?.aborted) stop = "the call was cancelled";
-      const outcome = await this.#performTopic(step, stop);
+      const outcome = await this.#performTopic(step, stop, signal);
       // Each further request would probably wait for its time limit too.
       if (outcome.status === "unknown") stop = `the cluster did not respond for topic ${step.name}`;
       outcomes.push(outcome);
@@ -50,15 +63,16 @@ export class Creator {
   /**
    * @param {TopicStep} step
    * @param {string | undefined} stop the reason for sending no more requests
+   * @param {AbortSignal | null | undefined} signal
    * @returns {Promise<Outcome>}
    */
-  async #performTopic({ name, actions, error }, stop) {
+  async #performTopic({ name, actions, error }, stop, signal) {
     if (error !== undefined) return { name, status: "failed", error };
     if (actions.length === 0) return { name, status: "unchanged" };
     if (stop !== undefined) return { name, status: "failed", error: `not attempted, because ${stop}` };
     for (const action of actions) {
       try {
-        await this.client.perform(action);
+        await this.client.perform(action, this.#waiter(name, signal));
       } catch (cause) {
         const { kafkaCode, message } = cause instanceof ClusterError ? cause : { message: "the call was cancelled" };
         const rest = action === actions[0] ? "" : `; only ${action.partition} partitions are known to exist`;
@@ -73,6 +87,24 @@ export class Creator {
       }
     }
     return { name, status: actions[0].kind === "createTopic" ? "created" : "grown" };
+  }
+
+  /**
+   * Returns the function with which one request waits for the quota.
+   *
+   * @param {string} name
+   * @param {AbortSignal | null | undefined} signal
+   */
+  #waiter(name, signal) {
+    let waited = 0;
+    return async (/** @type {number} */ millis) => {
+      const pause = Math.max(millis, MIN_PAUSE);
+      if (waited + pause > MAX_WAIT) throw kafkaError(millis > 0 ? QUOTA_EXCEEDED : REQUEST_TIMED_OUT);
+      if (waited === 0) this.warn?.(`topic ${name} waits for the cluster's controller_mutation_rate quota`);
+      await sleep(pause, undefined, { signal: signal ?? undefined });
+      waited += pause;
+      this.throttledMillis += pause;
+    };
   }
 
   /**

@@ -9,6 +9,7 @@ export const CLUSTER_DENIED = 31;
 export const UNSUPPORTED_VERSION = 35;
 export const TOPIC_EXISTS = 36;
 export const INVALID_PARTITIONS = 37;
+export const QUOTA_EXCEEDED = 89;
 
 /** @type {Record<number, string | undefined>} */
 const CAUSES = {
@@ -21,6 +22,7 @@ const CAUSES = {
   [CLUSTER_DENIED]: "not authorized",
   [UNSUPPORTED_VERSION]: "the broker does not support the request",
   [TOPIC_EXISTS]: "the topic already exists",
+  [QUOTA_EXCEEDED]: "the cluster's controller_mutation_rate quota is exceeded",
 };
 
 export class ClusterError extends Error {

@@ -38,6 +38,8 @@ export interface ReadOptions extends ConnectionOptions {
 export interface CreateOptions extends ConnectionOptions {
   /** Whether to go on although the cluster's rule is unknown, or is not that of the placement. */
   ignoreClusterRule?: boolean | null | undefined;
+  /** Receives a message when a topic begins to wait for a quota. */
+  warn?: ((message: string) => void) | null | undefined;
 }
 
 /** What happened to one topic. */
@@ -60,6 +62,8 @@ export interface Creation {
   topics: TopicOutcome[];
   /** The findings of `validate`, and any about the rule that `ignoreClusterRule` has let pass. */
   findings: Finding[];
+  /** How long the cluster's `controller_mutation_rate` quota has delayed the call, if at all. */
+  throttledMillis?: number;
 }
 
 /** A request to the cluster has failed, or `create` has rejected a placement. */
@@ -84,6 +88,7 @@ export function load(admin: AdminClient, options?: (ReadOptions & LoadOptions) |
 
 /**
  * Creates or grows the topics of a placement, with their configs. One topic's failure does not stop the others.
+ * Each topic waits up to 15 minutes for a quota.
  *
  * It reads the cluster again, and checks the placement as `validate` does. It changes nothing if the placement is for another
  * cluster, may break the published rule, overfills a disk, or was made without racks.

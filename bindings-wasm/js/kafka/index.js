@@ -69,11 +69,12 @@ export async function load(admin, options) {
 
 /** @type {typeof import("./index.js").create} */
 export async function create(admin, placement, options) {
-  const { consumer, signal, timeout, ignoreClusterRule, ...others } = options ?? {};
+  const { consumer, signal, timeout, ignoreClusterRule, warn, ...others } = options ?? {};
   rejectUnknown(others);
+  if (warn && typeof warn !== "function") throw new TypeError("warn: expected a function");
   const client = clientOf(admin, { consumer, signal, timeout });
-  const plan = async () => {
-    const now = podstripe.snapshot(await new Reader(client, {}).read(CREATE_PARTS, false));
+  const plan = async (allConfigs = false) => {
+    const now = podstripe.snapshot(await new Reader(client, {}).read(CREATE_PARTS, allConfigs));
     return podstripe.createStep({
       placement,
       brokers: now,
@@ -81,7 +82,9 @@ export async function create(admin, placement, options) {
       ignoreClusterRule: ignoreClusterRule ?? null,
     });
   };
-  const step = await plan();
+  let step = await plan();
+  // A topic of a file that someone else has created is compared in all its configs.
+  if (step.status !== "rejected" && step.topics.some(({ error }) => error !== undefined)) step = await plan(true);
   const [reason] = step.findings;
   if (step.status === "rejected" && reason) {
     // An unknown rule may be a connection fault, and its message says how to read it.
@@ -91,6 +94,9 @@ export async function create(admin, placement, options) {
     });
   }
   signal?.throwIfAborted();
-  const topics = await new Creator(client, plan).perform(step.topics, signal);
-  return { ok: topics.every(({ error }) => error === undefined), topics, findings: step.findings };
+  const creator = new Creator(client, () => plan(true), warn);
+  const topics = await creator.perform(step.topics, signal);
+  const ok = topics.every(({ error }) => error === undefined);
+  const { throttledMillis } = creator;
+  return { ok, topics, findings: step.findings, ...(throttledMillis > 0 && { throttledMillis }) };
 }

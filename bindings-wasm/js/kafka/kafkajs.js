@@ -1,11 +1,15 @@
 // @ts-check
 // Reads and creates through kafkajs. It throws if any item of a response has an error.
+import { setTimeout as sleep } from "node:timers/promises";
 import { ClusterError, LEADER_NOT_AVAILABLE, TOPIC_DENIED, TOPIC_EXISTS, UNKNOWN_TOPIC } from "./error.js";
 import { kafkaError, settled } from "./error.js";
 import { classicGroup, mayConsume } from "./groups.js";
 import { consume } from "./kafkajs-consumer.js";
 
 /** @typedef {import("./client.js").Client} Client */
+
+/** How long a request is given to be sent, before its place in the queue is put down to a quota. */
+const QUEUE_MILLIS = 500;
 
 /** @implements {Client} */
 export class Kafkajs {
@@ -148,11 +152,11 @@ export class Kafkajs {
   }
 
   /** @type {Client["perform"]} */
-  async perform({ kind, topic, partition = 0, assignment = [], configs = {} }) {
+  async perform({ kind, topic, partition = 0, assignment = [], configs = {} }, wait) {
     const { admin, run } = this;
     if (kind === "addPartitions") {
       const topicPartitions = [{ topic, count: partition + assignment.length, assignments: assignment }];
-      await run(() => admin.createPartitions({ topicPartitions, timeout: run.timeout }));
+      await this.#unthrottled(() => admin.createPartitions({ topicPartitions, timeout: run.timeout }), wait);
       return;
     }
     const wanted = {
@@ -161,9 +165,32 @@ export class Kafkajs {
       configEntries: Object.entries(configs).map(([name, value]) => ({ name, value })),
     };
     // Its own wait for leaders fails if the broker has not yet heard of the topic.
-    const isNew = await run(() =>
-      admin.createTopics({ topics: [wanted], timeout: run.timeout, waitForLeaders: false }),
-    );
-    if (!isNew) throw kafkaError(TOPIC_EXISTS);
+    const create = () => admin.createTopics({ topics: [wanted], timeout: run.timeout, waitForLeaders: false });
+    if (!(await this.#unthrottled(create, wait))) throw kafkaError(TOPIC_EXISTS);
+  }
+
+  /**
+   * Runs a request, without counting the time in kafkajs's queue against its limit. Kafka accepts the old requests of
+   * kafkajs beyond a quota, and has it hold back the next ones instead.
+   *
+   * @param {() => Promise<unknown>} request
+   * @param {(millis: number) => Promise<void>} wait
+   */
+  async #unthrottled(request, wait) {
+    let [isQueued, isOver] = [false, false];
+    const stop = this.admin.on?.(this.admin.events.REQUEST_QUEUE_SIZE, (/** @type {any} */ { payload }) => {
+      isQueued = payload.queueSize > 0;
+    });
+    /** @type {Promise<unknown> | undefined} */
+    let sent;
+    const response = () => (sent ??= request().finally(() => (isOver = true)));
+    try {
+      const queued = sleep(Math.min(QUEUE_MILLIS, this.run.timeout / 2), undefined, { ref: false });
+      await this.run(() => Promise.race([response(), queued]));
+      while (isQueued && !isOver) await wait(0);
+      return await this.run(response);
+    } finally {
+      stop?.();
+    }
   }
 }

@@ -1,6 +1,6 @@
 // @ts-check
 // Reads and creates through @platformatic/kafka.
-import { CLUSTER_DENIED, ClusterError, LEADER_NOT_AVAILABLE, UNSUPPORTED_VERSION } from "./error.js";
+import { CLUSTER_DENIED, ClusterError, LEADER_NOT_AVAILABLE, QUOTA_EXCEEDED, UNSUPPORTED_VERSION } from "./error.js";
 import { checked, kafkaError, settled } from "./error.js";
 import { classicGroup, mayConsume } from "./groups.js";
 import { isClient } from "./platformatic-internals.js";
@@ -262,7 +262,18 @@ export class Platformatic {
   }
 
   /** @type {Client["perform"]} */
-  async perform({ kind, topic: name, partition = 0, assignment = [], configs = {} }) {
+  async perform(action, wait) {
+    for (;;) {
+      const { throttleTimeMs, topics, results } = await this.#create(action);
+      const [result] = topics ?? results;
+      if (result.errorCode !== QUOTA_EXCEEDED) return void checked(result);
+      // The broker ignores the connection for this long.
+      await wait(throttleTimeMs);
+    }
+  }
+
+  /** @param {import("podstripe").ClusterAction} action */
+  #create({ kind, topic: name, partition = 0, assignment = [], configs = {} }) {
     const { timeout } = this.wire.run;
     if (kind === "createTopic") {
       const topic = {
@@ -272,14 +283,13 @@ export class Platformatic {
         assignments: assignment.map((brokerIds, partitionIndex) => ({ partitionIndex, brokerIds })),
         configs: Object.entries(configs).map(([key, value]) => ({ name: key, value })),
       };
-      checked((await this.#toController("CreateTopics", [[topic], timeout, false])).topics[0]);
-    } else {
-      const topic = {
-        name,
-        count: partition + assignment.length,
-        assignments: assignment.map((brokerIds) => ({ brokerIds })),
-      };
-      checked((await this.#toController("CreatePartitions", [[topic], timeout, false])).results[0]);
+      return this.#toController("CreateTopics", [[topic], timeout, false]);
     }
+    const topic = {
+      name,
+      count: partition + assignment.length,
+      assignments: assignment.map((brokerIds) => ({ brokerIds })),
+    };
+    return this.#toController("CreatePartitions", [[topic], timeout, false]);
   }
 }

@@ -9,11 +9,14 @@
 //! The journal is the only state that must be stored. It records each action before the driver performs it, and every
 //! decision is checked against the cluster, so the driver may crash at any point and start again.
 //!
+//! A plan that only creates partitions needs no journal: see [`ApplyRequest::created`].
+//!
 //! A snapshot can lag behind the controller. A run therefore ends only after two consecutive snapshots agree, and
 //! later if they show a problem. A driver should wait about a second after a step without actions.
 
 mod action;
 mod apply;
+mod creation;
 mod deploy;
 mod inspection;
 mod journal;
@@ -22,7 +25,6 @@ mod probe;
 mod rule_topic;
 mod saved_plan;
 
-pub(crate) use action::MAX_NEW_PARTITIONS;
 pub use action::{ActionKind, ClusterAction, StepStatus};
 pub use apply::{
     journal::ApplyJournal,
@@ -30,6 +32,7 @@ pub use apply::{
     result::{ApplyProgress, ApplyStep, MoveProgress},
     step::apply_step,
 };
+pub(crate) use creation::{Remaining, requests_for};
 pub use deploy::{
     journal::DeployJournal,
     request::{CommandState, DeployRequest},

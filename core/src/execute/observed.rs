@@ -136,8 +136,13 @@ impl<'a> Observed<'a> {
     }
 
     pub(super) fn health(&self) -> Baseline {
+        self.health_of(self.state)
+    }
+
+    /// Returns the health of the brokers, and of these partitions.
+    pub(super) fn health_of(&self, state: &ClusterState) -> Baseline {
         let mut health = Baseline { live: self.live.ids().into(), ..Baseline::default() };
-        for topic in &self.state.topics {
+        for topic in &state.topics {
             let min_isr = min_isr(topic, None);
             for now in &topic.partitions {
                 let condition = Condition::of(now, min_isr, |id| self.is_live(id));
@@ -166,9 +171,9 @@ pub(super) struct Baseline {
 }
 
 impl Baseline {
-    /// Describes how the cluster's health has become worse, if it has.
-    pub(super) fn decline(&self, observed: &Observed<'_>) -> Option<String> {
-        self.decline_with(&self.down(observed), observed)
+    /// Describes how the health of the brokers or of these partitions has become worse, if it has.
+    pub(super) fn decline(&self, state: &ClusterState, observed: &Observed<'_>) -> Option<String> {
+        self.decline_with(&self.down(observed), state, observed)
     }
 
     /// Returns the brokers that were live and no longer are.
@@ -177,11 +182,16 @@ impl Baseline {
     }
 
     /// Like [`decline`](Self::decline), where `down` are the stopped brokers that matter.
-    pub(super) fn decline_with(&self, down: &[BrokerId], observed: &Observed<'_>) -> Option<String> {
+    pub(super) fn decline_with(
+        &self,
+        down: &[BrokerId],
+        state: &ClusterState,
+        observed: &Observed<'_>,
+    ) -> Option<String> {
         if !down.is_empty() {
             return Some(format!("{} went down", named(down)));
         }
-        let now = observed.health();
+        let now = observed.health_of(state);
         let counts = [
             (self.offline, now.offline, "offline"),
             (self.under_min_isr, now.under_min_isr, "below min ISR"),

@@ -45,7 +45,7 @@ pub(super) struct Target {
 /// ```
 ///
 /// A plan with `topicConfigs` has version 2 in both fields, so that Kafka's tool and older releases reject it. One with
-/// `partitionBytes`, `maxDiskPercent` or `allowProtectedGrowth` has 3 as its `podstripePlan`.
+/// `partitionBytes`, `maxDiskPercent`, `allowProtectedGrowth` or `desiredState` has 3 as its `podstripePlan`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SavedPlan {
@@ -65,6 +65,9 @@ pub struct SavedPlan {
     allow_protected_growth: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     max_disk_percent: Option<u32>,
+    /// Whether it was made from topics files.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    desired_state: bool,
 }
 
 impl SavedPlan {
@@ -80,6 +83,7 @@ impl SavedPlan {
             partition_bytes: BTreeMap::new(),
             allow_protected_growth: false,
             max_disk_percent: None,
+            desired_state: false,
         }
     }
 
@@ -106,8 +110,9 @@ impl SavedPlan {
         self.partition_bytes.extend(details.sizes().map(|(topic, bytes)| (topic.into(), bytes.into())));
         self.allow_protected_growth |= details.allows_protected_growth;
         self.max_disk_percent = self.max_disk_percent.or(details.max_disk_percent);
-        if self.allow_protected_growth || self.max_disk_percent.is_some() || !self.partition_bytes.is_empty()
-        {
+        self.desired_state |= details.is_desired_state;
+        let has_limits = self.max_disk_percent.is_some() || !self.partition_bytes.is_empty();
+        if self.allow_protected_growth || self.desired_state || has_limits {
             self.podstripe_plan = 3;
         }
         Ok(self)
@@ -135,6 +140,7 @@ impl SavedPlan {
         details.cluster_id.clone_from(&self.cluster_id);
         details.allows_protected_growth = self.allow_protected_growth;
         details.max_disk_percent = self.max_disk_percent;
+        details.is_desired_state = self.desired_state;
         details.starts = starts;
         details
     }
@@ -198,6 +204,22 @@ impl SavedPlan {
         self.partitions.iter().all(|target| target.from.is_some())
     }
 
+    /// Returns whether it only creates partitions. An empty plan may as well be one of moves.
+    pub(super) fn only_creates(&self) -> bool {
+        self.partitions.iter().all(Target::is_new) && (self.desired_state || !self.partitions.is_empty())
+    }
+
+    /// Returns the plan for the topics whose last target matches.
+    pub(super) fn only_topics(&self, matches: &dyn Fn(&Target) -> bool) -> Self {
+        let mut plan = Self { partitions: Vec::new(), ..self.clone() };
+        for targets in self.partitions.chunk_by(|left, right| left.topic == right.topic) {
+            if targets.last().is_some_and(matches) {
+                plan.partitions.extend_from_slice(targets);
+            }
+        }
+        plan
+    }
+
     /// Identifies the plan in a journal.
     pub(super) fn digest(&self) -> String {
         let configs =
@@ -242,6 +264,7 @@ impl SavedPlan {
                 "partitionBytes",
                 "allowProtectedGrowth",
                 "maxDiskPercent",
+                "desiredState",
             ],
         )?;
         let plan = if is_empty { Plan::default() } else { plan_from(field, &mut Vec::new())? };
@@ -265,6 +288,7 @@ impl SavedPlan {
             saved = saved.checked()?;
         }
         saved.allow_protected_growth = root.flag_or("allowProtectedGrowth", false)?;
+        saved.desired_state = root.flag_or("desiredState", false)?;
         saved.max_disk_percent = root.optional_number("maxDiskPercent", 100, ErrorCode::InvalidRequest)?;
         if let Some(sizes) = root.get("partitionBytes")? {
             for (topic, field) in sizes.entries("sizes by topic", MAX_TOPICS)? {

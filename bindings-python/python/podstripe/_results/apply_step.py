@@ -62,6 +62,9 @@ class ApplyStep(Answer):
     change."""
     skips_validation: bool | None = None
     """Whether the driver must not send `creations` for validation, because this controller may carry them out."""
+    is_creation: bool | None = None
+    """Whether the run follows the request's `created`, and needs neither a journal nor the lease. The first of
+    `creations` is then sent before the others, so only a dry run needs to validate it."""
 
 
 @with_added_fields

@@ -54,6 +54,7 @@ NoteCode = Literal[
     "CONFIGS_UNKNOWN",
     "TOPICS_FILTERED",
     "CHANGE_REJECTED",
+    "DEFAULT_USED",
 ]
 """A stable code to match on. See docs/codes.md."""
 

@@ -25,7 +25,9 @@ _OF_CLIENT = (
     *(f"_manager.{name}" for name in ("broker_version", "call_soon", "config", "connection_delay", "get_connection")),
     *(f"_manager.{name}" for name in ("least_loaded_node", "run", "send", "wait_for")),
 )
-_OF_CONNECTION = ("broker_version_data", "closed", "init_future", "paused", "sasl_enabled", "send_request")
+_OF_CONNECTION = (
+    *("_throttle_time", "broker_version_data", "closed", "init_future", "paused", "sasl_enabled", "send_request"),
+)
 _POLL_SECONDS = 0.01
 
 
@@ -69,6 +71,12 @@ def require() -> None:
 
 def _is_throttled(connection: Any) -> bool:
     return "throttle" in connection.paused and not connection.closed
+
+
+def throttled_seconds(admin: Any) -> float:
+    """Returns how much longer a quota forbids the use of one of the client's connections."""
+    ends = [it._throttle_time for it in list(admin._manager._conns.values()) if _is_throttled(it)]
+    return float(max(0, max(ends, default=0) - time.monotonic()))
 
 
 def prepare(admin: Any) -> None:

@@ -20,7 +20,7 @@ from kafka.protocol.admin import (
 from kafka.protocol.api_message import ApiMessage
 from kafka.protocol.metadata import MetadataRequest
 
-from ._internals import send, send_to_each
+from ._internals import addresses_of, send, send_to_each
 
 
 class ConsumerGroupDescribeRequest(ApiMessage, load_json=f"{__package__}.schemas"):  # type: ignore[misc, call-arg]
@@ -94,6 +94,14 @@ def replicas_on(admin: Any, broker: int, topics: Iterable[str]) -> dict[tuple[st
         for topic in response.topics
         for row in topic.partitions
     }
+
+
+def partition_counts(admin: Any, topic: str) -> list[int]:
+    """Returns how many partitions of a topic each broker that responds knows."""
+    wanted = [MetadataRequest.MetadataRequestTopic(name=topic)]
+    requests = {id: MetadataRequest(topics=wanted, allow_auto_topic_creation=False) for id in addresses_of(admin)}
+    responses = send_to_each(admin, requests, (KafkaError, OSError)).values()
+    return [sum(len(it.partitions) for it in each.topics) for each in responses if not isinstance(each, Exception)]
 
 
 def describe_quorum(admin: Any) -> dict[str, Any]:

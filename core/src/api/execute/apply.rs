@@ -1,6 +1,6 @@
 //! Reads the request of `applyStep`.
 
-use alloc::vec::Vec;
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::inputs::{OBSERVATION, OVERRIDE, RUN, cluster_from, now_from, saved_plan_from};
 use crate::{
@@ -12,7 +12,7 @@ use crate::{
     error::{Error, ErrorCode},
     execute::{ActionFailure, ApplyJournal, ApplyRequest},
     limits::{MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
-    value::{Object, Value},
+    value::{Field, Object, Value},
 };
 
 const FIELDS: &[Declared] = fields! {
@@ -40,9 +40,15 @@ const FIELDS: &[Declared] = fields! {
     unthrottled: "flag",
 };
 
+const CREATED: &[Declared] = fields! {
+    /// The partition count that Kafka has confirmed for each topic. With it, a plan that only creates partitions runs
+    /// without a journal: every call has the plan and all final `failures`, and the snapshot may stay the same.
+    created: "counts",
+};
+
 pub(crate) const SIGNATURE: Signature = Signature {
     what: "an applyStep request",
-    groups: &[OBSERVATION, RUN, FIELDS, parts::RULES, parts::RACK_AWARE, OVERRIDE],
+    groups: &[OBSERVATION, RUN, FIELDS, parts::RULES, parts::RACK_AWARE, OVERRIDE, CREATED],
     required: &["cluster", "now"],
 };
 
@@ -79,9 +85,18 @@ impl ApplyRequest {
                 clear_throttles: object.flag_or("clearThrottles", false)?,
                 unthrottled: object.flag_or("unthrottled", false)?,
                 ignore_cluster_rule: object.flag_or("ignoreClusterRule", false)?,
+                created: object.get("created")?.as_ref().map(counts_from).transpose()?,
             })
         })
     }
+}
+
+fn counts_from(field: &Field<'_>) -> Result<BTreeMap<String, i32>, Error> {
+    let mut counts = BTreeMap::new();
+    for (topic, count) in field.entries("partition counts by topic", MAX_TOPICS)? {
+        counts.insert(topic.into(), count.id()?);
+    }
+    Ok(counts)
 }
 
 fn failures_from(object: &Object<'_>) -> Result<Vec<ActionFailure>, Error> {

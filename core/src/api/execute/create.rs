@@ -9,7 +9,7 @@ use alloc::{
 use serde::Serialize;
 
 use crate::{
-    analysis::{Counts, Creation, Finding, FindingCode, Proposal, Severity, Topics, split},
+    analysis::{Counts, Creation, Finding, FindingCode, Proposal, Severity},
     api::{
         model::cluster::ClusterModel,
         placement::export::planned,
@@ -19,7 +19,7 @@ use crate::{
         },
     },
     error::{Error, listed},
-    execute::{ActionKind, ClusterAction, MAX_NEW_PARTITIONS, StepStatus},
+    execute::{ClusterAction, Remaining, StepStatus, requests_for},
     formats::{is_placement, placement_details_from},
     sorting::CollectByInsertion as _,
     state::{Published, sort_rows},
@@ -91,8 +91,8 @@ impl ClusterModel<'_> {
             (planned(placement)?, placement_details_from(&Top::new("placement", placement).field())?);
         let mut rows = plan.rows();
         sort_rows(&mut rows);
-        let (creations, _) = split(&rows, &Topics::named_in(&rows, self.topics()), &details, true);
-        let new: Vec<_> = creations.iter().flat_map(|creation| creation.rows).copied().collect();
+        let remaining = self.cluster.judged(|judge| Remaining::of(&rows, &details, self.topics(), judge))?;
+        let new: Vec<_> = remaining.creations.iter().flat_map(|creation| creation.rows).copied().collect();
         let mut checked = self.review(Proposal::new(&new, &details), None)?.findings;
         let severity = if ignores_rule { Severity::Warning } else { Severity::Error };
         let mut findings = Vec::from_iter(self.rule_finding(placement, &checked, severity));
@@ -105,6 +105,7 @@ impl ClusterModel<'_> {
             }
         }
         findings.append(&mut checked);
+        findings.extend(remaining.finding());
         Counts::ordered(&mut findings);
         // The error of one topic does not stop the others.
         if let Some(at) = findings.iter().position(|it| it.severity == Severity::Error && it.topic.is_none())
@@ -112,7 +113,7 @@ impl ClusterModel<'_> {
             findings.swap(0, at);
             return Ok(CreateStep { status: StepStatus::Rejected, findings, topics: Vec::new() });
         }
-        let topics = topic_steps(placement, &creations, &findings);
+        let topics = topic_steps(placement, &remaining.creations, &findings);
         let has_actions = topics.iter().any(|topic| !topic.actions.is_empty());
         Ok(CreateStep {
             status: if has_actions { StepStatus::Confirm } else { StepStatus::Done },
@@ -172,27 +173,11 @@ fn topic_steps(placement: &Value, creations: &[Creation<'_>], findings: &[Findin
         let name = topic.text_at("name")?;
         let failure = topic.at("error").and_then(|error| error.text_at("message"));
         let error = failure.or(errors.get(name).copied()).map(String::from);
-        let actions = creations.get(name).filter(|_| error.is_none()).map(|it| actions_of(it));
+        let actions = creations.get(name).filter(|_| error.is_none()).map(|it| requests_for(it));
         let step = TopicStep { name: name.into(), actions: actions.unwrap_or_default(), error };
         seen.insert(step.name.clone()).then_some(step)
     };
     items(placement, "topics").iter().chain(items(placement, "existing")).filter_map(step).collect()
-}
-
-fn actions_of(creation: &Creation<'_>) -> Vec<ClusterAction> {
-    let mut actions = Vec::new();
-    for rows in creation.rows.chunks(MAX_NEW_PARTITIONS) {
-        let Some(first) = rows.first() else { continue };
-        let is_new = first.partition == 0;
-        let kind = if is_new { ActionKind::CreateTopic } else { ActionKind::AddPartitions };
-        let mut action = ClusterAction::on(kind, first.topic, first.partition);
-        action.assignment = rows.iter().map(|row| row.replicas.into()).collect();
-        if is_new {
-            action.configs = creation.details.configs.iter().cloned().collect();
-        }
-        actions.push(action);
-    }
-    actions
 }
 
 fn items<'v>(result: &'v Value, list: &str) -> &'v [Value] {

@@ -4,14 +4,14 @@ use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 
 use super::{
     adopt::adopt,
-    create::{first_creations, rejected_creations, summary_of_creations},
+    create::{Tense, rejected_creations, summary_of_creations},
     directories::check_directories,
     drained::drain_records,
     journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun, version_for},
     leftovers::leftovers,
     outcome::progress,
     pace::Pace,
-    request::ApplyRequest,
+    request::{ActionFailure, ApplyRequest},
     result::ApplyStep,
     survey::{survey, topic_of},
     throttles::unreadable,
@@ -24,10 +24,12 @@ use crate::{
     },
     error::{Error, count_of, named},
     execute::{
-        SavedPlan, StepStatus,
+        ClusterAction, SavedPlan, StepStatus,
+        creation::{Remaining, requests_for},
         observed::{Observed, partition},
         saved_plan::Target,
     },
+    planning::ruled_cluster::RuledCluster,
     state::{Fact, Plan, Row, missing},
     value::ToJson,
 };
@@ -36,29 +38,60 @@ const MOVES_PER_BROKER: u32 = 5;
 const DISK_PERCENT: u32 = 90;
 const CLEAR: &str = "remove the throttles that no reassignment uses";
 
-/// Starts a run. `earlier` is the closed run that had the same journal, if any.
+/// The first step of a run.
+pub(super) struct Begun {
+    pub(super) step: ApplyStep,
+    /// With the status `confirm`, all requests that create partitions.
+    pub(super) requests: Vec<ClusterAction>,
+}
+
+/// Starts a run. `earlier` is the closed run that had the same journal, if any. `failures` are the rejected creations.
 pub(super) fn begin(
     request: &ApplyRequest,
     observed: &Observed<'_>,
     plan: &SavedPlan,
     earlier: Option<&Run>,
-) -> Result<ApplyStep, Error> {
-    if let Some(finding) = observed.other_cluster("plan", plan.cluster_id.as_deref()) {
-        return Ok(ApplyStep::rejected([finding].into(), None));
-    }
-    if let Some(unknown) = observed.lacks(&[Fact::Reassignments]) {
+    failures: &[ActionFailure],
+) -> Result<Begun, Error> {
+    let unknown = observed.lacks(&[Fact::Reassignments]).map(|unknown| {
         let message = format_args!("{unknown}; grant the Describe permission on the cluster");
-        return Ok(ApplyStep::rejected(
-            [Finding::new(FindingCode::PartialView, Severity::Error, message)].into(),
-            None,
-        ));
+        Finding::new(FindingCode::PartialView, Severity::Error, message)
+    });
+    if let Some(finding) = observed.other_cluster("plan", plan.cluster_id.as_deref()).or(unknown) {
+        return Ok(Begun { step: ApplyStep::rejected([finding].into(), None), requests: Vec::new() });
     }
+    let (ruled, details) = (observed.labelled(request.rules.as_ref())?, plan.details());
+    let rows: Vec<Row<'_>> = plan.partitions.iter().filter(|it| it.is_new()).map(Target::row).collect();
+    let remaining = if rows.is_empty() {
+        Remaining::default()
+    } else {
+        ruled.judged(|judge| Remaining::of(&rows, &details, Some(observed.state), judge))?
+    };
+    let mut step = validate(request, observed, &ruled, plan, &remaining, earlier, failures)?;
+    let mut requests = Vec::new();
+    for creation in remaining.creations.iter().filter(|_| step.status == StepStatus::Confirm) {
+        let mut own = requests_for(creation);
+        step.creations.extend(own.first().cloned());
+        requests.append(&mut own);
+    }
+    Ok(Begun { step, requests })
+}
+
+/// Returns the first step. The settled topics of `remaining` are left out of the plan.
+fn validate(
+    request: &ApplyRequest,
+    observed: &Observed<'_>,
+    ruled: &RuledCluster,
+    plan: &SavedPlan,
+    remaining: &Remaining<'_>,
+    earlier: Option<&Run>,
+    failures: &[ActionFailure],
+) -> Result<ApplyStep, Error> {
     let digest = plan.digest();
-    let ruled = observed.labelled(request.rules.as_ref())?;
-    let mut findings = Vec::from_iter(observed.overruled(&ruled, request.ignore_cluster_rule));
+    let mut findings = Vec::from_iter(observed.overruled(ruled, request.ignore_cluster_rule));
     let same_plan =
         earlier.filter(|run| run.plan == digest && run.cluster_id == observed.snapshot.cluster_id);
-    let (targets, open) = resolve(plan, observed, same_plan, &mut findings);
+    let (targets, open) = resolve(plan, observed, same_plan, &remaining.settled, &mut findings);
     findings.extend(check_directories(plan, observed)?);
     if findings.iter().any(|finding| finding.severity == Severity::Error) {
         return Ok(ApplyStep::rejected(findings, None));
@@ -69,8 +102,9 @@ pub(super) fn begin(
     progress.bytes = progress.bytes_left;
     run.bytes = progress.bytes.and_then(|bytes| bytes.get().try_into().ok());
     if open.is_empty() {
-        return Ok(ApplyStep { progress, ..without_moves(request, observed, run) });
+        return Ok(ApplyStep { progress, ..without_moves(request, observed, run, remaining.finding()) });
     }
+    findings.extend(remaining.finding());
     let (new, moved): (Vec<&Target>, Vec<&Target>) =
         open.iter().filter_map(|at| targets.get(*at)).partition(|target| target.is_new());
     let rows: Vec<Row<'_>> = moved.iter().map(|target| target.row()).collect();
@@ -88,7 +122,7 @@ pub(super) fn begin(
                 "the size of a partition is unknown, so its move would wait; check that its brokers respond";
             review.findings.push(Finding::new(FindingCode::PartialView, Severity::Warning, message));
         }
-        review.findings.extend(rejected_creations(request).filter(|_| !new.is_empty()));
+        review.findings.extend(rejected_creations(failures).filter(|_| !new.is_empty()));
         let skips_validation = !new.is_empty() && known.ignores_validate_only();
         review.not_checked.retain(|check| *check != NotChecked::POLICIES);
         review.not_checked.extend(skips_validation.then_some(NotChecked::VALIDATION));
@@ -124,7 +158,6 @@ pub(super) fn begin(
         plan: (!rows.is_empty()).then(|| Plan::of(&rows)),
         rollback: (!rows.is_empty()).then(|| reversed(&targets, run.cluster_id.clone()).to_json()),
         records: ruled.judged(|judge| drain_records(observed, &moved, judge))?,
-        creations: first_creations(&mut survey(&mut run.topics.clone(), observed)),
         journal: Some(ApplyJournal(run)),
         ..step
     })
@@ -170,8 +203,14 @@ pub(super) fn new_run(
 }
 
 /// Returns the first step of a run that has no partition to change.
-fn without_moves(request: &ApplyRequest, observed: &Observed<'_>, run: Run) -> ApplyStep {
-    let leftovers = leftovers(observed);
+fn without_moves(
+    request: &ApplyRequest,
+    observed: &Observed<'_>,
+    run: Run,
+    settled: Option<Finding>,
+) -> ApplyStep {
+    let is_creation = !request.clear_throttles && request.plan.as_ref().is_some_and(SavedPlan::only_creates);
+    let leftovers = if is_creation { Vec::from_iter(settled) } else { leftovers(observed) };
     let step = if request.clear_throttles && !leftovers.is_empty() {
         ApplyStep::new(StepStatus::Confirm, CLEAR).with_findings(leftovers, None)
     } else if !run.rates.is_empty() {
@@ -179,7 +218,8 @@ fn without_moves(request: &ApplyRequest, observed: &Observed<'_>, run: Run) -> A
     } else if request.plan.is_none() {
         return ApplyStep::new(StepStatus::Done, "no unused throttle was found");
     } else {
-        return ApplyStep::new(StepStatus::Done, "the cluster already matches the plan")
+        let prefix = if is_creation { "nothing to create: " } else { "" };
+        return ApplyStep::new(StepStatus::Done, format!("{prefix}the cluster already matches the plan"))
             .with_findings(leftovers, None);
     };
     ApplyStep { journal: Some(ApplyJournal(run)), ..step }
@@ -191,6 +231,7 @@ fn resolve(
     plan: &SavedPlan,
     observed: &Observed<'_>,
     earlier: Option<&Run>,
+    settled: &[&str],
     findings: &mut Vec<Finding>,
 ) -> (Vec<Target>, Vec<usize>) {
     let known = earlier.iter().flat_map(|run| &run.topics);
@@ -201,6 +242,9 @@ fn resolve(
         .collect();
     let (mut targets, mut open) = (Vec::<Target>::new(), Vec::new());
     for given in &plan.partitions {
+        if settled.binary_search(&given.topic.as_str()).is_ok() {
+            continue;
+        }
         let mut target = given.clone();
         if let (None, Some((topic, entry))) = (&given.from, known.get(&(&given.topic, given.partition))) {
             (target.from, target.topic_id) = (Some(entry.from.clone()), topic.id.clone());
@@ -342,7 +386,7 @@ fn summary(moved: &[&Target], new: &[&Target], adopted: usize, clears_throttles:
             if adopted > 0 { format!(", including {adopted} already in progress") } else { String::new() };
         parts.push(format!("reassign {}{running}", count_of("partition", moved.len())));
     }
-    parts.extend(summary_of_creations(new));
+    parts.extend(summary_of_creations(new, Tense::Future));
     parts.extend(clears_throttles.then(|| CLEAR.into()));
     parts.join("; ")
 }

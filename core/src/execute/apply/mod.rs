@@ -12,6 +12,7 @@ mod backlog;
 mod begin;
 mod cancel;
 mod create;
+mod creating;
 mod directories;
 mod drained;
 mod elect;

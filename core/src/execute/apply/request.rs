@@ -1,6 +1,6 @@
 //! The input of one step of applying a plan.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::journal::ApplyJournal;
 use crate::{cluster::BrokerId, execute::SavedPlan, planning::ruled_cluster::RuledCluster, state::Snapshot};
@@ -47,6 +47,9 @@ pub struct ApplyRequest {
     pub unthrottled: bool,
     /// Whether to go on although the cluster's published rule is unknown, or differs from `rules`.
     pub ignore_cluster_rule: bool,
+    /// The partition count that Kafka has confirmed for each topic. With it, a plan that only creates partitions runs
+    /// without a journal: every call has the plan and all final `failures`, and the snapshot may stay the same.
+    pub created: Option<BTreeMap<String, i32>>,
 }
 
 impl ApplyRequest {
@@ -72,6 +75,7 @@ impl ApplyRequest {
             clear_throttles: false,
             unthrottled: false,
             ignore_cluster_rule: false,
+            created: None,
         }
     }
 }

@@ -57,6 +57,10 @@ pub struct ApplyStep {
     /// Whether the driver must not send `creations` for validation, because this controller may carry them out.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub skips_validation: bool,
+    /// Whether the run follows the request's `created`, and needs neither a journal nor the lease. The first of
+    /// `creations` is then sent before the others, so only a dry run needs to validate it.
+    #[serde(skip_serializing_if = "core::ops::Not::not")]
+    pub is_creation: bool,
 }
 
 /// The progress of a run.

@@ -7,6 +7,7 @@ use super::{
     backlog::{Copies, others_progress, watch},
     begin::{begin, new_run},
     cancel::cancellations,
+    creating::creation_step,
     elect::elections,
     focus::{carry_bytes, has_skipped, keep_skipped, next_topics},
     journal::{AGREEING, ApplyJournal, Mark, Phase, Run, TopicRun, version_for},
@@ -61,12 +62,18 @@ pub fn apply_step(request: &ApplyRequest) -> Result<ApplyStep, Error> {
     {
         return Ok(ApplyStep::rejected([finding].into(), None));
     }
+    let start = |plan: &SavedPlan, earlier: Option<&Run>| {
+        let is_creation =
+            plan.only_creates() && !request.clear_throttles && earlier.is_none_or(|run| run.rates.is_empty());
+        match request.created.as_ref().filter(|_| is_creation) {
+            Some(created) => creation_step(request, &observed, plan, created),
+            None => Ok(begin(request, &observed, plan, earlier, &request.failures)?.step),
+        }
+    };
     match (unfinished, &request.plan) {
         (None, _) if request.cancel => Ok(cancel_without_journal(request, &observed)),
         (Some(run), _) if request.cancel => Ok(advance(request, &observed, run.clone())),
-        (Some(run), Some(plan)) if run.only_creates() && run.plan != plan.digest() => {
-            begin(request, &observed, plan, None)
-        }
+        (Some(run), Some(plan)) if run.only_creates() && run.plan != plan.digest() => start(plan, None),
         (Some(run), Some(plan)) if run.phase != Phase::Closed && run.plan != plan.digest() => {
             let message =
                 "the journal holds an unfinished run of another plan; resume it with that plan, or cancel it";
@@ -85,10 +92,8 @@ pub fn apply_step(request: &ApplyRequest) -> Result<ApplyStep, Error> {
             }
             Ok(advance(request, &observed, run.clone()))
         }
-        (_, Some(plan)) => begin(request, &observed, plan, earlier),
-        (_, None) if request.clear_throttles => {
-            begin(request, &observed, &SavedPlan::of(None, Vec::new()), earlier)
-        }
+        (_, Some(plan)) => start(plan, earlier),
+        (_, None) if request.clear_throttles => start(&SavedPlan::of(None, Vec::new()), earlier),
         (_, None) => {
             let message = "plan: missing; expected a plan, or the journal of an unfinished run";
             Err(Error::new(ErrorCode::InvalidRequest, message).with_field("plan"))
@@ -326,7 +331,7 @@ fn decline(run: &Run, observed: &Observed<'_>) -> Option<String> {
         // An empty broker can stop without harm, but only a snapshot of all topics shows that it is empty.
         down = with_replicas(observed.state, down.iter()).into_iter().collect();
     }
-    run.baseline.decline_with(&down, observed)
+    run.baseline.decline_with(&down, observed.state, observed)
 }
 
 /// Starts pending moves. While the cluster is less healthy than when the run began, it starts only those that repair it.

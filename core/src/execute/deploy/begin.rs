@@ -5,6 +5,7 @@ use xxhash_rust::xxh3::xxh3_64;
 
 use super::{
     evidence::{coordinators_outside, is_unprobed, probing},
+    inventory::Inventory,
     journal::{DeployJournal, Deployment, Member, MemberState, Stage, VERSION},
     request::DeployRequest,
     result::DeployStep,
@@ -27,7 +28,7 @@ pub(super) fn digest(build: &str) -> String {
 pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<DeployStep, Error> {
     let ruled = observed.labelled(request.rules.as_ref())?;
     ruled.judged(|judge| {
-        let mut rollout = order(request, observed, judge, Some(request.pod_order.clone()))?;
+        let mut rollout = order(request, observed.state, judge, Some(request.pod_order.clone()))?;
         let mut brokers = members(request, judge, &rollout);
         // The brokers of a failed deployment keep its build, so an undo has to include them.
         let earlier = request.journal.as_ref().map(|journal| &journal.0);
@@ -86,6 +87,7 @@ pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<
             reordered: earlier.map(|it| it.reordered.clone()).unwrap_or_default(),
             experiment: None,
             releasing: None,
+            inventory: Inventory::of(observed.state),
         };
         let count = count_of("broker", deployment.ids(|member| member.state == MemberState::Pending).len());
         let canaries = deployment.ids(|member| member.canary);

@@ -11,7 +11,7 @@ use super::{
 };
 use crate::{
     cluster::{Broker, BrokerId, Cluster},
-    error::{Error, named},
+    error::{Error, listed, named},
     execute::{ActionKind, StepStatus},
     planning::ruled_cluster::RuledCluster,
 };
@@ -54,7 +54,8 @@ impl Turn<'_, '_> {
         if self.deployment.must_soak()
             && self.comparison_hold().or_else(|| self.missing_comparison()).is_none()
         {
-            self.deployment.baseline = observed.health();
+            self.deployment.baseline =
+                observed.health_of(&self.deployment.inventory.original(observed.state));
             return Ok(Outcome::Enter(Stage::Soak));
         }
         let is_patient = !is_undoing || self.elapsed() < UNDO_PATIENCE_SECONDS.min(request.deadline());
@@ -80,8 +81,9 @@ impl Turn<'_, '_> {
         let pod_of = |id| self.deployment.brokers.iter().find(|member| member.id == id)?.pod.clone();
         let brokers =
             observed.brokers.iter().map(|broker| Broker { pod: pod_of(broker.id), ..broker.clone() });
+        let state = self.deployment.inventory.protected(observed.state);
         let rollout = RuledCluster::new(Cluster::new(brokers.collect())?)
-            .judged(|judge| order(request, observed, judge, None))?;
+            .judged(|judge| order(request, &state, judge, None))?;
         let in_wave =
             |ids: &[BrokerId]| ids.iter().copied().filter(|id| wave.contains(id)).collect::<Vec<_>>();
         if let Some(ids) = rollout.steps.iter().map(|step| in_wave(&step.brokers)).find(|ids| !ids.is_empty())
@@ -109,8 +111,14 @@ impl Turn<'_, '_> {
     pub(super) fn start(&mut self, ids: &[BrokerId]) -> Outcome {
         let (observed, deployment) = (self.observed, &mut *self.deployment);
         choose_witnesses(deployment, observed, |member| ids.contains(&member.id));
-        deployment.baseline = observed.health();
-        let outcome = start(deployment, ids, self.request.now, |member| !observed.is_live(member.id));
+        deployment.baseline = observed.health_of(&deployment.inventory.original(observed.state));
+        let mut outcome = start(deployment, ids, self.request.now, |member| !observed.is_live(member.id));
+        let exposed = deployment.inventory.exposed_by(ids, observed.state);
+        if let (Outcome::Report(step), false) = (&mut outcome, exposed.is_empty()) {
+            let (doing, topics) = (&step.message, listed(exposed));
+            step.message =
+                format!("{doing}; these new topics have too few replicas to stay available: {topics}");
+        }
         record_epochs(deployment, self.request, observed);
         outcome
     }

@@ -5,6 +5,7 @@ use core::ops::Not;
 use serde::{Deserialize, Serialize};
 
 use super::handed_back::{Experiment, Reordered};
+use super::inventory::Inventory;
 use crate::{
     cluster::BrokerId,
     execute::{
@@ -79,6 +80,9 @@ pub(super) struct Deployment {
     /// Since when a cancellation without an undo is restoring the replica order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) releasing: Option<u64>,
+    /// The topics that it began with.
+    #[serde(default, skip_serializing_if = "Inventory::is_empty")]
+    pub(super) inventory: Inventory,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

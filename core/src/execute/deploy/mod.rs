@@ -23,6 +23,7 @@ mod experiment;
 mod gate;
 mod hand_back;
 mod handed_back;
+mod inventory;
 pub(super) mod journal;
 mod leadership;
 mod release;

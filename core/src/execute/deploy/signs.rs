@@ -11,7 +11,7 @@ use crate::{
     cluster::BrokerId,
     error::{Error, count_of, named},
     execute::observed::{Observed, partition},
-    state::{Fact, Leader, PartitionState, Quorum},
+    state::{ClusterState, Fact, Leader, PartitionState, Quorum},
 };
 
 /// How long a broker may be in the cluster without answering. A load balancer can take a while to notice it.
@@ -32,7 +32,7 @@ pub(super) fn doubt_about_replicas(request: &DeployRequest, observed: &Observed<
 /// Returns the restart order for the current state. The exposure is checked only with the order of the `pods`.
 pub(super) fn order(
     request: &DeployRequest,
-    observed: &Observed<'_>,
+    state: &ClusterState,
     judge: &Judge<'_>,
     pods: Option<Vec<String>>,
 ) -> Result<Rollout, Error> {
@@ -51,7 +51,7 @@ pub(super) fn order(
         is_partial: false,
         max_exposure_percent,
     };
-    rollout(observed.state, judge, &options, safeguards)
+    rollout(state, judge, &options, safeguards)
 }
 
 /// Gives each matching broker a partition that it leads as the preferred leader, in its original order, if there is one.

@@ -88,9 +88,9 @@ impl Turn<'_, '_> {
     fn trouble(&self) -> Option<String> {
         let baseline = &self.deployment.baseline;
         let canaries = self.deployment.ids(|member| member.state == MemberState::Finished);
-        self.dropouts()
-            .or_else(|| not_in_sync(&canaries, self.observed, baseline.offline))
-            .or_else(|| baseline.decline(self.observed))
+        self.dropouts().or_else(|| not_in_sync(&canaries, self.observed, baseline.offline)).or_else(|| {
+            baseline.decline(&self.deployment.inventory.original(self.observed.state), self.observed)
+        })
     }
 
     fn failed_check(&self) -> Option<String> {

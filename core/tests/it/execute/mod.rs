@@ -5,6 +5,7 @@ mod apply;
 mod blocked_writes;
 mod brokers;
 mod compared;
+mod created_meanwhile;
 mod deploy;
 mod deployer;
 mod driver;

@@ -13,6 +13,7 @@ from typing import TYPE_CHECKING, Any
 from ... import PlacementError
 from ..._calls import apply_step
 from .cluster import Cluster
+from .creation import Creation
 from .error import ExecutionError
 from .journal import Journal, opened, write_durably
 from .lease import Lease, is_overruled
@@ -22,8 +23,6 @@ if TYPE_CHECKING:
     from ...typing import PlanLike
 
 ACTIVE = ("confirm", "running", "waiting")
-LAG_SECONDS = 15
-"""How long a rejected plan is validated again while the brokers disagree about its partitions."""
 
 
 def rollback_path(journal: Path) -> Path:
@@ -44,6 +43,7 @@ def apply(
     warn: Callable[[str], None] = warnings.warn,
     take_over: bool = False,
     gives_way: bool = False,
+    snapshot: str | None = None,
     **options: Any,
 ) -> ApplyStep:
     """Executes a plan, or creates the partitions of a placement, through a kafka-python `KafkaAdminClient`.
@@ -56,9 +56,12 @@ def apply(
     change, the rollback is written next to it: `plan.rollback.json` for `plan.journal`.
 
     `confirm` receives the validated plan of a new run and may decline it; `progress` receives every later step. With
-    `dry_run`, the first step is returned and nothing is written or changed. Kafka validates every creation first.
+    `dry_run`, the first step is returned and nothing is written or changed.
     `topic_configs` apply to created topics that do not set them.
-    `warn` receives a message for each input that is not used, and while the run waits for the lease.
+    `warn` receives a message for each input that is not used, and while the run waits for the lease or for a quota.
+
+    A plan that only creates partitions writes no journal and takes no lease, and is resumed by applying it again. It
+    starts from `snapshot`, if you have just read the brokers, topics, log directories and the published rule.
 
     On a cluster with a published rule, the run follows that rule and holds the cluster's lease. `LeaseError` names the
     run that has it, unless `take_over` is set. With `gives_way`, the run is cancelled when one without that option
@@ -77,13 +80,29 @@ def apply(
         cluster.reads_rule = gives_way or not is_cancelling
 
         def decide(only: Collection[str] = (), **given: Any) -> ApplyStep:
-            snapshot = cluster.observe(sizes=True, only=only)
-            return apply_step(snapshot, int(time.time()), journal=stored.text, **options, **given)
+            now = cluster.observe(sizes=True, only=only)
+            return apply_step(now, int(time.time()), journal=stored.text, **options, **given)
 
         def begin() -> ApplyStep:
-            return _begin_cancelling(decide, plan, stored, warn) if is_cancelling else _validate(decide, plan, cluster)
+            if is_cancelling:
+                return _begin_cancelling(decide, plan, stored, warn)
+            return cluster.undisputed(lambda: decide(plan=plan, first=True))
 
-        step = begin()
+        if plan is None or is_cancelling:
+            step = begin()
+        else:
+            request = {**options, "plan": plan, "journal": stored.text}
+            now = snapshot or cluster.observe(sizes=True)
+            step = apply_step(now, int(time.time()), first=True, created={}, **request)
+            if step.is_creation:
+                creation = Creation(cluster, now, request, warn)
+                _check_topic_configs(step, cluster, warn)
+                step = creation.check(step, dry_run=dry_run)
+                if dry_run or step.status != "confirm":
+                    return step
+                return creation.run(lambda: confirm is None or confirm(step), progress) or step
+            # Throttles are restored from what the driver's own snapshots show.
+            step = begin() if snapshot else cluster.undisputed(lambda: decide(plan=plan, first=True), step)
         if not dry_run and not cluster.reads_rule:
             lease.offer(cluster)
         elif not dry_run and _needs_lease(step) and lease.take(cluster):
@@ -139,17 +158,6 @@ def _task(step: ApplyStep) -> str:
 def _needs_lease(step: ApplyStep) -> bool:
     """Returns whether a first step depends on other runs. One of them may be why a plan is rejected."""
     return step.status in ACTIVE or (step.status == "rejected" and not is_overruled(step.findings))
-
-
-def _validate(decide: Callable[..., ApplyStep], plan: PlanLike | None, cluster: Cluster) -> ApplyStep:
-    """Returns the first step. A broker that lags can make a valid plan look stale."""
-    deadline = time.monotonic() + LAG_SECONDS
-    while True:
-        step = decide(plan=plan, first=True)
-        topics = {row.topic for row in step.findings if row.topic is not None and row.severity == "error"}
-        if step.status != "rejected" or time.monotonic() >= deadline or not cluster.is_disputed(topics):
-            return step
-        cluster.pause()
 
 
 def _begin_cancelling(

@@ -23,11 +23,13 @@ from .error import ExecutionError
 from .observer import Observer
 
 if TYPE_CHECKING:
-    from ... import ClusterAction
+    from ... import ApplyStep, ClusterAction
 
 Result = TypeVar("Result")
 
 PAUSE_SECONDS = 1.0
+LAG_SECONDS = 15
+"""How long a broker may take to show what the controller has done."""
 REQUEST_RECORDS = 10_000
 """The most topics, configs and partitions that the controller accepts in one request."""
 
@@ -53,8 +55,8 @@ class Cluster:
         self.observer: Observer | None = None
         """The observer of the latest snapshot."""
         self.topic_configs = topic_configs or {}
-        self.wanted_configs: Collection[str] = TOPIC_CONFIGS
-        """The topic configs that snapshots have."""
+        self.wanted_configs: Collection[str] | None = TOPIC_CONFIGS
+        """The topic configs that snapshots have, or `None` for all."""
         self.reads_rule = True
         """Whether snapshots have the published rule. A repair must not wait for it."""
         self.rule_facts: dict[str, Any] = {}
@@ -103,33 +105,53 @@ class Cluster:
         """Makes the next snapshot read the rule topic again."""
         self._knows_rule = False
 
-    def is_disputed(self, topics: Collection[str]) -> bool:
-        """Returns whether the brokers disagree with the latest snapshot about the replicas of these topics."""
+    def undisputed(self, decide: Callable[[], ApplyStep], step: ApplyStep | None = None) -> ApplyStep:
+        """Decides a rejected first step again while the brokers disagree. One that lags makes a plan look stale."""
+        deadline = time.monotonic() + LAG_SECONDS
+        step = step or decide()
+        while True:
+            topics = {row.topic for row in step.findings if row.topic is not None and row.severity == "error"}
+            if step.status != "rejected" or time.monotonic() >= deadline or not self._is_disputed(topics):
+                return step
+            self.pause()
+            step = decide()
+
+    def _is_disputed(self, topics: Collection[str]) -> bool:
         observer = self.observer
         return bool(topics) and observer is not None and self.ask(lambda _: observer.is_disputed(topics))
+
+    def create(
+        self, creations: Sequence[ClusterAction], validate_only: bool, warn: Callable[[str], None] | None = None
+    ) -> tuple[list[ClusterAction], dict[str, Exception]]:
+        """Sends as many creations as fit one request. Returns those, and Kafka's errors by topic.
+
+        A missing permission is an error, or with `warn` a warning.
+        """
+        batch = next(_requests(creations, len(self.topic_configs)))
+        send = partial(actions.create_topics, configs=self.topic_configs)
+        sender = partial(
+            send if batch[0].kind == "createTopic" else actions.add_partitions, validate_only=validate_only
+        )
+        rejected = self.ask(partial(_listed, sender, batch), _permission(batch[0]))
+        if denied := [action for action, error in rejected if isinstance(error, AuthorizationError)]:
+            if warn is None:
+                raise _denied(_permission(denied[0]))
+            warn(f"Kafka did not check {len(denied)} of the topics: this user needs {_permission(denied[0])}")
+        return batch, {it.topic or "": error for it, error in rejected if not isinstance(error, AuthorizationError)}
 
     def validate_creations(
         self, creations: Sequence[ClusterAction], warn: Callable[[str], None] | None = None
     ) -> list[dict[str, Any]]:
-        """Has Kafka check creations without making them, and returns those that it rejects.
+        """Has Kafka check the creations of a plan that also moves replicas, and returns those that it rejects."""
+        batches = _requests(creations, len(self.topic_configs))
+        errors = (error for batch in batches for error in self.create(batch, True, warn)[1].items())
+        return [{"topic": topic, "error": described(error)} for topic, error in errors if not is_transient(error)]
 
-        A missing permission is an error, or with `warn` a warning.
-        """
-        rejected: list[tuple[ClusterAction, Exception]] = []
-        for batch in _requests(creations, len(self.topic_configs)):
-            send = partial(actions.create_topics, configs=self.topic_configs)
-            validate = partial(send if batch[0].kind == "createTopic" else actions.add_partitions, validate_only=True)
-            rejected += self.ask(partial(_listed, validate, batch), _permission(batch[0]))
-        denied = [action for action, error in rejected if isinstance(error, AuthorizationError)]
-        if denied and warn is None:
-            raise _denied(_permission(denied[0]))
-        if denied and warn is not None:
-            warn(f"Kafka did not check {len(denied)} of the topics: this user needs {_permission(denied[0])}")
-        return [
-            {"topic": action.topic, "error": _described(error)}
-            for action, error in rejected
-            if not (isinstance(error, AuthorizationError) or is_transient(error))
-        ]
+    def attempt(self, job: Callable[[Any], Result]) -> Result | None:
+        """Calls a function with the admin client once. Returns `None` if it fails."""
+        with suppress(_Transient, ExecutionError):
+            return self._call(partial(job, self.admin))
+        return None
 
     def ask(self, job: Callable[[Any], Result], permission: str = DESCRIBE) -> Result:
         """Calls a function with the admin client, and again after a transient error."""
@@ -164,7 +186,7 @@ class Cluster:
                 if isinstance(error, AuthorizationError):
                     raise _denied(_permission(action)) from error
                 where = {"broker": action.broker, "topic": action.topic, "partition": action.partition}
-                failures.append({**where, "error": _described(error)})
+                failures.append({**where, "error": described(error)})
             if failures and kind == "setConfig":
                 # The moves would run without their throttle.
                 break
@@ -226,7 +248,7 @@ def _requests(creations: Sequence[ClusterAction], shared_configs: int) -> Iterat
         yield batch
 
 
-def _described(error: Exception) -> str:
+def described(error: Exception) -> str:
     """Returns the name of Kafka's error, followed by its message."""
     detail = str(error.args[0])[:500] if error.args else ""
     return ": ".join(filter(None, (getattr(error, "message", ""), detail)))

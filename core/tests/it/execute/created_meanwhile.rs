@@ -1,0 +1,38 @@
+//! Topics that are created or grow during a deployment.
+
+use podstripe::execute::{ActionKind, StepStatus};
+
+use super::{deployer::Deployer, simulator::Partition};
+
+#[test]
+fn a_new_topic_with_too_few_replicas_is_named_and_fails_no_deployment() {
+    for rows in [&[&[1][..]][..], &[&[1, 2]]] {
+        let mut deployer = Deployer { min_isr: 0, ..Deployer::new() };
+        deployer.reach_soak();
+        deployer.kafka = deployer.kafka.clone().with("new", rows, 0);
+        let step = deployer.until(|it| it.message.starts_with("deploying to broker 1"));
+        assert!(step.message.ends_with("too few replicas to stay available: new"), "{step:?}");
+        assert_eq!(deployer.finish().status, StepStatus::Done);
+    }
+}
+
+#[test]
+fn a_new_partition_that_is_born_under_replicated_is_no_decline() {
+    let mut deployer = Deployer::new();
+    deployer.reach_soak();
+    let mut born = Partition::new(&[1, 2, 3], 0);
+    born.isr = vec![1, 2];
+    deployer.kafka.topic("t").partitions.push(born);
+    let step = deployer.decide();
+    assert_eq!(step.status, StepStatus::Running, "{step:?}");
+    assert!(!step.is_undoing);
+}
+
+#[test]
+fn an_old_topic_that_has_become_fragile_still_keeps_its_brokers_up() {
+    let mut deployer = Deployer::new();
+    deployer.reach_soak();
+    deployer.kafka.topic("t").partitions[0] = Partition::new(&[1], 10);
+    assert_eq!(deployer.finish().status, StepStatus::Stopped);
+    assert!(!deployer.brokers(ActionKind::Restart).contains(&1));
+}
