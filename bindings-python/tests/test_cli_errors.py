@@ -44,7 +44,7 @@ REFUSED_BY_THE_CORE = {
         "topics[0].replication_factor: missing; expected an integer from 1 to 32767 (--replication-factor)",
     ),
     "both numbers of partitions": ((*TOPIC, "--total-partitions", 30), "(--total-partitions)"),
-    "a negative number": ((*TOPIC, "--partitions", -1), "orders"),
+    "a negative number": ((*TOPIC, "--partitions", -2), "orders"),
     "a number beyond 32 bits": ((*TOPIC, "--partitions", 2**31), "(--partitions)"),
     "a seed beyond 64 bits": ((*TOPIC, "--seed", 2**63), "seed: expected a 64-bit integer"),
     "a replication factor of 0": ((*TOPIC, "--replication-factor", 0), "topic orders: Unable to replicate"),

@@ -61,3 +61,72 @@ def test_balance_is_a_setting_that_an_option_overrides(place, tmp_path):
 def test_brokers_can_be_chosen_and_excluded(place):
     out = place(*TOPIC, "--broker-list", "1,2,3,4", "--exclude-brokers", 1, "--replica-assignment").out
     assert sorted(out.strip().split(":")) == ["2", "3", "4"]
+
+
+def test_nothing_in_a_folder_is_left_out_without_a_word(place, folder, tmp_path):
+    (tmp_path / "shared").mkdir()
+    (tmp_path / "shared/linked.yaml").write_text("name: linked\n")
+    (folder / "shared").symlink_to(tmp_path / "shared")
+    (folder / "team/loop").symlink_to(folder)
+    (folder / "next.yaml.j2").write_text("name: next\n")
+    result = json.loads(place("--topics-file", folder, "--partitions", 1, "--replication-factor", 3, "--json").out)
+    assert [it["name"] for it in result["topics"]] == ["orders", "linked", "new"]
+    skipped = next(it["message"] for it in result["notes"] if it["code"] == "LINES_SKIPPED")
+    assert skipped.endswith(", ".join(str(folder / name) for name in (".github", "README.md", "next.yaml.j2")))
+
+
+@pytest.mark.parametrize(
+    ("topic", "failing"),
+    [
+        ("partitions: 1", []),
+        ("partitions: 2", ["difference"]),
+        ("replicas: 2", ["difference", "warning"]),
+        ("min.insync.replicas: 2", ["difference", "warning"]),
+        ("retention.ms: 5", ["difference", "warning"]),
+    ],
+    ids=["equal", "growth", "factor", "config", "unknown config"],
+)
+def test_a_difference_fails_only_with_the_option(topic, failing, place):
+    def code(*options):
+        return place("--topics-file", "-", *options, stdin=f"- {{name: orders, {topic}}}".encode()).code
+
+    assert (code(), [it for it in ("never", "error", "difference", "warning") if code("--fail-on", it)]) == (0, failing)
+
+
+def test_a_missing_topic_is_a_difference_unless_its_plan_is_saved(place, tmp_path):
+    options, text = ("--topics-file", "-", "--fail-on", "difference"), "- {name: new, partitions: 1, replicas: 3}"
+    ended = place(*options, stdin=text)
+    assert (ended.code, ended.err) == (1, "podstripe: the cluster differs from the files\n")
+    assert place(*options, "--save", tmp_path / "plan.json", stdin=text).code == 0
+
+
+def test_a_difference_comes_with_its_command(place, tmp_path):
+    (tmp_path / "t.yaml").write_text("- {name: orders, replicas: 2, min.insync.replicas: '1,$(x)'}")
+    commands = [
+        "kafka-configs.sh --bootstrap-server b:9092 --alter --entity-type topics --entity-name=orders "
+        "--add-config 'min.insync.replicas=[1,$(x)]'",
+        "podstripe change-replication-factor --bootstrap-server b:9092 --disable-rack-aware --topic=orders "
+        "--replication-factor 2 --save replicas-2.json",
+        "podstripe apply replicas-2.json --bootstrap-server b:9092 --disable-rack-aware",
+    ]
+    options = ("--topics-file", tmp_path / "t.yaml", "--disable-rack-aware")
+    assert "".join(f"  {it}\n" for it in commands) in place(*options).out
+    assert all(it in place(*options, "--json").err for it in commands)
+
+
+def test_topic_configs_are_defaults_of_new_topics(place, folder):
+    configs = ("--topic-config", "retention.ms=9", "--topic-config", "x=1", "--json")
+    files = json.loads(place("--topics-file", folder, *TOPIC[2:], *configs).out)
+    assert [it.get("configs") for it in files["topics"]] == [None, {"retention.ms": "5", "x": "1"}]
+    assert json.loads(place(*TOPIC, *configs).out)["topics"][0]["configs"] == {"retention.ms": "9", "x": "1"}
+    assert "only to new topics" in place("--topic", "orders", "--total-partitions", 2, *configs).err
+
+
+def test_the_count_of_an_existing_topic_asks_for_the_total(place):
+    assert place("--topic", "orders", "--partitions", 9).err.endswith("give their new total (--total-partitions)\n")
+
+
+def test_many_topics_of_one_shape_share_a_row(place):
+    topics = json.dumps([{"name": f"t{at}", "partitions": 1 + (at == 99), "replicas": 3} for at in range(100)])
+    out = place("--topics-file", "-", stdin=topics.encode()).out
+    assert "t0, t1, t2 and 96 more" in out and "t99" in out and "t50" not in out

@@ -11,6 +11,7 @@ import typer
 from ..errors import FOUND, CommandError, naming
 from ..framework.options import LIMITS, argument, bytes_of, file, number, option, seconds
 from ..framework.session import IgnoreClusterRule, Session, TakeOver, changing, resumable
+from ..framework.topic_configs import TopicConfig, configs_of
 from ..io.files import STANDARD_INPUT, name_of, read_text
 from ..layout.grid import counted
 from ..layout.page import say
@@ -73,10 +74,7 @@ def apply(
     allow_isolation_violations: Annotated[
         bool, option("--allow-isolation-violations", "Let the plan break the rules, as a rollback may.")
     ] = False,
-    topic_config: Annotated[
-        list[str] | None,
-        option("--topic-config", "Default config of new topics. Can be repeated.", metavar="NAME=VALUE"),
-    ] = None,
+    topic_config: TopicConfig = None,
     allow_blocked_writes: Annotated[
         bool, option("--allow-blocked-writes", "Let moves block acks=all writes while they copy.")
     ] = False,
@@ -94,7 +92,7 @@ def apply(
 
     Changes the cluster. Validates the plan, shows its cost and asks. Then saves the rollback, moves a few replicas per
     broker at a time, elects preferred leaders and restores the throttles. Pauses if the cluster's health gets worse.
-    Run the same command again to resume.
+    Run the same command again to resume. A plan that only creates or grows topics waits for no other run.
 
     \b
     Examples:
@@ -114,12 +112,12 @@ def apply(
         Path("throttles.journal") if plan is None else plan.with_name(f"{plan.name.removesuffix('.json')}.journal")
     )
     text = None if plan is None else _plan_for_cancel(plan) if cancel else read_text("", plan)
-    configs = _configs(topic_config or [])
+    configs = configs_of(topic_config)
     throttle, unthrottled = (None, True) if throttle == UNTHROTTLED else (throttle, False)
     log = ApplyLog(session.as_json)
     names = {"journal": str(journal)} | ({} if plan is None else {"plan": name_of(plan)})
     with (
-        resumable(journal, lambda: _state(log.last)),
+        resumable(journal, lambda: _state(log.last), lambda: not (log.last and log.last.is_creation)),
         naming(names),
         session.connect("applyStep", published=not cancel) as (cluster, shared),
     ):
@@ -171,19 +169,10 @@ def _plan_for_cancel(plan: Path) -> str | None:
     return None
 
 
-def _configs(texts: list[str]) -> dict[str, str]:
-    configs: dict[str, str] = {}
-    for text in texts:
-        name, separator, value = text.partition("=")
-        if not (name and separator):
-            raise CommandError(f"--topic-config: expected NAME=VALUE, got {text[:60]!r}")
-        if configs.setdefault(name, value) != value:
-            raise CommandError(f"--topic-config: {name[:60]} is given twice, with different values")
-    return configs
-
-
 def _state(step: ApplyStep | None) -> str | None:
     if step is None:
         return None
     done, total = step.progress.done, counted("partition", step.progress.partitions)
+    if step.is_creation:
+        return f"at least {done} of {total} exist"
     return f"{done} of {total} done; Kafka goes on moving {step.progress.moving}, and any throttles stay in place"

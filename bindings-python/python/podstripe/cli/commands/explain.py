@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Annotated
 
 from ..errors import CommandError
@@ -9,7 +10,7 @@ from ..framework.command import REPORT, Result, command
 from ..framework.options import number
 from ..framework.run import Run
 from ..framework.shared import PlacerOptions, Plot
-from ..framework.topics import BrokerChoice, NewTopics, PlacementCluster
+from ..framework.topics import BrokerChoice, NewTopics, PlacementCluster, with_cluster_defaults
 
 
 @command(*REPORT)
@@ -55,7 +56,8 @@ def explain(
     cluster = new.load(run, options)
     new.require_one("--plot draws", plot is not None)
     seeds = None if resonance is None else {"seeds": resonance}
-    explained = cluster.explain(**topics, **vars(placer), **choice.arguments(), require_racks=True, resonance=seeds)
+    call = partial(cluster.explain, **topics, **vars(placer), **choice.arguments(), require_racks=True, resonance=seeds)
+    explained = with_cluster_defaults(call, options.source)
     if plot is not None:
         from ..reports.plot import plot_explanation
 

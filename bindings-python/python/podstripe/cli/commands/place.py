@@ -2,14 +2,30 @@
 
 from __future__ import annotations
 
-from typing import Annotated
+from functools import partial
+from typing import TYPE_CHECKING, Annotated, Literal
 
 from ..errors import CommandError
 from ..framework.command import REPORT, AsAssignment, AsPlan, Result, SaveFile, command
-from ..framework.options import LIMITS, number, option
+from ..framework.options import LIMITS, OUTPUT, number, option
 from ..framework.run import Run
 from ..framework.shared import PlacerOptions
-from ..framework.topics import BrokerChoice, NewTopics, PlacementCluster
+from ..framework.topic_configs import TopicConfig, configs_of
+from ..framework.topics import BrokerChoice, NewTopics, PlacementCluster, with_cluster_defaults
+from ..framework.warnings import UNSHOWN
+from ..io.settings import typed_arguments
+from ..layout.page import say
+
+if TYPE_CHECKING:
+    from ... import Placement
+
+RULE_OPTIONS = (
+    *("--racks", "--pods", "--canary-name", "--canary-interval"),
+    *("--rule", "--rules", "--exempt-topic", "--exempt-prefix"),
+)
+RULE_SWITCHES = ("--exempt-internal-topics", "--disable-rack-aware")
+EXPECTED = ("KEYS_MOVE", UNSHOWN)
+"""The warnings that only describe what was asked for."""
 
 
 @command(*REPORT, AsPlan, AsAssignment, SaveFile)
@@ -30,6 +46,15 @@ def place(
     allow_protected_growth: Annotated[
         bool, option("--allow-protected-growth", "Grow a topic although Kafka or a shared service would break.")
     ] = False,
+    topic_config: TopicConfig = None,
+    fail_on: Annotated[
+        Literal["error", "difference", "warning", "never"],
+        option(
+            "--fail-on",
+            "Exit with 1 on errors; also if the cluster differs from the files; or also on warnings but KEYS_MOVE.",
+            OUTPUT,
+        ),
+    ] = "never",
 ) -> Result:
     """Place new topics and partitions.
 
@@ -38,6 +63,7 @@ def place(
     modify the cluster. Use - as a FILE to read standard input.
 
     A topics file is the desired state: missing topics are created, shorter ones grow, and the others are left alone.
+    Other differences are shown with the commands that resolve them.
 
     Kafka's tools do not show pods, so pass --pods. kcat also omits racks, so its output needs --racks or
     --disable-rack-aware.
@@ -55,16 +81,19 @@ def place(
           --balance --save plan.json
       podstripe apply plan.json --bootstrap-server b:9092
     \b
-    Exit codes: 0 placed, 1 a protected topic would grow, 2 bad input.
+    Exit codes: 0 placed, 1 a protected topic would grow or --fail-on applies,
+    2 bad input.
     """
     from ..reports.place import write_placement
+    from ..reports.sections.differences import Arguments, resolving_commands
 
-    topics = new.arguments(run)
+    topics = new.arguments(run, configs_of(topic_config))
     cluster = new.load(
         run, options, needs_sizes=choice.balance or max_disk_percent is not None or new.expected_bytes is not None
     )
     new.require_one("--replica-assignment supports", run.format == "--replica-assignment")
-    placement = cluster.place(
+    call = partial(
+        cluster.place,
         **topics,
         **vars(placer),
         **choice.arguments(),
@@ -73,19 +102,47 @@ def place(
         require_racks=True,
         allow_protected_growth=allow_protected_growth,
     )
+    placement = with_cluster_defaults(call, options.source)
     if run.format == "--replica-assignment" and len(placement.topics) != 1:
         raise CommandError(f"--replica-assignment supports one topic; the files change {len(placement.topics)}")
     remarks = [] if placer.seed is not None and best_of is None else [f"seed {placement.seed}"]
-    if placement.existing is not None and any(topic.configs for topic in placement.topics.values()):
+    if any(topic.configs for topic in placement.topics.values()):
         remarks.append("this output cannot hold the topics' configs; use --save and apply")
+    connection = ["--bootstrap-server", options.source.bootstrap_server or "b:9092"]
+    if options.source.command_config is not None:
+        connection += ["--command-config", str(options.source.command_config)]
+    given = Arguments(connection, typed_arguments(RULE_OPTIONS, RULE_SWITCHES))
+    commands = list(resolving_commands(placement.existing or (), given))
+    for line in commands if run.format is not None else ():
+        say(f"to resolve a difference: {line}")
     # The findings of a very large placement take time, so its warnings are looked at first.
     findings = placement.findings if any(it.code == "PROTECTED_TOPIC" for it in placement.warnings) else ()
     return Result(
         placement,
-        lambda page: write_placement(page, cluster.brokers, placement),
+        lambda page: write_placement(page, cluster.brokers, placement, commands),
         streams={"--reassignment-json": placement.write_reassignment_json},
         formats={"--replica-assignment": placement.to_replica_assignment},
         remarks=remarks,
         failed=any((it.code, it.severity) == ("PROTECTED_TOPIC", "error") for it in findings),
+        failure=_failure(placement, fail_on, is_saved=run.saved_as is not None),
         saved=lambda: cluster.save_plan(placement),
     )
+
+
+def _failure(placement: Placement, fail_on: str, *, is_saved: bool) -> str | None:
+    """Returns why --fail-on applies, if it does. Missing partitions are a difference, unless their plan is saved."""
+    if fail_on == "never":
+        return None
+    codes, severities = {it.code for it in placement.warnings}, {it.severity for it in placement.findings}
+    if "error" in severities:
+        return "the placement has errors"
+    if fail_on == "error":
+        return None
+    is_pending = placement.existing is not None and bool(placement.topics) and not is_saved
+    if "TOPIC_DIFFERS" in codes or (is_pending and fail_on == "difference"):
+        return "the cluster differs from the files"
+    if any(note.code == "CONFIGS_UNKNOWN" for note in placement.notes):
+        return "some configs of the files could not be compared with the cluster"
+    if fail_on == "warning" and ("warning" in severities or codes.difference(EXPECTED)):
+        return "the placement has warnings"
+    return None

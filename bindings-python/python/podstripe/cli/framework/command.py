@@ -100,6 +100,8 @@ class Result:
     """Like `formats`, for output that is written in pieces because it may not fit in memory."""
     failed: bool = False
     """Whether the exit code is 1, whatever the findings are."""
+    failure: str | None = None
+    """Like `failed`, with the reason, which is the last line on standard error."""
     keeps_output: bool = False
     """Whether the result must not replace an existing output file."""
     accepted: Sequence[str] = ()
@@ -165,6 +167,9 @@ def _finish(run: Run, result: Result, options: OutputOptions, fail_on: str) -> i
         say(f"{output} was not changed, because there is no plan to write")
     if is_unsaved := save is not None and result.keeps_output:
         say(f"{save} was not written, because there is no plan")
+    if result.failure is not None:
+        say(result.failure)
+        return FOUND
     # A script must not take the old file for the new plan.
     if is_kept or is_unsaved or result.failed:
         return FOUND

@@ -66,8 +66,11 @@ class Session:
         with connected(self.server, self.command_config, self.timeout) as live:
             run = Run()
             rules = self.cluster.rules.arguments(run)
-            cluster = self.cluster.load(run, snapshot=live.read(parts_of(call), published=published), rules=rules)
+            snapshot = live.read(parts_of(call), published=published)
+            cluster = self.cluster.load(run, snapshot=snapshot, rules=rules)
             shared = {"admin": live.admin, "timeout": live.seconds, "dry_run": self.dry_run, "brokers": cluster.brokers}
+            if published and call == "applyStep":
+                shared["snapshot"] = snapshot
             if self.cluster.kafka_version is not None:
                 shared["kafka_version"] = self.cluster.kafka_version
             with executing():
@@ -146,12 +149,16 @@ def interruptible(advice: Callable[[], str]) -> Iterator[None]:
 
 
 @contextmanager
-def resumable(journal: Path, state: Callable[[], str | None]) -> Iterator[None]:
+def resumable(
+    journal: Path, state: Callable[[], str | None], has_journal: Callable[[], bool] = lambda: True
+) -> Iterator[None]:
     """Adds the state of the run and how to go on to an interruption or error. `state` is `None` until it begins."""
 
     def advice() -> str:
         if (now := state()) is None:
             return "this call changed nothing"
+        if not has_journal():
+            return f"{now}. Run the same command to finish"
         return f"{now}. Run the same command to resume from {journal}, or add --cancel to stop and clean up"
 
     try:

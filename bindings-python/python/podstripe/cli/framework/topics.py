@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
+import re
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any, TypeVar
 
-from ... import Topic
+from ... import PlacementError, Topic
 from ..._native import MAX_TOPIC_FILE_BYTES
 from ..errors import CommandError, only_one_of
-from ..io.files import read_text
-from .cluster import ClusterOptions, GroupsFile
+from ..io.files import name_of, read_text
+from ..io.folders import files_in
+from .cluster import ClusterOptions, GroupsFile, Source
 from .completion import broker_ids
 from .groups import Without
 from .options import INPUTS, bytes_of, file, number, option
@@ -21,7 +24,12 @@ from .topic_filter import TopicFilter
 if TYPE_CHECKING:
     from ... import Cluster
 
-SUFFIXES = (".yaml", ".yml", ".json")
+Answer = TypeVar("Answer")
+
+DEFAULT = -1
+"""The count with which `kafka-topics` asks for the default."""
+MISSING_COUNT = re.compile(r"(default_|topics\[\d+\]\.)(partitions|replication_factor)")
+"""The fields of the errors that the cluster's defaults resolve."""
 
 PlacementCluster = Annotated[ClusterOptions, Without(GroupsFile, TopicFilter)]
 
@@ -44,11 +52,15 @@ class NewTopics:
         ),
     ] = None
     partitions: Annotated[
-        int | None, number("--partitions", "Number of new partitions per topic. With files, the default.")
+        int | None,
+        number("--partitions", "Number of new partitions per topic. With files, the default. [default: the cluster's]"),
     ] = None
     replication_factor: Annotated[
         int | None,
-        number("--replication-factor", "Replicas per partition. With files, the default. [default: the topic's]"),
+        number(
+            "--replication-factor",
+            "Replicas per partition. With files, the default. [default: the topic's or the cluster's]",
+        ),
     ] = None
     start_partition: Annotated[
         int | None, number("--start-partition", "Id of the first new partition. [default: 0, or the current count]")
@@ -63,22 +75,32 @@ class NewTopics:
         ),
     ] = None
 
-    def arguments(self, run: Run) -> dict[str, Any]:
+    def arguments(self, run: Run, configs: Mapping[str, str] | None = None) -> dict[str, Any]:
         """Returns the library's `topics`, and for files their defaults."""
+        partitions, factor = (None if it == DEFAULT else it for it in (self.partitions, self.replication_factor))
         if not self.topics_file:
             if not self.topic:
                 raise run.missing("option '--topic' or --topics-file")
-            shape = self.partitions, self.replication_factor, self.start_partition, self.total_partitions
-            return {"topics": [Topic(name, *shape, expected_bytes=self.expected_bytes) for name in self.topic]}
+            shape = partitions, factor, self.start_partition, self.total_partitions
+            more: dict[str, Any] = {"expected_bytes": self.expected_bytes, "configs": configs or None}
+            return {"topics": [Topic(name, *shape, **more) for name in self.topic]}
         for name in ("topic", "start_partition", "total_partitions", "expected_bytes"):
             only_one_of({"--topics-file": True, f"--{name.replace('_', '-')}": getattr(self, name) not in (None, [])})
-        paths = dict.fromkeys(path for given in self.topics_file for path in _files_of(given))
-        reader = partial(read_text, limit=MAX_TOPIC_FILE_BYTES)
-        return {
-            "topics": [run.read(f"topics[{at}]", "--topics-file", path, reader) for at, path in enumerate(paths)],
-            "default_partitions": self.partitions,
-            "default_replication_factor": self.replication_factor,
-        }
+        defaults = {"default_partitions": partitions, "default_replication_factor": factor}
+        run.names["topics"] = " and ".join(map(name_of, self.topics_file))
+        return {"topics": list(self._files(run)), **defaults, **({"default_configs": configs} if configs else {})}
+
+    def _files(self, run: Run) -> Iterator[str | dict[str, str | None]]:
+        """Yields each file once. One that was found in a folder comes with its path, and may be about anything."""
+        reader, seen = partial(read_text, limit=MAX_TOPIC_FILE_BYTES), set[Path]()
+        for given in self.topics_file or ():
+            is_folder = given.is_dir()
+            for path, is_read in files_in("--topics-file", given) if is_folder else [(given, True)]:
+                if path not in seen:
+                    text = run.read(f"topics[{len(seen)}]", "--topics-file", path if is_read else None, reader)
+                    seen.add(path)
+                    name = path.as_posix().encode(errors="replace").decode()
+                    yield {"path_in_folder": name, "text": text} if is_folder else text
 
     def load(self, run: Run, options: ClusterOptions, *, needs_sizes: bool = False) -> Cluster:
         """Loads the parts of the cluster that the placement depends on."""
@@ -113,11 +135,20 @@ class BrokerChoice:
         return vars(self) | {"broker_ids": self.broker_ids or None}
 
 
-def _files_of(path: Path) -> list[Path]:
-    """Returns a file, or the YAML and JSON files below a folder, without hidden ones."""
-    if not path.is_dir():
-        return [path]
-    visible = (it for it in path.rglob("*") if not any(part[0] == "." for part in it.relative_to(path).parts))
-    if files := sorted(it for it in visible if it.suffix.lower() in SUFFIXES and not it.is_dir()):
-        return files
-    raise CommandError(f"--topics-file {path}: this folder has no YAML or JSON file")
+def with_cluster_defaults(call: Callable[..., Answer], source: Source) -> Answer:
+    """Calls `place` or `explain`, and again with a live cluster's defaults if a topic lacks a count."""
+    try:
+        return call()
+    except PlacementError as error:
+        is_missing = MISSING_COUNT.fullmatch(error.field or "") and error.value in (None, "null")
+        if not is_missing or source.bootstrap_server is None:
+            raise
+        from ..io.live import read_defaults
+
+        defaults = read_defaults(source.bootstrap_server, source.command_config, source.timeout)
+        if defaults is None:
+            raise CommandError(
+                f"{f'topic {error.topic}' if error.topic else 'a topic'} lacks a count, and the controller's defaults "
+                "cannot be read; give --partitions and --replication-factor"
+            ) from error
+    return call(cluster_partitions=defaults.partitions, cluster_replication_factor=defaults.replication_factor)

@@ -37,5 +37,7 @@ def say_remarks(warnings: Iterable[PlacementWarning], notes: Iterable[Note]) -> 
 def _remarks(warnings: Iterable[PlacementWarning], notes: Iterable[Note]) -> list[tuple[str, str]]:
     """Returns the kind and text of each. A note that is also a warning is listed once."""
     warnings = [it for it in warnings if it.code != UNSHOWN]
+    if any(it.code == "CREATION_REJECTED" and "exists" in it.message for it in warnings):
+        notes = [it for it in notes if it.code != "TOPIC_EXISTS"]
     warned, noted = ([f"{it.code}: {it.message}" for it in remarks] for remarks in (warnings, notes))
     return [("warning", line) for line in warned] + [("note", line) for line in noted if line not in warned]

@@ -9,13 +9,16 @@ from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass
 from importlib.util import find_spec
 from pathlib import Path
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from ...kafka import read
 from ...kafka._internals import TESTED, prepare, require
 from ...kafka._reader import within
 from ..errors import CommandError, Unreachable
 from ..layout.progress import working
+
+if TYPE_CHECKING:
+    from ...kafka._topic_defaults import TopicDefaults
 
 REST_OF_EXTRA = "cryptography javaproperties lz4 python-snappy zstandard"
 DEFAULT_SECONDS, CLOSE_SECONDS = 30, 2
@@ -27,6 +30,18 @@ def read_live(server: str, config: Path | None, timeout: int | None, parts: Coll
     """Returns a snapshot with these parts. `options` are those of `Live.read`."""
     with connected(server, config, timeout) as live:
         return live.read(parts, **options)
+
+
+def read_defaults(server: str, config: Path | None, timeout: int | None) -> TopicDefaults | None:
+    """Returns the cluster's default counts, or `None` if they cannot be read."""
+    with connected(server, config, timeout) as live:
+        from kafka.errors import KafkaError
+
+        from ...kafka._topic_defaults import DefaultsReader
+
+        with suppress(KafkaError, OSError, RuntimeError):
+            return within(live.seconds, DefaultsReader(live.admin).read)
+    return None
 
 
 @dataclass

@@ -12,6 +12,8 @@ from __future__ import annotations
 
 import os
 import sys
+from collections.abc import Collection
+from itertools import pairwise
 from pathlib import Path
 
 from ... import PlacementError, _native
@@ -62,6 +64,15 @@ def file_defaults() -> dict[str, object]:
 def is_typed(option: str) -> bool:
     """Returns whether an option is on the command line. A setting is ignored where it does not apply."""
     return any(argument.split("=")[0] == option for argument in sys.argv)
+
+
+def typed_arguments(options: Collection[str], switches: Collection[str]) -> list[str]:
+    """Returns these options with their values, and these switches, as they are on the command line."""
+    return [
+        argument
+        for before, argument in pairwise(sys.argv)
+        if argument.split("=")[0] in options or before in options or argument in switches
+    ]
 
 
 def _file_name(name: str) -> str:

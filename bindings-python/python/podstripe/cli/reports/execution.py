@@ -89,7 +89,9 @@ class _Log(Generic[Step]):
             write_findings(self._page, step)
         # With brokers, that code means that the canary pod is down, which no option lifts.
         errors = (row for row in step.findings if not (row.code == "CANARY_NOT_DEPLOYED" and row.brokers))
-        for code in dict.fromkeys(row.code for row in errors if row.severity == "error" and row.code in CONSENT):
+        # A new placement follows the rule at no cost.
+        liftable = CONSENT.keys() - ({"ISOLATION_BROKEN"} if getattr(step, "is_creation", False) else set())
+        for code in dict.fromkeys(row.code for row in errors if row.severity == "error" and row.code in liftable):
             self._page.paragraph(f"{code}: pass {CONSENT[code]}", Tone.QUIET)
 
     def write_end(self, step: Step) -> None:

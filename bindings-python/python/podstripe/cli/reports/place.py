@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 
 from ... import Broker, ExistingTopic, Exposure, Placement, TopicPlacement
 from ..layout.grid import Column, counted
@@ -10,12 +10,17 @@ from ..layout.listing import write_listing
 from ..layout.page import BLANK, Page, Span, Tone
 from ..layout.summary import write_title
 from .sections.brokers import Roster, cluster_line
+from .sections.differences import write_commands
 from .sections.findings import write_not_checked
 from .sections.load import write_balance, write_load
 from .sections.partitions import PartitionTable
 
+MOST_TOPICS = 20
+"""A report of more topics has one row for all of the same shape."""
+MOST_NAMES = 3
 
-def write_placement(page: Page, brokers: Sequence[Broker], placement: Placement) -> None:
+
+def write_placement(page: Page, brokers: Sequence[Broker], placement: Placement, commands: Sequence[str] = ()) -> None:
     """The partitions of each topic, what each broker carries, how much of each topic a pod can hurt, the remarks."""
     topics = list(placement.topics.values())
     loads = placement.load
@@ -25,6 +30,7 @@ def write_placement(page: Page, brokers: Sequence[Broker], placement: Placement)
     page.paragraph(cluster_line(brokers))
     if placement.existing is not None:
         _write_changes(page, topics, placement.existing)
+        write_commands(page, commands)
     if placement.existing is not None and not topics:
         return
     detailed = topics if placement.existing is None or len(topics) == 1 else []
@@ -58,21 +64,34 @@ def _write_changes(page: Page, topics: Sequence[TopicPlacement], existing: Seque
     grown = sum(topic.start_partition > 0 for topic in topics)
     counts = f"{len(topics) - grown} to create, {grown} to grow, {len(existing) - grown} left alone"
     write_title(page, "topics", counts)
+    groups: dict[object, list[TopicPlacement]] = {}
+    for topic in topics:
+        groups.setdefault(_shape(topic) if len(topics) > MOST_TOPICS else topic.name, []).append(topic)
     if topics:
-        write_listing(page, topics, _change_columns, noun="topic")
+        write_listing(page, list(groups.values()), _change_columns, noun="row")
 
 
-def _change_columns(topics: Sequence[TopicPlacement]) -> list[Column]:
-    def column(heading: str, cell: Callable[[TopicPlacement], object], *, right: bool = True) -> Column:
-        return Column(heading, [Span(str(cell(topic) or "")) for topic in topics], right=right)
+def _shape(topic: TopicPlacement) -> tuple[object, ...]:
+    """Returns the cells of a topic's row after its name."""
+    return (
+        f"grow from {topic.start_partition}" if topic.start_partition else "create",
+        topic.start_partition + topic.partitions,
+        topic.replication_factor,
+        sum(exposure.confined.part for exposure in topic.exposure),
+        len(topic.configs),
+    )
 
+
+def _change_columns(groups: Sequence[Sequence[TopicPlacement]]) -> list[Column]:
+    def names(topics: Sequence[TopicPlacement]) -> str:
+        more = f" and {len(topics) - MOST_NAMES} more" * (len(topics) > MOST_NAMES)
+        return ", ".join(topic.name for topic in topics[:MOST_NAMES]) + more
+
+    headings = ("topic", "change", "partitions", "replicas", "new in pod", "configs")
+    rows = [(names(topics), *_shape(topics[0])) for topics in groups]
     return [
-        column("topic", lambda it: it.name, right=False),
-        column("change", lambda it: f"grow from {it.start_partition}" if it.start_partition else "create", right=False),
-        column("partitions", lambda it: it.start_partition + it.partitions),
-        column("replicas", lambda it: it.replication_factor),
-        column("new in pod", lambda it: sum(exposure.confined.part for exposure in it.exposure)),
-        column("configs", lambda it: len(it.configs)),
+        Column(heading, [Span(str(row[at] or "")) for row in rows], right=heading not in ("topic", "change"))
+        for at, heading in enumerate(headings)
     ]
 
 

@@ -1,0 +1,52 @@
+"""The commands that make existing topics match their files."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from .... import ExistingTopic
+from ...layout.grid import GAP
+from ...layout.page import Page, Span, printable
+from ...layout.summary import write_title
+
+
+class Arguments(NamedTuple):
+    """The options that the commands repeat."""
+
+    connection: Sequence[str]
+    rules: Sequence[str]
+
+
+def resolving_commands(existing: Sequence[ExistingTopic], given: Arguments) -> Iterator[str]:
+    """Yields shell commands, and a comment for each difference that no command resolves."""
+    by_factor: dict[str, list[str]] = {}
+    for topic in existing:
+        configs = []
+        for difference in topic.differences:
+            if difference.name == "partitions":
+                yield f"# Kafka cannot remove partitions: declare {difference.current} for {topic.name}"
+            elif difference.name == "replicationFactor":
+                by_factor.setdefault(difference.desired, []).append(f"--topic={topic.name}")
+            else:
+                # The tool splits at commas and equal signs, except in brackets.
+                is_plain = difference.desired and not {",", "="} & set(difference.desired)
+                configs.append(f"{difference.name}={difference.desired if is_plain else f'[{difference.desired}]'}")
+        if configs:
+            entity = ["--entity-type", "topics", f"--entity-name={topic.name}"]
+            yield shlex.join(
+                ["kafka-configs.sh", *given.connection, "--alter", *entity, "--add-config", ",".join(configs)]
+            )
+    for factor, topics in by_factor.items():
+        shared, plan = [*given.connection, *given.rules], f"replicas-{factor}.json"
+        change = ["change-replication-factor", *shared, *topics, "--replication-factor", factor, "--save", plan]
+        yield shlex.join(["podstripe", *change])
+        yield shlex.join(["podstripe", "apply", plan, *shared])
+
+
+def write_commands(page: Page, commands: Sequence[str]) -> None:
+    """Writes each command on one line, so that it can be copied."""
+    if commands:
+        write_title(page, "to resolve the differences", "podstripe does not run these")
+        page.lines([(GAP, Span(printable(command))) for command in commands])
