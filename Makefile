@@ -350,7 +350,7 @@ test-wheels: wheels
 	$(BIN)/pytest -q tests/packaging/test_wheels.py
 
 # Benchmarks, on release builds, and other tools.
-.PHONY: moves bench bench-placement bench-wasm bench-cli bench-advice bench-creating bench-traffic bench-fleet bench-calculator wasm-size lighthouse calculator-pictures fuzz
+.PHONY: moves bench bench-placement bench-wasm bench-cli bench-advice bench-creating bench-live bench-traffic bench-fleet bench-calculator wasm-size lighthouse calculator-pictures fuzz
 
 bench: bench-placement
 	cargo bench -p podstripe
@@ -384,6 +384,9 @@ bench-advice: python python-release
 bench-creating: python python-release
 	mkdir -p target/large
 	$(WITH_RELEASE) $(BIN)/python tests/bench/creating.py target/large
+
+bench-live: $(VENV)/test.group python jvm
+	$(BIN)/python -W ignore tests/bench/live_creation.py
 
 bench-traffic: $(VENV)/test.group python-release
 	$(WITH_RELEASE) $(BIN)/python tests/bench/traffic.py $(PARTITIONS)

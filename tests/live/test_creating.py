@@ -2,8 +2,6 @@
 
 import json
 import random
-import subprocess
-import time
 from collections import Counter
 from contextlib import closing
 
@@ -13,7 +11,7 @@ from enforcing import RULE, create, pods_of, snapshot, topics
 from kafka import TopicPartition
 from kafka.admin import KafkaAdminClient
 
-from podstripe.kafka import load
+from podstripe.kafka import apply, load
 
 AT = "--bootstrap-server $KAFKA"
 PLACE = f"podstripe place {AT} --topics-file topics.json --balance --save plan.json"
@@ -139,15 +137,18 @@ def test_a_file_is_the_desired_state(shell, admin):
         assert "already matches" in shell(APPLY)
 
         declared[2]["partitions"], declared[3]["configs"] = 10, {"retention.ms": 5}
-        # One step creates 200 topics, so the run is killed between two steps.
+        # One step creates 200 topics, so the run is interrupted between two steps.
         write([*declared, *({"name": f"u{at:03}", "partitions": 1, "replicas": 1} for at in range(210))])
         assert "topic t3: retention.ms is 1000003 instead of 5" in shell(PLACE)
         assert {name: count for name, count in planned().items() if name[0] == "t"} == {"t2": 9}
-        arguments = ["bash", "-c", f"exec {APPLY}"]
-        with subprocess.Popen(arguments, cwd=shell.folder, env=shell.cluster.environment) as process:
-            while "u000" not in admin.list_topics() and process.poll() is None:
-                time.sleep(0.02)
-            process.kill()
+
+        def interrupt(step):
+            if step.progress.done > 200:
+                raise InterruptedError
+
+        with pytest.raises(InterruptedError):
+            apply(admin, shell.read("plan.json"), shell.folder / "plan.journal", progress=interrupt)
+        until("the first topics are shown", lambda: "u000" in admin.list_topics())
         assert "u209" not in admin.list_topics()
         assert "done" in shell(APPLY)
         assert planned() == {} and pods_of(shell, "t2") == ["stable"] * 9 + ["canary"]
