@@ -299,7 +299,7 @@ def test_a_rule_is_published_and_kept_over_tls_with_scram(kafka):
         run(*place)
         first, second = (row["replicas"] for row in json.loads((kafka.home / "new.json").read_text())["partitions"])
         assert set(first) <= set(PODS["stable"]) and set(second) <= set(PODS["canary"])
-        assert "done: 2 of 2" in run("apply", "new.json", "--yes")
+        assert "done: created topic new" in run("apply", "new.json", "--yes")
         for user in ("reader", "narrow"):
             assert "RULE_UNKNOWN: the cluster's rule is unknown" in run(*place, user=user)
         check_node_as_restricted_users(kafka)
