@@ -21,7 +21,6 @@ import type {
   LogDirsLike,
   LogState,
   Member,
-  NonNullable,
   OffsetReading,
   PlanLike,
   ProbeSample,
@@ -834,7 +833,7 @@ export interface PlaceRequest {
   /** Whether to allow the growth of a topic whose partition count Kafka, podstripe or a shared service depends on. */
   allowProtectedGrowth?: boolean | null;
   /** The configs of every new topic that does not set them itself. */
-  defaultConfigs?: NonNullable<Topic["configs"]> | null;
+  defaultConfigs?: Readonly<Record<string, string | number | bigint | boolean | readonly string[]>> | null;
   /** The controller's `num.partitions`, for a new topic that has neither a count nor a default. */
   clusterPartitions?: number | null;
   /** The controller's `default.replication.factor`, likewise. */
