@@ -64,8 +64,11 @@ impl Inventory {
 
     /// Returns whether a topic is new, and has too few replicas to stay available in a restart, however long that waits.
     fn is_fragile(&self, topic: &TopicState) -> bool {
+        if self.count(topic) > 0 {
+            return false;
+        }
         let needed = min_isr(topic, None).max(1) as usize;
-        self.count(topic) == 0 && topic.partitions.iter().any(|now| now.replicas.len() <= needed)
+        topic.partitions.iter().any(|now| now.replicas.len() <= needed)
     }
 
     /// Returns the topics that a restart must leave available.

@@ -118,14 +118,18 @@ impl Origin<'_> {
         self.path.and_then(|path| path.rsplit('/').next()).unwrap_or_default()
     }
 
+    fn stem(&self) -> &str {
+        self.file().split('.').next().unwrap_or_default()
+    }
+
     /// Returns whether the file's name says that it is a list of topics.
     pub(super) fn promises_topics(self) -> bool {
-        Meaning::of(self.file().split('.').next().unwrap_or_default()) == Meaning::Topics
+        Meaning::of(self.stem()) == Meaning::Topics
     }
 
     fn is_foreign(self, value: &Value) -> bool {
         let configs = value.at("config").map(Value::entries).unwrap_or_default();
-        is_one_of(self.file().split('.').next().unwrap_or_default(), FOREIGN_FILES)
+        is_one_of(self.stem(), FOREIGN_FILES)
             || value.entries().iter().chain(configs).any(|(key, _)| is_one_of(key, FOREIGN_FIELDS))
     }
 
@@ -233,9 +237,10 @@ impl Origin<'_> {
                 && is_topic
                 && !has(inner, Meaning::Topics)
         };
+        let is_foreign = self.is_foreign(value);
         let mut topics = value.entries().iter().filter(|(key, _)| Meaning::of(key) != Meaning::Defaults);
         value.entries().iter().all(is_entry)
-            && topics.any(|(_, it)| has_topic_field(it) || !self.is_foreign(value) && !has(it, Meaning::Name))
+            && topics.any(|(_, it)| has_topic_field(it) || !is_foreign && !has(it, Meaning::Name))
     }
 
     fn layout_of_resource<'f>(self, field: &Field<'f>) -> Result<Layout<'f>, Error> {
