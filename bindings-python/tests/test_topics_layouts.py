@@ -176,6 +176,11 @@ def test_a_mere_name_is_a_topic_only_if_its_file_was_chosen_or_says_so(text):
     assert list(declared(folder(events_yaml=EVENTS, teams_yaml=text))) == ["events"]
 
 
+def test_a_topic_whose_name_begins_like_a_version_field_is_read():
+    files = folder(events_yaml=EVENTS, t_yaml="podstripe-audit: {partitions: 1, replicas: 1}")
+    assert list(declared(files)) == ["events", "podstripe-audit"]
+
+
 def test_resources_of_other_kinds_may_have_counts_of_their_own():
     kafka = "apiVersion: kafka.strimzi.io/v1\nkind: Kafka\nspec: {kafka: {replicas: 3, config: {num.partitions: 3}}}"
     queue = "apiVersion: sns.aws.upbound.io/v1\nkind: Topic\nspec: {}"

@@ -170,7 +170,8 @@ impl Origin<'_> {
         {
             return Ok(Layout::Kustomization);
         }
-        if value.entries().iter().any(|(key, _)| key.starts_with("podstripe")) {
+        if value.entries().iter().any(|(key, it)| key.starts_with("podstripe") && matches!(it, Value::Int(_)))
+        {
             return Ok(Layout::Other("a plan, snapshot or journal of podstripe"));
         }
         let fields = children(field);
