@@ -105,7 +105,7 @@ npm-tools:
 $(BUILT)/modules-dev $(BUILT)/modules-release: $(BUILT)/modules-%: $(WASM_MODULE)
 	tools/wasm-build target/modules/$* $*
 	$(STAMP)
-$(BUILT)/modules-release: tools/npm/package-lock.json
+$(BUILT)/modules-release: tools/npm/package-lock.json tools/wasm-order.mjs
 
 # Without a package.json next to node_modules, Node would resolve "podstripe" to the package at the repository's root.
 $(BUILT)/wasm-dev $(BUILT)/wasm-release: $(BUILT)/wasm-%: $(BUILT)/modules-% $(WASM_PACKAGE)
