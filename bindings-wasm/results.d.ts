@@ -161,12 +161,14 @@ export type FindingCode =
   | "DISK_GROWTH"
   | "DISK_NEARLY_FULL"
   | "DISK_PEAK"
+  | "DISK_SKEW"
   | "DUPLICATE_REPLICA"
   | "EXPOSURE_BELOW_INTENDED"
   | "EXPOSURE_CAN_GROW"
   | "EXPOSURE_TOO_HIGH"
   | "FENCED_BROKERS_NEEDED"
   | "FRAGILE"
+  | "HAND_BACK_UNAVAILABLE"
   | "INTERNAL_TOPICS"
   | "INTERNAL_TOPICS_ISOLATED"
   | "ISOLATION_BROKEN"
@@ -177,6 +179,7 @@ export type FindingCode =
   | "LEAVES_POD"
   | "LIMIT_REACHED"
   | "LIMIT_TOO_LOW"
+  | "LITTLE_BENEFIT"
   | "LOG_DIRECTORY_FAILED"
   | "MARKED_FOR_DELETION"
   | "MIN_ISR_NEEDS_ALL_REPLICAS"
@@ -1787,6 +1790,10 @@ export interface RecommendedChoice {
   peakLoadPercentNumber: Percentage;
   /** How evenly the racks are used, or `null` unless at least two hold data. */
   rackBalance: RackBalance | null;
+  /** The sum of its costs in points, where lower is better. `null` for the current pod and the closest choice. */
+  score: number | null;
+  /** Why it ranks behind the first choice, with the deciding figure. `null` for that one, and beside a current pod. */
+  drawback: string | null;
 }
 /** The partitions that a bad build in the pod can reach. */
 export interface PodExposure {
@@ -3052,7 +3059,7 @@ export interface PartitionToInspect {
 }
 /** How the restarted brokers differ from their former selves. */
 export interface BrokerComparison {
-  /** The brokers that have been compared, sorted by id. */
+  /** The brokers that have been compared, sorted by id. The contents of their stored records are never read. */
   compared: number[];
   /** The changed configs, in a few lines. The dangerous ones come first. */
   differences: ConfigDifference[];

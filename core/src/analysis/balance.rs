@@ -15,8 +15,8 @@ use alloc::{
 use serde::Serialize;
 
 use super::{
-    BrokerIndex, Finding, FindingCode, Judge, Severity, Share,
-    fair_share::{Group, Portion, fair_shares},
+    BrokerIndex, Finding, FindingCode, Judge, Ledger, Severity, Share,
+    fair_share::{Disk, Group, Holding, Load, Portion, fair_shares},
     partitions::checks::skewed,
 };
 use crate::{
@@ -173,10 +173,9 @@ impl<'j> SetCount<'j> {
         move |id| judge.takes_replicas(id) && (!needs_pod || has_pod(id))
     }
 
-    /// Returns the replicas of each broker, with the share that its rack allows.
-    pub(super) fn replica_portions(&self, judge: &Judge<'_>, set: usize) -> Vec<Portion> {
-        let is_compared = self.compared(judge);
-        let rack_of = |id| judge.rack_number(id).unwrap_or(0) as usize;
+    /// Returns the compared brokers of each rack, with the bounds on their replicas.
+    fn rack_groups(&self, judge: &Judge<'_>, set: usize) -> Vec<Group> {
+        let (is_compared, rack_of) = (self.compared(judge), |id| rack_index(judge, id));
         let numbers = self.members.ids().iter().map(|id| rack_of(*id) + 1).max().unwrap_or(0);
         // For each rack, all its brokers, and the replicas on those that are not compared.
         let (mut groups, mut racks) = (vec![Group::default(); numbers], vec![(0_usize, 0_u64); numbers]);
@@ -207,12 +206,29 @@ impl<'j> SetCount<'j> {
             (group.least, group.most) =
                 (group.least.saturating_sub(*elsewhere), group.most.saturating_sub(*elsewhere));
         }
+        groups
+    }
+
+    /// Returns the data of each broker, with the share that its disk and its rack allow, or `None` if some is unknown.
+    pub(super) fn loads(&self, judge: &Judge<'_>, set: usize, ledger: &Ledger) -> Option<Vec<Load>> {
+        let (is_compared, mut loads) = (self.compared(judge), Vec::new());
+        for (broker, carried) in self.brokers().filter(|(id, _)| is_compared(*id)) {
+            let holding = Holding { replicas: carried.replicas.into(), ..ledger.holding(broker)? };
+            loads.push(Load { broker, rack: rack_index(judge, broker), holding, disk: Disk::default() });
+        }
+        Load::share_within(&mut loads, self.rack_groups(judge, set));
+        Some(loads)
+    }
+
+    /// Returns the replicas of each broker, with the share that its rack allows.
+    pub(super) fn replica_portions(&self, judge: &Judge<'_>, set: usize) -> Vec<Portion> {
+        let (is_compared, groups) = (self.compared(judge), self.rack_groups(judge, set));
         let brokers = || self.brokers().filter(|(id, _)| is_compared(*id));
         let shares = fair_shares(&groups, brokers().map(|(_, carried)| u64::from(carried.replicas)).sum());
         let portion = |(broker, carried): (BrokerId, Carried)| Portion {
             broker,
             count: carried.replicas.into(),
-            fair: shares.get(rack_of(broker)).copied().unwrap_or(0),
+            fair: shares.get(rack_index(judge, broker)).copied().unwrap_or(0),
         };
         brokers().map(portion).collect()
     }
@@ -256,6 +272,10 @@ impl<'j> SetCount<'j> {
         .into_iter()
         .flatten()
     }
+}
+
+fn rack_index(judge: &Judge<'_>, broker: BrokerId) -> usize {
+    judge.rack_number(broker).unwrap_or(0) as usize
 }
 
 /// A broker that has far more leaders or replicas than it must.

@@ -83,6 +83,7 @@ impl<'a> Observed<'a> {
             version: kafka_version.as_deref().and_then(KafkaVersion::parse),
             details: Some(self.snapshot),
             published: settings.published.as_ref(),
+            totals: None,
         }
     }
 

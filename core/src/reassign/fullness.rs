@@ -7,40 +7,13 @@ use super::{
     dense::{Index, NONE, Table as _, index},
 };
 use crate::{
-    analysis::{BrokerIndex, Ledger, Sizes},
+    analysis::{
+        BrokerIndex, Ledger, Sizes,
+        fair_share::{Disk, Holding, Shares, tolerance::EVEN},
+    },
     cluster::BrokerId,
     state::ClusterState,
 };
-
-/// The level of a broker that holds exactly its share, and the weight of a replica when no sizes are known.
-pub(super) const EVEN: u32 = 1 << 20;
-
-/// The disk of one broker, in bytes.
-#[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Disk {
-    pub(super) used: i128,
-    /// What it would hold if all disks were equally full.
-    pub(super) share: i128,
-    /// The use that optional moves never exceed.
-    pub(super) ceiling: i128,
-}
-
-impl Disk {
-    /// Returns the level after adding bytes. The upper bound keeps products of levels and sizes from overflowing.
-    pub(super) fn level(&self, added: i128) -> i128 {
-        let (scaled, share) = ((self.used + added) * i128::from(EVEN), self.share.max(1));
-        // WebAssembly divides 128-bit integers in software.
-        match (u64::try_from(scaled), u64::try_from(share)) {
-            (Ok(scaled), Ok(share)) => (scaled / share).min(1 << 40).into(),
-            _ => (scaled / share).clamp(0, 1 << 40),
-        }
-    }
-
-    /// Returns the bytes over the ceiling after adding bytes.
-    pub(super) fn excess(&self, added: i128) -> i128 {
-        (self.used + added).saturating_sub(self.ceiling).max(0)
-    }
-}
 
 /// The disks of all registered brokers, in the order of their ids.
 #[derive(Clone, Debug)]
@@ -49,10 +22,13 @@ pub(super) struct Fullness<'j> {
     pub(super) disks: Vec<Disk>,
     /// The estimate for a replica of unknown size. If `None`, no sizes are known and replicas are counted instead.
     mean: Option<u64>,
+    /// What every replica weighs in addition to its size.
+    pub(super) padding: u64,
 }
 
 impl<'j> Fullness<'j> {
-    /// Weighs the first `positions` replicas of each partition, on brokers whose use the ledger does not know.
+    /// Weighs the first `positions` replicas of each partition. The ledger has the use of the brokers that it knows.
+    #[cfg_attr(hot_paths, optimize(speed))]
     pub(super) fn new(
         brokers: &'j BrokerIndex,
         current: &ClusterState,
@@ -60,30 +36,36 @@ impl<'j> Fullness<'j> {
         ledger: &Ledger,
         positions: usize,
     ) -> Self {
-        let mean = sizes.mean();
-        let usage: Vec<_> = brokers.ids().iter().map(|id| mean.and(ledger.usage(*id))).collect();
-        let mut all = Self { brokers, disks: alloc::vec![Disk::default(); usage.len()], mean };
-        for topic in current.topics.iter().take(if usage.contains(&None) { usize::MAX } else { 0 }) {
+        let mut capacities = brokers.ids().iter().filter_map(|id| ledger.usage(*id)?.1);
+        let first = capacities.next();
+        // Empty replicas are shared by capacity too. Among equal disks, counting them is exact.
+        let mean = sizes.mean().or_else(|| capacities.any(|other| Some(other) != first).then_some(0));
+        let known: Vec<_> = brokers.ids().iter().map(|id| mean.and(ledger.holding(*id))).collect();
+        let mut holdings: Vec<Holding> = known.iter().map(|holding| holding.unwrap_or_default()).collect();
+        for topic in &current.topics {
             let sizes = sizes.of(topic);
             for now in &topic.partitions {
-                let weight = all.weight(sizes.partition(now));
-                now.target().iter().take(positions).for_each(|id| all.add(*id, weight.into()));
+                for at in now.target().iter().take(positions).filter_map(|id| brokers.place(*id)) {
+                    let Some((holding, known)) = holdings.get_mut(at).zip(known.get(at)) else { continue };
+                    holding.replicas += 1;
+                    if known.is_none() {
+                        holding.bytes +=
+                            i128::from(mean.map_or(EVEN.into(), |mean| sizes.partition(now).unwrap_or(mean)));
+                    }
+                }
             }
         }
-        let known: Vec<i128> = usage.iter().flatten().filter_map(|(_, capacity)| *capacity).collect();
-        let percent = ledger.optional_percent();
-        let typical = known.iter().sum::<i128>().checked_div(known.len() as i128).unwrap_or(1);
-        for (disk, usage) in all.disks.iter_mut().zip(usage) {
-            let (used, capacity) = usage.unwrap_or((disk.used, None));
-            let ceiling = capacity.map_or(i128::MAX, |total| total * percent / 100);
-            *disk = Disk { used, share: capacity.unwrap_or(typical), ceiling };
+        let Shares { mut disks, padding } = Shares::new(&holdings, Holding::default());
+        let (percent, data) = (ledger.optional_percent(), holdings.iter().map(|it| it.bytes).sum::<i128>());
+        for (disk, holding) in disks.iter_mut().zip(holdings) {
+            let room =
+                holding.capacity.map(|total| total * percent / 100 - holding.bytes - holding.other_files);
+            // Padding takes no space, so it must not close a disk that has room for all the data.
+            if let Some(room) = room.filter(|room| padding == 0 || *room < data) {
+                disk.ceiling = disk.used + room;
+            }
         }
-        let (used, capacity) =
-            all.disks.iter().fold((0, 0), |sum, disk| (sum.0 + disk.used, sum.1 + disk.share));
-        for disk in &mut all.disks {
-            disk.share = disk.share.saturating_mul(used) / capacity;
-        }
-        all
+        Self { brokers, disks, mean, padding }
     }
 
     pub(super) const fn has_sizes(&self) -> bool {
@@ -92,7 +74,7 @@ impl<'j> Fullness<'j> {
 
     /// Returns the weight of a replica, given its size.
     pub(super) fn weight(&self, size: Option<u64>) -> u64 {
-        self.mean.map_or(EVEN.into(), |mean| size.unwrap_or(mean))
+        self.mean.map_or(EVEN.into(), |mean| size.unwrap_or(mean).saturating_add(self.padding))
     }
 
     pub(super) fn index(&self, broker: BrokerId) -> Index {

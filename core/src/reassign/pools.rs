@@ -53,6 +53,11 @@ impl<L: Copy + Ord> Pool<L> {
         }
     }
 
+    /// Returns the least loaded broker of a rack, with its load.
+    pub(super) fn first_in(&self, rack: u32) -> Option<(L, BrokerId)> {
+        self.racks.get(&rack)?.first().copied()
+    }
+
     /// The least loaded broker that a partition does not use yet, in the racks that it uses least.
     pub(super) fn pick(&self, used: &RackCounts, brokers: &[BrokerId]) -> Option<BrokerId> {
         // At most one step for each rack that the partition uses.

@@ -25,6 +25,10 @@ pub(crate) const RETENTION_MILLIS: &str = "retention.ms";
 pub(crate) const RETENTION_BYTES: &str = "retention.bytes";
 pub(crate) const SEGMENT_BYTES: &str = "segment.bytes";
 
+/// These two refine the expected size of a tiered topic, if the topic states them.
+pub(crate) const LOCAL_RETENTION_MILLIS: &str = "local.retention.ms";
+pub(crate) const LOCAL_RETENTION_BYTES: &str = "local.retention.bytes";
+
 pub(crate) const BROKER_RACK: &str = "broker.rack";
 pub(crate) const BROKER_POD: &str = "broker.pod";
 pub(crate) const CORDONED_LOG_DIRS: &str = "cordoned.log.dirs";

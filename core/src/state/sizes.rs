@@ -210,6 +210,13 @@ impl Sizes {
         rows.into_iter().flatten().collect()
     }
 
+    /// Adds a broker that has one directory and no logs.
+    pub(crate) fn add_empty_broker(&mut self, broker: BrokerId, log_dir: &str) {
+        self.brokers.push(broker);
+        self.dirs.push(LogDir { broker, log_dir: log_dir.into() });
+        self.dir_bytes.push(0);
+    }
+
     /// Renames the topics. The new names must be distinct.
     pub(crate) fn rename_topics(&mut self, rename: impl Fn(&str) -> String) {
         let topics = core::mem::take(&mut self.topics).into_iter();

@@ -278,6 +278,11 @@ impl TopicState {
 }
 
 impl PartitionState {
+    /// Returns whether the ISR is unknown, or lacks a replica.
+    pub(crate) fn may_lag(&self) -> bool {
+        self.isr.as_ref().is_none_or(|isr| isr.len() != self.replicas.len())
+    }
+
     /// Returns the partition as a plan entry, using the target of any reassignment in progress.
     #[must_use]
     pub fn planned(&self, topic: &str) -> PlanEntry {

@@ -170,8 +170,9 @@ fn a_demotion_reports_the_internal_partitions_that_it_skips() {
 
 #[test]
 fn brokers_are_filled_with_their_share_of_bytes_within_a_budget() {
+    const MB: i64 = 1_000_000;
     let sizes: Vec<Value> = (0..6)
-        .map(|id| json!({"partition": format!("t-{id}"), "size": 100 * (6 - id), "offsetLag": 0, "isFuture": false}))
+        .map(|id| json!({"partition": format!("t-{id}"), "size": 100 * MB * (6 - id), "offsetLag": 0, "isFuture": false}))
         .collect();
     let dirs = json!({"version": 1, "brokers": [{"broker": 1, "logDirs": [{"logDir": "/d", "error": null, "partitions": sizes}]}]});
     let all: Vec<&[i32]> = vec![&[1]; 6];
@@ -181,8 +182,8 @@ fn brokers_are_filled_with_their_share_of_bytes_within_a_budget() {
         |request: &Value| replicas(&call("fill", request)).iter().map(|(id, _)| *id).collect::<Vec<_>>();
     let bytes = |request: &Value| moved(request).iter().map(|id| 100 * (6 - id)).sum::<i64>();
     assert_eq!(moved(&request).len(), 3);
-    assert!([1000, 1100].contains(&bytes(&request)), "half of 2,100 bytes");
-    request["maxBytes"] = json!(300);
+    assert!([1000, 1100].contains(&bytes(&request)), "half of 2,100 MB");
+    request["maxBytes"] = json!(300 * MB);
     assert_eq!(bytes(&request), 300);
 }
 

@@ -637,7 +637,7 @@ class BrokerComparison:
     """How the restarted brokers differ from their former selves."""
 
     compared: tuple[int, ...]
-    """The brokers that have been compared, sorted by id."""
+    """The brokers that have been compared, sorted by id. The contents of their stored records are never read."""
     differences: Rows[ConfigDifference]
     """The changed configs, in a few lines. The dangerous ones come first."""
     lost: Rows[LostReplica]

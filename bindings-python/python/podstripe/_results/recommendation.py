@@ -123,6 +123,10 @@ class RecommendedChoice:
     """How evenly the racks are used, or `None` unless at least two hold data."""
     peak_load_percent_number: float = field(default=NOT_SET, compare=False, repr=False)
     """`peak_load_percent` as a number."""
+    score: int | None = NOT_SET
+    """The sum of its costs in points, where lower is better. `None` for the current pod and the closest choice."""
+    drawback: str | None = NOT_SET
+    """Why it ranks behind the first choice, with the deciding figure. `None` for that one, and beside a current pod."""
 
 
 @with_added_fields

@@ -8,7 +8,8 @@ use alloc::vec::Vec;
 use crate::{
     analysis::{
         Condition, Judge, Ledger, Sizes,
-        tolerance::{ABOVE_MEAN_PARTS, TYPICAL_REPLICA_PARTS},
+        fair_share::tolerance::{FAIR, HIGHEST, trifle},
+        is_wasteful, keeps_racks,
     },
     cluster::BrokerId,
     state::{ClusterState, PartitionState, TopicState, is_internal},
@@ -42,20 +43,36 @@ pub(crate) struct Relief<'a> {
 impl Relief<'_> {
     /// Returns whether moves within its pod can bring a broker's disk below the limit.
     pub(crate) fn frees_disk(&self, giver: BrokerId) -> bool {
-        let (judge, limit) = (self.judge, self.ledger.preferred_percent());
-        let pod_of = |id| judge.broker(id).map(|broker| &broker.pod);
-        let is_peer = |id: &BrokerId| pod_of(*id) == pod_of(giver) && judge.takes_replicas(*id);
-        let peers = || judge.index().ids().iter().copied().filter(is_peer);
-        let taker =
-            |broker| Some(Taker { broker, count: i128::MAX, bytes: self.ledger.room(broker, limit)? });
-        // `rebalance` leaves a broker alone that is barely above the mean of its pod.
-        let highest_mean = limit.saturating_sub(100_u32.div_ceil(ABOVE_MEAN_PARTS));
-        let spare: i128 = peers().filter_map(|id| self.ledger.room(id, highest_mean)).sum();
+        let limit = self.ledger.preferred_percent();
+        // `rebalance` leaves a broker alone that is within the tolerance of its pod's mean.
+        let highest_mean = u32::try_from(i128::from(limit) * FAIR / HIGHEST).unwrap_or(0);
+        let spare: i128 = self.peers(giver).filter_map(|id| self.ledger.room(id, highest_mean)).sum();
         let surplus = self.ledger.room(giver, limit).map_or(0, |room| -room);
-        spare > 0
-            && surplus > 0
-            && is_peer(&giver)
-            && self.sheds(giver, Burden::Bytes, surplus, peers().filter_map(taker).collect(), false)
+        spare > 0 && surplus > 0 && self.sheds_bytes(giver, surplus, &|id| self.ledger.room(id, limit))
+    }
+
+    /// Returns whether the brokers of its pod can take `surplus` from a broker, given the room that each has.
+    pub(super) fn sheds_bytes(
+        &self,
+        giver: BrokerId,
+        surplus: i128,
+        room: &dyn Fn(BrokerId) -> Option<i128>,
+    ) -> bool {
+        let takers = self
+            .peers(giver)
+            .filter_map(|broker| Some(Taker { broker, count: i128::MAX, bytes: room(broker)? }));
+        self.judge.takes_replicas(giver) && self.sheds(giver, Burden::Bytes, surplus, takers.collect(), false)
+    }
+
+    /// Returns the brokers of a broker's pod that take replicas.
+    fn peers(&self, of: BrokerId) -> impl Iterator<Item = BrokerId> {
+        let pod_of = |id| self.judge.broker(id).map(|broker| &broker.pod);
+        self.judge
+            .index()
+            .ids()
+            .iter()
+            .copied()
+            .filter(move |id| pod_of(*id) == pod_of(of) && self.judge.takes_replicas(*id))
     }
 
     /// Returns whether the takers can take `surplus` from a broker, without breaking a rule or losing a rack.
@@ -67,12 +84,9 @@ impl Relief<'_> {
         mut takers: Vec<Taker>,
         moves_internal: bool,
     ) -> bool {
-        // `rebalance` does not shuffle tiny replicas.
-        let smallest = if burden == Burden::Bytes {
-            self.sizes.mean().unwrap_or(0) / u64::from(TYPICAL_REPLICA_PARTS)
-        } else {
-            0
-        };
+        let holding = self.ledger.holding(giver).filter(|_| burden == Burden::Bytes);
+        let smallest =
+            holding.map_or(0, |it| trifle(it.bytes, it.bytes / i128::from(self.sizes.mean().unwrap_or(1))));
         for topic in self.current.topics.iter().filter(|topic| moves_internal || !is_internal(&topic.name)) {
             let is_held = |now: &&PartitionState| match burden {
                 Burden::Leaders => now.replicas.first() == Some(&giver),
@@ -82,7 +96,7 @@ impl Relief<'_> {
                 let size = if burden == Burden::Leaders { None } else { self.sizes.of(topic).partition(now) };
                 let Ok(set) = self.judge.set_for(&topic.name, now.partition) else { continue };
                 let bytes = i128::from(size.unwrap_or(0));
-                if bytes < smallest.into() {
+                if bytes < smallest {
                     continue;
                 }
                 let open = takers.iter_mut().filter(|taker| {
@@ -112,13 +126,15 @@ impl Relief<'_> {
     }
 
     fn suits(&self, burden: Burden, set: usize, now: &PartitionState, from: BrokerId, to: BrokerId) -> bool {
-        let rack = |id| self.judge.rack_number(id);
-        let in_rack = |of| now.replicas.iter().filter(|id| rack(**id) == rack(of)).count();
+        let rack = |id| self.judge.rack_number(id).unwrap_or(0);
+        let racks = now.replicas.iter().map(|id| rack(*id));
         self.judge.members(set).is_some_and(|members| members.place(to).is_some())
             && if now.replicas.contains(&to) {
                 burden == Burden::Leaders
             } else {
-                burden != Burden::Leaders && (rack(from) == rack(to) || in_rack(to) < in_rack(from))
+                burden != Burden::Leaders
+                    && keeps_racks(racks.clone(), rack(from), rack(to))
+                    && !is_wasteful(&racks, rack(from), rack(to))
             }
     }
 }

@@ -8,15 +8,16 @@ use crate::{
         Finding, FindingCode, Severity, Share,
         balance::{SetCount, Skew},
         causes::remedy::Aims,
-        fair_share::Portion,
+        fair_share::{
+            Load, Portion,
+            tolerance::{FAR_ABOVE, FAR_BELOW},
+        },
+        skew_bytes::SetBytes,
     },
     cluster::BrokerId,
     error::named,
-    state::{BASE_BYTES, is_internal},
+    state::is_internal,
 };
-
-/// A skew of counts is harmless if the broker has at most this percentage of its share of the bytes.
-const EVEN_BYTES_PERCENT: i128 = 110;
 
 /// Adds the findings about the balance of every eligible set, and what their remedies aim at.
 pub(super) fn check(
@@ -27,30 +28,29 @@ pub(super) fn check(
     aims: &mut Aims,
 ) {
     for (set, count) in sets.iter().enumerate() {
-        let mut is_filled = false;
+        let loads = count.loads(cluster.judge, set, cluster.ledger).unwrap_or_default();
+        let Relief { judge, current, sizes, .. } = cluster;
+        let (bytes, mut is_filled) =
+            (SetBytes { judge, set, current, sizes, plan: &[], loads: &loads }, false);
         for skew in count.skews(cluster.judge, set) {
             let mut finding = skew.finding(cluster.judge, set);
-            let leads = skew.code == FindingCode::LeaderSkew;
-            let percent = if leads {
-                cluster.led_percent(set, &skew)
-            } else {
-                cluster.disk_percent(skew.most.broker, &skew.portions)
-            };
-            if percent.is_some_and(|percent| percent <= EVEN_BYTES_PERCENT) {
-                finding.severity = Severity::Info;
-                finding.message += ", but its share of the bytes is even";
-            } else if leads {
+            let is_harmless = bytes.excuse(&skew, &mut finding);
+            findings.push(finding);
+            if is_harmless {
+                continue;
+            }
+            if skew.code == FindingCode::LeaderSkew {
                 aims.can_balance_leaders |= cluster.evens(&skew, true);
             } else if let Some(internal) = [false, true].into_iter().find(|it| cluster.evens(&skew, *it)) {
                 aims.least_loaded.extend(cluster.takers(&skew).map(|taker| taker.broker));
                 aims.fills_internal |= internal;
                 is_filled = true;
             }
-            findings.push(finding);
         }
         // A set counts only its own replicas, so misplaced ones would make a broker look empty.
         if !is_filled && is_isolated {
-            findings.extend(cluster.underused(&count.replica_portions(cluster.judge, set)));
+            let underused = cluster.underused(&count.replica_portions(cluster.judge, set), &loads);
+            findings.extend(underused.or_else(|| cluster.disk_skew(&loads)));
         }
     }
 }
@@ -86,47 +86,37 @@ impl Relief<'_> {
         self.sheds(broker, burden, surplus, self.takers(skew).collect(), moves_internal)
     }
 
-    /// Returns a broker's replica bytes as a percentage of its share by capacity, or `None` if some are unknown.
-    fn disk_percent(&self, broker: BrokerId, peers: &[Portion]) -> Option<i128> {
-        let has_capacities = peers.iter().all(|peer| self.ledger.room(peer.broker, 100).is_some());
-        let usage = |peer: &Portion| {
-            let (used, capacity) = self.ledger.replica_usage(peer.broker)?;
-            Some((
-                used + i128::from(peer.count) * i128::from(BASE_BYTES),
-                capacity.filter(|_| has_capacities).unwrap_or(1),
-            ))
-        };
-        let (used, capacity) = usage(peers.iter().find(|peer| peer.broker == broker)?)?;
-        let all =
-            peers.iter().try_fold((0, 0), |sum, peer| usage(peer).map(|it| (sum.0 + it.0, sum.1 + it.1)))?;
-        let share = |part, whole| i128::from(Share::of_wide(part, whole).part);
-        Some(share(used, all.0) * 100 / share(capacity, all.1).max(1))
-    }
-
-    /// Returns the bytes that the most loaded broker leads as a percentage of the mean, or `None` without sizes.
-    fn led_percent(&self, set: usize, skew: &Skew) -> Option<i128> {
-        let (mean, mut own, mut all) = (self.sizes.mean()?, 0, 0);
-        for topic in &self.current.topics {
-            let sizes = self.sizes.of(topic);
-            for now in
-                topic.partitions.iter().filter(|it| self.judge.set_for(&topic.name, it.partition) == Ok(set))
-            {
-                let size = i128::from(sizes.partition(now).unwrap_or(mean)) + i128::from(BASE_BYTES);
-                all += size;
-                own += if now.target().first() == Some(&skew.most.broker) { size } else { 0 };
-            }
+    /// Reports the broker that is furthest above its share of the data, if moves can remove half of its surplus. A disk over
+    /// the limit has its own finding.
+    fn disk_skew(&self, loads: &[Load]) -> Option<Finding> {
+        let Load { broker, disk, .. } =
+            *loads.iter().filter(|it| it.is_surplus_large()).max_by_key(|it| it.disk.level(0))?;
+        let is_full = self.ledger.room(broker, self.ledger.preferred_percent()).is_some_and(|room| room < 0);
+        let room = |id| loads.iter().find(|it| it.broker == id).map(|it| it.disk.share - it.disk.used);
+        if disk.level(0) <= FAR_ABOVE
+            || is_full
+            || !self.sheds_bytes(broker, (disk.used - disk.share) / 2, &room)
+        {
+            return None;
         }
-        Some(own * 100 * skew.portions.len() as i128 / all.max(1))
+        let percent = Share::of_wide(disk.used, disk.share).part / 10_000;
+        let message = format!(
+            "broker {broker} is at {percent}% of the share of the data that its disk and rack call for"
+        );
+        Some(Finding::new(FindingCode::DiskSkew, Severity::Info, message).with_brokers([broker].into()))
     }
 
-    /// Reports the brokers with under a quarter of their share of the replicas, and under half of that of the bytes.
-    fn underused(&self, portions: &[Portion]) -> Option<Finding> {
+    /// Reports the brokers with under a quarter of their share of the replicas, and far below that of the bytes.
+    fn underused(&self, portions: &[Portion], loads: &[Load]) -> Option<Finding> {
         let has_rules = !self.judge.eligibility().active_rules().is_empty();
         let lacks_pod = |id| has_rules && self.judge.broker(id).is_some_and(|broker| broker.pod.is_none());
         let is_underused = |it: &&Portion| {
             it.is_far_below()
                 && !lacks_pod(it.broker)
-                && self.disk_percent(it.broker, portions).is_none_or(|percent| percent < 50)
+                && loads
+                    .iter()
+                    .find(|load| load.broker == it.broker)
+                    .is_none_or(|load| load.disk.level(0) < FAR_BELOW)
         };
         let found: Vec<&Portion> = portions.iter().filter(is_underused).collect();
         let has_own_topics = self.current.topics.iter().any(|topic| !is_internal(&topic.name));

@@ -34,6 +34,7 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
         FindingCode::DirectorySkew => ("broker", "have a nearly full log directory and room in another"),
         FindingCode::PlacementConstraint => ("topic", "have placement constraints that the plan may break"),
         FindingCode::SharedTopicIsolated => ("topic", "that every pod depends on move into an isolated pod"),
+        FindingCode::DiskSkew => ("pod", "have a broker with far more than its share of the data"),
         FindingCode::DiskFull => ("broker", "would run out of disk space"),
         FindingCode::DiskNearlyFull => ("broker", "would use more than 90% of their disks"),
         FindingCode::DiskPeak => ("broker", "could run out of disk space if all moves run at once"),
@@ -113,7 +114,9 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::LeavesPod => "specify the canary pod and interval, or other rules",
         FindingCode::TopicMarkedForDeletion | FindingCode::NoOp => "leave them out of the plan",
         FindingCode::ObserversLost => "leave partitions with observers out of the plan",
-        FindingCode::DirectoryNearlyFull => "move replicas to brokers that have more room",
+        FindingCode::DirectoryNearlyFull | FindingCode::DiskSkew => {
+            "move replicas to brokers that have more room"
+        }
         FindingCode::UnderusedBroker => "move replicas there, unless you are removing brokers",
         FindingCode::DirectorySkew => {
             "move replicas between the directories with kafka-reassign-partitions; no planner does"

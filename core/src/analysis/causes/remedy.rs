@@ -85,7 +85,7 @@ impl FindingCode {
                 "changeReplicationFactor"
             }
             Self::ReplicaSkew | Self::UnderusedBroker => "fill",
-            Self::DirectoryNearlyFull => "rebalance",
+            Self::DirectoryNearlyFull | Self::DiskSkew => "rebalance",
             Self::LeaderSkew => "balanceLeaders",
             Self::LeadersNotPreferred => "elect",
             _ => return None,
@@ -130,6 +130,7 @@ pub(crate) fn remedy(
             internal_topics: aims.fills_internal.then_some(true),
             ..call
         }),
+        FindingCode::DiskSkew => Some(Remedy::even_bytes()),
         FindingCode::UnderusedBroker => Some(Remedy { broker_ids: sorted(brokers), ..call }),
         FindingCode::LeaderSkew => {
             aims.can_balance_leaders.then_some(Remedy { internal_topics: Some(true), ..call })

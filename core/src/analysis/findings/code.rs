@@ -47,6 +47,8 @@ codes! {
         DiskNearlyFull = "DISK_NEARLY_FULL",
         /// The end state fits, but a disk could overflow if all moves run at once.
         DiskPeak = "DISK_PEAK",
+        /// A broker holds over a quarter more data than its disk and its rack call for, and a rebalance would help.
+        DiskSkew = "DISK_SKEW",
         /// A broker appears twice in a replica list, which Kafka rejects in a plan.
         DuplicateReplica = "DUPLICATE_REPLICA",
         /// Topics have a smaller share of partitions in the canary pod than the interval implies.
@@ -59,6 +61,8 @@ codes! {
         FencedBrokersNeeded = "FENCED_BROKERS_NEEDED",
         /// New topics are affected if every broker in a pod is fenced or shutting down.
         Fragile = "FRAGILE",
+        /// Kafka would reject a new order of some replica lists, so a deployment cannot take their leadership from a bad build.
+        HandBackUnavailable = "HAND_BACK_UNAVAILABLE",
         /// Partitions of internal topics do not meet the goal, and the plan skips them.
         InternalTopics = "INTERNAL_TOPICS",
         /// Partitions of internal topics, and therefore their coordinators, are confined to a pod.
@@ -79,6 +83,8 @@ codes! {
         LimitReached = "LIMIT_REACHED",
         /// A partition alone exceeds a limit, so no plan with that limit will move it.
         LimitTooLow = "LIMIT_TOO_LOW",
+        /// A recommended pod is hardly worth isolating: almost no topic gets a canary, or the exposure does not fall.
+        LittleBenefit = "LITTLE_BENEFIT",
         /// A broker reports a failed log directory, whose replicas are offline.
         LogDirectoryFailed = "LOG_DIRECTORY_FAILED",
         /// Partitions are skipped because their topic is being deleted.
@@ -300,6 +306,7 @@ impl FindingCode {
             | Self::DiskGrowth
             | Self::LeaderSkew
             | Self::LimitTooLow
+            | Self::LittleBenefit
             | Self::PodDependency
             | Self::PodlessBrokers
             | Self::RacksUnbalanced
@@ -309,7 +316,8 @@ impl FindingCode {
             | Self::ReassignmentInFlight
             | Self::ThrottleLeftBehind => &[Warning, Info],
             Self::DirectoryMove | Self::PlanStale => &[Error, Info],
-            Self::ExposureBelowIntended
+            Self::DiskSkew
+            | Self::ExposureBelowIntended
             | Self::ExposureCanGrow
             | Self::Fragile
             | Self::LeadersNotPreferred

@@ -22,9 +22,26 @@ pub(crate) fn default_min_isr(current: Option<&ClusterState>, given: Option<u32>
     if given.is_some() {
         return given;
     }
-    let mut counts = BTreeMap::<Option<u32>, u64>::new();
-    for topic in current?.topics.iter().filter(|topic| !topic.name.starts_with("__")) {
-        *counts.entry(known_min_isr(topic, None)).or_default() += 1;
+    let mut counts = MinIsrCounts::default();
+    for topic in &current?.topics {
+        counts.add(topic, 1);
     }
-    counts.into_iter().max_by_key(|(_, count)| *count)?.0
+    counts.most_common()
+}
+
+/// The number of topics that have each value, without the internal ones.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct MinIsrCounts(BTreeMap<Option<u32>, i32>);
+
+impl MinIsrCounts {
+    /// Counts a topic. A `sign` of -1 removes it.
+    pub(crate) fn add(&mut self, topic: &TopicState, sign: i32) {
+        if !topic.name.starts_with("__") {
+            *self.0.entry(known_min_isr(topic, None)).or_default() += sign;
+        }
+    }
+
+    pub(crate) fn most_common(&self) -> Option<u32> {
+        *self.0.iter().filter(|(_, count)| **count > 0).max_by_key(|(_, count)| **count)?.0
+    }
 }

@@ -8,6 +8,7 @@ pub(super) mod feasibility;
 pub(super) mod judge;
 pub(super) mod min_isr;
 pub(super) mod outage;
+pub(super) mod rack_moves;
 pub(super) mod reassignment;
 pub(super) mod unhealthy;
 pub(super) mod walk;

@@ -40,7 +40,11 @@ impl<'a> Topics<'a> {
         let runs = rows.chunk_by(|left, right| left.topic == right.topic);
         let names: BTreeSet<&str> = runs.filter_map(|run| Some(run.first()?.topic)).collect();
         let all = state.iter().flat_map(|state| &state.topics).map(|topic| (topic.name.as_str(), topic));
-        Self { by_name: all.filter(|(name, _)| names.contains(name)).collect(), last: Cell::new(None) }
+        // Most names differ in length, which is known without loading them.
+        let bit = |name: &str| 1_u64 << (name.len() % 64);
+        let lengths = names.iter().fold(0, |lengths, name| lengths | bit(name));
+        let wanted = all.filter(|(name, _)| lengths & bit(name) != 0 && names.contains(name));
+        Self { by_name: wanted.collect(), last: Cell::new(None) }
     }
 
     #[cfg_attr(hot_paths, optimize(speed))]

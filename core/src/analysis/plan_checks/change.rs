@@ -1,7 +1,7 @@
 //! A change to a cluster, and what is known about that cluster.
 
 use crate::{
-    analysis::{DiskLimits, Judge, KafkaVersion, Ledger, Sizes},
+    analysis::{DiskLimits, Judge, KafkaVersion, Ledger, Sizes, Totals, default_min_isr},
     cluster::BrokerId,
     state::{ClusterState, Coverage, Fact, PlacementDetails, Published, Row, Snapshot},
 };
@@ -52,9 +52,24 @@ pub(crate) struct Known<'a> {
     /// The cluster id, the quorum, and the facts that could not be read.
     pub(crate) details: Option<&'a Snapshot>,
     pub(crate) published: Option<&'a Published>,
+    /// The sums of `current`, if they are at hand. They save walks over all topics.
+    pub(crate) totals: Option<&'a Totals>,
 }
 
-impl Known<'_> {
+impl<'a> Known<'a> {
+    /// Returns the topics if a walk over them could find a replica that lags.
+    pub(super) fn lagging_topics(&self) -> Option<&'a ClusterState> {
+        self.current.filter(|_| !self.totals.is_some_and(Totals::is_in_sync))
+    }
+
+    /// Returns the `min.insync.replicas` that a new topic inherits.
+    pub(super) fn default_min_isr(&self) -> Option<u32> {
+        match self.totals {
+            Some(totals) => self.min_isr.or_else(|| totals.min_isrs.most_common()),
+            None => default_min_isr(self.current, self.min_isr),
+        }
+    }
+
     /// Returns whether a topic that `current` lacks is taken not to exist.
     pub(super) const fn has_all_topics(&self) -> bool {
         match self.coverage {

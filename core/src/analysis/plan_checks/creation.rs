@@ -13,7 +13,7 @@ use alloc::{
 use super::{change::Known, outcome::Review};
 use crate::{
     analysis::{
-        Finding, FindingCode, Judge, NotChecked, Severity, Topics, default_min_isr, known_min_isr, located,
+        Finding, FindingCode, Judge, NotChecked, Severity, Topics, known_min_isr, located,
         partitions::blocked_writes::CAPS_MIN_ISR, protected_topic,
     },
     cluster::BrokerId,
@@ -95,7 +95,7 @@ pub(super) fn check_creations<'c>(
         return accepted;
     }
     let collisions = collisions(creations, cluster.current);
-    let default = default_min_isr(cluster.current, cluster.min_isr);
+    let default = cluster.default_min_isr();
     for creation in creations {
         let Some(Row { topic, replicas, partition, .. }) = creation.rows.first() else { continue };
         let about = |code, severity, what: String| {

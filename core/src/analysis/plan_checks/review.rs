@@ -10,7 +10,7 @@ use super::{
     outcome::Review,
     racks::check_racks,
     receivers::unfit_receivers,
-    validate::{PlanOptions, check_plan},
+    validate::{PlanOptions, check_plan, excuse_skews},
 };
 use crate::{
     analysis::{
@@ -54,7 +54,8 @@ impl Review {
         }
         let mut limits = known.disks.cloned().unwrap_or_default();
         limits.max_percent = limits.max_percent.or(details.max_disk_percent);
-        review.check_disks(&creations, &moves, &topics, known, &limits, disks);
+        let ledger = review.check_disks(&creations, &moves, &topics, known, &limits, disks);
+        excuse_skews(&moves, known, &ledger, &mut review.findings)?;
         review.findings.extend(unfit_receivers(rows, &topics, known));
         Ok(review)
     }
@@ -117,7 +118,7 @@ impl Review {
         Ok(())
     }
 
-    /// Checks the disks. Unless the moves have run in batches, they all start at once.
+    /// Checks the disks, and returns their use after the change. Unless the moves have run in batches, they all start at once.
     fn check_disks(
         &mut self,
         creations: &[Creation<'_>],
@@ -126,16 +127,18 @@ impl Review {
         known: &Known<'_>,
         limits: &DiskLimits,
         disks: DiskUse,
-    ) {
+    ) -> Ledger {
         let (no_topics, sizes) = (ClusterState::default(), known.sizes.unwrap_or(&NO_SIZES));
         let is_ordered = matches!(disks, DiskUse::AfterBatches(_));
         let checks_moves = known.current.is_some() && known.sizes.is_some();
         let mut ledger = match disks {
             DiskUse::Before(ledger) | DiskUse::AfterBatches(ledger) => ledger,
             DiskUse::NotComputed if creations.is_empty() && !checks_moves => Ledger::default(),
-            DiskUse::NotComputed => {
-                Ledger::new(known.current.unwrap_or(&no_topics), &sizes_or_directories(sizes, limits), limits)
-            }
+            DiskUse::NotComputed => Ledger::new(
+                known.lagging_topics().unwrap_or(&no_topics),
+                &sizes_or_directories(sizes, limits),
+                limits,
+            ),
         };
         let mut receivers = BTreeSet::new();
         for creation in creations {
@@ -175,6 +178,7 @@ impl Review {
         if !sizes.dirs.is_empty() {
             self.disks = ledger.rows();
         }
+        ledger
     }
 }
 

@@ -15,10 +15,11 @@ use alloc::{
     vec::Vec,
 };
 
+use super::change::Known;
 use crate::{
     analysis::{
         Block, BlockKind, BrokerIndex, BrokerStatus, DirectoryMove, DirectoryMoves, Feasibility, Finding,
-        FindingCode, Judge, KafkaVersion, Severity, Topics,
+        FindingCode, Judge, KafkaVersion, Ledger, Severity, Topics,
         balance::{Extent, SetCount},
         blocked_writes, located, min_isr,
         partitions::checks::{
@@ -26,6 +27,7 @@ use crate::{
         },
         pod_dependency::pod_dependency,
         redundancy::reduced_redundancy,
+        skew_bytes::SetBytes,
         special_topics::special_topics,
         topics_of,
     },
@@ -380,6 +382,33 @@ pub(crate) fn leaders_left_skewed(
     let skews =
         uneven.filter_map(|(set, carried)| Some(carried.after.skews(judge, set).next()?.finding(judge, set)));
     Ok(skews.collect())
+}
+
+/// Makes the skews that a plan causes infos where the bytes are even. `ledger` has the disks after the plan.
+pub(super) fn excuse_skews(
+    plan: &[Row<'_>],
+    known: &Known<'_>,
+    ledger: &Ledger,
+    findings: &mut [Finding],
+) -> Result<(), Error> {
+    let has_skew =
+        findings.iter().any(|it| matches!(it.code, FindingCode::LeaderSkew | FindingCode::ReplicaSkew));
+    let (true, Some(judge), Some(current), Some(sizes)) = (has_skew, known.judge, known.current, known.sizes)
+    else {
+        return Ok(());
+    };
+    for (set, carried) in carried(plan, judge, current)?.iter().enumerate() {
+        let loads = carried.after.loads(judge, set, ledger).unwrap_or_default();
+        let bytes = SetBytes { judge, set, current, sizes, plan, loads: &loads };
+        for skew in carried.after.skews(judge, set) {
+            if let Some(finding) =
+                findings.iter_mut().find(|it| it.code == skew.code && it.brokers == [skew.most.broker])
+            {
+                bytes.excuse(&skew, finding);
+            }
+        }
+    }
+    Ok(())
 }
 
 /// What is skewed when the plan has been executed, and is not now.

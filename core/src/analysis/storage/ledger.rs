@@ -9,7 +9,7 @@ use super::{
     directories::{Directories, Usage},
 };
 use crate::{
-    analysis::{Finding, FindingCode, NotChecked, Severity, Share},
+    analysis::{Finding, FindingCode, NotChecked, Severity, Share, fair_share::Holding},
     cluster::BrokerId,
     sorting::CollectByInsertion as _,
     state::{ClusterState, PartitionState, Sizes, TopicState, missing},
@@ -91,10 +91,8 @@ impl Ledger {
         let mut accounts: BTreeMap<_, _> =
             brokers.into_iter().map(|(id, disk)| (id, account(disk))).collect_by_insertion();
         for topic in current.topics.iter().take(if accounts.is_empty() { 0 } else { usize::MAX }) {
-            let may_lag =
-                |now: &&PartitionState| now.isr.as_ref().is_none_or(|isr| isr.len() != now.replicas.len());
             let mut of_topic = None;
-            for now in topic.partitions.iter().filter(may_lag) {
+            for now in topic.partitions.iter().filter(|now| now.may_lag()) {
                 let sizes = *of_topic.get_or_insert_with(|| sizes.of(topic));
                 for id in &now.replicas {
                     if let backlog @ 1.. = sizes.backlog(now, *id)
@@ -142,9 +140,11 @@ impl Ledger {
         Some((now + volumes.map_or(0, |volumes| volumes.other), volumes.map(|volumes| volumes.total)))
     }
 
-    /// Like [`usage`](Self::usage), without the files that are not replicas.
-    pub(crate) fn replica_usage(&self, broker: BrokerId) -> Option<(i128, Option<i128>)> {
-        self.accounts.get(&broker).map(|account| (account.now, account.volumes.map(|volumes| volumes.total)))
+    /// Returns the bytes on a broker, if they are known. Its replicas are not counted.
+    pub(crate) fn holding(&self, broker: BrokerId) -> Option<Holding> {
+        let Account { now, volumes, .. } = *self.accounts.get(&broker).filter(|it| !it.receives_unknown)?;
+        let other_files = volumes.map_or(0, |volumes| volumes.other);
+        Some(Holding { replicas: 0, bytes: now, other_files, capacity: volumes.map(|volumes| volumes.total) })
     }
 
     /// Returns the bytes that a broker can receive before it passes `percent`, or `None` if that is unknown.

@@ -76,6 +76,7 @@ impl<'a> ClusterModel<'a> {
             details: Arc::new(snapshot),
             topics,
             sizes,
+            totals: Arc::default(),
             listing,
             scope,
             notes,

@@ -1,9 +1,10 @@
 //! Everything that is known about a cluster.
 
 use alloc::{borrow::Cow, sync::Arc, vec::Vec};
+use once_cell::race::OnceBox;
 
 use crate::{
-    analysis::{DiskLimits, Judge, KafkaVersion, Known},
+    analysis::{DiskLimits, Judge, KafkaVersion, Known, Totals},
     api::request::object::missing,
     cluster::{Broker, Cluster},
     error::{Error, ErrorCode},
@@ -60,6 +61,8 @@ pub struct ClusterModel<'a> {
     /// The topic of a running probe, which only the search for strays sees.
     pub(super) probe_topic: Option<TopicState>,
     pub(super) sizes: Option<Arc<Sizes>>,
+    /// The sums of the brokers, topics and sizes, once a call has needed them. Reset it when any of those changes.
+    pub(super) totals: Arc<OnceBox<Totals>>,
     pub(crate) listing: Option<Arc<Listing>>,
     /// The cluster id, groups, quorum, capacities, throttles and unknown facts.
     pub(crate) details: Arc<Snapshot>,
@@ -81,6 +84,7 @@ impl Default for ClusterModel<'_> {
             by_name: Arc::default(),
             probe_topic: None,
             sizes: None,
+            totals: Arc::default(),
             listing: None,
             details: Arc::default(),
             kafka_version: None,
@@ -187,7 +191,7 @@ impl<'a> ClusterModel<'a> {
 
     /// Adds the sizes and capacities of a typed request.
     pub(crate) fn with_storage(mut self, log_dirs: Option<&LogDirs>, disks: &DiskLimits) -> Self {
-        self.sizes = log_dirs.map(|dirs| Arc::new(dirs.into()));
+        (self.sizes, self.totals) = (log_dirs.map(|dirs| Arc::new(dirs.into())), Arc::default());
         Arc::make_mut(&mut self.details).disks.clone_from(&disks.capacities);
         self
     }
@@ -201,6 +205,7 @@ impl<'a> ClusterModel<'a> {
             by_name: self.by_name.clone(),
             probe_topic: self.probe_topic.clone(),
             sizes: self.sizes.clone(),
+            totals: Arc::default(),
             listing: self.listing.clone(),
             details: self.details.clone(),
             notes: self.notes.clone(),
@@ -214,7 +219,10 @@ impl<'a> ClusterModel<'a> {
 
     /// Returns a copy that borrows the topics, so that a request can replace some facts.
     pub(crate) fn borrowed(&self) -> ClusterModel<'_> {
-        self.with_topics(self.topics.as_deref().map(Cow::Borrowed))
+        ClusterModel {
+            totals: self.totals.clone(),
+            ..self.with_topics(self.topics.as_deref().map(Cow::Borrowed))
+        }
     }
 
     pub(super) fn set_topics(&mut self, mut topics: Cow<'a, ClusterState>) {
@@ -222,7 +230,7 @@ impl<'a> ClusterModel<'a> {
         if self.probe_topic.is_some() {
             topics.to_mut().remove_probe_topic();
         }
-        (self.topics, self.by_name) = (Some(topics), Arc::default());
+        (self.topics, self.by_name, self.totals) = (Some(topics), Arc::default(), Arc::default());
     }
 
     pub(crate) fn topics_with_probe(&self) -> Option<Cow<'_, ClusterState>> {
@@ -292,6 +300,13 @@ impl<'a> ClusterModel<'a> {
         self.sizes.as_deref()
     }
 
+    /// Returns the load of each broker. Only the first call walks the partitions.
+    pub(crate) fn totals(&self) -> &Totals {
+        self.totals.get_or_init(|| {
+            Totals::new(self.brokers(), self.topics(), self.sizes().unwrap_or(&NO_SIZES)).into()
+        })
+    }
+
     /// Returns the replica sizes for a typed request.
     pub(crate) fn log_dirs(&self) -> Option<LogDirs> {
         self.sizes().map(Sizes::to_log_dirs)
@@ -329,6 +344,7 @@ impl<'a> ClusterModel<'a> {
             version: self.kafka_version,
             details: Some(&self.details),
             published: self.published.as_ref(),
+            totals: self.totals.get(),
         }
     }
 

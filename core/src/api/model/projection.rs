@@ -1,20 +1,25 @@
 //! Clusters that are derived from another.
 
-use alloc::{borrow::Cow, collections::BTreeSet, string::ToString as _, sync::Arc, vec};
+use alloc::{borrow::Cow, collections::BTreeSet, string::ToString as _, sync::Arc, vec, vec::Vec};
+use once_cell::race::OnceBox;
 
 use super::cluster::ClusterModel;
 use crate::{
-    analysis::{FindingCode, Proposal, Severity, default_min_isr, sizes_after},
+    analysis::{FindingCode, Ledger, Proposal, Severity, default_min_isr, sizes_after},
+    cluster::{Broker, Cluster},
     error::Error,
     formats::{check_rows, read_labels, rule_from},
     placement::{IsolationRule, IsolationRules},
     planning::recommend::result::RecommendedChoice,
     state::{
-        ClusterState, Coverage, MIN_ISR, Part, PlacementDetails, Plan, PlanEntry, Snapshot, TopicState,
-        Unknown, ids_where, missing,
+        ClusterState, Coverage, DiskCapacity, MIN_ISR, NO_SIZES, Part, PlacementDetails, Plan, PlanEntry,
+        Snapshot, TopicState, Unknown, ids_where, missing,
     },
     value::{Note, NoteCode, Top, Value},
 };
+
+/// The log directory of a broker that does not exist yet.
+const NEW_DIRECTORY: &str = "/data";
 
 impl ClusterModel<'_> {
     /// Returns the cluster as it is once a plan has completed. Partitions that only the plan names are added.
@@ -36,6 +41,14 @@ impl ClusterModel<'_> {
     pub fn after_with(&self, plan: &Plan, placed: &PlacementDetails) -> Result<ClusterModel<'static>, Error> {
         check_rows("plan", plan)?;
         let (rows, mut model) = (plan.rows(), self.projected(plan, placed));
+        if let Some(totals) = self.totals.get() {
+            let mut totals = totals.clone();
+            for name in rows.iter().map(|row| row.topic).collect::<BTreeSet<_>>() {
+                totals.add_topic(name, self.topic(name), self.sizes().unwrap_or(&NO_SIZES), -1);
+                totals.add_topic(name, model.topic(name), model.sizes().unwrap_or(&NO_SIZES), 1);
+            }
+            model.totals = Arc::new(OnceBox::with_value(totals.into()));
+        }
         // Reports on the result show conflicting, ignored and broken rules themselves.
         let checked =
             self.review(Proposal { creates: true, ..Proposal::new(&rows, placed) }, None).unwrap_or_default();
@@ -117,6 +130,31 @@ impl ClusterModel<'_> {
         model.other_notes.retain(|note| note.code != NoteCode::RuleReplaced);
         let model = model.changed(|facts| facts.replace_pods("choice", &read_labels("pods", pods)?.0))?;
         Ok(model.with_rules(IsolationRules::new(vec![rule])?))
+    }
+
+    /// Returns the cluster with more brokers. Each has an empty disk like the mean of the others.
+    pub(crate) fn with_empty_brokers(&self, brokers: Vec<Broker>) -> Result<ClusterModel<'_>, Error> {
+        let mut model = self.with_topics(self.topics().map(Cow::Borrowed));
+        if let Some(sizes) = self.read_sizes().filter(|sizes| !sizes.brokers.is_empty()) {
+            let ledger = Ledger::new(&ClusterState::default(), sizes, &self.disk_limits(None));
+            let known = || {
+                sizes.brokers.iter().filter_map(|id| ledger.holding(*id)).filter(|it| it.capacity.is_some())
+            };
+            let mean = |bytes: i128| u64::try_from(bytes.checked_div(known().count() as i128)?).ok();
+            let total = mean(known().filter_map(|it| it.capacity).sum());
+            let other_files = mean(known().map(|it| it.other_files).sum()).unwrap_or(0);
+            let mut sizes = sizes.clone();
+            for broker in &brokers {
+                sizes.add_empty_broker(broker.id, NEW_DIRECTORY);
+                let disk = total.map(|total| {
+                    DiskCapacity::new(broker.id, NEW_DIRECTORY, total, total.saturating_sub(other_files))
+                });
+                Arc::make_mut(&mut model.details).disks.extend(disk);
+            }
+            model.sizes = Some(Arc::new(sizes));
+        }
+        model.cluster.cluster = Cluster::new([self.brokers().to_vec(), brokers].concat())?;
+        Ok(model)
     }
 
     /// Returns the cluster with the log directory of each replica, if a plan names any.

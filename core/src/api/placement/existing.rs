@@ -94,7 +94,8 @@ impl ClusterModel<'_> {
                 .filter(|it| it.shows_all_partitions() && it.partitions.len() == start);
             let existing = existing.iter().flat_map(|topic| &topic.partitions);
             placed.existing_replicas = existing.map(|now| now.target().into_owned()).collect();
-            (placed.partition_bytes, placed.configs) = (partition_bytes(&topic), topic.configs);
+            placed.partition_bytes = (placers.replica_bytes)(&topic, self.topic(&answer.name));
+            placed.configs = topic.configs;
         }
         placement.existing = options.is_desired_state().then_some(fitted.comparison.existing);
         placement.notes = fitted.notes;
@@ -119,17 +120,21 @@ impl ClusterModel<'_> {
         let none = ClusterState::default();
         let (current, limits) = (self.topics().unwrap_or(&none), self.disk_limits(options.max_disk_percent));
         let sizes = &*sizes_or_directories(self.sizes().unwrap_or(&NO_SIZES), &limits);
-        let known: Vec<_> =
-            topics.iter().map(|it| (self.topic(&it.request.name), partition_bytes(it))).collect();
+        let with_bytes = |topic: &NewTopic| {
+            let existing = self.topic(&topic.request.name);
+            (existing, (placers.replica_bytes)(topic, existing))
+        };
+        let known: Vec<_> = topics.iter().map(with_bytes).collect();
         self.cluster.judged(|judge| {
-            let ledger = Ledger::new(current, sizes, &limits);
+            let totals = self.totals();
+            let ledger = Ledger::new(if totals.is_in_sync() { &none } else { current }, sizes, &limits);
             let rules = &self.cluster.rules;
             let drained = self.published.as_ref().map_or(&[][..], |published| &published.drained);
             place_balanced(
                 request,
                 &known,
                 &options.selection(),
-                Loaded { judge, rules, current, sizes, ledger, drained },
+                Loaded { judge, rules, current, sizes, totals, ledger, drained },
                 placers.balance,
             )
         })
@@ -230,13 +235,4 @@ impl ClusterModel<'_> {
     pub fn place_flat(&self, request: &Value) -> Result<FlatPlacement, Error> {
         self.place_value("place", request).map(FlatPlacement)
     }
-}
-
-/// Returns a partition's share of the bytes that its topic expects.
-fn partition_bytes(topic: &NewTopic) -> Option<u64> {
-    let total = match topic.request.partitions {
-        Partitions::New(count) => count.saturating_add(topic.request.start_partition),
-        Partitions::Total(total) => total,
-    };
-    Some(topic.expected_bytes?.div_ceil(total.max(1).unsigned_abs().into()))
 }

@@ -2,6 +2,7 @@
 
 mod defaults;
 pub(super) mod existing;
+pub(crate) mod expected;
 pub(super) mod explain;
 pub(super) mod export;
 pub(super) mod flat;

@@ -1,5 +1,6 @@
 //! The decisions of a placement that are not Kafka's, and so may differ between releases.
 
+use super::expected::{ReplicaBytesFn, local_bytes};
 use crate::{
     cluster::{Broker, BrokerId},
     error::named,
@@ -13,6 +14,7 @@ use crate::{
 #[derive(Clone, Copy)]
 pub(crate) struct Placers {
     pub(crate) balance: BalanceFn,
+    pub(crate) replica_bytes: ReplicaBytesFn,
     /// Leaves out the stopped brokers that the input does not list, where Kafka's placer would misuse them.
     pub(crate) omit_stopped: fn(&mut PlaceRequest) -> Option<Note>,
 }
@@ -20,6 +22,7 @@ pub(crate) struct Placers {
 impl Placers {
     pub(super) const CURRENT: Self = Self {
         balance: reassign::balance,
+        replica_bytes: local_bytes,
         omit_stopped: |request| match request.algorithm {
             Algorithm::Classic => omit_all_stopped(request),
             Algorithm::Striped => omit_stopped_in_unknown_racks(request),

@@ -32,7 +32,7 @@ pub(super) enum Wanted {
 
 /// Partitions to place, with what a [`TopicRequest`] cannot hold.
 #[derive(Clone, Debug)]
-pub(super) struct NewTopic {
+pub(crate) struct NewTopic {
     pub(super) request: TopicRequest,
     pub(super) configs: TopicConfigs,
     pub(super) expected_bytes: Option<u64>,

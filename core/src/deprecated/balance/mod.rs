@@ -16,7 +16,10 @@ use self::nodes::{Dice, Node, Nodes};
 use crate::{
     api::{
         ClusterModel, Placement,
-        placement::placers::{Placers, omit_stopped_in_unknown_racks},
+        placement::{
+            expected::partition_bytes,
+            placers::{Placers, omit_stopped_in_unknown_racks},
+        },
     },
     error::Error,
     formats::{Hints, is_cluster, read_input},
@@ -35,7 +38,11 @@ impl ClusterModel<'_> {
         self.place_value_using(
             name,
             older.as_ref().unwrap_or(request),
-            Placers { balance, omit_stopped: omit_stopped_in_unknown_racks },
+            Placers {
+                balance,
+                replica_bytes: |topic, _| partition_bytes(topic),
+                omit_stopped: omit_stopped_in_unknown_racks,
+            },
         )
     }
 }

@@ -14,7 +14,7 @@ use super::{
     warning::{PlacementWarning, WarningKind},
 };
 use crate::{
-    analysis::{Judge, Ledger, Sizes},
+    analysis::{Judge, Ledger, Sizes, Totals},
     cluster::BrokerId,
     error::Error,
     placement::{EligibleSet, IsolationRules, Spread},
@@ -32,6 +32,7 @@ pub(crate) struct Loaded<'a> {
     pub(crate) rules: &'a IsolationRules,
     pub(crate) current: &'a ClusterState,
     pub(crate) sizes: &'a Sizes,
+    pub(crate) totals: &'a Totals,
     pub(crate) ledger: Ledger,
     pub(crate) drained: &'a [BrokerId],
 }
@@ -73,6 +74,7 @@ pub(crate) fn place_balanced(
         judge,
         current: cluster.current,
         sizes: cluster.sizes,
+        totals: cluster.totals,
         ledger: cluster.ledger,
         candidates: &candidates,
         drained: cluster.drained,

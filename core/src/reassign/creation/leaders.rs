@@ -1,102 +1,112 @@
-//! Chooses the preferred leader of each new partition among its replicas.
+//! Chooses the preferred leaders of new partitions.
 //!
-//! If all of a partition's brokers already lead their share, one of them hands an earlier partition to another of its
-//! replicas, which may in turn hand one on. This is the search for an augmenting path in a bipartite matching.
+//! The brokers take turns, so that each leads as many of the topic's partitions as the others. In the last turn, which has
+//! too few partitions for all, racks get their share of the topic, and within that the brokers that lead least go first.
 
 use alloc::{vec, vec::Vec};
 
+use super::{
+    load::{ClusterLoad, LEADER, Placing},
+    rows::Rows,
+};
 use crate::{
-    analysis::BrokerIndex,
-    cluster::BrokerId,
-    reassign::dense::{Index, NONE, Table as _, index},
+    reassign::dense::{Index, Table as _},
+    sorting::OrderBy as _,
 };
 
-/// The most partitions that one search visits, and the most that it visits for one broker.
-const BUDGET: usize = 256;
-const PER_BROKER: usize = 32;
-
-/// A broker that may lead. The least one is preferred.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Candidate {
-    pub(super) is_drained: bool,
-    /// The partitions of the topic that it leads.
-    pub(super) of_topic: u32,
-    /// Orders brokers by all the partitions that they lead.
-    pub(super) of_cluster: u64,
+/// The brokers of a rack that should lead, and the partitions of the topic that they do.
+#[derive(Clone, Copy, Debug, Default)]
+struct Rack {
+    brokers: i64,
+    leaders: i64,
 }
 
-/// How a search has reached a broker.
-#[derive(Clone, Copy, Default)]
-struct Visit {
-    /// The row that the search is for, counted from 1.
-    search: Index,
-    /// The row that the broker would lead, and its present leader, which is [`NONE`] for the search's own row.
-    row: Index,
-    from: Index,
+impl Placing {
+    fn leaders_on(&self, broker: Index) -> i32 {
+        self.totals.brokers.get(broker as usize).map_or(0, |total| total.led.count)
+    }
 }
 
-/// Moves a leader to the front of each row. `candidates` are in the order of `brokers`.
-#[cfg_attr(hot_paths, optimize(speed))]
-pub(super) fn choose_leaders(
-    replicas: &mut [BrokerId],
-    factor: usize,
-    brokers: &BrokerIndex,
-    mut candidates: Vec<Option<Candidate>>,
-) {
-    let rows = replicas.len() / factor.max(1);
-    let (count, sum) =
-        candidates.iter().flatten().fold((0, 0), |(n, sum), it| (n + 1, sum + u64::from(it.of_topic)));
-    let share = (sum + rows as u64) / u64::max(count, 1);
-    let (mut led, mut visits) =
-        (vec![Vec::<Index>::new(); candidates.len()], vec![Visit::default(); candidates.len()]);
-    let members = |row: Index| {
-        let row = replicas.iter().skip(row as usize * factor).take(factor);
-        row.map(|id| brokers.place(*id).map_or(NONE, index))
-    };
-    let mut reached: Vec<Index> = Vec::new();
-    for own in (0..rows).map(index) {
-        let (mut best, mut next, mut budget) = (None::<(Candidate, Index)>, 0, BUDGET);
-        let mut visit = |row, from, reached: &mut Vec<Index>, best: &mut Option<(Candidate, Index)>| {
-            for at in members(row) {
-                let Some(candidate) = candidates.at(at).filter(|_| visits.at(at).search != own + 1) else {
-                    continue;
-                };
-                visits.update(at, |it| *it = Visit { search: own + 1, row, from });
-                reached.push(at);
-                *best = Some(best.map_or((candidate, at), |best| best.min((candidate, at))));
+impl ClusterLoad<'_> {
+    /// Settles the first position of each row. `live` are the running members of the rows' eligible set.
+    pub(super) fn choose_leaders(&mut self, rows: &mut Rows, live: &[Index], topic: &mut Placing) {
+        let (mut waiting, mut left) = (live.to_vec(), rows.starts());
+        let count = left.len();
+        while left.len() > 0 {
+            waiting.retain(|at| rows.has_open(*at));
+            let standing = |at: &Index| self.standing(*at, topic);
+            let Some(first) = waiting.iter().map(standing).min() else { break };
+            let mut turn: Vec<Index> = waiting.iter().copied().filter(|at| standing(at) == first).collect();
+            if turn.len() > left.len() {
+                turn = self.last_turn(turn, live, left.len(), count, topic);
             }
-        };
-        reached.clear();
-        visit(own, NONE, &mut reached, &mut best);
-        while let Some(from) = reached.get(next).copied()
-            && budget > 0
-            && reached.len() as u64 != count
-            && best.is_none_or(|(it, _)| it.is_drained || u64::from(it.of_topic) >= share)
-        {
-            for row in led.get(from as usize).into_iter().flatten().rev().take(PER_BROKER.min(budget)) {
-                visit(*row, from, &mut reached, &mut best);
-                budget -= 1;
+            for (wanted, start) in turn.into_iter().zip(&mut left) {
+                // A row with stopped brokers may have no replica to give in exchange. It always has a live one.
+                let swap = rows.find(wanted, start).or_else(|| {
+                    let own = rows
+                        .rest_of_row(start)
+                        .map(|at| rows.broker_at(at))
+                        .filter(|at| self.nodes.at(*at).is_live);
+                    rows.find(own.min_by_key(|at| self.standing(*at, topic))?, start)
+                });
+                debug_assert!(swap.is_some(), "a row has no live broker");
+                let Some(swap) = swap else { continue };
+                rows.settle(start, swap);
+                let (leader, partition) = (rows.broker_at(start) as usize, topic.partition());
+                self.totals.add_led(leader, partition);
+                topic.totals.add_led(leader, partition);
             }
-            next += 1;
-        }
-        let Some((_, mut at)) = best else { continue };
-        candidates.update(at, |it| it.iter_mut().for_each(|it| it.of_topic += 1));
-        while at != NONE {
-            let Visit { row, from, .. } = visits.at(at);
-            led.update(at, |rows| rows.push(row));
-            led.update(from, |rows| {
-                if let Some(at) = rows.iter().rposition(|it| *it == row) {
-                    rows.swap_remove(at);
-                }
-            });
-            at = from;
         }
     }
-    for (leader, rows) in brokers.ids().iter().zip(led) {
-        for row in rows {
-            let row = replicas.get_mut(row as usize * factor..).and_then(|rest| rest.get_mut(..factor));
-            let Some(row) = row else { continue };
-            row.swap(0, row.iter().position(|id| id == leader).unwrap_or(0));
+
+    /// Returns the order in which brokers take their turns.
+    fn standing(&self, broker: Index, topic: &Placing) -> (bool, i32) {
+        (self.nodes.at(broker).is_drained, topic.leaders_on(broker))
+    }
+
+    /// Returns the `wanted` brokers of a turn that lead the last of `count` new partitions.
+    fn last_turn(
+        &self,
+        mut turn: Vec<Index>,
+        live: &[Index],
+        wanted: usize,
+        count: usize,
+        topic: &mut Placing,
+    ) -> Vec<Index> {
+        let led =
+            |at: &Index| self.totals.brokers.get(*at as usize).map(|total| total.led).unwrap_or_default();
+        let counts = || live.iter().map(|at| i128::from(led(at).count));
+        let range = (counts().max().unwrap_or(0) - counts().min().unwrap_or(0) + 1) * LEADER;
+        turn.order_by_cached_key(|at| {
+            self.leading_cost(led(at), topic) + topic.dice.noise(range, count, i128::MAX)
+        });
+
+        let numbers = live.iter().map(|at| self.nodes.at(*at).rack as usize + 1).max().unwrap_or(0);
+        let (mut racks, mut all) = (vec![Rack::default(); numbers], Rack::default());
+        for at in live.iter().filter(|at| !self.nodes.at(**at).is_drained) {
+            let add = |rack: &mut Rack| {
+                rack.brokers += 1;
+                rack.leaders += i64::from(topic.leaders_on(*at));
+            };
+            racks.update(self.nodes.at(*at).rack, add);
+            add(&mut all);
         }
+        let (brokers, partitions) = (all.brokers.max(1), all.leaders + i64::try_from(wanted).unwrap_or(0));
+        // Each rack gets its share rounded down, then rounded up, and then more if other racks lack replicas.
+        let (mut chosen, mut allowance) = (Vec::new(), 0);
+        while chosen.len() < wanted {
+            turn.retain(|at| {
+                let Some(rack) = racks.get_mut(self.nodes.at(*at).rack as usize) else { return true };
+                let is_chosen =
+                    chosen.len() < wanted && rack.leaders < (partitions * rack.brokers + allowance) / brokers;
+                if is_chosen {
+                    rack.leaders += 1;
+                    chosen.push(*at);
+                }
+                !is_chosen
+            });
+            allowance += if allowance == 0 { (brokers - 1).max(1) } else { brokers };
+        }
+        chosen
     }
 }

@@ -1,100 +1,194 @@
 //! The load of each broker, including what its new and empty replicas are expected to hold.
 
-use alloc::{vec, vec::Vec};
+use alloc::vec::Vec;
 
+use super::{
+    dice::Dice,
+    request::{BalanceRequest, NewPartitions},
+};
 use crate::{
-    analysis::{BrokerLoad, Judge, Ledger, Sizes},
-    cluster::BrokerId,
-    reassign::{
-        dense::{Index, NONE, Table as _, index},
-        fullness::Disk,
-        load::Loads,
+    analysis::{
+        BrokerLoad, Judge, Led, Ledger, Sizes, Totals,
+        fair_share::{Disk, Holding, Shares, tolerance::small_replica},
     },
-    state::{ClusterState, TopicState},
+    cluster::BrokerId,
+    reassign::dense::{Index, NONE, Table as _, index},
 };
 
-/// A replica weighs at least this fraction of a disk, so that counts decide while a cluster holds almost no data.
-const REPLICAS_PER_DISK: i128 = 20_000;
+/// The cost of one more leader, so that bytes and random amounts can be a fraction of it.
+pub(super) const LEADER: i128 = 1 << 10;
+/// The bytes that a broker leads count this many times less than its partitions, if the new partition's size is only a guess.
+const GUESS_DIVISOR: i128 = 2;
+
+/// A registered broker.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Node {
+    pub(super) id: BrokerId,
+    pub(super) rack: u32,
+    pub(super) is_live: bool,
+    pub(super) is_drained: bool,
+    pub(super) disk: Disk,
+}
+
+/// The level of a broker without and with one more replica.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Prospect {
+    pub(super) now: i128,
+    pub(super) then: i128,
+}
 
 /// The load of all registered brokers.
 #[derive(Debug)]
-pub(crate) struct ClusterLoad<'j> {
+pub(super) struct ClusterLoad<'j> {
     pub(super) judge: &'j Judge<'j>,
-    sizes: &'j Sizes,
-    pub(super) counts: Loads<'j>,
-    /// The expected use of each disk, in the order of the judge's index.
-    pub(super) disks: Vec<Disk>,
+    /// Sorted by id, like the totals.
+    pub(super) nodes: Vec<Node>,
+    pub(super) totals: Totals,
     /// The use that is known or stated, for the disk limit.
     pub(super) ledger: Ledger,
-    /// The weight of a replica whose size is unknown or still 0.
+    /// The size of a replica whose size is unknown or still 0.
     typical: i128,
-    least: i128,
+    padding: i128,
+}
+
+/// A topic while it is placed.
+pub(super) struct Placing {
+    /// The topic's own load. Only its counts are used.
+    pub(super) totals: Totals,
+    pub(super) factor: usize,
+    /// The stated size of a replica.
+    pub(super) stated: Option<u64>,
+    /// The stated size, or else the mean of the topic's replicas.
+    pub(super) size: Option<i128>,
+    /// The racks to keep it out of, in the eligible set that is being placed.
+    pub(super) avoided_racks: Vec<u32>,
+    pub(super) dice: Dice,
 }
 
 impl<'j> ClusterLoad<'j> {
-    /// Measures the cluster. Without sizes, a replica weighs `expected_mean`.
-    #[cfg_attr(hot_paths, optimize(speed))]
-    pub(crate) fn new(
-        judge: &'j Judge<'j>,
-        current: &ClusterState,
-        sizes: &'j Sizes,
-        ledger: Ledger,
-        expected_mean: Option<u64>,
-    ) -> Self {
-        let ids = judge.index().ids();
-        let mut counts = Loads::new(judge.index());
-        for now in current.topics.iter().flat_map(|topic| &topic.partitions) {
-            counts.add(&now.target());
+    /// Measures the cluster. Without sizes, a replica is taken to have the mean size that the new topics state.
+    pub(super) fn new(request: BalanceRequest<'j>) -> Self {
+        let BalanceRequest { topics, expected_mean, judge, totals, ledger, drained, .. } = request;
+        let (ids, totals) = (judge.index().ids(), totals.clone());
+        let typical = totals.mean_size().or(expected_mean.map(i128::from)).unwrap_or(0);
+        let mut holdings = Vec::new();
+        for (id, total) in ids.iter().zip(&totals.brokers) {
+            let holding = ledger.holding(*id).unwrap_or_default();
+            let empty = i128::from(total.replicas - total.logs_with_data).max(0);
+            holdings.push(Holding {
+                replicas: total.replicas.into(),
+                bytes: holding.bytes + typical * empty,
+                ..holding
+            });
         }
-        let (mut by_dir, mut bytes, mut logs) = (vec![0_u32; sizes.dirs.len()], 0_u128, 0_u64);
-        for log in sizes.topics().flat_map(|(_, logs)| logs).filter(|log| !log.is_future) {
-            by_dir.update(log.dir, |count| *count += u32::from(log.size > 0));
-            (bytes, logs) = (bytes + u128::from(log.size.unsigned_abs()), logs + 1);
+        let mut incoming = Holding::default();
+        for topic in topics {
+            let replicas = i128::from(topic.specs.partitions()) * i128::from(topic.replication_factor);
+            incoming.replicas += replicas;
+            incoming.bytes += replicas * topic.bytes.map_or(typical, i128::from);
         }
-        let mut with_data = vec![0_u32; ids.len()];
-        for (dir, count) in sizes.dirs.iter().zip(by_dir) {
-            with_data.update(judge.index().place(dir.broker).map_or(NONE, index), |sum| *sum += count);
-        }
-        let usage: Vec<_> = ids.iter().map(|id| ledger.usage(*id).unwrap_or((0, None))).collect();
-        let known: Vec<i128> = usage.iter().filter_map(|(_, capacity)| *capacity).collect();
-        let capacity = known.iter().sum::<i128>().checked_div(known.len() as i128).unwrap_or(1);
-        let least = (capacity / REPLICAS_PER_DISK).max(1);
-        let mean = u64::try_from(bytes / u128::from(logs.max(1))).ok().filter(|mean| *mean > 0);
-        let typical = mean.or(expected_mean).map_or(0, i128::from).max(least);
-        let disk = |((id, (used, own)), with_data): ((&BrokerId, (i128, Option<i128>)), u32)| Disk {
-            used: used + typical * i128::from(counts.of(*id).replicas.saturating_sub(with_data)),
-            share: own.unwrap_or(capacity),
-            ceiling: i128::MAX,
+        let Shares { disks, padding } = Shares::new(&holdings, incoming);
+        let node = |(id, disk): (&BrokerId, Disk)| Node {
+            id: *id,
+            rack: judge.rack_number(*id).unwrap_or(0),
+            is_live: judge.is_active(*id),
+            is_drained: drained.contains(id),
+            disk,
         };
-        let mut disks: Vec<Disk> = ids.iter().zip(usage).zip(with_data).map(disk).collect();
-        let (used, total) =
-            disks.iter().fold((0, 0), |sum, it| (sum.0 + it.used + typical, sum.1 + it.share));
-        // Shares keep the ratios of the capacities even if the disks are almost empty.
-        let used = used.max(1024 * disks.len() as i128);
-        for disk in &mut disks {
-            disk.share = (disk.share.saturating_mul(used) / total).max(1);
+        let nodes = ids.iter().zip(disks).map(node).collect();
+        Self { judge, nodes, totals, ledger, typical, padding: padding.into() }
+    }
+
+    /// Starts on a topic. Its existing partitions count towards its spread.
+    pub(super) fn begin(&self, topic: &NewPartitions<'_>, sizes: &Sizes, dice: Dice) -> Placing {
+        let mut totals = self.totals.without_load();
+        if let Some(existing) = topic.existing {
+            totals.add_topic(topic.name, Some(existing), sizes, 1);
         }
-        Self { judge, sizes, counts, disks, ledger, typical, least }
+        let size = topic.bytes.map(i128::from).or(totals.mean_size());
+        Placing {
+            totals,
+            factor: topic.replication_factor.unsigned_abs().into(),
+            stated: topic.bytes,
+            size,
+            avoided_racks: Vec::new(),
+            dice,
+        }
     }
 
     /// Returns the replicas and preferred leaders of each broker, sorted by id.
-    pub(crate) fn rows(&self) -> Vec<BrokerLoad> {
-        let row = |id: &BrokerId| {
-            let (mut row, load) = (BrokerLoad::new(self.judge.broker(*id)?), self.counts.of(*id));
-            (row.replicas, row.preferred_leaders) = (load.replicas.into(), load.leaders.into());
-            Some(row)
-        };
-        self.judge.index().ids().iter().filter_map(row).collect()
+    pub(super) fn rows(&self) -> Vec<BrokerLoad> {
+        let mut rows = Vec::new();
+        for (node, total) in self.nodes.iter().zip(&self.totals.brokers) {
+            let Some(mut row) = self.judge.broker(node.id).map(BrokerLoad::new) else { continue };
+            row.replicas = total.replicas.unsigned_abs().into();
+            row.preferred_leaders = total.led.count.unsigned_abs().into();
+            rows.push(row);
+        }
+        rows
     }
 
     pub(super) fn index(&self, broker: BrokerId) -> Index {
         self.judge.index().place(broker).map_or(NONE, index)
     }
 
-    /// Returns the weight of a new replica: its stated size, or else that of the topic's or the cluster's replicas.
-    pub(super) fn weight(&self, stated: Option<u64>, topic: Option<&TopicState>) -> i128 {
-        let logs = topic.map_or(&[][..], |topic| self.sizes.logs_of(&topic.name));
-        let own = logs.iter().map(|log| i128::from(log.size)).sum::<i128>().checked_div(logs.len() as i128);
-        stated.map(i128::from).or(own.filter(|mean| *mean > 0)).unwrap_or(self.typical).max(self.least)
+    /// Returns the weight of one of a topic's new replicas.
+    pub(super) fn weight(&self, topic: &Placing) -> i128 {
+        (topic.size.unwrap_or(self.typical) + self.padding).max(1)
+    }
+
+    /// Returns whether a topic's replicas are known to be large enough to matter to a disk.
+    pub(super) fn is_large(&self, topic: &Placing) -> bool {
+        topic.size.is_some_and(|size| size >= small_replica(self.typical + self.padding))
+    }
+
+    /// Returns a broker's level as it matters to a topic.
+    ///
+    /// A replica that is too small to be worth moving cannot even out disks either. The smaller it is, the more all replicas
+    /// count as typical ones, so that it evens out their numbers.
+    pub(super) fn prospect(&self, broker: Index, topic: &Placing) -> Prospect {
+        let (disk, weight) = (self.nodes.at(broker).disk, self.weight(topic));
+        let typical = self.typical + self.padding;
+        let small = small_replica(typical);
+        if weight >= small {
+            return Prospect { now: disk.level(0), then: disk.level(weight) };
+        }
+        let replicas = self.totals.brokers.get(broker as usize).map_or(0, |total| total.replicas);
+        let counted = Disk { used: typical * i128::from(replicas), ..disk };
+        let blend = |by_size: i128, by_count: i128| (by_size * weight + by_count * (small - weight)) / small;
+        Prospect {
+            now: blend(disk.level(0), counted.level(0)),
+            then: blend(disk.level(weight), counted.level(typical)),
+        }
+    }
+
+    /// Counts a new replica.
+    pub(super) fn add_replica(&mut self, broker: Index, topic: &mut Placing) {
+        let weight = self.weight(topic);
+        self.nodes.update(broker, |node| node.disk.used += weight);
+        self.ledger.reserve(self.nodes.at(broker).id, topic.stated.unwrap_or(0));
+        for totals in [&mut self.totals, &mut topic.totals] {
+            totals.brokers.update(broker, |total| total.replicas += 1);
+        }
+    }
+
+    /// Returns what it costs that a broker which leads these partitions leads one of the topic's too.
+    ///
+    /// This is the growth of the squared count and the squared bytes, each relative to a typical partition. So the count
+    /// decides for a small partition, and the bytes for a large one.
+    pub(super) fn leading_cost(&self, led: Led, topic: &Placing) -> i128 {
+        let typical = (self.typical + self.padding).max(1);
+        let bytes = led.bytes + self.typical * i128::from(led.empty) + self.padding * i128::from(led.count);
+        let own =
+            if topic.size.is_some() { self.weight(topic) * LEADER / typical } else { LEADER / GUESS_DIVISOR };
+        // The bound leaves room for adding costs.
+        i128::from(led.count) * LEADER + (bytes.saturating_mul(own) / typical).min(1 << 100)
+    }
+}
+
+impl Placing {
+    /// Returns one of its new partitions as load.
+    pub(super) fn partition(&self) -> Led {
+        Led { count: 1, empty: self.size.is_none().into(), bytes: self.size.unwrap_or(0) }
     }
 }

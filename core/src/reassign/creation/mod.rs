@@ -1,13 +1,18 @@
 //! Chooses the brokers of new partitions by the cluster's load.
 //!
-//! For each topic and set of eligible brokers, `balancer` picks the replicas one by one, in the racks that the partition
-//! uses least. `mixing` then varies which brokers share a partition, and `leaders` orders each partition's replicas.
+//! For each topic and set of eligible brokers, `replicas` decides how many replicas each broker gets, in rows that span the
+//! racks. The later steps only swap replicas, so those numbers stay: `rows` varies which brokers share a partition, `leaders`
+//! fills the first position of each row, and `successors` the second.
 
 mod balancer;
+mod dice;
 mod leaders;
 mod load;
-mod mixing;
+mod racks;
+mod replicas;
 mod request;
+mod rows;
+mod successors;
 
 pub(crate) use balancer::balance;
 pub(crate) use request::{BalanceFn, BalanceRequest, Balanced, NewPartitions};

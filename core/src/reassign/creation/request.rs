@@ -3,7 +3,7 @@
 use alloc::vec::Vec;
 
 use crate::{
-    analysis::{BrokerLoad, Judge, Ledger, Sizes},
+    analysis::{BrokerLoad, Judge, Ledger, Sizes, Totals},
     cluster::BrokerId,
     placement::{Assignment, TopicSpecs},
     state::{ClusterState, TopicState},
@@ -19,8 +19,13 @@ pub(crate) struct BalanceRequest<'a> {
     /// The mean of the replica sizes that the topics state.
     pub(crate) expected_mean: Option<u64>,
     pub(crate) judge: &'a Judge<'a>,
+    #[cfg_attr(
+        target_arch = "wasm32",
+        expect(dead_code, reason = "only the placer of version 0.4 reads it")
+    )]
     pub(crate) current: &'a ClusterState,
     pub(crate) sizes: &'a Sizes,
+    pub(crate) totals: &'a Totals,
     pub(crate) ledger: Ledger,
     /// The brokers that may get replicas, for each eligible set.
     pub(crate) candidates: &'a [Vec<BrokerId>],

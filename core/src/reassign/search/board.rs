@@ -3,9 +3,9 @@
 use alloc::vec::Vec;
 
 use super::replica_set::ReplicaSet;
-use crate::reassign::{
-    dense::{Index, NONE, Table as _, Tally},
-    fullness::Disk,
+use crate::{
+    analysis::{fair_share::Disk, is_wasteful, keeps_racks},
+    reassign::dense::{Index, NONE, Table as _, Tally},
 };
 
 /// A range of rows in a table.
@@ -48,6 +48,7 @@ impl Replica {
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Partition {
+    /// The weight of one replica, which includes the board's padding.
     pub(super) size: u64,
     pub(super) topic: Index,
     pub(super) set: Index,
@@ -92,6 +93,8 @@ pub(crate) struct Board {
     pub(super) successors: Tally,
     pub(super) moves_left: i64,
     pub(super) bytes_left: i128,
+    /// The part of each replica's weight that is not copied.
+    pub(super) padding: i128,
     pub(super) has_sizes: bool,
     pub(super) stays_in_pod: bool,
 }
@@ -163,9 +166,10 @@ impl Board {
         let (from, target) = (self.nodes.at(replica.broker), self.nodes.at(to));
         let siblings = partition.replicas.of(&self.replicas);
         let racks = siblings.iter().map(|other| self.nodes.at(other.broker).rack);
-        // The sum is how many more replicas the source's rack has than the target's.
-        let surplus = racks.map(|rack| i32::from(rack == from.rack) - i32::from(rack == target.rack));
-        (from.rack == target.rack || surplus.sum::<i32>() > 0)
+        keeps_racks(racks.clone(), from.rack, target.rack)
+            && (replica.home == NONE
+                || replica.freedom != Freedom::Copy
+                || !is_wasteful(&racks, from.rack, target.rack))
             && match replica.freedom {
                 Freedom::Fixed => false,
                 Freedom::Among(brokers) => brokers.of(&self.lists).contains(&to),
@@ -199,7 +203,7 @@ impl Board {
         if replica.is_moved() {
             self.moved.update(broker, list);
             self.moves_left -= i64::from(sign);
-            self.bytes_left -= bytes;
+            self.bytes_left -= bytes - i128::from(sign) * self.padding;
         }
         self.nodes.update(broker, |node| {
             node.disk.used += bytes;

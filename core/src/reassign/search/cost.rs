@@ -77,7 +77,7 @@ impl Board {
             effect.bytes.add(replica.broker, -size);
             effect.bytes.add(hop.to, size);
             effect.moves += is - was;
-            copied += size * i128::from(is - was);
+            copied += (size - self.padding) * i128::from(is - was);
             is_optional |= replica.home != NONE;
             if replica.freedom == Freedom::Copy {
                 received.add(replica.broker, -was);

@@ -69,7 +69,7 @@ impl Rebalancer<'_> {
             .moved
             .iter()
             .flat_map(ReplicaSet::iter)
-            .map(|at| i128::from(board.partition_of(*at).size))
+            .map(|at| i128::from(board.partition_of(*at).size) - board.padding)
             .sum();
         BalanceStep {
             moves: self.moves(),
@@ -80,20 +80,26 @@ impl Rebalancer<'_> {
     }
 }
 
-/// Counts the replicas beyond an even share of their topic within their pod.
+/// Counts the replicas beyond each broker's share of their topic within their pod.
 #[cfg_attr(hot_paths, optimize(speed))]
 fn surplus_replicas(board: &Board, pods: &BTreeMap<Index, BTreeSet<Index>>) -> u64 {
     let (mut surplus, mut totals) = (0, vec![0; board.nodes.len()]);
+    let mut pod_shares = vec![0; board.nodes.len()];
+    for node in pods.values().flatten().map(|broker| board.nodes.at(*broker)) {
+        pod_shares.update(node.pod, |sum| *sum += node.disk.share.max(1));
+    }
     for topic in board.topic_replicas.rows() {
-        let counts = topic.iter().filter_map(|(broker, count)| {
-            Some((board.nodes.get(*broker as usize)?.pod, u64::from(count.unsigned_abs())))
-        });
-        counts.clone().for_each(|(pod, _)| totals.update(pod, |total| *total = 0));
-        counts.clone().for_each(|(pod, count)| totals.update(pod, |total| *total += count));
-        let over = |(pod, count): (Index, u64)| {
-            Some(count.saturating_sub(u64::div_ceil(totals.at(pod), pods.get(&pod)?.len() as u64)))
-        };
-        surplus += counts.filter_map(over).sum::<u64>();
+        let counts = topic
+            .iter()
+            .filter_map(|(broker, count)| Some((board.nodes.get(*broker as usize)?, i128::from(*count))));
+        counts.clone().for_each(|(node, _)| totals.update(node.pod, |total| *total = 0));
+        counts.clone().for_each(|(node, count)| totals.update(node.pod, |total| *total += count));
+        for (node, count) in counts.filter(|(node, count)| *count > 1 && pod_shares.at(node.pod) > 0) {
+            let whole = pod_shares.at(node.pod);
+            let fair =
+                totals.at(node.pod).saturating_mul(node.disk.share.max(1)).saturating_add(whole - 1) / whole;
+            surplus += u64::try_from(count - fair).unwrap_or(0);
+        }
     }
     surplus
 }

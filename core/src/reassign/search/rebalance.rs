@@ -6,7 +6,7 @@
 //!     for each small replica of a crowded topic: move or exchange it, if that stays within the tolerance
 //! ```
 //!
-//! Whether a step is taken depends only on where the replicas are, and not on earlier steps or on chance. A second run
+//! Whether some step is taken depends only on where the replicas are, and not on earlier steps or on chance. A second run
 //! therefore finds nothing, and a run with a budget makes the first moves of a run without one.
 
 use alloc::{
@@ -17,26 +17,30 @@ use alloc::{
 use core::cmp::Reverse;
 
 use super::board::{Board, Hop, Span};
-use crate::analysis::tolerance::{ABOVE_MEAN_PARTS, BROKER_DATA_PARTS, TYPICAL_REPLICA_PARTS};
-use crate::reassign::{
-    answer::BalanceStep,
-    dense::{Index, Table as _, index},
-    fullness::{Disk, EVEN},
-    goal::Limits,
+use crate::{
+    analysis::fair_share::{
+        Disk, Pace,
+        tolerance::{FAIR, HIGHEST, LOWEST, MIN_GAP, trifle},
+    },
+    reassign::{
+        answer::BalanceStep,
+        dense::{Index, NONE, Table as _, index},
+        goal::Limits,
+    },
 };
 
-/// The mean load of a pod, and the loads between which a broker needs no move.
-const MEAN: i128 = EVEN as i128;
-const HIGHEST: i128 = MEAN + MEAN / ABOVE_MEAN_PARTS as i128;
-const LOWEST: i128 = MEAN - MEAN / 20;
-/// Data moves only to a broker that is at least this much emptier.
-const MIN_GAP: i128 = MEAN / 100;
 /// A step copies less than this many bytes for each byte by which it lowers the fuller broker.
 const MAX_COPIED_PER_RELIEF: i128 = 8;
 /// The takers per rack, the takers in all, and the replicas on either side of the ideal size that a move is chosen from.
 const TAKERS_PER_RACK: usize = 3;
 const TAKERS: usize = 12;
 const NEIGHBOURS: usize = 8;
+/// The further replicas that a move is chosen from, so that brokers do not all get the same partitions.
+const OTHERS: usize = 4;
+/// If the sizes are alike, the replicas from all over a broker's topics that a move is chosen from.
+const SAMPLES: Index = 16;
+/// A large prime, which turns consecutive counts into distant offsets.
+const SCATTER: u32 = 2_654_435_761;
 const MAX_ROUNDS: usize = 50;
 
 /// A rebalance in progress.
@@ -46,6 +50,10 @@ pub(super) struct Rebalancer<'b> {
     pub(super) pods: BTreeMap<Index, BTreeSet<Index>>,
     /// The mean level of each broker's pod, or 0 if it takes no part.
     pub(super) means: Vec<i128>,
+    /// How fast each broker reaches its share of a topic.
+    paces: Vec<Pace>,
+    /// Whether any replica evens out the bytes about as well as another, so that one of a crowded topic saves a later move.
+    has_alike_sizes: bool,
     pub(super) steps: Vec<Vec<Hop>>,
     budget: i64,
 }
@@ -87,19 +95,19 @@ impl<'b> Rebalancer<'b> {
         for broker in board.takers.iter().flatten() {
             pods.entry(board.nodes.at(*broker).pod).or_default().insert(*broker);
         }
-        let mut means = vec![0; board.nodes.len()];
+        let (mut means, mut paces) = (vec![0; board.nodes.len()], vec![Pace::default(); board.nodes.len()]);
         for brokers in pods.values() {
-            let add = |sum: Disk, disk: Disk| Disk {
-                used: sum.used + disk.used,
-                share: sum.share + disk.share,
-                ..sum
-            };
-            let total = brokers.iter().map(|broker| board.nodes.at(*broker).disk).fold(Disk::default(), add);
-            for broker in brokers {
-                means.update(*broker, |mean| *mean = total.level(0).max(1));
+            let disks = || brokers.iter().map(|broker| board.nodes.at(*broker).disk);
+            let mean = Disk::total(&mut disks()).level(0).max(1);
+            let pace_of = Pace::among(disks().map(|disk| disk.share).collect());
+            for (broker, disk) in brokers.iter().zip(disks()) {
+                means.update(*broker, |it| *it = mean);
+                paces.update(*broker, |it| *it = pace_of(disk.share));
             }
         }
-        Self { budget: board.moves_left, board, pods, means, steps: Vec::new() }
+        let largest = board.partitions.first().map_or(0, |partition| partition.size.into());
+        let has_alike_sizes = board.near_size(largest).1 == NONE;
+        Self { budget: board.moves_left, board, pods, means, paces, has_alike_sizes, steps: Vec::new() }
     }
 
     /// Evens out the bytes, and then the topics. Returns the number of moves for the bytes.
@@ -128,15 +136,15 @@ impl<'b> Rebalancer<'b> {
         (self.budget - self.board.moves_left).unsigned_abs()
     }
 
-    /// Returns a broker's level after adding bytes, relative to `MEAN`.
+    /// Returns a broker's level after adding bytes, relative to `FAIR`.
     pub(super) fn load(&self, broker: Index, added: i128) -> i128 {
-        (self.board.nodes.at(broker).disk.level(added) * MEAN / self.means.at(broker).max(1)).min(1 << 40)
+        (self.board.nodes.at(broker).disk.level(added) * FAIR / self.means.at(broker).max(1)).min(1 << 40)
     }
 
     /// Returns the bytes that a broker holds beyond a load, which are negative if it holds less.
     fn bytes_above(&self, broker: Index, load: i128) -> i128 {
         let disk = self.board.nodes.at(broker).disk;
-        disk.used - disk.share.saturating_mul(self.means.at(broker) * load / MEAN) / MEAN
+        disk.used - disk.share.saturating_mul(self.means.at(broker) * load / FAIR) / FAIR
     }
 
     /// Returns the hops that put a replica on a broker, if the rules allow it.
@@ -194,31 +202,25 @@ impl<'b> Rebalancer<'b> {
     /// Returns the taker and the step that even out bytes most, without copying much more than the tolerance requires.
     #[cfg_attr(hot_paths, optimize(speed))]
     fn best_step(&self, giver: Index, takers: &[Index]) -> Option<(Index, Vec<Hop>)> {
-        let (board, held) = (&*self.board, self.board.held.get(giver as usize)?);
+        let (board, node) = (&*self.board, self.board.nodes.at(giver));
         let mut steps = Vec::new();
         for &to in takers {
-            let disk = board.nodes.at(to).disk;
             let needed =
                 self.bytes_above(giver, HIGHEST - MIN_GAP / 2).max(-self.bytes_above(to, LOWEST + MIN_GAP));
-            let ideal = board.surplus(giver, to).min(needed);
-            let start =
-                board.first_up_to(ideal.min(board.bytes_left).min(disk.ceiling.saturating_sub(disk.used)));
-            let route = |replica: &Index| Some((*replica, self.route(Hop { replica: *replica, to })?));
-            let (larger, smaller) = held.around(start);
-            let smaller = smaller.filter_map(route).take(NEIGHBOURS);
-            let larger = larger.filter_map(route).take(NEIGHBOURS);
-            for (replica, step) in smaller.chain(larger) {
+            for (replica, step) in self.routes(giver, to, needed) {
                 let Some(effect) = board.effect(&step) else { continue };
                 let size = i128::from(board.partition_of(replica).size);
                 let relief = effect.peak.0 - effect.peak.1;
+                let copied = board.level(giver) - node.disk.level(-size);
                 // Shuffling tiny replicas around one that is too large to move would take many moves for nothing.
-                let typical = effect.peak.0 / i128::from(board.nodes.at(giver).replicas.max(1));
-                let copied = board.level(giver) - board.nodes.at(giver).disk.level(-size);
-                let tiny = (typical / i128::from(TYPICAL_REPLICA_PARTS))
-                    .min(effect.peak.0 / i128::from(BROKER_DATA_PARTS));
-                if effect.unevenness < 0 && relief > tiny.max(copied / MAX_COPIED_PER_RELIEF) {
-                    let rank = (board.replicas.at(replica).is_kept_leader, size > 2 * needed);
-                    steps.push((rank, effect.unevenness, replica, to, step));
+                let least = trifle(effect.peak.0, node.replicas.into()).max(copied / MAX_COPIED_PER_RELIEF);
+                if effect.unevenness < 0 && relief > least {
+                    let crowds =
+                        self.has_alike_sizes && self.lead(board.partition_of(replica).topic, giver, to) < 2;
+                    let rank = (board.replicas.at(replica).is_kept_leader, crowds, size > 2 * needed);
+                    // Empty brokers would all take the same largest partitions, and so hold their only copies.
+                    let gain = effect.unevenness / (1 + self.moved_siblings(replica).pow(2));
+                    steps.push((rank, gain, replica, to, step));
                 }
             }
         }
@@ -231,16 +233,70 @@ impl<'b> Rebalancer<'b> {
         .map(|(.., to, step)| (to, step))
     }
 
+    /// Returns some of a giver's replicas that may go to a taker, each with its hops. They are near the size that is needed.
+    #[cfg_attr(hot_paths, optimize(speed))]
+    fn routes(&self, giver: Index, to: Index, needed: i128) -> Vec<(Index, Vec<Hop>)> {
+        let (board, disk) = (&*self.board, self.board.nodes.at(to).disk);
+        let Some(held) = board.held.get(giver as usize) else { return Vec::new() };
+        let ideal = board.surplus(giver, to).min(needed);
+        let limit = (board.bytes_left + board.padding).min(disk.ceiling.saturating_sub(disk.used));
+        let route = |replica: &Index| Some((*replica, self.route(Hop { replica: *replica, to })?));
+        let (larger, mut smaller) = held.around(board.first_up_to(ideal.min(limit)));
+        let mut routes: Vec<_> = smaller.by_ref().filter_map(route).take(NEIGHBOURS).collect();
+        if routes.iter().any(|(replica, _)| self.moved_siblings(*replica) > 0) {
+            routes.extend(smaller.filter(|it| self.moved_siblings(**it) == 0).filter_map(route).take(OTHERS));
+        }
+        routes.extend(larger.filter_map(route).take(NEIGHBOURS));
+        if self.has_alike_sizes && !routes.is_empty() {
+            let stride = index(board.replicas.len()) / SAMPLES + 1;
+            let offset =
+                board.nodes.at(giver).replicas.unsigned_abs().wrapping_mul(SCATTER).wrapping_add(to) % stride;
+            let samples = (0..SAMPLES).filter_map(|at| held.around(at * stride + offset).1.next());
+            routes.extend(samples.filter_map(route));
+        }
+        routes
+    }
+
+    /// Returns how many other replicas of a replica's partition have moved.
+    fn moved_siblings(&self, replica: Index) -> i128 {
+        let siblings = self.board.partition_of(replica).replicas.of(&self.board.replicas);
+        siblings.iter().filter(|it| it.is_moved()).count() as i128
+            - i128::from(self.board.replicas.at(replica).is_moved())
+    }
+
+    /// Returns how many more rounds of a topic one broker has than another. With equal disks, that is replicas.
+    fn lead(&self, topic: Index, from: Index, to: Index) -> i32 {
+        let round =
+            |broker, less| self.paces.at(broker).round(self.board.topic_replicas.get(topic, broker) - less);
+        round(from, 1).saturating_sub(round(to, 0)).saturating_add(1)
+    }
+
     /// Moves replicas from `first` on, smallest first, to brokers that have at least `gap` fewer of their topic. Returns
     /// whether anything moved.
     fn spread_topics(&mut self, first: Index, gap: i32) -> bool {
         let steps = self.steps.len();
-        for replica in (first..index(self.board.replicas.len())).rev() {
-            if self.board.moves_left > 0
-                && let Some(step) = self.topic_step(replica, first, gap)
-            {
-                self.take(step);
-            }
+        // Each partition offers its replicas from another position on, so that the takers get their share of the leaders.
+        let mut waiting: Vec<Index> = Vec::new();
+        for (at, partition) in self.board.partitions.iter().enumerate().rev() {
+            let Span(start, end) = partition.replicas;
+            let replicas =
+                (start..end).cycle().skip(at % (end - start).max(1) as usize).take((end - start) as usize);
+            waiting.extend(replicas.filter(|replica| *replica >= first));
+        }
+        // A partition's second move waits for the first ones of all others, so that empty brokers get different partitions.
+        let mut moved = 0;
+        while !waiting.is_empty() && self.board.moves_left > 0 {
+            waiting.retain(|&replica| {
+                let must_wait = self.moved_siblings(replica) > moved;
+                if !must_wait
+                    && self.board.moves_left > 0
+                    && let Some(step) = self.topic_step(replica, first, gap)
+                {
+                    self.take(step);
+                }
+                must_wait
+            });
+            moved += 1;
         }
         self.steps.len() > steps
     }
@@ -256,10 +312,8 @@ impl<'b> Rebalancer<'b> {
             (board.takers_of(partition.set), (1_000_000 / board.replicas.len()).clamp(2, 32));
         let start = (u64::from(replica.partition) * 31 + u64::from(from)).checked_rem(takers.len() as u64)?;
         let (earlier, later) = takers.split_at_checked(usize::try_from(start).ok()?)?;
-        let lead =
-            |topic, from, to| board.topic_replicas.get(topic, from) - board.topic_replicas.get(topic, to);
         let mut routes: Vec<_> = (later.iter().chain(earlier).take(tries))
-            .map(|to| (lead(partition.topic, from, *to), *to))
+            .map(|to| (self.lead(partition.topic, from, *to), *to))
             .filter(|(lead, _)| *lead >= gap + has / 10)
             .filter_map(|(lead, to)| Some((Reverse(lead), to, self.route(Hop { replica: at, to })?)))
             .collect();
@@ -277,7 +331,7 @@ impl<'b> Rebalancer<'b> {
                     let other = board.partition_of(partner);
                     let is_useful = other.topic != partition.topic
                         && !board.replicas.at(partner).is_kept_leader
-                        && gain + lead(other.topic, *to, from) > 2
+                        && gain.saturating_add(self.lead(other.topic, *to, from)) > 2
                         && self.stays_even(from, *to, size - i128::from(other.size));
                     let back = is_useful.then(|| self.route(Hop { replica: partner, to: from }))??;
                     Some([step.as_slice(), &back].concat()).filter(|both| board.effect(both).is_some())

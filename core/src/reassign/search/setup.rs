@@ -118,6 +118,7 @@ impl Setup<'_> {
                 .unwrap_or(u32::MAX)
                 .into(),
             bytes_left: limits.max_bytes.filter(|_| fullness.has_sizes()).map_or(i128::MAX / 2, i128::from),
+            padding: fullness.padding.into(),
             has_sizes: fullness.has_sizes(),
             stays_in_pod: scope == Scope::WithinPods,
             ..Board::default()

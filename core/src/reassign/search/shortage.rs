@@ -7,11 +7,9 @@
 use alloc::{collections::BTreeMap, vec::Vec};
 
 use super::board::Board;
-use crate::analysis::tolerance::{BROKER_DATA_PARTS, TYPICAL_REPLICA_PARTS};
+use crate::analysis::fair_share::tolerance::{FAIR, LOWEST, trifle};
 use crate::reassign::dense::{Index, Table as _};
 
-/// A broker is clearly emptier than another if it is below it by one part in this many.
-const TOLERANCE_PARTS: i128 = 20;
 /// Brokers lack replicas if they are below their share by one part in this many.
 const COUNT_PARTS: i128 = 10;
 
@@ -70,8 +68,6 @@ impl Shortage {
 /// leaves smaller ones, and a larger one would make the taker the fuller of the two.
 pub(super) fn missing_bytes(board: &Board, giver: Index, taker: Index) -> Option<(i128, i128)> {
     let (level, node) = (board.level(giver), board.nodes.at(giver));
-    let parts = i128::from(TYPICAL_REPLICA_PARTS) * i128::from(node.replicas);
-    let trifle = node.disk.used / parts.max(BROKER_DATA_PARTS.into());
-    (board.has_sizes && board.level(taker) < level - level / TOLERANCE_PARTS)
-        .then(|| (trifle, board.surplus(giver, taker)))
+    (board.has_sizes && board.level(taker) * FAIR < level * LOWEST)
+        .then(|| (trifle(node.disk.used, node.replicas.into()), board.surplus(giver, taker)))
 }

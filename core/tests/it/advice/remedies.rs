@@ -15,7 +15,7 @@ use crate::support::{Dice, quick_or_long};
 type Fault = fn(&mut Cluster, &mut Dice, &mut Value);
 
 /// Each fault changes a cluster, or the options of its audit.
-const FAULTS: [Fault; 16] = [
+const FAULTS: [Fault; 17] = [
     |cluster, _, _| {
         cluster.fenced.push(2);
         cluster.desync(2);
@@ -54,6 +54,10 @@ const FAULTS: [Fault; 16] = [
     },
     |cluster, _, _| cluster.topics[3].partitions[0].isr.truncate(1),
     |cluster, _, _| cluster.fill_disks_to(60),
+    |cluster, _, _| {
+        cluster.partitions_mut().filter(|it| it.replicas.contains(&1)).for_each(|it| it.size *= 10);
+        cluster.fill_disks_to(60);
+    },
 ];
 
 fn severity(it: &Value) -> usize {
@@ -87,12 +91,12 @@ fn follow(cluster: &Cluster, remedy: &Value, rule: &Value) -> Cluster {
 #[test]
 fn every_remedy_works_when_it_is_followed() {
     let (mut followed, mut withdrawn) = (BTreeSet::new(), 0);
-    for seed in (0..16).chain((16..480).step_by(quick_or_long(29, 1))) {
+    for seed in (0..17).chain((17..480).step_by(quick_or_long(29, 1))) {
         let dice = &mut Dice::new(seed);
         let (mut cluster, mut options) =
-            (Cluster::new(dice, [6, 6, 9][seed as usize / 16 % 3], 14), json!({}));
+            (Cluster::new(dice, [6, 6, 9][seed as usize / 17 % 3], 14), json!({}));
         let mut faults = BTreeSet::from([seed as usize % FAULTS.len()]);
-        faults.extend((0..seed.div_ceil(160).min(seed / 16)).map(|_| dice.below(FAULTS.len())));
+        faults.extend((0..seed.div_ceil(160).min(seed / 17)).map(|_| dice.below(FAULTS.len())));
         for fault in faults {
             FAULTS[fault](&mut cluster, dice, &mut options);
         }

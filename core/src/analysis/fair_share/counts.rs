@@ -9,26 +9,26 @@ use alloc::vec::Vec;
 
 use crate::cluster::BrokerId;
 
-/// Brokers that share a load evenly, and the bounds on their total.
+/// Brokers that share a load evenly, and the bounds on their total. A share by capacity counts parts of disks as brokers.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Group {
-    pub(super) brokers: u64,
-    pub(super) least: u64,
-    pub(super) most: u64,
+pub(crate) struct Group {
+    pub(crate) brokers: u64,
+    pub(crate) least: u64,
+    pub(crate) most: u64,
 }
 
 impl Group {
     fn total(self, level: u64) -> u64 {
-        (level * self.brokers).min(self.most).max(self.least) * self.brokers.min(1)
+        level.saturating_mul(self.brokers).min(self.most).max(self.least) * self.brokers.min(1)
     }
 }
 
 /// Returns the load of one broker of each group, rounded up, if `total` is spread as evenly as the bounds allow.
-pub(super) fn fair_shares(groups: &[Group], total: u64) -> Vec<u64> {
+pub(crate) fn fair_shares(groups: &[Group], total: u64) -> Vec<u64> {
     let (mut low, mut high) = (0, total);
     while low < high {
         let level = u64::midpoint(low, high);
-        if groups.iter().map(|group| group.total(level)).sum::<u64>() < total {
+        if groups.iter().map(|group| group.total(level)).fold(0, u64::saturating_add) < total {
             low = level + 1;
         } else {
             high = level;
@@ -39,15 +39,15 @@ pub(super) fn fair_shares(groups: &[Group], total: u64) -> Vec<u64> {
 
 /// What a broker carries, and its fair share of that.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(super) struct Portion {
-    pub(super) broker: BrokerId,
-    pub(super) count: u64,
-    pub(super) fair: u64,
+pub(crate) struct Portion {
+    pub(crate) broker: BrokerId,
+    pub(crate) count: u64,
+    pub(crate) fair: u64,
 }
 
 impl Portion {
     /// Returns the count relative to the fair share, in a fixed unit.
-    pub(super) fn ratio(self) -> u64 {
+    pub(crate) fn ratio(self) -> u64 {
         (self.count << 20) / self.fair.max(1)
     }
 
@@ -57,7 +57,7 @@ impl Portion {
     }
 
     /// Returns whether this load is over twice its share, or 1.5 times its share and twice as high as `least`.
-    pub(super) fn is_far_above(self, least: Self) -> bool {
+    pub(crate) fn is_far_above(self, least: Self) -> bool {
         let Self { count, fair, .. } = self;
         let is_twice_least =
             u128::from(count) * u128::from(least.fair) >= 2 * u128::from(least.count) * u128::from(fair);
@@ -65,7 +65,7 @@ impl Portion {
     }
 
     /// Returns whether this load is under a quarter of its share.
-    pub(super) const fn is_far_below(self) -> bool {
+    pub(crate) const fn is_far_below(self) -> bool {
         self.is_significant() && 4 * self.count < self.fair
     }
 }

@@ -1,0 +1,131 @@
+"""`balance`, the planners and `audit` agree on what is balanced."""
+
+import random
+from collections import Counter
+
+import pytest
+from sized_clusters import after, cluster_of, copies, heavy_tail, stock
+from test_balance import GB
+
+from podstripe import Topic, load
+
+COUNTS = [1, 1, 3, 3, 6, 6, 6, 12, 12, 24, 30, 50]
+
+
+def codes(result):
+    return {finding.code: finding.severity for finding in result.findings}
+
+
+@pytest.mark.parametrize("ratio", [1, 1.5, 4])
+@pytest.mark.parametrize("racks", ["aabbcc", "------", "aaaaaaabbbbbccc", "abababab", "abcde" * 4])
+def test_what_balance_builds_needs_no_warning_and_hardly_a_move(racks, ratio):
+    draw = random.Random(1)
+    cluster = cluster_of(racks, capacities={id: int(5000 * GB * (ratio if id % 2 else 1)) for id in range(1, 21)})
+    total = 0
+    for at in range(120):
+        count, size, factor = draw.choice(COUNTS), heavy_tail(draw), draw.choice([2, 3])
+        placed = cluster.place([Topic(f"t{at}", count, factor, expected_bytes=count * size)], seed=at, balance=True)
+        cluster, total = cluster.after(placed), total + factor * count * size
+    assert set(codes(cluster.audit(min_insync_replicas=1)).values()) <= {"info"}
+    assert sum(move.bytes for move in cluster.rebalance().moves) <= 0.03 * total
+
+
+def test_a_small_rack_that_must_hold_the_largest_topics_is_no_warning():
+    cluster = cluster_of("aaaaaaabbbbbccc", capacities={id: 5000 * GB * (1 + id % 2) for id in range(1, 16)})
+    large = [Topic(f"large{at}", 30, 3, expected_bytes=600 * GB) for at in range(4)]
+    small = [Topic(f"small{at}", 30, 2, expected_bytes=GB) for at in range(8)]
+    audit = cluster.after(cluster.place(large + small, seed=1, balance=True)).audit(min_insync_replicas=1)
+    assert codes(audit)["REPLICA_SKEW"] == "info"
+
+
+@pytest.mark.parametrize("expected_bytes", [None, GB])
+def test_rebalance_keeps_the_spread_of_balance_on_mixed_disks(expected_bytes):
+    cluster = cluster_of("aabbcc", capacities=dict.fromkeys([2, 4, 6], 2000 * GB))
+    counts = [1, 1, 3, 1, 6, 1, 3, 1] * 20
+    topics = [
+        Topic(f"t{at}", n, 3, expected_bytes=expected_bytes and n * expected_bytes) for at, n in enumerate(counts)
+    ]
+    assert copies(cluster.after(cluster.place(topics, seed=1, balance=True)).rebalance()) <= 6
+
+
+@pytest.mark.parametrize(("old", "new"), [("aaabbbccc", "abc"), ("-" * 9, "---")])
+@pytest.mark.parametrize("planner", ["rebalance", "fill"])
+def test_new_brokers_get_different_partitions(old, new, planner):
+    topics = stock(old, COUNTS * 10, size=heavy_tail)
+    cluster = cluster_of(old + new, topics)
+    rows = after(topics, cluster.rebalance() if planner == "rebalance" else cluster.fill(broker_ids=[10, 11, 12]))
+    assert sum(size for row, size in rows if min(row) > 9) < 0.03 * sum(size for _, size in rows)
+    for id in (10, 11, 12):
+        heirs = Counter(row[1] for row, _ in rows if row[0] == id)
+        assert max(heirs.values()) < 0.4 * heirs.total()
+
+
+def test_without_sizes_rebalance_copies_little_more_than_spreading_needs():
+    topics = stock("-" * 6, COUNTS * 3) | {f"new-{name}": it for name, it in stock("-" * 12, COUNTS * 3).items()}
+    needed = 0
+    for rows in topics.values():
+        held = sorted(Counter(id for row, _ in rows for id in row).values(), reverse=True)
+        share, extra = divmod(sum(held), 12)
+        needed += sum(max(0, count - share - (at < extra)) for at, count in enumerate(held))
+    current = [
+        {"name": name, "partitions": [{"partition": at, "replicas": row} for at, (row, _) in enumerate(rows)]}
+        for name, rows in topics.items()
+    ]
+    cluster = load(brokers=[{"id": id, "rack": None} for id in range(1, 13)], current={"topics": current})
+    assert copies(cluster.rebalance()) <= 1.25 * needed
+
+
+def lopsided(size):
+    """Returns even counts, with the partitions of this size on one broker of each rack."""
+    rows = [[1, 3, 5], [3, 5, 1], [5, 1, 3]]
+    large = {f"large{at}": [(rows[at % 3], size)] for at in range(21)}
+    return large | {f"small{at}": [([id + 1 for id in rows[at % 3]], size // 1000)] for at in range(21)}
+
+
+def test_uneven_data_is_an_info_that_its_remedy_clears():
+    cluster = cluster_of("aabbcc", lopsided(40 * GB))
+    audit = cluster.audit()
+    assert codes(audit) == {"DISK_SKEW": "info"} and "is at 199% of the share" in audit.findings[0].message
+    assert (audit.causes[0].remedy.call, audit.causes[0].remedy.bytes_only) == ("rebalance", True)
+    assert codes(cluster.after(cluster.rebalance(bytes_only=True)).audit()) == {}
+
+
+def test_data_that_no_move_can_even_out_is_no_finding():
+    racks = "aaaaaaabbbbbccc"
+    assert "DISK_SKEW" not in codes(cluster_of(racks, stock(racks, [30] * 20)).audit())
+    one = stock("aabbcc", [6] * 10) | {"huge": [([1, 3, 5], 800 * GB)]}
+    assert "DISK_SKEW" not in codes(cluster_of("aabbcc", one).audit())
+
+
+def test_tiny_data_and_other_files_cause_no_finding_and_no_move():
+    cluster = cluster_of("aabbcc", lopsided(10**6), used={id: (5 + id % 2) * GB for id in range(1, 7)})
+    assert codes(cluster.audit()) == {} and copies(cluster.rebalance()) == 0
+
+
+def test_a_nearly_empty_cluster_is_rebalanced_by_count_within_its_real_bytes():
+    topics = stock("abc", [12] * 10, size=1000)
+    # The new disks have little room, but more than the data needs.
+    cluster = cluster_of("abcabc", topics, used=dict.fromkeys([1, 2, 3, 4, 5, 6], 899 * GB))
+    planned = cluster.rebalance()
+    assert set(Counter(id for row, _ in after(topics, planned) for id in row).values()) == {60}
+    assert planned.progress[-1].bytes == 180 * 1000
+    assert copies(cluster.rebalance(max_bytes=50_000)) == 50
+
+
+@pytest.mark.parametrize("planner", ["rebalance", "fill"])
+def test_moves_to_a_new_rack_spread_their_partitions(planner):
+    racks, topics = "aaabbbccc", stock("aaabbb", [12] * 20)
+    cluster = cluster_of(racks, topics)
+    planned = cluster.rebalance() if planner == "rebalance" else cluster.fill(broker_ids=[7, 8, 9])
+    widths = [len({racks[id - 1] for id in move.after}) for move in planned.moves if max(move.added, default=0) > 6]
+    assert len(widths) > 220 and set(widths) == {3}
+
+
+def test_a_plan_rates_uneven_counts_as_the_audit_of_its_result_does():
+    small = [([1 + at % 2, 3], GB // 100) for at in range(90)]
+    for size, severity in [(100 * GB, "info"), (GB // 100, "warning")]:
+        cluster = cluster_of("---", {"small": small, "large": [([2, 3], size), ([3, 2], size), ([1, 2], size)]})
+        rows = [{"topic": "small", "partition": at, "replicas": [1, 3]} for at in range(1, 90, 2)]
+        plan = {"version": 1, "partitions": rows}
+        checked, audited = codes(cluster.validate(plan)), codes(cluster.after(plan).audit())
+        assert checked["LEADER_SKEW"] == audited["LEADER_SKEW"] == severity
