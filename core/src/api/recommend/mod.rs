@@ -1,5 +1,6 @@
 //! Recommends the canary pod and interval.
 
+mod enlarged;
 mod trial;
 
 use alloc::{format, string::String, vec::Vec};
@@ -21,7 +22,7 @@ use crate::{
     planning::recommend::{
         current,
         result::Recommendation,
-        search::recommend,
+        search::{Outcome, recommend},
         survey::{Problem, is_healthy},
     },
     spelling::Name,
@@ -78,13 +79,18 @@ impl ClusterModel<'_> {
     /// Every choice has been planned with [`isolate`](Self::isolate) and checked with [`preflight`](Self::preflight), and
     /// has the figures of [`impact`](Self::impact). Among the safe choices, it weighs the fullest disk, the bytes
     /// copied, the brokers set aside, coverage and a spare broker. A pod and rule that the cluster already has come first if
-    /// they work.
+    /// they work. A cluster without topics gets a pod for those to come.
     ///
     /// # Errors
-    /// Returns `INVALID_REQUEST` without brokers or partitions, for a cluster with several rules, or for a required broker
+    /// Returns `INVALID_REQUEST` without brokers or topics as input, for a cluster with several rules, or for a required broker
     /// that is down or also excluded; `BROKER_ID_NOT_REGISTERED` for an unknown broker.
     pub fn recommend(&self, options: &RecommendOptions) -> Result<Recommendation, Error> {
-        let (ruled, current) = (self.ruled_brokers()?, self.partitions()?);
+        self.recommend_checked(options, enlarged::MOST_ENLARGEMENTS)
+    }
+
+    /// Like [`recommend`](Self::recommend), but its advice to add brokers has not been checked.
+    fn search(&self, options: &RecommendOptions) -> Result<Outcome, Error> {
+        let (ruled, current) = (self.ruled_brokers()?, self.current()?);
         let sizes = self.sizes().unwrap_or(&NO_SIZES);
         self.check_options(options)?;
         let rule = self.only_rule()?;
@@ -97,7 +103,7 @@ impl ClusterModel<'_> {
             options.exempt.clone().unwrap_or_else(|| self.default_exemptions(rule, &options.also_exempt));
         let max_exposure_percent = options.max_exposure_percent.unwrap_or(DEFAULT_EXPOSURE_PERCENT);
         let setup = trial::Setup { pod, exemptions: &exemptions, max_disk_percent: options.max_disk_percent };
-        let mut found = ruled.judged(|judge| {
+        let Outcome { mut found, additions } = ruled.judged(|judge| {
             let problem = Problem {
                 judge,
                 current,
@@ -111,14 +117,16 @@ impl ClusterModel<'_> {
                 interval: options.interval,
                 pod_size: options.pod_size,
             };
-            let mut found = recommend(&problem, &|members, interval| self.trial(&setup, members, interval))?;
-            rule.filter(|rule| rule.pod == pod)
-                .map_or(Ok(()), |rule| self.add_current(&mut found, rule, &problem, setup, options))?;
-            Ok(found)
+            let mut outcome =
+                recommend(&problem, &|members, interval| self.trial(&setup, members, interval))?;
+            rule.filter(|rule| rule.pod == pod).map_or(Ok(()), |rule| {
+                self.add_current(&mut outcome.found, rule, &problem, setup, options)
+            })?;
+            Ok(outcome)
         })?;
         let lacks = [
             (ruled.rack_aware && ruled.cluster.racks_unknown(), NotChecked::RACKS),
-            (sizes.count() == 0, NotChecked::SIZES),
+            (sizes.count() == 0 && self.partitions().is_ok(), NotChecked::SIZES),
             (sizes.count() > 0 && self.details.disks.is_empty(), NotChecked::CAPACITY),
             (self.details.quorum.is_none(), NotChecked::QUORUM),
         ];
@@ -134,7 +142,9 @@ impl ClusterModel<'_> {
                     .then(|| unknowns::quorum("the pod may hold a majority of its voters")),
             )
             .add_to(&mut found.findings);
-        Ok(Recommendation { pod: pod.into(), max_exposure_percent, exempt: (&exemptions).into(), ..found })
+        let found =
+            Recommendation { pod: pod.into(), max_exposure_percent, exempt: (&exemptions).into(), ..found };
+        Ok(Outcome { found, additions })
     }
 
     /// Judges the cluster's rule, if it is a canary rule whose pod has brokers.

@@ -58,7 +58,11 @@ impl ClusterModel<'_> {
         let mut model = self.borrowed().with_rules(IsolationRules::new([rule.clone()].into())?);
         model.cluster.cluster = Cluster::new(with_members(self.brokers(), pod, members))?;
         let preflight = model.preflight(&PreflightOptions::default().max_disk_percent(max_disk_percent))?;
-        let mut planned = model.isolate(&PlanOptions::default().max_disk_percent(max_disk_percent))?;
+        let has_partitions = self.partitions().is_ok();
+        let mut planned = Reassigned::default();
+        if has_partitions {
+            planned = model.isolate(&PlanOptions::default().max_disk_percent(max_disk_percent))?;
+        }
         let options = ImpactOptions::default().exposed_brokers(members.to_vec());
         let Impact { exposure, moves, bytes, .. } = model.costs(&planned.plan, &options)?;
         let exposure = exposure.unwrap_or_default();
@@ -72,7 +76,7 @@ impl ClusterModel<'_> {
         topics_without.sort_unstable();
         let failure =
             findings.iter().filter_map(|it| Some((obstacle(it)?, it.message.clone()))).min_by_key(|it| it.0);
-        if failure.is_none() {
+        if failure.is_none() && has_partitions {
             model.agree_with_audit(&planned, max_disk_percent, &mut findings)?;
         }
         let choice = RecommendedChoice {
@@ -90,6 +94,8 @@ impl ClusterModel<'_> {
                 .fullest(&planned.disks, |it| Some((it.bytes_before, it.percent_before.as_ref()?))),
             peak_load_percent: String::new(),
             rack_balance: None,
+            score: None,
+            drawback: None,
             pod_load_percent: String::new(),
             coverage: coverage(
                 current.topics.iter().filter(|topic| !setup.exemptions.contains(&topic.name)),

@@ -6,7 +6,7 @@ use super::{
     estimate::{Candidate, DiskGroup},
     result::Obstacle,
     screen::Screened,
-    survey::{Problem, Survey},
+    survey::{Problem, Survey, USUAL_FACTOR},
     trial::Trials,
 };
 use crate::{
@@ -16,6 +16,29 @@ use crate::{
     state::takes_replicas,
     value::brief,
 };
+
+/// Brokers to add to one rack.
+pub(crate) struct Addition {
+    pub(crate) rack: Option<String>,
+    pub(crate) count: usize,
+}
+
+impl Addition {
+    fn new(survey: &Survey, rack: usize, count: usize) -> Self {
+        Self { rack: survey.racks.get(rack).cloned().flatten(), count }
+    }
+
+    fn describe(&self) -> String {
+        match &self.rack {
+            Some(rack) => format!("{} in rack {}", count_of("broker", self.count), brief(rack)),
+            None => count_of("broker", self.count),
+        }
+    }
+}
+
+fn describe_all(additions: &[Addition]) -> String {
+    additions.iter().map(Addition::describe).collect::<Vec<_>>().join(" and ")
+}
 
 /// Returns the requirement that an obstacle violates.
 pub(super) fn describe(survey: &Survey, obstacle: Obstacle) -> String {
@@ -46,16 +69,18 @@ pub(super) fn describe(survey: &Survey, obstacle: Obstacle) -> String {
     }
 }
 
-/// Returns the reason that no choice works, and the remedy. `nearest` is the index of the closest candidate.
+/// Returns the reason that no choice works, and the remedy. `nearest` is the index of the closest candidate. The brokers
+/// that the remedy names go into `additions`.
 pub(super) fn why_none(
     problem: &Problem<'_>,
     survey: &Survey,
     screened: &Screened,
     trials: &Trials,
     nearest: Option<usize>,
+    additions: &mut Vec<Addition>,
 ) -> String {
     if screened.candidates.is_empty() {
-        return why_no_pod(problem, survey, screened);
+        return why_no_pod(problem, survey, screened, additions);
     }
     let Some((candidate, trial)) = nearest.and_then(|at| screened.candidates.get(at).zip(trials.get(&at)))
     else {
@@ -93,7 +118,7 @@ pub(super) fn why_none(
                     format!(
                         "at an exposure of at most {limit}%, disks would be about {}% full. {}; or",
                         group.percent(),
-                        more_disks(survey, *group)
+                        more_disks(survey, *group, additions)
                     )
                 }
                 Some(_) => format!(
@@ -106,7 +131,7 @@ pub(super) fn why_none(
             let percent = choice.fullest_disk.as_ref().map_or("?", |disk| &disk.percent);
             format!(
                 "no choice fits the disks. Even {which}, the fullest would be at {percent}%. {}",
-                more_disks(survey, group)
+                more_disks(survey, group, additions)
             )
         }
         _ => format!("no choice that was tried has a safe plan. For example, {which}, {reason}"),
@@ -114,7 +139,12 @@ pub(super) fn why_none(
 }
 
 /// Explains why no set of brokers can be the pod.
-fn why_no_pod(problem: &Problem<'_>, survey: &Survey, screened: &Screened) -> String {
+fn why_no_pod(
+    problem: &Problem<'_>,
+    survey: &Survey,
+    screened: &Screened,
+    additions: &mut Vec<Addition>,
+) -> String {
     let closest = screened.sizes.values().flatten().max().copied().unwrap_or(Obstacle::Members);
     let missing = missing_brokers(survey, survey.pod_factor, survey.factor);
     let brokers = problem.judge.cluster().brokers().iter();
@@ -135,13 +165,12 @@ fn why_no_pod(problem: &Problem<'_>, survey: &Survey, screened: &Screened) -> St
             Obstacle::Racks
         };
         let racks = missing.iter().enumerate().filter(|(_, count)| **count > 0);
-        let additions: Vec<String> =
-            racks.map(|(rack, count)| brokers_in(survey, *count, Some(rack))).collect();
+        additions.extend(racks.map(|(rack, count)| Addition::new(survey, rack, *count)));
         return format!(
             "the cluster has {}, but {}. Add {}{restart}",
             count_of("live broker", survey.nodes.len()),
             describe(survey, lacks),
-            additions.join(" and ")
+            describe_all(additions)
         );
     }
     let is_constrained =
@@ -149,9 +178,9 @@ fn why_no_pod(problem: &Problem<'_>, survey: &Survey, screened: &Screened) -> St
     let remedy = if closest == Obstacle::Quorum && !is_constrained {
         let others = survey.per_rack(survey.nodes.iter().filter(|node| !node.is_voter));
         let lacking = others.iter().enumerate().filter(|(_, count)| **count == 0);
-        let racks: Vec<String> = lacking.map(|(rack, _)| brokers_in(survey, 1, Some(rack))).collect();
-        let additions = if racks.is_empty() { "brokers".into() } else { racks.join(" and ") };
-        format!("Use dedicated controllers, or add {additions} without the controller role{restart}")
+        additions.extend(lacking.map(|(rack, _)| Addition::new(survey, rack, 1)));
+        let brokers = if additions.is_empty() { "brokers".into() } else { describe_all(additions) };
+        format!("Use dedicated controllers, or add {brokers} without the controller role{restart}")
     } else if is_constrained {
         "Change the pod's size, or the brokers that must or must not be in it".into()
     } else {
@@ -160,11 +189,12 @@ fn why_no_pod(problem: &Problem<'_>, survey: &Survey, screened: &Screened) -> St
     format!("{}. {remedy}", describe(survey, closest))
 }
 
-/// Names the topics with an unusually high replication factor, if the cluster would be large enough without them.
+/// Names the topics with an unusually high replication factor, if the cluster would be large enough without them. It
+/// never suggests fewer replicas than the usual three.
 fn wide_topics(problem: &Problem<'_>, survey: &Survey) -> Option<String> {
     let fits =
         |pod_factor, factor| missing_brokers(survey, pod_factor, factor).iter().all(|count| *count == 0);
-    let limit = (survey.usual_factor..survey.factor)
+    let limit = (survey.usual_factor.max(USUAL_FACTOR)..survey.factor)
         .take_while(|limit| fits(survey.pod_factor.min(*limit), *limit))
         .last()?;
     let wide = problem.current.topics.iter().filter(|topic| largest_factor(topic) > limit);
@@ -202,21 +232,19 @@ fn missing_brokers(survey: &Survey, pod_factor: usize, factor: usize) -> Vec<usi
 }
 
 /// Returns how many brokers like its present ones bring a group down to the preferred disk use.
-fn more_disks(survey: &Survey, group: DiskGroup) -> String {
+fn more_disks(survey: &Survey, group: DiskGroup, additions: &mut Vec<Addition>) -> String {
     let room = (group.capacity * i128::from(survey.preferred_percent) / 100 / group.brokers.max(1)).max(1);
     let more = usize::try_from((group.used + room - 1) / room - group.brokers).unwrap_or(0).max(1);
-    if group.rack.is_none() && (2..=survey.usual_factor).contains(&survey.racks.len()) {
-        let each = count_of("broker", more.div_ceil(survey.racks.len()));
-        return format!("Add disk space, delete data, or add {each} in each rack");
-    }
-    let racks =
-        if group.rack.is_some() && survey.racks.len() > 1 { " and as many in each rack like it" } else { "" };
-    format!("Add disk space, delete data, or add {}{racks}", brokers_in(survey, more, group.rack))
-}
-
-fn brokers_in(survey: &Survey, count: usize, rack: Option<usize>) -> String {
-    match rack.and_then(|rack| survey.racks.get(rack)?.as_ref()) {
-        Some(rack) => format!("{} in rack {}", count_of("broker", count), brief(rack)),
-        None => count_of("broker", count),
-    }
+    let sizes = survey.per_rack(&survey.nodes);
+    let each = if group.rack.is_some() { more } else { more.div_ceil(sizes.len().max(1)) };
+    // The racks that are no larger than the tightest one are short of space too.
+    let largest = group.rack.and_then(|rack| sizes.get(rack));
+    let racks = sizes.iter().enumerate().filter(|(_, size)| largest.is_none_or(|largest| *size <= largest));
+    additions.extend(racks.map(|(rack, _)| Addition::new(survey, rack, each)));
+    let brokers = if additions.len() == sizes.len() && sizes.len() > 1 {
+        format!("{} in each rack", count_of("broker", each))
+    } else {
+        describe_all(additions)
+    };
+    format!("Add disk space, delete data, or add {brokers}")
 }

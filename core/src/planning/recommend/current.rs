@@ -8,6 +8,7 @@ use super::{
     result::{Obstacle, Recommendation, RecommendedChoice, Tradeoff},
     survey::{Problem, Survey},
     trial::{Trial, complete},
+    worth,
 };
 use crate::{
     analysis::{Finding, FindingCode, Severity, Share},
@@ -26,7 +27,7 @@ pub(crate) fn judge(problem: &Problem<'_>, mut trial: Trial) -> Trial {
         .map(|message| (FindingCode::ExposureTooHigh, message));
     let obstacle = match flaw(&survey, &pod) {
         Some(Obstacle::Quorum) => Some((Obstacle::Quorum, FindingCode::QuorumInPod)),
-        _ => (demand.topics == 0).then_some((Obstacle::NoCanary, FindingCode::NoIsolatedPartition)),
+        _ => (!survey.has_canary(demand)).then_some((Obstacle::NoCanary, FindingCode::NoIsolatedPartition)),
     };
     trial.failure =
         trial.failure.take().or(obstacle.map(|(obstacle, _)| (obstacle, describe(&survey, obstacle))));
@@ -37,6 +38,9 @@ pub(crate) fn judge(problem: &Problem<'_>, mut trial: Trial) -> Trial {
         trial.choice.findings.insert(0, Finding::new(code, Severity::Error, message));
     }
     trial.choice.tradeoff = Tradeoff::Current;
+    if trial.failure.is_none() {
+        worth::judge(problem, &survey, &mut trial.choice);
+    }
     trial
 }
 
@@ -48,6 +52,8 @@ pub(crate) fn compare(found: &mut Recommendation, current: Trial, is_allowed: bo
     }
     if failure.is_none() && is_allowed {
         found.choices.retain(|choice| !choice.gains.is_empty());
+        // The first choice is now the current pod, which has no score.
+        found.choices.iter_mut().for_each(|choice| choice.drawback = None);
         found.choices.insert(0, current.clone());
         found.findings.retain(|finding| finding.code != FindingCode::NoWorkingPod);
         found.nearest = None;

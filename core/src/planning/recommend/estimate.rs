@@ -22,10 +22,19 @@ pub(super) struct Candidate {
     pub(super) tightest: Option<DiskGroup>,
     /// Whether the data exceeds the disks of the pod, of the rest, or of a rack that it cannot leave.
     pub(super) overflows: bool,
-    /// How far the exposure of the topics that are not exempt is over the limit.
-    pub(super) breach: i128,
+    pub(super) class: Class,
     /// The sum of its costs. Lower is better.
     pub(super) score: i128,
+}
+
+/// The drawbacks that no score makes up for, the worst first. The least class is the best.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Class {
+    pub(super) has_most_brokers: bool,
+    /// How badly the interval keeps the limit on exposure and uses the pod. See [`Demand::misfit`].
+    pub(super) misfit: i128,
+    pub(super) has_nearly_full_disk: bool,
+    pub(super) is_needlessly_short: bool,
 }
 
 /// Brokers that share data evenly: those of one side, or those in one of its racks with the data that cannot leave it.
@@ -61,9 +70,10 @@ impl Candidate {
         }
         let overflows =
             tightest.is_some_and(|(level, _)| level * 100 > FULL * i128::from(survey.allowed_percent));
-        let (tightest, breach) = (tightest.map(|(_, group)| group), survey.breach(demand));
-        let candidate = Self { pod, demand: at, fullest, cost, tightest, overflows, breach, score: 0 };
-        Self { score: candidate.score_at(survey, demand, fullest), ..candidate }
+        let (tightest, class) = (tightest.map(|(_, group)| group), Class::default());
+        let mut candidate = Self { pod, demand: at, fullest, cost, tightest, overflows, class, score: 0 };
+        candidate.rate(survey, demand);
+        candidate
     }
 
     /// Returns whether the pod or the rest has no more brokers than its replication factor.

@@ -10,8 +10,8 @@ use crate::analysis::{Finding, FindingCode, Severity, Share};
 
 /// Returns the warning for an interval that exceeds the limit.
 pub(super) fn warning(survey: &Survey, demand: &Demand) -> Option<Finding> {
-    let over = survey.exposed(demand).into_iter().filter(|(_, _, steps)| *steps > 0);
-    let over: Vec<_> = over.map(|(unit, share, _)| format!("{}% of the {unit}", share.percent())).collect();
+    let over = survey.exposed(demand).into_iter().filter(|exposed| exposed.steps > 0);
+    let over: Vec<_> = over.map(|it| format!("{}% of the {}", it.share.percent(), it.unit)).collect();
     (!over.is_empty()).then(|| {
         let message = format!(
             "a bad build reaches {} of the topics that are not exempt, which is over the limit of {}%",

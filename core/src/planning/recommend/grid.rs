@@ -75,7 +75,7 @@ fn outcome(
     let blocked = |obstacle| (Some(obstacle), describe(survey, obstacle));
     if let Some(Some(obstacle)) = screened.sizes.get(&size) {
         return blocked(*obstacle);
-    } else if demand.topics == 0 {
+    } else if !survey.has_canary(demand) {
         return blocked(Obstacle::NoCanary);
     } else if survey.is_over_limit(demand.exposure) {
         return (Some(Obstacle::Exposure), over_limit(survey, demand.exposure));

@@ -10,13 +10,14 @@
 //! on a member does not have to arrive. So the cheapest pod is found by sorting. Every figure in the result comes from
 //! the planner, never from an estimate.
 
-mod advice;
+pub(crate) mod advice;
 pub(crate) mod coverage;
 pub(crate) mod current;
 mod estimate;
 mod exposure;
 pub(crate) mod files;
 mod grid;
+mod intervals;
 pub(crate) mod properties;
 pub(crate) mod result;
 mod score;
@@ -25,3 +26,4 @@ pub(crate) mod search;
 mod strain;
 pub(crate) mod survey;
 pub(crate) mod trial;
+mod worth;

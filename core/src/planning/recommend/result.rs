@@ -117,6 +117,10 @@ pub struct RecommendedChoice {
     pub peak_load_percent: String,
     /// How evenly the racks are used, or `None` unless at least two hold data.
     pub rack_balance: Option<RackBalance>,
+    /// The sum of its costs in points, where lower is better. `None` for the current pod and the closest choice.
+    pub score: Option<i32>,
+    /// Why it ranks behind the first choice, with the deciding figure. `None` for that one, and beside a current pod.
+    pub drawback: Option<String>,
 }
 
 /// The disk use of the fullest rack as a percentage of that of the emptiest. Without capacities, disks count as equal.

@@ -1,10 +1,13 @@
 //! Weighs the costs of a choice against each other. `docs/recommend.md` explains the weights.
 
+use alloc::{format, string::String, vec::Vec};
+
 use super::{
-    estimate::Candidate,
+    estimate::{Candidate, Class},
+    exposure,
     survey::{Demand, FULL, Survey},
 };
-use crate::analysis::IDLE_PERCENT;
+use crate::{analysis::IDLE_PERCENT, error::count_of};
 
 /// One point of the score.
 pub(super) const POINT: i128 = 1000;
@@ -23,40 +26,38 @@ const OVERLOADED_POD: i128 = 20;
 const IDLE_POD: i128 = 10;
 const EXPOSURE_CAN_GROW: i128 = 10;
 
-/// A choice ranks last in its class if its fullest disk is over this percentage of that of the best pod of any size.
-const FULLEST_LIMIT_PERCENT: i128 = 119;
-
 /// For `safety`, the use of today's fullest disk is divided into this many steps, within which disks count as equal.
 const FULLNESS_STEPS: i128 = 20;
 /// A pod is overloaded if its brokers have this many times the replicas of the others.
 const OVERLOAD_FACTOR: i128 = 2;
 
-/// The drawbacks that no score makes up for, the worst first. The least class is the best.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) struct Class {
-    pub(super) has_most_brokers: bool,
-    /// How far the exposure is over the limit.
-    pub(super) breach: i128,
-    pub(super) has_nearly_full_disk: bool,
+/// One part of a score.
+struct Cost {
+    /// What the points are for, as the end of a sentence.
+    reason: &'static str,
+    points: i128,
+}
+
+/// Returns a score in whole points.
+pub(super) fn whole_points(score: i128) -> i32 {
+    (score + POINT / 2).div_euclid(POINT).try_into().unwrap_or(i32::MAX)
 }
 
 impl Candidate {
-    pub(super) fn class(&self, survey: &Survey) -> Class {
-        Class {
+    /// Sets the class and the score from the figures.
+    pub(super) fn rate(&mut self, survey: &Survey, demand: &Demand) {
+        self.score = self.costs(survey, demand).iter().map(|cost| cost.points).sum();
+        self.class = Class {
             has_most_brokers: 2 * self.pod.len() > survey.nodes.len(),
-            breach: self.breach,
+            misfit: demand.misfit,
             has_nearly_full_disk: self.excess(survey) > 0,
-        }
+            is_needlessly_short: demand.is_needlessly_short,
+        };
     }
 
-    /// Returns the order of preference, best first. `lowest` is the lowest fullest disk among the best pods of each size.
-    pub(super) fn rank(&self, survey: &Survey, lowest: i128) -> impl Ord + use<> {
-        (self.class(survey), self.is_too_full(lowest).then_some(self.fullest), self.score, self.demand)
-    }
-
-    /// Returns whether its fullest disk is so far above this level that no score makes up for it.
-    pub(super) const fn is_too_full(&self, lowest: i128) -> bool {
-        self.fullest * 100 > lowest.saturating_mul(FULLEST_LIMIT_PERCENT)
+    /// Returns the order of preference, best first.
+    pub(super) fn rank(&self) -> impl Ord + use<> {
+        (self.class, self.score, self.demand, self.cost)
     }
 
     /// Returns the order in which candidates are likely to work: room on the disks, and then the fewest bytes.
@@ -64,24 +65,86 @@ impl Candidate {
         (self.fullest * FULLNESS_STEPS / survey.fullest, self.cost, self.demand)
     }
 
-    /// Returns the sum of the costs, if the fullest disk ends at this level. Lower is better.
-    pub(super) fn score_at(&self, survey: &Survey, demand: &Demand, fullest: i128) -> i128 {
-        let points = |weight: i128, part: i128, whole: i128| weight * POINT * part / whole.max(1);
+    fn costs(&self, survey: &Survey, demand: &Demand) -> [Cost; 9] {
+        let share = |reason, weight: i128, part: i128, whole: i128| Cost {
+            reason,
+            points: weight * POINT * part / whole.max(1),
+        };
+        let drawback = |reason, weight: i128, applies: bool| share(reason, weight, applies.into(), 1);
         let (inside, all) = (self.pod.len() as i128, survey.nodes.len() as i128);
         let (own, other) = (demand.replicas * (all - inside), (survey.replicas - demand.replicas) * inside);
         let most_topics = i128::from(survey.most_topics);
-        let drawbacks = [
-            (NO_SPARE_BROKER, self.lacks_spare(survey)),
-            (OVERLOADED_POD, own > OVERLOAD_FACTOR * other),
-            (IDLE_POD, own * 100 < other * i128::from(IDLE_PERCENT)),
-            (EXPOSURE_CAN_GROW, survey.lets_exposure_grow(demand)),
-        ];
-        let growth = fullest - survey.fullest;
-        points(if growth > 0 { DISK_GROWTH } else { DISK_RELIEF }, growth, survey.fullest)
-            + points(OVER_PREFERRED_USE, survey.over_preferred(fullest), FULL)
-            + points(DATA_COPIED, self.cost, survey.weight)
-            + points(BROKERS_SET_ASIDE, inside, all)
-            + points(COVERAGE_LOST, (most_topics - i128::from(demand.topics)).max(0), most_topics)
-            + drawbacks.iter().map(|(weight, applies)| weight * POINT * i128::from(*applies)).sum::<i128>()
+        // Tiny data decides nothing. What counts then is the load that the brokers will have.
+        let (growth, today, copied) = if survey.is_nearly_empty {
+            (self.busiest(survey, demand) - FULL, FULL, 0)
+        } else {
+            (self.fullest - survey.fullest, survey.fullest, self.cost)
+        };
+        [
+            share(
+                "the load on the fullest broker",
+                if growth > 0 { DISK_GROWTH } else { DISK_RELIEF },
+                growth,
+                today,
+            ),
+            share("a nearly full disk", OVER_PREFERRED_USE, self.excess(survey), FULL),
+            share("the data to copy", DATA_COPIED, copied, survey.weight),
+            share("the brokers in the pod", BROKERS_SET_ASIDE, inside, all),
+            share(
+                "the topics without a canary",
+                COVERAGE_LOST,
+                (most_topics - i128::from(demand.topics)).max(0),
+                most_topics,
+            ),
+            drawback("the lack of a spare broker", NO_SPARE_BROKER, self.lacks_spare(survey)),
+            drawback("an overloaded pod", OVERLOADED_POD, own > OVERLOAD_FACTOR * other),
+            drawback("an idle pod", IDLE_POD, own * 100 < other * i128::from(IDLE_PERCENT)),
+            drawback("an exposure that can grow", EXPOSURE_CAN_GROW, survey.lets_exposure_grow(demand)),
+        ]
+    }
+
+    /// Returns the replicas of the busiest broker after the plan, where [`FULL`] is what it has without a pod.
+    fn busiest(&self, survey: &Survey, demand: &Demand) -> i128 {
+        let (all, inside) = (survey.per_rack(&survey.nodes), survey.per_rack(survey.members(&self.pod)));
+        let outside: Vec<usize> = all.iter().zip(&inside).map(|(all, inside)| all - inside).collect();
+        // If every partition uses every rack, the smallest rack has the busiest brokers.
+        let effective = |racks: &[usize]| {
+            let smallest = racks.iter().min().filter(|_| racks.len() <= survey.usual_factor);
+            smallest.map_or(racks.iter().sum(), |smallest| smallest * racks.len()).max(1) as i128
+        };
+        let canaries = if survey.awaits_topics {
+            FULL / i128::from(demand.interval)
+        } else {
+            FULL * demand.replicas / survey.replicas.max(1)
+        };
+        (canaries * effective(&all) / effective(&inside))
+            .max((FULL - canaries) * effective(&all) / effective(&outside))
+    }
+
+    /// Describes what puts this candidate behind the best one, with the deciding figure.
+    pub(super) fn drawback(&self, best: &Self, survey: &Survey) -> Option<String> {
+        let (demand, best_demand) = (survey.demands.get(self.demand)?, survey.demands.get(best.demand)?);
+        if self.class <= best.class {
+            let extra = self.costs(survey, demand).into_iter().zip(best.costs(survey, best_demand));
+            let (Cost { reason, .. }, _) = extra.max_by_key(|(own, other)| own.points - other.points)?;
+            let (own, other) = (whole_points(self.score), whole_points(best.score));
+            return (self.score >= best.score)
+                .then(|| format!("it scores {own} against {other}, mostly for {reason}"));
+        }
+        Some(if self.class.has_most_brokers != best.class.has_most_brokers {
+            format!("the pod has {} of the {} brokers", self.pod.len(), survey.nodes.len())
+        } else if self.class.misfit != best.class.misfit {
+            let few = || {
+                format!("only {} of {} have a canary", demand.topics, count_of("topic", survey.ruled_topics))
+            };
+            exposure::warning(survey, demand).map_or_else(few, |finding| finding.message)
+        } else if self.class.has_nearly_full_disk != best.class.has_nearly_full_disk {
+            format!("a disk gets over {}% full", survey.preferred_percent)
+        } else {
+            format!(
+                "an interval above {} covers as many topics, and exposes less of later topics",
+                demand.interval
+            )
+        })
     }
 }

@@ -84,7 +84,7 @@ impl Screened {
     /// Keeps the preferred pod, and the safest and roomiest ones in case the planner cannot fit the first.
     fn keep_best(&mut self, survey: &Survey, found: &[Candidate]) {
         let best = [
-            found.iter().min_by_key(|it| it.rank(survey, i128::MAX)),
+            found.iter().min_by_key(|it| it.rank()),
             found.iter().min_by_key(|it| it.safety(survey)),
             found.iter().min_by_key(|it| (it.fullest, it.cost)),
         ];

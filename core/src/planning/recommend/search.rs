@@ -1,16 +1,17 @@
 //! Plans the most promising candidates until one works, and then looks for alternatives.
 
-use alloc::{vec, vec::Vec};
+use alloc::vec::Vec;
 
 use super::{
-    advice::why_none,
+    advice::{Addition, why_none},
     estimate::Candidate,
     grid::grid,
     result::{Obstacle, Recommendation, RecommendedChoice, Tradeoff},
-    score::POINT,
+    score::{POINT, whole_points},
     screen::screen,
     survey::{Demand, Problem, Survey},
     trial::{Planner, Trial, Trials, complete},
+    worth,
 };
 use crate::{
     analysis::{Finding, FindingCode, Severity},
@@ -31,8 +32,6 @@ const OPTIONAL_ATTEMPTS: u64 = 3;
 
 /// By how many points a plan may miss its estimate before another candidate is planned.
 const TOLERATED_POINTS: i128 = 5;
-/// The lead in points that an estimate needs over a rival to be trusted without a plan.
-const DOUBTFUL_POINTS: i128 = 15;
 /// By how many points an alternative may score worse than the best choice, unless it adds a spare broker.
 const ALTERNATIVE_POINTS: i128 = 35;
 
@@ -40,8 +39,12 @@ const ALTERNATIVES: [Tradeoff; 4] =
     [Tradeoff::MostTopics, Tradeoff::FewestBytes, Tradeoff::SpareBroker, Tradeoff::LowestExposure];
 const MOST_CHOICES: usize = 4;
 
-/// For each pod size, the best candidate and its index.
-type Leaders<'a> = Vec<Option<(usize, &'a Candidate)>>;
+/// The result of a search.
+pub(crate) struct Outcome {
+    pub(crate) found: Recommendation,
+    /// The brokers that its advice says to add, if no choice works.
+    pub(crate) additions: Vec<Addition>,
+}
 
 struct Search<'a> {
     survey: &'a Survey,
@@ -52,12 +55,12 @@ struct Search<'a> {
 }
 
 /// Returns the choices, the grid, and the finding that explains why there is no choice.
-pub(crate) fn recommend(problem: &Problem<'_>, planner: Planner<'_>) -> Result<Recommendation, Error> {
+pub(crate) fn recommend(problem: &Problem<'_>, planner: Planner<'_>) -> Result<Outcome, Error> {
     let survey = Survey::new(problem);
     let mut screened = screen(&survey, problem.pod_size);
     let mut search =
         Search { survey: &survey, candidates: &mut screened.candidates, planner, trials: Trials::new() };
-    let mut found = Recommendation::default();
+    let (mut found, mut additions) = (Recommendation::default(), Vec::new());
     let attempts = (PLANNING_BUDGET / survey.partitions.max(1)).clamp(FEWEST_ATTEMPTS, MOST_ATTEMPTS);
     let viable = search.select(|it, demand| !it.overflows && !survey.is_over_limit(demand.exposure));
     let mut best = search.best_of(&viable, attempts)?;
@@ -69,18 +72,19 @@ pub(crate) fn recommend(problem: &Problem<'_>, planner: Planner<'_>) -> Result<R
     }
     let nearest = if let Some(best) = best {
         found.choices = search.with_alternatives(best, &viable)?;
+        found.choices.iter_mut().for_each(|choice| worth::judge(problem, &survey, choice));
         None
     } else {
         search.nearest()?
     };
     let trials = search.trials;
     if best.is_none() {
-        let reason = why_none(problem, &survey, &screened, &trials, nearest);
+        let reason = why_none(problem, &survey, &screened, &trials, nearest, &mut additions);
         found.findings.push(Finding::new(FindingCode::NoWorkingPod, Severity::Error, reason));
         found.nearest = nearest.and_then(|at| trials.get(&at)).map(|trial| trial.choice.clone());
     }
     found.grid = grid(&survey, &screened, &trials, &found.choices);
-    Ok(found)
+    Ok(Outcome { found, additions })
 }
 
 impl Search<'_> {
@@ -91,22 +95,26 @@ impl Search<'_> {
 
     /// Returns the wanted candidates that have a canary partition.
     fn select(&self, wanted: impl Fn(&Candidate, &Demand) -> bool) -> Vec<usize> {
-        let is_wanted =
-            |at: &usize| self.get(*at).is_some_and(|(it, demand)| demand.topics > 0 && wanted(it, demand));
+        let is_wanted = |at: &usize| {
+            self.get(*at).is_some_and(|(it, demand)| self.survey.has_canary(demand) && wanted(it, demand))
+        };
         (0..self.candidates.len()).filter(is_wanted).collect()
     }
 
     /// Plans a candidate, once.
     fn trial(&mut self, at: usize) -> Result<&Trial, Error> {
         if !self.trials.contains_key(&at) {
-            let (candidate, demand) = self.get(at).ok_or_else(|| Error::internal("no such candidate"))?;
             let survey = self.survey;
+            let found = self.candidates.get(at).and_then(|it| Some((it, survey.demands.get(it.demand)?)));
+            let (candidate, demand) = found.ok_or_else(|| Error::internal("no such candidate"))?;
             let pod: Vec<BrokerId> = survey.members(&candidate.pod).map(|node| node.id).collect();
             let mut trial = (self.planner)(&pod, demand.interval)?;
             complete(survey, demand, pod.len(), &mut trial);
-            let score = candidate.score_at(survey, demand, trial.fullest) - TOLERATED_POINTS * POINT;
             if let Some(candidate) = self.candidates.get_mut(at).filter(|_| trial.failure.is_none()) {
-                (candidate.fullest, candidate.score) = (trial.fullest, score.max(candidate.score));
+                let estimate = candidate.score;
+                candidate.fullest = trial.fullest;
+                candidate.rate(survey, demand);
+                candidate.score = estimate.max(candidate.score - TOLERATED_POINTS * POINT);
             }
             self.trials.insert(at, trial);
         }
@@ -126,56 +134,15 @@ impl Search<'_> {
         }
     }
 
-    /// Returns the best of the `open` candidates for each pod size, by the figures so far.
-    fn leaders(&self, open: &[usize]) -> Leaders<'_> {
-        let mut by_size = vec![None; self.survey.nodes.len() + 1];
-        for (at, it) in open.iter().filter_map(|at| Some((*at, self.candidates.get(*at)?))) {
-            let Some(best) = by_size.get_mut(it.pod.len()) else { continue };
-            if best.is_none_or(|(_, best): (_, &Candidate)| {
-                it.rank(self.survey, i128::MAX) < best.rank(self.survey, i128::MAX)
-            }) {
-                *best = Some((at, it));
-            }
-        }
-        by_size
-    }
-
-    /// Returns the one of `among` that ranks first by the figures so far, in competition with the `leaders`.
-    fn leader(&self, leaders: &Leaders<'_>, among: impl Iterator<Item = usize>) -> Option<usize> {
-        let survey = self.survey;
-        let (_, lowest) = leaders.iter().flatten().map(|(_, it)| (it.class(survey), it.fullest)).min()?;
-        among.min_by_key(|at| self.candidates.get(*at).map(|it| it.rank(survey, lowest)))
-    }
-
-    /// Returns an unplanned leader of a pod size with a close rival whose disks are much emptier than those of `best`. If
-    /// that leader misses its estimate, the rival takes its place and rules out `best`.
-    fn doubtful_leader(&self, leaders: &Leaders<'_>, open: &[usize], best: usize) -> Option<usize> {
-        let (survey, best) = (self.survey, self.candidates.get(best)?);
-        let doubts = open.iter().filter_map(|at| {
-            let rival = self.candidates.get(*at)?;
-            let (at, leader) = (*leaders.get(rival.pod.len())?)?;
-            let gap = rival.score - leader.score;
-            (gap <= DOUBTFUL_POINTS * POINT
-                && best.is_too_full(rival.fullest)
-                && rival.class(survey) <= best.class(survey)
-                && !self.trials.contains_key(&at))
-            .then_some((gap, at))
-        });
-        doubts.min().map(|(_, at)| at)
+    /// Returns the one of these candidates that ranks first by the figures so far.
+    fn leader(&self, among: &[usize]) -> Option<usize> {
+        among.iter().copied().min_by_key(|at| self.candidates.get(*at).map(Candidate::rank))
     }
 
     /// Plans the leading candidate until it still leads with its real figures. Returns the best one that works.
     fn best_of(&mut self, viable: &[usize], mut attempts: u64) -> Result<Option<usize>, Error> {
         let mut open = viable.to_vec();
-        while attempts > 0 {
-            let leaders = self.leaders(&open);
-            let Some(best) = self.leader(&leaders, open.iter().copied()) else { break };
-            let next = if self.trials.contains_key(&best) {
-                self.doubtful_leader(&leaders, &open, best)
-            } else {
-                Some(best)
-            };
-            let Some(at) = next else { return Ok(Some(best)) };
+        while let Some(at) = self.leader(&open).filter(|at| attempts > 0 && !self.trials.contains_key(at)) {
             if self.trial(at)?.failure.is_none() {
                 attempts = attempts.min(REFINING_ATTEMPTS);
             }
@@ -183,8 +150,8 @@ impl Search<'_> {
             let demand = |at: usize| self.candidates.get(at).map(|it| it.demand);
             open.retain(|other| demand(*other) != demand(at) || self.may_work(*other));
         }
-        let planned = open.iter().filter(|at| self.trials.contains_key(at));
-        Ok(self.leader(&self.leaders(&open), planned.copied()))
+        open.retain(|at| self.trials.contains_key(at));
+        Ok(self.leader(&open))
     }
 
     fn first_working(&mut self, order: &[usize], mut attempts: u64) -> Result<Option<usize>, Error> {
@@ -210,24 +177,31 @@ impl Search<'_> {
             // Each alternative costs a plan, so it must cover a tenth more or save a third.
             let parts = if tradeoff == Tradeoff::MostTopics { 10 } else { 3 };
             let is_alternative = |at: &usize| {
-                self.get(*at).zip(self.get(best)).is_some_and(|((new, _), (best, _))| {
-                    let (class, limit) = (new.class(survey), best.class(survey));
+                self.get(*at).zip(self.get(best)).is_some_and(|((new, demand), (best, best_demand))| {
+                    let (class, limit) = (new.class, best.class);
                     (tradeoff == Tradeoff::SpareBroker
                         || new.score <= best.score + ALTERNATIVE_POINTS * POINT)
-                        && (tradeoff == Tradeoff::MostTopics || class.breach <= limit.breach)
+                        && (tradeoff == Tradeoff::MostTopics
+                            || survey.breach(demand) <= survey.breach(best_demand))
                         && (!class.has_most_brokers || limit.has_most_brokers)
                         && (!class.has_nearly_full_disk || limit.has_nearly_full_disk)
                         && score(*at) < least - least.abs() / parts
                 })
             };
             let mut order: Vec<usize> = viable.iter().copied().filter(is_alternative).collect();
-            order.order_by_key(|at| (score(*at), self.get(*at).map(|(it, _)| it.score)));
+            order.order_by_key(|at| {
+                (score(*at), self.get(*at).map(|(it, _)| (it.class.is_needlessly_short, it.score)))
+            });
             if chosen.len() < MOST_CHOICES {
                 chosen.extend(self.first_working(&order, OPTIONAL_ATTEMPTS)?.map(|at| (tradeoff, at)));
             }
         }
-        let choice =
-            |(tradeoff, at)| Some(RecommendedChoice { tradeoff, ..self.trials.get(&at)?.choice.clone() });
+        let choice = |(tradeoff, at): (Tradeoff, usize)| {
+            let (own, first) = (self.candidates.get(at)?, self.candidates.get(best)?);
+            let (score, drawback) =
+                (Some(whole_points(own.score)), own.drawback(first, survey).filter(|_| at != best));
+            Some(RecommendedChoice { tradeoff, score, drawback, ..self.trials.get(&at)?.choice.clone() })
+        };
         Ok(chosen.into_iter().filter_map(choice).collect())
     }
 
@@ -235,7 +209,10 @@ impl Search<'_> {
     fn nearest(&mut self) -> Result<Option<usize>, Error> {
         let survey = self.survey;
         let mut order = self.select(|it, demand| !it.overflows && survey.is_over_limit(demand.exposure));
-        order.order_by_key(|at| self.get(*at).map(|(it, demand)| (it.excess(survey), demand.exposure.part)));
+        order.order_by_key(|at| {
+            self.get(*at)
+                .map(|(it, demand)| (it.excess(survey), demand.exposure.part, demand.is_needlessly_short))
+        });
         for at in order.into_iter().zip(0..OPTIONAL_ATTEMPTS).map(|(at, _)| at) {
             if matches!(self.trial(at)?.failure, Some((Obstacle::Exposure, _))) {
                 return Ok(Some(at));
@@ -253,6 +230,7 @@ fn penalty(survey: &Survey, tradeoff: Tradeoff, candidate: &Candidate, demand: &
     match tradeoff {
         Tradeoff::EvenLoad | Tradeoff::Current => candidate.score,
         Tradeoff::MostTopics => -i128::from(demand.topics),
+        Tradeoff::FewestBytes if survey.is_nearly_empty => 0,
         Tradeoff::FewestBytes => candidate.cost,
         Tradeoff::SpareBroker => candidate.lacks_spare(survey).into(),
         Tradeoff::LowestExposure => demand.exposure.part.into(),

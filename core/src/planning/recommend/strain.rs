@@ -26,12 +26,12 @@ pub(super) fn measure(
     let after = |node: &Node| node.space.0 + added.get(&node.id).unwrap_or(&0);
     let levels = survey.nodes.iter().map(|node| (level(after(node), node.space.1), node.id));
     let Some((most, broker)) = levels.max() else { return 0 };
-    choice.peak_load_percent = Share::of_wide(most, survey.fullest).percent();
+    choice.peak_load_percent = Share::of_wide(most.max(1), survey.fullest).percent();
     let what = match (&choice.fullest_disk_before, &choice.fullest_disk) {
         (Some(before), Some(after)) if survey.has_capacities => {
             format!(
-                "the fullest disk goes from {}% to {}%, on broker {broker}",
-                before.percent, after.percent
+                "the fullest disk goes from {}% to {}%, on broker {}",
+                before.percent, after.percent, after.broker
             )
         }
         _ => format!(
@@ -40,7 +40,7 @@ pub(super) fn measure(
         ),
     };
     let message = format!("{what}. Check that it can take the traffic, or add brokers first");
-    report(choice, FindingCode::DiskGrowth, (survey.fullest, most), message);
+    report(survey, choice, FindingCode::DiskGrowth, (survey.fullest, most), message);
     compare_racks(survey, choice, after);
     most
 }
@@ -60,12 +60,18 @@ fn compare_racks(survey: &Survey, choice: &mut RecommendedChoice, after: impl Fn
         balance.after_percent,
         name(after.emptiest)
     );
-    report(choice, FindingCode::RacksUnbalanced, (before.ratio, after.ratio), message);
+    report(survey, choice, FindingCode::RacksUnbalanced, (before.ratio, after.ratio), message);
     choice.rack_balance = Some(balance);
 }
 
-fn report(choice: &mut RecommendedChoice, code: FindingCode, (before, after): (i128, i128), message: String) {
-    let exceeds = |percent| after * 100 > before * percent;
+fn report(
+    survey: &Survey,
+    choice: &mut RecommendedChoice,
+    code: FindingCode,
+    (before, after): (i128, i128),
+    message: String,
+) {
+    let exceeds = |percent| !survey.is_nearly_empty && after * 100 > before * percent;
     let severity = if exceeds(LARGE_PERCENT) { Severity::Warning } else { Severity::Info };
     choice.findings.extend(exceeds(NOTABLE_PERCENT).then(|| Finding::new(code, severity, message)));
 }

@@ -3,19 +3,21 @@
 use alloc::{collections::BTreeMap, string::String, vec, vec::Vec};
 
 use crate::{
-    analysis::{DiskLimits, Judge, Ledger, QuorumReach, Share, largest_factor},
+    analysis::{
+        DiskLimits, Judge, Ledger, QuorumReach, Share, fair_share::tolerance::tiny_bytes, is_shared,
+        largest_factor,
+    },
     cluster::{Broker, BrokerId},
     placement::{Exemptions, Matcher},
     sorting::OrderBy as _,
-    state::{ClusterState, Quorum, Sizes, takes_replicas},
+    state::{ClusterState, Quorum, Sizes, is_internal, takes_replicas},
 };
 
 /// Every interval up to this one is tried. Above it, each is about 6% larger than the last.
 const DENSE_INTERVALS: u32 = 256;
 
-/// The exposed bytes may exceed the limit by this percentage of it. Every tenth partition holds about a tenth of the data,
-/// so with an exact limit of 10%, the latest writes would decide the interval.
-const BYTES_TOLERANCE_PERCENT: i128 = 10;
+/// Kafka's usual replication factor. A cluster that has no topic yet is taken to use it.
+pub(super) const USUAL_FACTOR: usize = 3;
 
 /// The level of a full disk.
 pub(super) const FULL: i128 = 1 << 30;
@@ -87,6 +89,28 @@ pub(super) struct Demand {
     pub(super) in_each_rack: i128,
     /// The level of each node before it receives anything, outside the pod and inside it.
     pub(super) floors: Vec<(i128, i128)>,
+    /// How far it is over the limit for the topics that are not exempt, or from using the pod. 0 is best.
+    pub(super) misfit: i128,
+    /// Whether a longer interval covers as many topics, and so would expose less of later topics at no cost.
+    pub(super) is_needlessly_short: bool,
+}
+
+impl Demand {
+    fn empty(interval: u32, partitions: u64, nodes: usize) -> Self {
+        Self {
+            interval,
+            exposure: Share { part: 0, whole: partitions },
+            topics: 0,
+            replicas: 0,
+            bytes: 0,
+            weight: 0,
+            on_node: vec![0; nodes],
+            in_each_rack: 0,
+            floors: Vec::new(),
+            misfit: 0,
+            is_needlessly_short: false,
+        }
+    }
 }
 
 /// The sums of a cluster. The weight of a replica is its size, or the mean if that is unknown, or 1 without any sizes.
@@ -123,12 +147,17 @@ pub(super) struct Survey {
     pub(super) has_capacities: bool,
     /// The level of today's fullest disk, which is at least 1.
     pub(super) fullest: i128,
-    /// The most topics that an interval within the exposure limit covers, or else the fewest that any covers.
+    /// The most topics that an interval of the least misfit covers.
     pub(super) most_topics: u64,
+    /// Whether the cluster has no topics besides the internal and shared ones.
+    pub(super) awaits_topics: bool,
+    /// Whether it awaits topics, or their data is tiny.
+    pub(super) is_nearly_empty: bool,
 }
 
 impl Survey {
-    pub(super) fn new(problem: &Problem<'_>) -> Self {
+    /// Returns a survey whose intervals have not been judged.
+    pub(super) fn of_sums(problem: &Problem<'_>) -> Self {
         let Problem { judge, current, sizes, exempt, .. } = *problem;
         let ledger = Ledger::new(current, sizes, problem.disks);
         let (mut nodes, racks) = nodes_of(problem, &ledger);
@@ -137,19 +166,12 @@ impl Survey {
         let longest = longest.map_or(0, |last| last.unsigned_abs() + 1);
         let partitions = current.topics.iter().map(|topic| topic.partitions.len() as u64).sum();
         // The interval after the longest topic has no canary, and ends the grid.
-        let intervals = problem.interval.map_or_else(|| intervals_up_to(longest), |interval| vec![interval]);
-        let empty = |interval| Demand {
-            interval,
-            exposure: Share { part: 0, whole: partitions },
-            topics: 0,
-            replicas: 0,
-            bytes: 0,
-            weight: 0,
-            on_node: vec![0; nodes.len()],
-            in_each_rack: 0,
-            floors: Vec::new(),
-        };
-        let mut demands: Vec<Demand> = intervals.into_iter().map(empty).collect();
+        let awaits_topics =
+            longest == 0 && current.topics.iter().all(|it| is_internal(&it.name) || is_shared(&it.name));
+        let only = problem.interval.or(awaits_topics.then(|| safe_interval(problem.max_exposure_percent)));
+        let intervals = only.map_or_else(|| intervals_up_to(longest), |interval| vec![interval]);
+        let mut demands: Vec<Demand> =
+            intervals.into_iter().map(|it| Demand::empty(it, partitions, nodes.len())).collect();
         let (mean, mut weight, mut factors) = (sizes.mean().unwrap_or(1), 0, BTreeMap::new());
         // For each partition id, the demands that it is a canary of.
         let mut matching: BTreeMap<i32, Vec<usize>> = BTreeMap::new();
@@ -197,8 +219,12 @@ impl Survey {
         }
         let voters: Vec<BrokerId> = nodes.iter().filter(|node| node.is_voter).map(|node| node.id).collect();
         assume_capacities(&mut nodes, weight);
+        let capacity = nodes.iter().map(|node| Some(node.disk?.1)).sum::<Option<i128>>();
+        let factor = current.topics.iter().map(largest_factor).max().unwrap_or(USUAL_FACTOR).max(1);
         let mut survey = Self {
-            has_capacities: nodes.iter().all(|node| node.disk.is_some()),
+            has_capacities: capacity.is_some(),
+            awaits_topics,
+            is_nearly_empty: awaits_topics || sizes.count() > 0 && weight < tiny_bytes(capacity, replicas),
             fullest: nodes.iter().map(|node| level(node.space.0, node.space.1)).max().unwrap_or(0).max(1),
             most_topics: 0,
             spare_voters: problem.quorum.map_or(0, |quorum| spare_voters(judge, current, quorum, &voters)),
@@ -211,21 +237,25 @@ impl Survey {
             ruled_topics: ruled().filter(|topic| !topic.partitions.is_empty()).count() as u64,
             ruled_partitions,
             ruled_bytes,
-            pod_factor: ruled().map(largest_factor).max().unwrap_or(1).max(1),
-            factor: current.topics.iter().map(largest_factor).max().unwrap_or(1).max(1),
+            pod_factor: ruled()
+                .map(largest_factor)
+                .max()
+                .unwrap_or(if awaits_topics { factor } else { 1 })
+                .max(1),
+            factor,
             usual_factor: factors
                 .into_iter()
                 .max_by_key(|(_, count)| *count)
-                .map_or(1, |(factor, _)| factor.max(1)),
+                .map_or(factor, |(factor, _)| factor.max(1)),
             max_exposure_percent: problem.max_exposure_percent,
             preferred_percent: ledger.preferred_percent(),
             allowed_percent: ledger.allowed_percent(),
         };
-        survey.complete_demands();
+        survey.set_floors();
         survey
     }
 
-    fn complete_demands(&mut self) {
+    fn set_floors(&mut self) {
         for demand in &mut self.demands {
             let floor = |(node, canary): (&Node, &i128)| {
                 let (used, capacity) = node.space;
@@ -233,10 +263,6 @@ impl Survey {
             };
             demand.floors = self.nodes.iter().zip(&demand.on_node).map(floor).collect();
         }
-        let covering = self.demands.iter().filter(|demand| demand.topics > 0);
-        let topics = |demand: &Demand| demand.topics;
-        let within = covering.clone().filter(|demand| self.breach(demand) == 0).map(topics).max();
-        self.most_topics = within.or(covering.map(topics).min()).unwrap_or(0);
     }
 
     /// Returns how far a level is above the preferred disk use, or 0 if a capacity is unknown.
@@ -261,35 +287,6 @@ impl Survey {
     /// Returns the nodes at these indexes.
     pub(super) fn members<'s>(&'s self, pod: &'s [usize]) -> impl Iterator<Item = &'s Node> + Clone {
         pod.iter().filter_map(|at| self.nodes.get(*at))
-    }
-
-    /// Returns whether long topics would take an interval over the exposure limit.
-    pub(super) const fn lets_exposure_grow(&self, demand: &Demand) -> bool {
-        demand.interval.saturating_mul(self.max_exposure_percent) < 100
-    }
-
-    /// Returns the shares of the topics that are not exempt which an interval exposes. Each has its unit, and the number
-    /// of steps of half the exposure limit by which it exceeds that limit, rounded up.
-    pub(super) fn exposed(&self, demand: &Demand) -> [(&'static str, Share, i128); 2] {
-        let judge = |unit, part: i128, whole: i128, tolerance: i128| {
-            let allowed = whole * i128::from(self.max_exposure_percent);
-            let excess = (part * 100 - allowed - allowed * tolerance / 100).max(0);
-            (unit, Share::of_wide(part, whole), (excess * 2 + (allowed - 1).max(0)) / allowed.max(1))
-        };
-        [
-            judge("partitions", demand.exposure.part.into(), self.ruled_partitions.into(), 0),
-            judge("bytes", demand.bytes, self.ruled_bytes, BYTES_TOLERANCE_PERCENT),
-        ]
-    }
-
-    /// Returns how far an interval exceeds the limit for the topics that are not exempt, or 0 if it keeps it.
-    pub(super) fn breach(&self, demand: &Demand) -> i128 {
-        let [(_, _, partitions), (_, _, bytes)] = self.exposed(demand);
-        partitions.max(bytes)
-    }
-
-    pub(super) fn is_over_limit(&self, exposure: Share) -> bool {
-        exposure.part * 100 > exposure.whole * u64::from(self.max_exposure_percent)
     }
 }
 
@@ -368,4 +365,9 @@ fn spare_voters(judge: &Judge<'_>, current: &ClusterState, quorum: &Quorum, vote
         QuorumReach::new(judge, current, quorum, fails).keeps_majority == Some(true)
     };
     (1..=voters.len()).take_while(survives).count()
+}
+
+/// Returns the shortest interval that keeps a limit on exposure for topics of any length.
+pub(super) fn safe_interval(max_exposure_percent: u32) -> u32 {
+    100_u32.div_ceil(max_exposure_percent.max(1)).max(2)
 }

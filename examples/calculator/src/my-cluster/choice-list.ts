@@ -39,6 +39,8 @@ export function choiceList(
         ${choice.after.partitions.percent}% exposed, ${toCopy(choice)} to copy,
         ${counted(choice.topicsWithout.length, "topic")} without a canary${lacking(choice)}
       </span>
+      ${choice.drawback ? html`<span class="faint">Not the first choice, because ${choice.drawback}</span>` : nothing}
+      ${choice.findings[0]?.code === "LITTLE_BENEFIT" ? html`<span>Hardly worth isolating; see its findings</span>` : nothing}
       ${choice.gains.length > 0 ? html`<span class="faint">Compared with the current pod after its plan: ${choice.gains.map(inWords).join(", ")}</span>` : nothing}
     </button>`;
   return html`${choices.length === 0 ? html`<p class="lead fault">No canary pod works on this cluster.</p>` : nothing}

@@ -36,15 +36,22 @@ def write_recommendation(page: Page, found: Recommendation, at: int, *, is_writt
     kept = ", as it is now" * (choice.tradeoff == "current")
     page.paragraph(f"pod {found.pod}: {_name(choice)}{kept}", Tone.TITLE)
     page.lines([BLANK])
+    # Whether isolation is worth it matters more than any figure.
+    if doubts := [it for it in choice.findings if it.code == "LITTLE_BENEFIT"]:
+        write_finding_rows(page, doubts)
+        page.lines([BLANK])
     write_summary(page, _facts(page, found, choice))
     write_not_checked(page, found.not_checked)
-    if findings := [*found.findings, *choice.findings]:
+    if findings := [*found.findings, *(it for it in choice.findings if it not in doubts)]:
         page.lines([BLANK])
         write_finding_rows(page, findings)
     _write_current(page, found)
     if len(found.choices) > 1:
         write_title(page, "choices", "select one with --choice")
         write_table(page, _columns(page, found.choices))
+        if drawbacks := [Fact(f"choice {n}", it.drawback) for n, it in enumerate(found.choices, 1) if it.drawback]:
+            write_title(page, "why they rank behind choice 1")
+            write_summary(page, drawbacks)
         if changes := [(number, it) for number, it in enumerate(found.choices, 1) if it.gains]:
             write_title(page, "compared with the current pod")
             write_summary(page, [Fact(f"choice {number}", _change(page, it)) for number, it in changes])
@@ -143,6 +150,7 @@ def _columns(page: Page, rows: Sequence[RecommendedChoice]) -> list[Column]:
         Column("exposed", [_percent(row.after.partitions.percent) for row in rows], right=True),
         Column("to copy", copied, right=True),
         Column("no canary", numbers(len(row.topics_without) for row in rows), right=True),
+        Column("score", [Span("-" if row.score is None else str(row.score)) for row in rows], right=True),
         Column("pod load", [_percent(row.pod_load_percent) for row in rows], right=True, optional=True),
         Column("fullest", disks, right=True, optional=True),
         Column("brokers", [Span(ids(row.pod_brokers), Tone.LEADER) for row in rows], optional=True),
