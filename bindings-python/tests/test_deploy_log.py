@@ -42,4 +42,9 @@ def test_a_difference_is_shown_once_and_again_at_the_promotion(capfd):
         log.write_progress(step("running", comparison=comparison(*brokers)))
     assert capfd.readouterr().out.splitlines()[1:] == ["broker 4: threads changed", "warning: unusual"]
     log.write_review(step("confirm", comparison=comparison(4, 6), awaits_promotion=True, message="next"))
-    assert capfd.readouterr().out.splitlines() == ["brokers 4,6: threads changed", "warning: unusual", "next"]
+    assert capfd.readouterr().out.splitlines() == [
+        "brokers 4,6: threads changed",
+        "warning: unusual",
+        "not checked: the contents of stored records, which podstripe never reads",
+        "next",
+    ]

@@ -1,6 +1,6 @@
 //! Checks that a deployment can run to its end, and creates its journal.
 
-use alloc::{format, string::String, vec::Vec};
+use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 use xxhash_rust::xxh3::xxh3_64;
 
 use super::{
@@ -16,6 +16,7 @@ use crate::{
         Finding, FindingCode, InputFindings, Judge, Rollout, Severity, brokers_by_pod, canary_brokers,
         ignored_rules, unknown_name,
     },
+    cluster::BrokerId,
     error::{Error, are, count_of, named},
     execute::{StepStatus, observed::Observed},
     sorting::OrderBy as _,
@@ -59,6 +60,7 @@ pub(super) fn begin(request: &DeployRequest, observed: &Observed<'_>) -> Result<
         }
         findings.extend(observed.overruled(&ruled, request.ignore_cluster_rule));
         findings.extend(risks(request, observed, judge, &brokers));
+        findings.extend(without_hand_back(observed, judge, &brokers));
         findings.extend(uncontained(request, observed, judge, &brokers, rollout.waiting.is_empty()));
         InputFindings::take(&mut Vec::new(), &ruled.cluster).add_to(&mut findings);
         let deployment = Deployment {
@@ -166,6 +168,30 @@ fn risks(
         add(FindingCode::ProbeUnavailable, Severity::Warning, message);
     }
     findings
+}
+
+/// Reports the partitions whose replicas Kafka would not let the deployment reorder.
+fn without_hand_back(observed: &Observed<'_>, judge: &Judge<'_>, members: &[Member]) -> Option<Finding> {
+    let is_restarted =
+        |id: &BrokerId| members.iter().any(|it| it.id == *id && it.state == MemberState::Pending);
+    let (mut brokers, mut partitions) = (BTreeSet::new(), 0_u64);
+    for (_, now) in observed.partitions() {
+        let mut refused = now.replicas.iter().copied().filter(|id| judge.is_refused(*id)).peekable();
+        if refused.peek().is_some() && now.replicas.len() > 1 && now.replicas.iter().any(is_restarted) {
+            brokers.extend(refused);
+            partitions += 1;
+        }
+    }
+    let brokers: Vec<BrokerId> = brokers.into_iter().collect();
+    let message = format!(
+        "Kafka rejects a new replica order for {} on cordoned or unregistered {}, so a bad build may keep leading \
+         there until it is undone; uncordon or drain first",
+        count_of("partition", partitions),
+        named(&brokers)
+    );
+    (partitions > 0).then(|| {
+        Finding::new(FindingCode::HandBackUnavailable, Severity::Warning, message).with_brokers(brokers)
+    })
 }
 
 /// Reports a deployment in which no canary partition would meet the build first.

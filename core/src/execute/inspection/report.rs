@@ -32,7 +32,7 @@ const MAX_LINES: usize = 6;
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct BrokerComparison {
-    /// The brokers that have been compared, sorted by id.
+    /// The brokers that have been compared, sorted by id. The contents of their stored records are never read.
     pub compared: Vec<BrokerId>,
     /// The changed configs, in a few lines. The dangerous ones come first.
     pub differences: Vec<ConfigDifference>,

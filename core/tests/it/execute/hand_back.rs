@@ -104,6 +104,18 @@ fn after_the_promotion_only_the_failed_broker_hands_back() {
 }
 
 #[test]
+fn a_cordoned_broker_is_reported_before_the_first_restart() {
+    for is_cordoned in [false, true] {
+        let mut deployer = Deployer::new();
+        deployer.request.cluster.brokers.as_mut().unwrap()[4].cordoned = is_cordoned;
+        let step = deployer.decide();
+        let found = step.findings.iter().find(|it| it.code.name() == "HAND_BACK_UNAVAILABLE");
+        assert_eq!((step.status, found.is_some()), (StepStatus::Confirm, is_cordoned));
+        assert!(found.is_none_or(|it| it.brokers == [5] && it.message.contains("for 3 partitions")));
+    }
+}
+
+#[test]
 fn a_hand_back_that_kafka_rejects_does_not_keep_the_undo_from_running() {
     let mut deployer = watching(blocking);
     deployer.until(|step| step.message.starts_with("collecting"));
