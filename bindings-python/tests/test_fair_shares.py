@@ -31,7 +31,7 @@ def test_what_balance_builds_needs_no_warning_and_hardly_a_move(racks, ratio):
 
 
 def test_a_small_rack_that_must_hold_the_largest_topics_is_no_warning():
-    cluster = cluster_of("aaaaaaabbbbbccc", capacities={id: 5000 * GB * (1 + id % 2) for id in range(1, 16)})
+    cluster = cluster_of("aaaaaaabbbbbccc", capacities={id: 5000 * GB * (2 - id % 2) for id in range(1, 16)})
     large = [Topic(f"large{at}", 30, 3, expected_bytes=600 * GB) for at in range(4)]
     small = [Topic(f"small{at}", 30, 2, expected_bytes=GB) for at in range(8)]
     audit = cluster.after(cluster.place(large + small, seed=1, balance=True)).audit(min_insync_replicas=1)
