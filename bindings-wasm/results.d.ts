@@ -3059,7 +3059,7 @@ export interface PartitionToInspect {
 }
 /** How the restarted brokers differ from their former selves. */
 export interface BrokerComparison {
-  /** The brokers that have been compared, sorted by id. The contents of their stored records are never read. */
+  /** The brokers that have been compared, sorted by id. */
   compared: number[];
   /** The changed configs, in a few lines. The dangerous ones come first. */
   differences: ConfigDifference[];
@@ -3069,6 +3069,8 @@ export interface BrokerComparison {
   held: string[];
   /** What was not compared, and what is unusual but does not hold the run. */
   warnings: string[];
+  /** What no comparison covers: the contents of stored records. Empty until a broker has been compared. */
+  notChecked: NotChecked[];
 }
 /** One line about changed configs. */
 export interface ConfigDifference {

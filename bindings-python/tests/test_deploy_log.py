@@ -2,7 +2,7 @@
 
 from types import SimpleNamespace
 
-from podstripe import BrokerComparison, ConfigDifference, HandBack
+from podstripe import BrokerComparison, ConfigDifference, HandBack, NotChecked
 from podstripe.cli.reports.execution import DeployLog
 
 
@@ -14,7 +14,10 @@ def step(status="waiting", **fields):
 
 def comparison(*brokers, held=()):
     threads = ConfigDifference(names=("threads",), brokers=brokers, is_dangerous=False, message="threads changed")
-    return BrokerComparison(compared=brokers, differences=(threads,), lost=(), held=held, warnings=("unusual",))
+    skipped = (NotChecked("the contents of stored records", "a check"),)
+    return BrokerComparison(
+        compared=brokers, differences=(threads,), lost=(), held=held, warnings=("unusual",), not_checked=skipped
+    )
 
 
 def test_a_hold_is_shown_once_with_the_options_that_end_it(capfd):
@@ -45,6 +48,6 @@ def test_a_difference_is_shown_once_and_again_at_the_promotion(capfd):
     assert capfd.readouterr().out.splitlines() == [
         "brokers 4,6: threads changed",
         "warning: unusual",
-        "not checked: the contents of stored records, which podstripe never reads",
+        "not checked: the contents of stored records (needs a check)",
         "next",
     ]

@@ -637,7 +637,7 @@ class BrokerComparison:
     """How the restarted brokers differ from their former selves."""
 
     compared: tuple[int, ...]
-    """The brokers that have been compared, sorted by id. The contents of their stored records are never read."""
+    """The brokers that have been compared, sorted by id."""
     differences: Rows[ConfigDifference]
     """The changed configs, in a few lines. The dangerous ones come first."""
     lost: Rows[LostReplica]
@@ -646,6 +646,8 @@ class BrokerComparison:
     """The changes that hold the run, sorted. To go on, pass them as `accept_changes`."""
     warnings: tuple[str, ...]
     """What was not compared, and what is unusual but does not hold the run."""
+    not_checked: Rows[NotChecked]
+    """What no comparison covers: the contents of stored records. Empty until a broker has been compared."""
 
 
 @with_added_fields

@@ -38,6 +38,11 @@ impl NotChecked {
     pub(crate) const RACKS: Self = Self { what: "racks", needs: "brokers with their racks" };
     /// The rack spread of partitions on stopped brokers.
     pub(crate) const STOPPED_RACKS: Self = Self { what: "racks of stopped brokers", needs: "a rack map" };
+    /// Whether a deployed build has changed the records that its brokers store.
+    pub(crate) const STORED_RECORDS: Self = Self {
+        what: "the contents of stored records",
+        needs: "a check of your own, as podstripe never reads them",
+    };
     /// Whether a rollout keeps a majority of the controllers running.
     pub(crate) const QUORUM: Self = Self { what: "the controller quorum", needs: "the ids of its voters" };
     /// Whether the voters that are not brokers are running.

@@ -16,6 +16,7 @@ use super::{
     restart::Restart,
 };
 use crate::{
+    analysis::NotChecked,
     cluster::BrokerId,
     error::{listed, named},
     execute::observed::Observed,
@@ -32,7 +33,7 @@ const MAX_LINES: usize = 6;
 #[serde(rename_all = "camelCase")]
 #[non_exhaustive]
 pub struct BrokerComparison {
-    /// The brokers that have been compared, sorted by id. The contents of their stored records are never read.
+    /// The brokers that have been compared, sorted by id.
     pub compared: Vec<BrokerId>,
     /// The changed configs, in a few lines. The dangerous ones come first.
     pub differences: Vec<ConfigDifference>,
@@ -42,6 +43,8 @@ pub struct BrokerComparison {
     pub held: Vec<String>,
     /// What was not compared, and what is unusual but does not hold the run.
     pub warnings: Vec<String>,
+    /// What no comparison covers: the contents of stored records. Empty until a broker has been compared.
+    pub not_checked: Vec<NotChecked>,
 }
 
 /// One line about changed configs.
@@ -157,12 +160,18 @@ impl History {
             log.lost.keys().map(move |id| LostReplica { broker: *id, topic: topic.into(), partition })
         });
         let held: BTreeSet<&String> = holds.iter().flat_map(|it| &it.names).collect();
+        let compared: Vec<BrokerId> = self.restarts.iter().filter_map(is_compared).collect();
+        let mut not_checked = Vec::new();
+        if !compared.is_empty() {
+            not_checked.push(NotChecked::STORED_RECORDS);
+        }
         BrokerComparison {
-            compared: self.restarts.iter().filter_map(is_compared).collect(),
+            compared,
             differences: self.differences(),
             lost: lost.collect(),
             held: held.into_iter().cloned().collect(),
             warnings: [self.loss_warnings(), self.gaps(observed)].concat(),
+            not_checked,
         }
     }
 

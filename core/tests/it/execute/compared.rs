@@ -67,6 +67,7 @@ fn a_dangerous_change_holds_at_the_first_broker_which_never_leads_until_it_is_ac
             (&[name.to_owned()][..], &[4][..])
         );
         assert_eq!((deployer.led_with_new_build.len(), deployer.ran.len()), (0, 1), "{name}");
+        assert_eq!(comparison(&step).not_checked[0].what, "the contents of stored records");
         assert_eq!(accepting(&mut deployer, "num.io.threads").status, StepStatus::Stopped);
         assert_eq!(accepting(&mut deployer, name).status, StepStatus::Done, "{name}");
         assert_eq!(deployer.kafka.replicas("t"), Deployer::new().kafka.replicas("t"));

@@ -167,8 +167,8 @@ class _ProbedLog(_Log[ProbedStep]):
         differences = [it for it in comparison.differences if is_final or not self._changed.issuperset(it.names)]
         write_differences(self._page, differences)
         write_warnings(self._page, [it for it in comparison.warnings if is_final or it not in self._cautioned])
-        if is_final and comparison.compared:
-            self._page.paragraph("not checked: the contents of stored records, which podstripe never reads", Tone.QUIET)
+        if is_final:
+            write_not_checked(self._page, comparison.not_checked)
         self._changed = self._changed.union(*(it.names for it in differences))
         self._cautioned = frozenset(comparison.warnings)
         sys.stdout.flush()
