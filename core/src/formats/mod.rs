@@ -76,7 +76,9 @@ pub use crate::deprecated::formats::*;
 pub use crate::value::{Note, NoteCode};
 #[cfg(feature = "schema")]
 pub(crate) use any::SnapshotData;
-pub use any::{BrokersText, Content, Document, parse_brokers, parse_name_map, read_document, snapshot_json};
+pub use any::{
+    BrokersText, Content, Document, parse_brokers, parse_name_map, read_document, snapshot_json, yaml_as_json,
+};
 pub(crate) use any::{
     Hints, Input, Record, brokers_from_data, facts_json, is_cluster, missing_part, notes_of_result,
     part_of_result, read_input, read_labels, read_quorum, read_text, reject_empty, topics_from_data,

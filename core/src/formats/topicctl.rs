@@ -6,7 +6,7 @@
 //!  "placement": {"strategy": "static", "staticAssignments": [[1, 2]]}}}
 //! ```
 //!
-//! The config is YAML for topicctl, which JSON is too; other YAML is not read here. Only the strategy `static` names
+//! The config is YAML for topicctl, which JSON is too; other YAML is converted first. Only the strategy `static` names
 //! brokers. The same goes for Confluent's placement constraints, which are told apart here.
 
 use alloc::{collections::BTreeMap, format, string::String, vec::Vec};

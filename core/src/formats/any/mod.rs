@@ -15,6 +15,7 @@ mod snapshot_writer;
 mod supplement;
 mod texts;
 mod values;
+mod yaml;
 
 pub use content::Content;
 pub use document::{BrokersText, Document, parse_brokers, read_document};
@@ -32,3 +33,4 @@ pub(crate) use snapshot_writer::{Record, facts_json};
 pub(crate) use supplement::read_quorum;
 pub(crate) use texts::read_text;
 pub(crate) use values::{is_cluster, read_input};
+pub use yaml::yaml_as_json;

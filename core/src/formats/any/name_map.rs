@@ -11,7 +11,10 @@
 
 use alloc::{borrow::ToOwned as _, collections::BTreeMap, string::String};
 
-use super::snapshot::{is_snapshot, missing_part, read_snapshot};
+use super::{
+    snapshot::{is_snapshot, missing_part, read_snapshot},
+    yaml::{as_last_resort, likelier},
+};
 use crate::{
     cluster::{Broker, BrokerId},
     error::{Error, ErrorCode},
@@ -44,6 +47,13 @@ pub fn parse_name_map(source: &str, text: &str) -> Result<BTreeMap<BrokerId, Opt
 
 /// Like [`parse_name_map`], and also returns the other facts in an input that lists brokers.
 pub(crate) fn read_labels(source: &str, text: &str) -> Result<(Labels, ClusterFacts<'static>), Error> {
+    labels_and_facts(source, text).or_else(|first| {
+        let Some(json) = as_last_resort(source, text) else { return Err(first) };
+        json.and_then(|json| labels_and_facts(source, &json)).map_err(|error| likelier(text, first, error))
+    })
+}
+
+fn labels_and_facts(source: &str, text: &str) -> Result<(Labels, ClusterFacts<'static>), Error> {
     let facts = if is_snapshot(text) {
         Some(read_snapshot(source, text)?)
     } else {

@@ -11,6 +11,7 @@ use super::{
     several::read_several,
     snapshot::{after_first_key, opens_snapshot, read_snapshot},
     supplement::Supplement,
+    yaml::{as_last_resort, likelier},
 };
 use crate::{
     cluster::Cluster,
@@ -35,7 +36,11 @@ use crate::{
 
 /// Reads a text in any format. `source` names it in errors. If the hints name a part, the text must have it.
 pub(crate) fn read_text(source: &str, text: &str, hints: Hints) -> Result<Input, Error> {
-    let input = detect(source, text, hints)?.with_part(source, hints)?;
+    let read = |text: &str| detect(source, text, hints)?.with_part(source, hints);
+    let input = read(text).or_else(|first| {
+        let Some(json) = as_last_resort(source, text) else { return Err(first) };
+        json.and_then(|json| read(&json)).map_err(|error| likelier(text, first, error))
+    })?;
     let is_listing = hints.part == Some(Part::Brokers) || input.format == Format::Brokers && !input.is_whole;
     if let Some(brokers) = input.facts.snapshot.brokers.as_ref().filter(|_| is_listing) {
         if brokers.is_empty() && input.format != Format::Snapshot {

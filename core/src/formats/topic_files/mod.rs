@@ -15,3 +15,5 @@ mod yaml;
 pub(crate) use declared::expected_bytes_in;
 pub(crate) use reader::TopicFiles;
 pub use reader::parse_topics_files;
+pub(super) use scalars::unquoted;
+pub(super) use yaml::unresolved_documents;

@@ -12,7 +12,7 @@ use super::{layout::is_resource, spellings::Meaning};
 use crate::value::Value;
 
 /// Returns an unquoted scalar. One that depends on the format is `Foreign` until [`resolve`] is called.
-pub(super) fn unquoted(text: &str) -> Value {
+pub(crate) fn unquoted(text: &str) -> Value {
     match text {
         "" | "~" | "null" | "Null" | "NULL" => Value::Null,
         "true" | "True" | "TRUE" => Value::Bool(true),

@@ -26,9 +26,9 @@ const MAX_EXPANSION: usize = 256;
 const MAX_LOOKAHEAD: usize = 1 << 20;
 
 /// A document that is not empty.
-pub(super) struct Document {
+pub(crate) struct Document {
     pub(super) line: u32,
-    pub(super) value: Value,
+    pub(crate) value: Value,
     /// The keys whose values are used by aliases.
     pub(super) templates: BTreeSet<String>,
 }
@@ -49,12 +49,65 @@ impl Iterator for Input<'_> {
     }
 }
 
-/// Returns the documents that are not empty.
+/// Returns the documents of a topics file that are not empty. Their keys are sorted.
 pub(super) fn documents(source: &str, text: &str) -> Result<Vec<Document>, Error> {
+    read(source, text, true, &Cell::new(None))
+}
+
+/// Returns the documents of any other file. Keys keep their order, and unquoted scalars are `Foreign`.
+///
+/// Most tools accept a comment without a space before it, and an unindented line within brackets or quotes. The parser
+/// does not, so the spaces are added for it.
+pub(crate) fn unresolved_documents(source: &str, text: &str) -> Result<Vec<Document>, Error> {
+    const SPACES: &str = "        ";
+    let (mut text, mut parsed_bytes, unspaced) = (String::from(text), 0, Cell::new(None));
+    loop {
+        let documents = read(source, &text, false, &unspaced);
+        parsed_bytes += text.len();
+        let Some((index, is_quoted)) = unspaced.take().filter(|_| parsed_bytes < MAX_TOPIC_FILE_BYTES) else {
+            return documents;
+        };
+        let (mut spaced, mut quote, mut previous) = (String::new(), None, ' ');
+        for (at, letter) in text.chars().enumerate() {
+            if at == index && !is_quoted || quote.is_some() && previous == '\n' {
+                spaced.push_str(SPACES);
+            }
+            quote = if at == index && is_quoted {
+                Some(letter)
+            } else {
+                quote.filter(|it| *it != letter || previous == '\\' && letter == '"')
+            };
+            spaced.push(letter);
+            previous = letter;
+        }
+        if spaced.len() == text.len() {
+            return documents;
+        }
+        text = spaced;
+    }
+}
+
+fn read(
+    source: &str,
+    text: &str,
+    has_topics: bool,
+    unspaced: &Cell<Option<(usize, bool)>>,
+) -> Result<Vec<Document>, Error> {
     let lookahead = &Cell::new(0);
     let parser = Parser::new_from_iter(Input { letters: text.chars(), lookahead });
     let (anchors, templates) = (BTreeMap::new(), BTreeSet::new());
-    let mut reader = Reader { source, text, parser, lookahead, line: 1, anchors, templates, bytes: 0 };
+    let mut reader = Reader {
+        source,
+        text,
+        parser,
+        lookahead,
+        line: 1,
+        anchors,
+        templates,
+        bytes: 0,
+        has_topics,
+        unspaced,
+    };
     // The parser takes a NUL for the end of the file.
     if let Some(at) = text.find(|letter: char| letter.is_ascii_control() && !letter.is_ascii_whitespace()) {
         reader.line = u32::try_from(text.split_at(at).0.matches('\n').count() + 1).unwrap_or(u32::MAX);
@@ -67,7 +120,9 @@ pub(super) fn documents(source: &str, text: &str) -> Result<Vec<Document>, Error
             Event::StreamStart | Event::DocumentStart(_) | Event::DocumentEnd | Event::Nothing => {}
             event => {
                 let (line, mut value) = (reader.line, reader.value(event, 0, "")?);
-                resolve(&mut value, "", false);
+                if has_topics {
+                    resolve(&mut value, "", false);
+                }
                 let templates = core::mem::take(&mut reader.templates);
                 documents.extend((!value.is_null()).then_some(Document { line, value, templates }));
             }
@@ -92,6 +147,10 @@ struct Reader<'t> {
     anchors: BTreeMap<usize, Anchor>,
     templates: BTreeSet<String>,
     bytes: usize,
+    /// Whether this is a topics file.
+    has_topics: bool,
+    /// Receives the index of the character at which the parser misses a space, and whether it opens a quoted scalar.
+    unspaced: &'t Cell<Option<(usize, bool)>>,
 }
 
 impl<'t> Reader<'t> {
@@ -107,7 +166,16 @@ impl<'t> Reader<'t> {
             None => return Ok(Event::StreamEnd),
         };
         self.line = u32::try_from(line).unwrap_or(u32::MAX);
-        event.map_err(|error| self.invalid(error.info()))
+        event.map_err(|error| {
+            let is_quoted = error.info() == "invalid indentation in quoted scalar";
+            if is_quoted
+                || matches!(error.info(), "invalid indentation" | "invalid indentation in flow construct")
+                || error.info().starts_with("comments must be separated")
+            {
+                self.unspaced.set(Some((error.marker().index(), is_quoted)));
+            }
+            self.invalid(error.info())
+        })
     }
 
     fn value(&mut self, event: Event<'t>, depth: u32, key: &str) -> Result<Value, Error> {
@@ -130,11 +198,18 @@ impl<'t> Reader<'t> {
             }
             Event::Scalar(text, style, anchor, tag) => {
                 self.spend(text.len())?;
-                let is_text = self.is_text(tag.as_deref())? || style != ScalarStyle::Plain;
-                (if is_text { Value::Text(text.into()) } else { unquoted(&text) }, anchor)
+                let is_quoted = style != ScalarStyle::Plain && (self.has_topics || tag.is_none());
+                let value = if self.is_text(tag.as_deref())? || is_quoted {
+                    Value::Text(text.into())
+                } else if self.has_topics || text.is_empty() {
+                    unquoted(&text)
+                } else {
+                    Value::Foreign(text.into())
+                };
+                (value, anchor)
             }
             Event::SequenceStart(anchor, tag) => {
-                self.is_text(tag.as_deref())?;
+                self.is_text(tag.as_deref().filter(|_| self.has_topics))?;
                 let mut items = Vec::new();
                 loop {
                     match self.next()? {
@@ -144,7 +219,7 @@ impl<'t> Reader<'t> {
                 }
             }
             Event::MappingStart(anchor, tag) => {
-                self.is_text(tag.as_deref())?;
+                self.is_text(tag.as_deref().filter(|_| self.has_topics))?;
                 (self.mapping(depth)?, anchor)
             }
             _ => return Err(self.invalid("expected a value")),
@@ -159,35 +234,60 @@ impl<'t> Reader<'t> {
 
     fn mapping(&mut self, depth: u32) -> Result<Value, Error> {
         let (mut entries, mut defaults) = (BTreeMap::<String, Value>::new(), Vec::new());
+        let (mut own_keys, mut keys) = (Vec::new(), Vec::new());
         loop {
             let key = match self.next()? {
                 Event::MappingEnd => break,
-                Event::Scalar(key, ..) if entries.contains_key(&*key) => {
-                    return Err(self.invalid(format_args!("the key {} is given twice", brief(&key))));
-                }
                 Event::Scalar(key, ScalarStyle::Plain, ..)
                     if key.starts_with("//") || key.starts_with("/*") =>
                 {
                     return Err(self.invalid("a comment must start with #"));
                 }
+                event @ (Event::Alias(_) | Event::Scalar(_, _, 1.., _)) if !self.has_topics => {
+                    match self.value(event, depth, "")? {
+                        Value::Text(key) | Value::Foreign(key) => key.into(),
+                        _ => return Err(self.invalid("expected a name as the key")),
+                    }
+                }
                 Event::Scalar(key, ..) => key,
                 _ => return Err(self.invalid("expected a name as the key")),
             };
+            if entries.contains_key(&*key) {
+                return Err(self.invalid(format_args!("the key {} is given twice", brief(&key))));
+            }
             self.spend(VALUE_BYTES + key.len())?;
             let event = self.next()?;
             match (&*key, self.value(event, depth + 1, &key)?) {
                 ("<<", Value::List(maps)) => defaults.extend(maps),
                 ("<<", map) => defaults.push(map),
-                (_, value) => drop(entries.insert(key.into(), value)),
+                (name, value) => {
+                    if !self.has_topics {
+                        own_keys.push(String::from(name));
+                    }
+                    entries.insert(key.into(), value);
+                }
             }
         }
         for map in defaults {
             let Value::Map(map) = map else { return Err(self.invalid("<< expects mappings")) };
             for (key, value) in map {
+                if !self.has_topics && !entries.contains_key(&*key) {
+                    keys.push(key.clone());
+                }
                 entries.entry(key).or_insert(value);
             }
         }
-        Ok(Value::Map(entries.into_iter().collect()))
+        if self.has_topics {
+            return Ok(Value::Map(entries.into_iter().collect()));
+        }
+        // A placement may depend on the order of the brokers.
+        let mut ordered = Vec::new();
+        keys.append(&mut own_keys);
+        for key in keys {
+            let value = core::mem::replace(entries.entry(key.clone()).or_insert(Value::Null), Value::Null);
+            ordered.push((key, value));
+        }
+        Ok(Value::Map(ordered))
     }
 
     /// Returns whether a tag makes a scalar a string. Tags of applications are an error.

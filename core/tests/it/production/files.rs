@@ -33,7 +33,7 @@ fn ambiguous_inventories_are_rejected() {
         ("id,rack\n0,a\n#N/A,b", "line 3: expected the broker's id"),
         ("id,rack\n0,a\n#VALUE!,b", "line 3: expected the broker's id"),
         ("id,pod,Pod\n1,a,b", "appears twice"),
-        ("- id: 1\n  rack: a", "this is YAML"),
+        ("- id: 1\n  id: 2", "line 2: not valid YAML"),
         (r#"{"NodeInfoList": [], "NextToken": "a"}"#, "one page of a longer"),
     ] {
         let error = try_call("readBrokers", &[json!(text)]).unwrap_err();
