@@ -71,6 +71,12 @@ export interface AddPartitionsOptions {
   rackAware?: boolean | null;
   /** Whether to allow the growth of a topic whose partition count Kafka, podstripe or a shared service depends on. */
   allowProtectedGrowth?: boolean | null;
+  /** The expected size of one copy of the whole topic, such as "500GB". */
+  expectedBytes?: Wide | null;
+  /** The `min.insync.replicas` of topics that do not show their own. Defaults to 1. */
+  minInsyncReplicas?: number | null;
+  /** The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest known. */
+  kafkaVersion?: string | null;
 }
 
 export interface ApplyStepRequest {
@@ -846,6 +852,10 @@ export interface PlaceRequest {
   rackAware?: boolean | null;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;
+  /** The `min.insync.replicas` of topics that do not show their own. Defaults to 1. */
+  minInsyncReplicas?: number | null;
+  /** The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest known. */
+  kafkaVersion?: string | null;
 }
 
 export interface PlannerOptions {

@@ -68,7 +68,10 @@ def _function(core: Core, call: str, fields: list[Field]) -> str:
 
 
 def _method(core: Core, call: str, fields: list[Field]) -> str:
-    parameters = _parameters(fields, by_position(fields), "None")
+    # A method that selects brokers takes their ids first, as in `drain([1])`.
+    selects = any(field.name == "rack" for field in fields)
+    leading = by_position(fields) or [field for field in fields if selects and field.name == "brokerIds"]
+    parameters = _parameters(fields, leading, "None")
     docstring = _docstring(snake_case(call), fields, "        ", has_example=False)
     return _definition(core, call, f"self, {parameters}", docstring, "    ")
 

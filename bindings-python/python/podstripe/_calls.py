@@ -151,6 +151,8 @@ def place(
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
     current: CurrentLike | None = None,
+    min_insync_replicas: int | None = None,
+    kafka_version: str | None = None,
 ) -> Placement:
     """Place topics with Kafka's placement algorithm, extended with pods and canary partitions (KIP-1095).
 
@@ -190,6 +192,9 @@ def place(
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
+        min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
+        kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
+            known.
 
     >>> import podstripe
     >>> brokers = [podstripe.Broker(i, pod="stable" if i <= 3 else "canary", rack=None) for i in range(1, 7)]
@@ -330,7 +335,7 @@ def isolate(
     internal_topics: bool | None = None,
     max_moves: int | None = None,
     max_moves_per_broker: int | None = None,
-    max_bytes: int | None = None,
+    max_bytes: int | str | None = None,
     partial: bool | None = None,
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
@@ -396,7 +401,7 @@ def drain(
     internal_topics: bool | None = None,
     max_moves: int | None = None,
     max_moves_per_broker: int | None = None,
-    max_bytes: int | None = None,
+    max_bytes: int | str | None = None,
     partial: bool | None = None,
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
@@ -464,7 +469,7 @@ def fill(
     internal_topics: bool | None = None,
     max_moves: int | None = None,
     max_moves_per_broker: int | None = None,
-    max_bytes: int | None = None,
+    max_bytes: int | str | None = None,
     partial: bool | None = None,
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
@@ -529,7 +534,7 @@ def fix(
     internal_topics: bool | None = None,
     max_moves: int | None = None,
     max_moves_per_broker: int | None = None,
-    max_bytes: int | None = None,
+    max_bytes: int | str | None = None,
     partial: bool | None = None,
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
@@ -589,7 +594,7 @@ def change_replication_factor(
     internal_topics: bool | None = None,
     max_moves: int | None = None,
     max_moves_per_broker: int | None = None,
-    max_bytes: int | None = None,
+    max_bytes: int | str | None = None,
     partial: bool | None = None,
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
@@ -701,7 +706,7 @@ def rebalance(
     internal_topics: bool | None = None,
     max_moves: int | None = None,
     max_moves_per_broker: int | None = None,
-    max_bytes: int | None = None,
+    max_bytes: int | str | None = None,
     partial: bool | None = None,
     require_racks: bool | None = None,
     max_disk_percent: int | None = None,
@@ -760,10 +765,10 @@ def batches(
     kafka_version: str | None = None,
     log_dirs: LogDirsLike | None = None,
     max_disk_percent: int | None = None,
-    throttle: int | None = None,
+    throttle: int | str | None = None,
     max_partitions: int | None = None,
     max_moves_per_broker: int | None = None,
-    max_bytes: int | None = None,
+    max_bytes: int | str | None = None,
     isolated: Literal["first", "last"] | None = None,
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
@@ -1302,10 +1307,10 @@ def impact(
     logs: Sequence[PartitionLog | Mapping[str, Any]] | None = None,
     other_changes: Mapping[str, Any] | None = None,
     exposed_brokers: IdsLike | None = None,
-    throttle: int | None = None,
-    directory_throttle: int | None = None,
+    throttle: int | str | None = None,
+    directory_throttle: int | str | None = None,
     last_tiered_enabled: bool | None = None,
-    usable_bytes: Mapping[int, int] | None = None,
+    usable_bytes: Mapping[int, int | str] | None = None,
     cancel: bool | None = None,
     max_disk_percent: int | None = None,
     canary: CanaryLike | None = None,
@@ -1427,7 +1432,7 @@ def apply_step(
     kafka_version: str | None = None,
     plan: PlanLike | None = None,
     failures: Sequence[Mapping[str, Any]] | None = None,
-    throttle: int | None = None,
+    throttle: int | str | None = None,
     max_moves_per_broker: int | None = None,
     max_disk_percent: int | None = None,
     max_wait_seconds: int | None = None,

@@ -82,6 +82,9 @@ class Methods(Loaded):
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
         allow_protected_growth: bool | None = None,
+        expected_bytes: int | str | None = None,
+        min_insync_replicas: int | None = None,
+        kafka_version: str | None = None,
     ) -> Placement:
         """Place more partitions of an existing topic, with its replication factor and under the cluster's rules.
 
@@ -110,6 +113,10 @@ class Methods(Loaded):
             rack_aware: Whether replicas are spread over racks. Defaults to true.
             allow_protected_growth: Whether to allow the growth of a topic whose partition count Kafka, podstripe or a
                 shared service depends on.
+            expected_bytes: The expected size of one copy of the whole topic, such as "500GB".
+            min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
+            kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
+                latest known.
         """
         result: Placement = call("addPartitions", locals())
         return result
@@ -139,6 +146,8 @@ class Methods(Loaded):
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
+        min_insync_replicas: int | None = None,
+        kafka_version: str | None = None,
     ) -> Placement:
         """Place topics with Kafka's placement algorithm, extended with pods and canary partitions (KIP-1095).
 
@@ -176,6 +185,9 @@ class Methods(Loaded):
                 of it.
             rules: Further isolation rules.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
+            min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
+            kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
+                latest known.
         """
         result: Placement = call("place", locals())
         return result
@@ -278,7 +290,7 @@ class Methods(Loaded):
         internal_topics: bool | None = None,
         max_moves: int | None = None,
         max_moves_per_broker: int | None = None,
-        max_bytes: int | None = None,
+        max_bytes: int | str | None = None,
         partial: bool | None = None,
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
@@ -322,10 +334,10 @@ class Methods(Loaded):
 
     def drain(
         self,
+        broker_ids: IdsLike | None = None,
         *,
         pod: str | None = None,
         rack: str | None = None,
-        broker_ids: IdsLike | None = None,
         kafka_version: str | None = None,
         min_insync_replicas: int | None = None,
         topics: Sequence[str] | None = None,
@@ -333,7 +345,7 @@ class Methods(Loaded):
         internal_topics: bool | None = None,
         max_moves: int | None = None,
         max_moves_per_broker: int | None = None,
-        max_bytes: int | None = None,
+        max_bytes: int | str | None = None,
         partial: bool | None = None,
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
@@ -380,10 +392,10 @@ class Methods(Loaded):
 
     def fill(
         self,
+        broker_ids: IdsLike | None = None,
         *,
         pod: str | None = None,
         rack: str | None = None,
-        broker_ids: IdsLike | None = None,
         kafka_version: str | None = None,
         min_insync_replicas: int | None = None,
         topics: Sequence[str] | None = None,
@@ -391,7 +403,7 @@ class Methods(Loaded):
         internal_topics: bool | None = None,
         max_moves: int | None = None,
         max_moves_per_broker: int | None = None,
-        max_bytes: int | None = None,
+        max_bytes: int | str | None = None,
         partial: bool | None = None,
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
@@ -444,7 +456,7 @@ class Methods(Loaded):
         internal_topics: bool | None = None,
         max_moves: int | None = None,
         max_moves_per_broker: int | None = None,
-        max_bytes: int | None = None,
+        max_bytes: int | str | None = None,
         partial: bool | None = None,
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
@@ -494,7 +506,7 @@ class Methods(Loaded):
         internal_topics: bool | None = None,
         max_moves: int | None = None,
         max_moves_per_broker: int | None = None,
-        max_bytes: int | None = None,
+        max_bytes: int | str | None = None,
         partial: bool | None = None,
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
@@ -536,10 +548,10 @@ class Methods(Loaded):
 
     def balance_leaders(
         self,
+        broker_ids: IdsLike | None = None,
         *,
         pod: str | None = None,
         rack: str | None = None,
-        broker_ids: IdsLike | None = None,
         kafka_version: str | None = None,
         min_insync_replicas: int | None = None,
         topics: Sequence[str] | None = None,
@@ -582,7 +594,7 @@ class Methods(Loaded):
         internal_topics: bool | None = None,
         max_moves: int | None = None,
         max_moves_per_broker: int | None = None,
-        max_bytes: int | None = None,
+        max_bytes: int | str | None = None,
         partial: bool | None = None,
         require_racks: bool | None = None,
         max_disk_percent: int | None = None,
@@ -631,10 +643,10 @@ class Methods(Loaded):
         min_insync_replicas: int | None = None,
         kafka_version: str | None = None,
         max_disk_percent: int | None = None,
-        throttle: int | None = None,
+        throttle: int | str | None = None,
         max_partitions: int | None = None,
         max_moves_per_broker: int | None = None,
-        max_bytes: int | None = None,
+        max_bytes: int | str | None = None,
         isolated: Literal["first", "last"] | None = None,
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
@@ -934,10 +946,10 @@ class Methods(Loaded):
 
     def blast_radius(
         self,
+        broker_ids: IdsLike | None = None,
         *,
         pod: str | None = None,
         rack: str | None = None,
-        broker_ids: IdsLike | None = None,
         min_insync_replicas: int | None = None,
         what_if: Mapping[str, Sequence[int]] | None = None,
         list_partitions: bool | None = None,
@@ -1033,10 +1045,10 @@ class Methods(Loaded):
         logs: Sequence[PartitionLog | Mapping[str, Any]] | None = None,
         other_changes: Mapping[str, Any] | None = None,
         exposed_brokers: IdsLike | None = None,
-        throttle: int | None = None,
-        directory_throttle: int | None = None,
+        throttle: int | str | None = None,
+        directory_throttle: int | str | None = None,
         last_tiered_enabled: bool | None = None,
-        usable_bytes: Mapping[int, int] | None = None,
+        usable_bytes: Mapping[int, int | str] | None = None,
         cancel: bool | None = None,
         max_disk_percent: int | None = None,
         canary: CanaryLike | None = None,

@@ -59,8 +59,8 @@ def follower_start(
 def copy_time(
     moves: Sequence[Mapping[str, Any]],
     *,
-    leader_rate: int | None = None,
-    follower_rate: int | None = None,
+    leader_rate: int | str | None = None,
+    follower_rate: int | str | None = None,
 ) -> CopyTime:
     """Estimate the minimum copy time. Rates are in bytes per second.
 

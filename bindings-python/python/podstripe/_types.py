@@ -46,7 +46,7 @@ class Topic:
     """A topic to place. To add partitions, set `start_partition` to the current count, and either `partitions` to the
     number to add or `total_partitions` to the final count. A cluster supplies that start and the replication factor.
 
-    `configs` apply to a new topic. `expected_bytes` is the size of one copy of the whole topic."""
+    `configs` apply to a new topic. `expected_bytes` is the size of one copy of the whole topic, such as "500GB"."""
 
     name: str
     partitions: int | None = None
@@ -54,7 +54,7 @@ class Topic:
     start_partition: int | None = None
     total_partitions: int | None = None
     configs: Mapping[str, str | int | float | bool | Sequence[str]] | None = field(default=None, hash=False)
-    expected_bytes: int | None = None
+    expected_bytes: int | str | None = None
 
 
 @with_added_fields
@@ -145,6 +145,6 @@ class PartitionLog:
     highest_remote: int | None = None
     local_bytes: int | None = None
     segments: Sequence[tuple[int, int]] | None = None
-    write_rate: int | None = None
+    write_rate: int | str | None = None
     remote: bool | None = None
     compact: bool | None = None

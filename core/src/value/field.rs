@@ -7,7 +7,7 @@ use core::{
     slice,
 };
 
-use super::{Top, Value};
+use super::{Top, Value, parse_size};
 use crate::error::{Error, ErrorCode};
 
 /// One field of the input, to be read as what is expected there.
@@ -127,6 +127,18 @@ impl<'a> Field<'a> {
             _ => None,
         }
         .ok_or_else(|| self.expected(format_args!("a 64-bit integer ({})", self.wide_hint())))
+    }
+
+    /// Reads bytes, or bytes per second: a 64-bit integer, or text with a unit.
+    pub(crate) fn size(&self) -> Result<i64, Error> {
+        match self.value {
+            Value::Text(text) if text.as_bytes().last().is_some_and(u8::is_ascii_alphabetic) => {
+                parse_size(text).ok_or_else(|| {
+                    self.expected(format_args!("whole bytes, such as 50000000, 50MB or 1.5GiB"))
+                })
+            }
+            _ => self.wide_integer(),
+        }
     }
 
     /// What to know of 64-bit integers, by what stands in place of one.

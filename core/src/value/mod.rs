@@ -25,6 +25,7 @@ mod note;
 mod numbers;
 mod object;
 mod parts;
+mod size;
 mod text;
 mod top;
 mod visitor;
@@ -43,6 +44,7 @@ pub use numbers::{NUMBER_FIELDS, WithNumbers};
 pub(crate) use object::Object;
 pub(crate) use parts::json_parts;
 pub(crate) use podstripe_placement::message::{Quoted, brief, cut, quoted};
+pub use size::parse_size;
 pub(crate) use text::{checked_text, opens_json};
 pub(crate) use top::Top;
 

@@ -21,7 +21,7 @@ const FIELDS: &[Declared] = fields! {
     /// The actions of the previous step that Kafka rejected, or with a new plan, the creations that it would reject.
     failures: "failures",
     /// The replication throttle in bytes per second.
-    throttle: "wide",
+    throttle: "size",
     /// The most replicas that a broker sends, and receives, at a time. Defaults to 5, or more if they are small.
     max_moves_per_broker: "integer",
     /// The highest allowed disk use. Defaults to 90.

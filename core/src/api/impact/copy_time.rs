@@ -14,9 +14,9 @@ const FIELDS: &[Declared] = fields! {
     /// The replicas to copy.
     moves: "copies",
     /// The throttle of each leader, in bytes per second.
-    leader_rate: "wide",
+    leader_rate: "size",
     /// The throttle of each follower, in bytes per second.
-    follower_rate: "wide",
+    follower_rate: "size",
 };
 
 pub(crate) const SIGNATURE: Signature =
@@ -94,7 +94,7 @@ fn move_from(field: &Field<'_>) -> Result<CopyMove, Error> {
 
 /// Bytes, or bytes a second.
 pub(crate) fn amount(field: &Field<'_>) -> Result<u64, Error> {
-    let number = field.wide_integer()?;
+    let number = field.size()?;
     u64::try_from(number).map_err(|_| {
         field.error(ErrorCode::NegativeSize, format_args!("expected bytes, at least 0, got {number}"))
     })

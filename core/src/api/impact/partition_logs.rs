@@ -28,7 +28,7 @@ fn log_from(row: &Field<'_>, known: &[&'static str]) -> Result<PartitionLog, Err
     log.compact = object.get("compact")?.map(|field| field.flag()).transpose()?;
     if let Some(rate) = object.get("writeRate")? {
         let expected = |_| rate.expected(format_args!("bytes per second, at least 0"));
-        log.write_rate = u64::try_from(rate.wide_integer()?).map_err(expected)?;
+        log.write_rate = u64::try_from(rate.size()?).map_err(expected)?;
     }
     Ok(log)
 }

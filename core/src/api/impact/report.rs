@@ -50,7 +50,7 @@ options! {
         /// The brokers' `follower.fetch.last.tiered.offset.enable` (KIP-1023).
         last_tiered_enabled: bool = FLAG,
         /// The free bytes of brokers, by id.
-        usable_bytes: BTreeMap<BrokerId, u64> = Kind::new("bytesByBroker", |field, _| usable_from(field)),
+        usable_bytes: BTreeMap<BrokerId, u64> = Kind::new("sizeByBroker", |field, _| usable_from(field)),
         /// Whether to model passing the plan to `kafka-reassign-partitions --cancel`.
         cancel: bool = FLAG,
     /// The highest allowed disk use in percent. Needs disk capacities. By default, over 90 is a warning and over 100 an

@@ -113,8 +113,8 @@ pub(crate) const PERCENT: Kind<u32> =
 pub(crate) const FACTOR: Kind<u32> =
     Kind::new("integer", |field, _| up_to(field, i16::MAX.into(), ErrorCode::InvalidReplicationFactor));
 pub(crate) const BYTES: Kind<u64> =
-    Kind::new("wide", |field, _| positive(field, "bytes").map(NonZeroU64::get));
-pub(crate) const RATE: Kind<NonZeroU64> = Kind::new("wide", |field, _| positive(field, "bytes per second"));
+    Kind::new("size", |field, _| positive(field, "bytes").map(NonZeroU64::get));
+pub(crate) const RATE: Kind<NonZeroU64> = Kind::new("size", |field, _| positive(field, "bytes per second"));
 pub(crate) const IDS: Kind<Vec<BrokerId>> = Kind::new("ids", |field, _| ids_from_input(field));
 pub(crate) const NAMES: Kind<Vec<String>> = Kind::new("names", |field, _| names_from(field));
 pub(crate) const WHAT_IF: Kind<Option<WhatIfChoices>> =

@@ -7,13 +7,13 @@ use super::{
     place_options::{ADD_PARTITIONS, PLACE, PlaceOptions},
     placers::Placers,
     prepared::{Asked, Prepared, needs_model},
-    wanted::{NewTopic, growth, partition_count},
+    wanted::{NewTopic, Wanted, growth, partition_count},
 };
 use crate::{
     analysis::{Ledger, Proposal, sizes_or_directories},
     api::{model::cluster::ClusterModel, plan_checks::validate::Validation, request::place::partitions_in},
     error::{Error, ErrorCode},
-    formats::{is_cluster, refused, topic_name},
+    formats::{expected_bytes_in, is_cluster, refused, topic_name},
     planning::place::{
         balanced::{Loaded, place_balanced},
         report::PlacementCheck,
@@ -179,7 +179,7 @@ impl ClusterModel<'_> {
         partitions: Partitions,
         options: &PlaceOptions,
     ) -> Result<Placement, Error> {
-        self.place(&self.growing(topic, partitions, options)?)
+        self.place(&self.growing(topic, partitions, None, options)?)
     }
 
     /// Returns the options with the growth of an existing topic as their only topic.
@@ -187,11 +187,18 @@ impl ClusterModel<'_> {
         &self,
         topic: &str,
         partitions: Partitions,
+        expected_bytes: Option<u64>,
         options: &PlaceOptions,
     ) -> Result<PlaceOptions, Error> {
         self.current()?;
         let state = self.topic(topic).ok_or_else(|| self.no_such_topic("topic", topic))?;
-        Ok(options.clone().desired([]).topics([growth(state, partitions, partition_count(state)?)]))
+        let mut grown = NewTopic::from(growth(state, partitions, partition_count(state)?));
+        grown.expected_bytes = expected_bytes;
+        let mut options = options.clone();
+        options.topics.clear();
+        options.desired.clear();
+        options.wanted.push(Wanted::Placed(grown));
+        Ok(options)
     }
 
     /// Runs `place` or `addPartitions` on plain data.
@@ -224,7 +231,8 @@ impl ClusterModel<'_> {
         let (model, options) = self.read_options(&ADD_PARTITIONS, request)?;
         ADD_PARTITIONS.open(request, |object| {
             let topic = topic_name(&object.required("topic", "the name of an existing topic")?)?;
-            model.place_using(&model.growing(topic, partitions_in(&object)?, &options)?, placers)
+            let (partitions, bytes) = (partitions_in(&object)?, expected_bytes_in(&object)?);
+            model.place_using(&model.growing(topic, partitions, bytes, &options)?, placers)
         })
     }
 

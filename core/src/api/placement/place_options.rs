@@ -129,6 +129,11 @@ const GROWTH: &[Declared] = fields! {
     total_partitions: "integer",
 };
 
+const GROWN_SIZE: &[Declared] = fields! {
+    /// The expected size of one copy of the whole topic, such as "500GB".
+    expected_bytes: "size",
+};
+
 const RESONANCE: &[Declared] = fields! {
     /// `seeds` is the number of seeds to sample for the leader distribution, or 0 for none. Defaults to 100.
     resonance: "resonance",
@@ -148,6 +153,8 @@ pub(crate) const PLACE: Signature = Signature {
         parts::RULES,
         parts::RACK_AWARE,
         parts::CURRENT,
+        parts::MIN_ISR,
+        parts::KAFKA_VERSION,
     ],
     required: &["brokers", "topics"],
 };
@@ -155,7 +162,16 @@ pub(crate) const PLACE: Signature = Signature {
 /// It has all options but the defaults for new topics.
 pub(crate) const ADD_PARTITIONS: Signature = Signature {
     what: "an addPartitions request",
-    groups: &[GROWTH, between(0, 12), parts::RULES, parts::RACK_AWARE, between(14, 15)],
+    groups: &[
+        GROWTH,
+        between(0, 12),
+        parts::RULES,
+        parts::RACK_AWARE,
+        between(14, 15),
+        GROWN_SIZE,
+        parts::MIN_ISR,
+        parts::KAFKA_VERSION,
+    ],
     required: &["topic"],
 };
 

@@ -14,7 +14,7 @@ use crate::{
         request::{
             declared::Signature,
             object::missing,
-            place::{FULL_OPTIONS, FULL_TOPIC_FIELDS},
+            place::{FULL_OPTIONS, FULL_SETTINGS, FULL_TOPIC_FIELDS},
         },
     },
     cluster::Broker,
@@ -227,6 +227,7 @@ pub(super) fn needs_model(request: &Value) -> bool {
     };
     let topics = request.at("topics").unwrap_or(&Value::Null);
     has(request, &FULL_OPTIONS)
+        || has(request, &FULL_SETTINGS)
         || request.text_at("algorithm") == Some(BALANCED)
         || has_file(topics)
         || matches!(topics, Value::List(items) if items.iter().any(|topic| has(topic, &FULL_TOPIC_FIELDS)))

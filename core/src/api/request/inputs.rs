@@ -177,9 +177,9 @@ pub(crate) fn version_from_text(field: &Field<'_>) -> Result<KafkaVersion, Error
     version.ok_or_else(|| field.expected(format_args!("a Kafka release, such as 4.2 or 4.3.1")))
 }
 
-/// `what` it is, at least 1.
+/// Reads a size or rate of at least 1. `what` is its unit.
 pub(crate) fn positive(field: &Field<'_>, what: &str) -> Result<NonZeroU64, Error> {
-    let number = u64::try_from(field.wide_integer()?).ok().and_then(NonZeroU64::new);
+    let number = u64::try_from(field.size()?).ok().and_then(NonZeroU64::new);
     number.ok_or_else(|| field.expected(format_args!("{what}, at least 1")))
 }
 

@@ -40,6 +40,7 @@ pub(crate) const FULL_OPTIONS: [&str; 10] = [
     "clusterPartitions",
     "clusterReplicationFactor",
 ];
+pub(crate) const FULL_SETTINGS: [&str; 2] = ["minInsyncReplicas", "kafkaVersion"];
 pub(crate) const FULL_TOPIC_FIELDS: [&str; 2] = ["configs", "expectedBytes"];
 
 pub(crate) const TOPIC_FIELDS: [&str; 7] = [
@@ -67,13 +68,16 @@ impl PlaceRequest {
         let object = Self::open(&top.field())?;
         reject_full(&object, &["current"])?;
         reject_full(&object, &FULL_OPTIONS)?;
+        reject_full(&object, &FULL_SETTINGS)?;
         Self::read_whole(&object)
     }
 
     /// Checks that a place request has only known fields.
     pub(crate) fn open<'a>(field: &Field<'a>) -> Result<Object<'a>, Error> {
-        field
-            .object("a place request", &Self::known(&[&["bestOf"], &FULL_OPTIONS[..], &["current"]].concat()))
+        field.object(
+            "a place request",
+            &Self::known(&[&["bestOf"], &FULL_OPTIONS[..], &["current"], &FULL_SETTINGS].concat()),
+        )
     }
 
     /// Reads every field except `current`.

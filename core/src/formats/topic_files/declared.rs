@@ -120,7 +120,7 @@ pub(crate) fn expected_bytes_in(object: &Object<'_>) -> Result<Option<u64>, Erro
 }
 
 pub(super) fn bytes_from(field: &Field<'_>) -> Result<u64, Error> {
-    field.wide_integer()?.try_into().map_err(|_| field.expected(format_args!("bytes, at least 0")))
+    field.size()?.try_into().map_err(|_| field.expected(format_args!("bytes, at least 0")))
 }
 
 /// Reads a positive count, or -1. Templates often put it in quotes, and converters add `.0`.
