@@ -21,7 +21,7 @@ pub(crate) fn text_of(object: &Bound<'_, PyAny>) -> PyResult<Option<String>> {
     } else if !object.hasattr("read")? {
         return Ok(None);
     }
-    py.import("podstripe._files")?.getattr("text_of")?.call1((object,))?.extract().map(Some)
+    py.import("podstripe._files")?.getattr("input_of")?.call1((object,))?.extract().map(Some)
 }
 
 /// Reads a large regular file in UTF-8 without copying it. `podstripe._files` reads any other, and raises the errors.

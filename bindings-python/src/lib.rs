@@ -16,6 +16,7 @@ mod replay;
 mod replicas;
 mod settings;
 mod tape;
+mod texts;
 
 use pyo3::prelude::*;
 
@@ -37,6 +38,8 @@ mod _native {
     use crate::replicas::Replicas;
     #[pymodule_export]
     use crate::settings::parse_settings;
+    #[pymodule_export]
+    use crate::texts::{parse_size, yaml_as_json};
     /// The names of the settings in `podstripe.toml`.
     #[pymodule_export]
     const SETTINGS: &[&str] = podstripe::formats::SettingsFile::NAMES;

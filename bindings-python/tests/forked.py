@@ -22,7 +22,7 @@ CONTEXT.set_forkserver_preload(
     [
         # multiprocessing imports the parent's main script in each child.
         "pytest",
-        *("concurrent.futures.thread", "rich.console", "rich.table", "yaml"),
+        *("concurrent.futures.thread", "rich.console", "rich.table"),
         *("typer._adapters", "pydantic.fields", "pydantic.functional_validators", "pydantic.type_adapter"),
         *("podstripe.__main__", "podstripe.cli.app"),
         *(f"podstripe.cli.commands.{MODULES.get(name, name.replace('-', '_'))}" for name in COMMANDS),

@@ -67,13 +67,13 @@ def test_what_powershell_saves_is_read(tmp_path: Path) -> None:
 
 @pytest.mark.parametrize(
     ("text", "number"),
-    [("50000000", 50_000_000), ("50MB/s", 50_000_000), ("1.5 GiB", 1_610_612_736), ("9" * 30, int("9" * 30))],
+    [("50000000", 50_000_000), ("50MB/s", 50_000_000), ("1.5 GiB", 1_610_612_736), (str(2**63 - 1), 2**63 - 1)],
 )
 def test_bytes_have_units(text: str, number: int) -> None:
     assert bytes_of(text) == number
 
 
-@pytest.mark.parametrize("text", ["50mb", "1.5", "-5", "5 apples", "", "1_000"])
+@pytest.mark.parametrize("text", ["50mb", "1.5", "-5", "5 apples", "", "1_000", "9" * 30])
 def test_other_units_are_refused(text: str) -> None:
     ended = podstripe("impact", "plan.json", "--throttle", text)
     assert ended.code == 2 and "expected" in ended.err and ended.err.count("\n") == 1

@@ -7,13 +7,16 @@ from os import PathLike
 from typing import Any
 
 from . import _deprecated, _native
+from ._folders import topics_of
 from ._loaded import Loaded
 from ._place import seed_or_drawn
-from ._types import Topic
+from ._types import Group, Rule, Topic
 
 PARTS = ("current", "brokers", "log_dirs", "groups", "voters", "kafka_version")
 """The arguments for which a loaded cluster can stand."""
 INPUT = (str, bytes, PathLike, Loaded)
+ITEMS = {"topics": Topic, "rules": Rule, "groups": Group}
+"""The lists for which one item can stand."""
 SEEDED = ("place", "addPartitions", "explain", "generate", "generateText")
 
 
@@ -25,6 +28,8 @@ def call(name: str, arguments: dict[str, Any]) -> Any:
         request["seed"] = seed_or_drawn(request.get("seed"))
         if "broker_list" in request:
             _deprecated.warn("broker_list", "broker_ids", stacklevel=3)
+    if name in ("place", "explain") and "topics" in request:
+        request["topics"] = topics_of(request["topics"])
     if name == "preflight" and isinstance(request.get("topics"), list | tuple):
         request["topics"] = [_planned(topic) for topic in request["topics"]]
     cluster = arguments.get("self")
@@ -38,7 +43,8 @@ def call(name: str, arguments: dict[str, Any]) -> Any:
 
 
 def prepared(request: dict[str, Any]) -> dict[str, Any]:
-    """Returns a request in which bytes stand for the contents of a file."""
+    """Returns a request in which bytes stand for the contents of a file, and one item for a list."""
+    request = request | {key: [request[key]] for key, kind in ITEMS.items() if isinstance(request.get(key), kind)}
     return {key: _inputs(value) if key == "inputs" else _opened(value) for key, value in request.items()}
 
 

@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 import gzip
+import json
 import zlib
 from io import BytesIO
 from os import PathLike, fsdecode
 from pathlib import Path
 from typing import Any, BinaryIO, Protocol
 
-from ._native import MAX_TEXT_BYTES
+from ._native import MAX_TEXT_BYTES, yaml_as_json
 
 GZIP = b"\x1f\x8b"
+YAML_SUFFIXES = (".yaml", ".yml")
 MOST = MAX_TEXT_BYTES + 1
 """One more than a text may have: the core then refuses it for its length."""
 
@@ -88,3 +90,24 @@ def text_of(source: PathLike[Any] | Readable) -> str:
         data = bytes_of(BytesIO(read), MOST - 1)
     # An oversized text may end within a character.
     return data.decode("latin-1") if len(data) == MOST else decoded(data, source)
+
+
+def input_of(source: PathLike[Any] | Readable) -> str:
+    """Like `text_of`, but returns a file that is named as YAML in its JSON form. `_native` reads arguments with it."""
+    text, name = text_of(source), fsdecode(source) if isinstance(source, PathLike) else ""
+    if not name.lower().endswith(YAML_SUFFIXES) or _is_json(text):
+        return text
+    return yaml_as_json(encodable(name), text)
+
+
+def _is_json(text: str) -> bool:
+    try:
+        # A larger text would take much memory here, and is too large for YAML.
+        return len(text) <= 1 << 20 and json.loads(text) is not None
+    except (ValueError, RecursionError):
+        return False
+
+
+def encodable(text: str) -> str:
+    """Replaces the bytes of a file name or an argument that are not UTF-8, which the core cannot hold."""
+    return text.encode(errors="replace").decode()

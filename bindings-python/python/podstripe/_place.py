@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from . import _native
+from ._folders import topics_of
 
 SEED_BITS = 48
 """How many bits of a seed `java.util.Random` looks at."""
@@ -19,6 +20,8 @@ def seed_or_drawn(seed: int | None) -> int:
 
 def place_request(request: Mapping[str, Any]) -> _native.Placement:
     """Place topics from a mapping in the JSON request format of docs/library.md. A seed is required."""
+    if isinstance(request, Mapping) and "topics" in request:
+        request = {**request, "topics": topics_of(request["topics"])}
     return _native.place(request)
 
 

@@ -149,19 +149,19 @@ CurrentLike: TypeAlias = PlanLike
 LogDirsLike: TypeAlias = TextLike | Sequence[Mapping[str, Any]] | Document | LogDirs
 """The output of `kafka-log-dirs --describe`, or each broker's log directories and logs."""
 
-GroupsLike: TypeAlias = TextLike | Sequence[Group | Mapping[str, Any]] | Document
+GroupsLike: TypeAlias = Group | TextLike | Sequence[Group | Mapping[str, Any]] | Document
 """Consumer groups, or a cluster snapshot containing them."""
 MembersLike: TypeAlias = TextLike | Sequence[Member | Mapping[str, Any]]
 """Group members, or the output of `kafka-consumer-groups --describe --members --verbose`."""
 
-TopicsLike: TypeAlias = Sequence[Topic | Mapping[str, Any]]
+TopicsLike: TypeAlias = Topic | Sequence[Topic | Mapping[str, Any]]
 """Topics to place."""
-NewTopicsLike: TypeAlias = TextLike | Mapping[str, Any] | Sequence[Topic | Mapping[str, Any] | TextLike]
-"""Topics to place, topics files, or both."""
+NewTopicsLike: TypeAlias = Topic | TextLike | Mapping[str, Any] | Sequence[Topic | Mapping[str, Any] | TextLike]
+"""Topics to place, topics files, or folders of them."""
 
 CanaryLike: TypeAlias = Canary | Mapping[str, Any] | Loaded
 """The canary rule, or a `Cluster` that has one."""
-RulesLike: TypeAlias = Sequence[Rule | Mapping[str, Any]] | Loaded
+RulesLike: TypeAlias = Rule | Sequence[Rule | Mapping[str, Any]] | Loaded
 """Isolation rules, or a `Cluster` that has some."""
 
 NamesLike: TypeAlias = Sequence[str] | TextLike | Mapping[str, Any]

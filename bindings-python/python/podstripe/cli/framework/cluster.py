@@ -7,12 +7,11 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
 
-from ... import PlacementError, load
+from ... import load
 from ..._reads import READS
 from ..errors import CommandError, only_one_of
 from ..io.files import is_snapshot, name_of, read_input, read_json
 from ..io.settings import is_typed
-from ..io.yaml_input import yaml_as_json
 from .options import INPUTS, LIVE, file, number, option
 from .rules import RuleOptions
 from .run import Run
@@ -227,14 +226,7 @@ class ClusterOptions:
         labels = {"brokers": self.brokers, "racks": self.racks, "pods": self.pods}
         paths = {name: path for name, path in labels.items() if path is not None}
         parts: dict[str, Any] = {name: run.read_unnamed(f"--{name}", path, read_input) for name, path in paths.items()}
-        while True:
-            try:
-                return load(*inputs, **parts, **keywords)
-            except PlacementError as error:
-                # Piped YAML has no file extension, but the core recognises it.
-                if error.value != "YAML" or error.field not in paths or not isinstance(parts[error.field], str):
-                    raise
-                parts[error.field] = yaml_as_json(parts[error.field], name_of(paths.pop(error.field)))
+        return load(*inputs, **parts, **keywords)
 
 
 def parts_of(call: str) -> list[Part]:

@@ -7,12 +7,13 @@ because the core has the defaults. An option whose type is a list can be repeate
 from __future__ import annotations
 
 import re
-from fractions import Fraction
 from functools import partial
 from typing import Any
 
 import typer
 
+from ..._files import encodable
+from ..._native import parse_size
 from ..io.settings import SETTINGS, variable
 
 HEADINGS = ("Input files", "Live cluster", "Probe", "Placement rules", "Topic filters", "Limits", "Output")
@@ -39,23 +40,11 @@ def integers(text: str) -> list[int]:
     return [integer(part) for part in text.split(",")]
 
 
-UNITS = {
-    **{"": 1, "B": 1, "kB": 10**3, "KB": 10**3, "MB": 10**6, "GB": 10**9, "TB": 10**12},
-    **{"KiB": 2**10, "MiB": 2**20, "GiB": 2**30, "TiB": 2**40},
-}
-"""Bytes in a unit, as rich and Kafka's documentation write them."""
-
-
 def bytes_of(text: str) -> int:
     """A number of bytes, or of bytes per second: 50000000, 50MB, 1.5GiB, 50MB/s."""
-    match = re.fullmatch(r"([0-9]{1,30}(?:\.[0-9]{1,30})?) ?([A-Za-z]*)(?:/s)?", text)
-    unit = UNITS.get(match[2]) if match else None
-    if match is None or unit is None:
-        raise typer.BadParameter(f"expected bytes, such as 50000000, 50MB or 1.5GiB, got {text[:60]!r}")
-    number = Fraction(match[1]) * unit
-    if number.denominator != 1:
-        raise typer.BadParameter(f"expected a whole number of bytes, got {text[:60]!r}")
-    return number.numerator
+    if (size := parse_size(encodable(text))) is None:
+        raise typer.BadParameter(f"expected whole bytes, such as 50000000, 50MB or 1.5GiB, got {text[:60]!r}")
+    return size
 
 
 def duration(text: str) -> int:

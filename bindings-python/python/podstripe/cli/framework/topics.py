@@ -10,10 +10,10 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any, TypeVar
 
 from ... import PlacementError, Topic
+from ..._folders import Found, files_in, in_folder
 from ..._native import MAX_TOPIC_FILE_BYTES
 from ..errors import CommandError, only_one_of
 from ..io.files import name_of, read_text
-from ..io.folders import files_in
 from .cluster import ClusterOptions, GroupsFile, Source
 from .completion import broker_ids
 from .groups import Without
@@ -95,12 +95,15 @@ class NewTopics:
         reader, seen = partial(read_text, limit=MAX_TOPIC_FILE_BYTES), set[Path]()
         for given in self.topics_file or ():
             is_folder = given.is_dir()
-            for path, is_read in files_in("--topics-file", given) if is_folder else [(given, True)]:
+            try:
+                found = files_in(given) if is_folder else [Found(given, True)]
+            except OSError as error:
+                raise CommandError(f"--topics-file {error.filename}: {error.strerror}") from error
+            for path, is_read in found:
                 if path not in seen:
                     text = run.read(f"topics[{len(seen)}]", "--topics-file", path if is_read else None, reader)
                     seen.add(path)
-                    name = path.as_posix().encode(errors="replace").decode()
-                    yield {"path_in_folder": name, "text": text} if is_folder else text
+                    yield in_folder(path, text) if is_folder else text
 
     def load(self, run: Run, options: ClusterOptions, *, needs_sizes: bool = False) -> Cluster:
         """Loads the parts of the cluster that the placement depends on."""

@@ -12,10 +12,10 @@ from pathlib import Path
 from string import ascii_letters
 from typing import Any
 
-from ..._files import GZIP, bytes_of, decoded
-from ..._native import MAX_JSON_BYTES, MAX_TEXT_BYTES
+from ... import LimitExceededError, ParseError
+from ..._files import GZIP, YAML_SUFFIXES, bytes_of, decoded, encodable
+from ..._native import MAX_JSON_BYTES, MAX_TEXT_BYTES, yaml_as_json
 from ..errors import CommandError, too_large
-from .yaml_input import YAML_SUFFIXES, yaml_as_json
 
 STANDARD_INPUT = Path("-")
 
@@ -29,9 +29,6 @@ SNAPSHOT = re.compile(r'"podstripeSnapshot"\s*:')
 """The key that only a snapshot has, wherever a tool like jq has put it."""
 
 ESCAPED_LETTER = re.compile(r"\\u00([4-7][0-9a-fA-F])")
-
-TOPICCTL_YAML = re.compile(r"(?:(?:#.*|---)?\r?\n){0,100}(?:meta|spec):\s")
-"""The start of a topicctl config, which has no file extension if it is piped."""
 
 
 def check_standard_input(*paths: Path | None) -> None:
@@ -76,10 +73,12 @@ def read_text(option: str, path: Path, limit: int = MAX_TEXT_BYTES) -> str:
 
 
 def read_document(option: str, path: Path) -> str:
-    """Like `read_text`, but returns a YAML file as JSON."""
+    """Like `read_text`, but returns a file that is named as YAML in its JSON form. The core detects piped YAML."""
     text = read_text(option, path)
-    is_yaml = path.suffix.lower() in YAML_SUFFIXES or TOPICCTL_YAML.match(text)
-    return yaml_as_json(text, name_of(path)) if is_yaml else text
+    try:
+        return yaml_as_json(encodable(name_of(path)), text) if path.suffix.lower() in YAML_SUFFIXES else text
+    except (LimitExceededError, ParseError) as error:
+        raise CommandError(str(error)) from error
 
 
 def read_input(option: str, path: Path) -> str | Path:

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import time
 
+from ..._native import parse_size
+
 REFILL_SECONDS = 3600
 
 
@@ -14,9 +16,10 @@ class Budget:
     it up and keep a new, almost empty topic waiting until the window ends.
     """
 
-    def __init__(self, capacity: int) -> None:
+    def __init__(self, size: int | str) -> None:
+        capacity = parse_size(size) if isinstance(size, str) else size
         if isinstance(capacity, bool) or not isinstance(capacity, int) or capacity < 1:
-            raise ValueError(f"max_bytes: expected a positive number of bytes, got {capacity!r}")
+            raise ValueError(f"max_bytes: expected a positive number of bytes, got {size!r}")
         self.capacity = capacity
         self._left, self._since = capacity, time.monotonic()
 
