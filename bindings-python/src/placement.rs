@@ -53,6 +53,11 @@ impl Placement {
     }
 }
 
+/// Returns a list in which `in` also finds a row by its name, id or code.
+fn keyed(rows: Bound<'_, PyAny>) -> PyResult<Bound<'_, PyAny>> {
+    rows.py().import("podstripe._keyed")?.getattr("keyed")?.call1((rows,))
+}
+
 /// An object that is made once.
 struct Kept(PyOnceLock<Py<PyAny>>);
 
@@ -94,7 +99,7 @@ impl Placement {
     /// With a topics file, its topics that the cluster already has.
     #[getter]
     fn existing<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        object_of(py, || &self.answer().existing)
+        keyed(object_of(py, || &self.answer().existing)?)
     }
 
     /// How partitions were grouped: "controller" by consecutive run, or "grouped" by set of eligible brokers.
@@ -134,7 +139,7 @@ impl Placement {
     /// Warnings to review before using the placement.
     #[getter]
     fn warnings<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        self.warnings.get(py, || object_of(py, || &self.answer().warnings))
+        self.warnings.get(py, || keyed(object_of(py, || &self.answer().warnings)?))
     }
 
     /// "fine" if no finding is an error or a warning, and otherwise "findings".
@@ -148,14 +153,14 @@ impl Placement {
     #[getter]
     fn findings<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         let check = self.check(py)?;
-        object_of(py, || &check.findings)
+        keyed(object_of(py, || &check.findings)?)
     }
 
     /// The checks that were skipped for lack of input.
     #[getter]
     fn not_checked<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         let check = self.check(py)?;
-        object_of(py, || &check.not_checked)
+        keyed(object_of(py, || &check.not_checked)?)
     }
 
     /// The cluster that the placement was made for, or `None` if its id is unknown.
@@ -167,13 +172,13 @@ impl Placement {
     /// Notes about the input.
     #[getter]
     fn notes<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        object_of(py, || &self.answer().notes)
+        keyed(object_of(py, || &self.answer().notes)?)
     }
 
     /// The load of this placement on each broker, sorted by id.
     #[getter]
     fn load<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        self.load.get(py, || object_of(py, || self.answer().load()))
+        self.load.get(py, || keyed(object_of(py, || self.answer().load())?))
     }
 
     /// Returns the result as JSON. Every engine produces the same bytes.
@@ -250,9 +255,14 @@ impl Placement {
         Ok((restore, (api::Placement::STORED_VERSION, guarded(py, || self.answer().to_stored())?)))
     }
 
-    fn __repr__(&self) -> String {
-        let seed = self.answer().seed.map_or_else(|| "None".to_owned(), |seed| seed.to_string());
-        format!("<Placement of {} topic(s), seed {seed}>", self.answer().topics.len())
+    fn __repr__<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
+        this.py().import("podstripe._display")?.getattr("placement_repr")?.call1((this,))
+    }
+
+    /// Returns the tables that a notebook shows.
+    #[pyo3(name = "_repr_html_")]
+    fn html<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
+        this.py().import("podstripe._display")?.getattr("placement_html")?.call1((this,))
     }
 }
 
@@ -367,7 +377,7 @@ impl TopicPlacement {
     #[getter]
     fn exposure<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         let placed = self.topic()?.1;
-        self.exposure.get(py, || object_of(py, || self.placed.exposure(placed)))
+        self.exposure.get(py, || keyed(object_of(py, || self.placed.exposure(placed))?))
     }
 
     fn __eq__(&self, other: &Self) -> PyResult<bool> {
@@ -387,5 +397,11 @@ impl TopicPlacement {
         let (name, topic) = self.topic()?;
         let partitions = topic.assignment.partitions().len();
         Ok(format!("<TopicPlacement {name}: {partitions} partition(s) x {}>", topic.replication_factor))
+    }
+
+    /// Returns the tables that a notebook shows.
+    #[pyo3(name = "_repr_html_")]
+    fn html<'py>(this: &Bound<'py, Self>) -> PyResult<Bound<'py, PyAny>> {
+        this.py().import("podstripe._display")?.getattr("topic_html")?.call1((this,))
     }
 }

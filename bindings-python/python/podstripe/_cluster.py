@@ -7,6 +7,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, Any, Self
 
 from . import _native
+from ._keyed import Named
 from ._methods import Methods
 
 if TYPE_CHECKING:
@@ -33,10 +34,10 @@ class Cluster(Methods):
         return self.summary.brokers
 
     @cached_property
-    def topics(self) -> tuple[TopicState, ...] | None:
-        """The topics with their partitions, or `None` if no input lists them."""
+    def topics(self) -> Named[TopicState] | None:
+        """The topics with their partitions, or `None` if no input lists them. `in` and `[]` also take a name."""
         topics: tuple[TopicState, ...] | None = self._model.topics()
-        return topics
+        return None if topics is None else Named(topics)
 
     @property
     def rules(self) -> tuple[Rule, ...]:
