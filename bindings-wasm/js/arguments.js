@@ -7,7 +7,7 @@
 // WebAssembly frames would leak their stack and allocations.
 
 import { isIterableRanges } from "./deprecated.js";
-import { CLUSTER, isOpaque } from "./fields.js";
+import { CLUSTER, isBytes, isMap, isOpaque, tagOf, viewed } from "./fields.js";
 
 /** More than core reads, so that it refuses what has been written until there: nothing endless is written. */
 const [DEEPEST, MOST] = [33, 2 ** 25];
@@ -65,10 +65,18 @@ const TEXT_FIELDS =
 
 /** Returns the text in a Buffer or other bytes, in UTF-8 or marked UTF-16. */
 export function decoded(value) {
-  if (Array.isArray(value) && value.some((item) => item instanceof Uint8Array)) return value.map(decoded);
-  if (!(value instanceof Uint8Array)) return value;
-  const encoding = value[0] === 0xff ? "utf-16le" : value[0] === 0xfe ? "utf-16be" : "utf-8";
-  return new TextDecoder(encoding, { ignoreBOM: true }).decode(value);
+  if (Array.isArray(value) && value.some(isBytes)) return value.map(decoded);
+  if (!isBytes(value)) return value;
+  const bytes = viewed(value);
+  const encoding = bytes[0] === 0xff ? "utf-16le" : bytes[0] === 0xfe ? "utf-16be" : "utf-8";
+  return new TextDecoder(encoding, { ignoreBOM: true }).decode(bytes);
+}
+
+/** @type {(key: string, value: unknown) => unknown} Returns a field's value, with its bytes in the form that core reads. */
+function withBytesRead(key, value) {
+  if (TEXT_FIELDS.test(key)) return decoded(value);
+  if (key === "keys" && Array.isArray(value)) return value.map(viewed);
+  return key === "key" ? viewed(value) : value;
 }
 
 /** Whether a key is an id or an internal topic, which @platformatic/kafka lists with the value `undefined`. */
@@ -118,10 +126,10 @@ class Writer {
         return plain;
       }
     }
-    if (this.#form === TEXT && value instanceof Int32Array) return `[${Int32Array.prototype.join.call(value)}]`;
-    if (value instanceof DataView) return this.#form.mark("DataView");
+    if (this.#form === TEXT && tagOf(value) === "Int32Array") return `[${Int32Array.prototype.join.call(value)}]`;
+    if (tagOf(value) === "DataView") return this.#form.mark("DataView");
     if (Array.isArray(value) || ArrayBuffer.isView(value)) return this.#list(value, depth);
-    if (value instanceof Map) return this.#map(value, depth);
+    if (isMap(value)) return this.#map(value, depth);
     return isOpaque(value) ? this.#form.mark(`${value.constructor?.name || "object"}`) : this.#object(value, depth);
   }
 
@@ -166,7 +174,7 @@ class Writer {
   /** A property that is undefined is not there; an entry that is called by an id is, and has nothing. */
   #entry(entries, key, value, depth) {
     if ((value === undefined && !isId(key)) || this.#left <= 0) return;
-    const given = TEXT_FIELDS.test(key) ? decoded(value) : value;
+    const given = withBytesRead(key, value);
     const written = isIterableRanges(key, given) ? this.#list(given, depth + 1) : this.value(given, depth + 1);
     entries.push(this.#form.entry(key.toWellFormed(), written));
   }

@@ -1,7 +1,7 @@
 // @ts-check
 // The requests and results of `load` and of a cluster's methods.
 import { CALLS } from "./calls.js";
-import { CLUSTER, isMissing, withFields } from "./fields.js";
+import { CLUSTER, isBytes, isMissing, withFields } from "./fields.js";
 import { METHODS } from "./methods.js";
 import { seeded } from "./seed.js";
 
@@ -10,7 +10,7 @@ const SEEDED = /^(place|addPartitions|explain|generate)/;
 /** @param {any} item */
 const isInput = (item) =>
   typeof item === "string" ||
-  item instanceof Uint8Array ||
+  isBytes(item) ||
   Array.isArray(item) ||
   CLUSTER in Object(item) ||
   item?.podstripeSnapshot;

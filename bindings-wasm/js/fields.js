@@ -1,8 +1,28 @@
 export const isMissing = (value) => value === null || value === undefined;
 
+/**
+ * Returns the name of a built-in class. Unlike `instanceof`, it works on values of another realm, such as a frame or a
+ * test runner's sandbox.
+ *
+ * @type {(value: any) => string | undefined}
+ */
+export const tagOf = (value) => value?.[Symbol.toStringTag];
+
+/** @type {(value: unknown) => value is Map<unknown, unknown>} */
+export const isMap = (value) => value instanceof Map || tagOf(value) === "Map";
+
+/** @type {(value: unknown) => value is ArrayBuffer} */
+const isBuffer = (value) => tagOf(value) === "ArrayBuffer";
+
+/** @type {(value: unknown) => value is Uint8Array | ArrayBuffer} */
+export const isBytes = (value) => (ArrayBuffer.isView(value) ? tagOf(value) === "Uint8Array" : isBuffer(value));
+
+/** @type {(value: unknown) => unknown} Returns a view of an ArrayBuffer, and any other value as it is. */
+export const viewed = (value) => (isBuffer(value) ? new Uint8Array(value) : value);
+
 /** Options, if there are any, with these fields too. What are no options stays as it is: core refuses it. */
 export function withFields(options, fields) {
-  if (options instanceof Map) return new Map([...options, ...Object.entries(fields)]);
+  if (isMap(options)) return new Map([...options, ...Object.entries(fields)]);
   const areOptions =
     isMissing(options) || (typeof options === "object" && !Array.isArray(options) && !isOpaque(options));
   return areOptions ? { ...options, ...fields } : options;
@@ -11,7 +31,7 @@ export function withFields(options, fields) {
 /** A request with this field: its own, or one drawn here. */
 export function withDrawn(request, name, draw) {
   if (isMissing(request)) return request;
-  const own = request instanceof Map ? request.get(name) : request[name];
+  const own = isMap(request) ? request.get(name) : request[name];
   return isMissing(own) ? withFields(request, { [name]: draw() }) : request;
 }
 

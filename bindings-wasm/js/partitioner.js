@@ -1,27 +1,26 @@
-import { isMissing, withDrawn, withFields, withRuleOnly } from "./fields.js";
+import { isBytes, isMap, isMissing, viewed, withDrawn, withFields, withRuleOnly } from "./fields.js";
 
 const encoder = new TextEncoder();
 
 /** A number of the 31 bits that Kafka looks at. */
 const drawn = () => Math.trunc(Math.random() * 2 ** 31);
 
-const isBytes = (value) => value instanceof Uint8Array;
 /** A lone surrogate is no text: what is read of it is another key. */
 const isKey = (key) => (typeof key === "string" ? key.isWellFormed() : isMissing(key) || isBytes(key));
-const encoded = (key) => (typeof key === "string" ? encoder.encode(key) : key);
+const encoded = (key) => (typeof key === "string" ? encoder.encode(key) : viewed(key));
 
 /** The size of a record that its client has yet to write: the next one goes to another partition. */
 const ENDS_BATCH = 2 ** 31 - 1;
 function sizeOf(value) {
   if (isMissing(value)) return 0;
-  return typeof value === "string" || isBytes(value) ? value.length : ENDS_BATCH;
+  return typeof value === "string" || isBytes(value) ? viewed(value).length : ENDS_BATCH;
 }
 
 const KEYS_MOVE =
   "podstripe: this partitioner maps most keys differently from the client's default. Pass preserveKeys: true to adopt " +
   "it on an existing topic, or preserveKeys: false if the topic already uses this mapping";
 
-const optionOf = (options, name) => (options instanceof Map ? options.get(name) : options?.[name]);
+const optionOf = (options, name) => (isMap(options) ? options.get(name) : options?.[name]);
 
 const isLed = ({ leader }) => leader >= 0;
 

@@ -60,6 +60,9 @@ export function checked(result) {
   return result;
 }
 
+/** @type {(value: unknown) => boolean} In a test runner's sandbox, Node's own errors are of another realm. */
+const isError = (value) => value instanceof Error || Object.prototype.toString.call(value) === "[object Error]";
+
 /**
  * Converts a client's error. Both clients wrap the cause, in `cause` or in `errors`.
  *
@@ -68,7 +71,7 @@ export function checked(result) {
 export function converted(error) {
   if (error instanceof ClusterError) return error;
   let root = error;
-  for (let inner = error; inner instanceof Error; inner = /** @type {any} */ (inner).errors?.at(-1) ?? inner.cause) {
+  for (let inner = error; isError(inner); inner = inner.errors?.at(-1) ?? inner.cause) {
     root = inner;
   }
   const kafkaCode = [root?.apiCode, root?.code].find(Number.isInteger);

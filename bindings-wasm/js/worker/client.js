@@ -4,12 +4,13 @@ import { bind } from "../api.js";
 import { argumentsText } from "../arguments.js";
 import { CALLS } from "../calls.js";
 import { PlacementError } from "../error.js";
+import { tagOf } from "../fields.js";
 import { engine } from "../instance.js";
 import { connect } from "./channel.js";
 import { clustersOf } from "./cluster.js";
 import { takeSignal } from "./signal.js";
 
-/** @import { Call } from "./server.js" */
+/** @import { Call } from "../models.js" */
 
 const CONVERT = {
   arguments: (/** @type {unknown[]} */ values) => argumentsText(values, true),
@@ -23,10 +24,10 @@ const CONVERT = {
  * @returns {Promise<WebAssembly.Module>}
  */
 async function compiled(source) {
-  if (source instanceof WebAssembly.Module) return source;
-  const isAddress = typeof source === "string" || source instanceof URL || source instanceof Request;
+  if (tagOf(source) === "WebAssembly.Module") return source;
+  const isAddress = typeof source === "string" || tagOf(source) === "URL" || tagOf(source) === "Request";
   const found = isAddress ? await fetch(source) : source;
-  if (!(found instanceof Response)) return WebAssembly.compile(found);
+  if (tagOf(found) !== "Response") return WebAssembly.compile(found);
   if (!found.ok) throw new Error(`HTTP ${found.status} for ${found.url}`);
   return found.headers.get("content-type") === "application/wasm"
     ? WebAssembly.compileStreaming(found)

@@ -1,7 +1,7 @@
 // @ts-check
 // Finds a call's AbortSignal among its arguments.
 import { PlacementError } from "../error.js";
-import { isMissing } from "../fields.js";
+import { isMissing, tagOf } from "../fields.js";
 
 /**
  * Returns the `signal` of any argument, followed by the arguments without it.
@@ -13,7 +13,7 @@ export function takeSignal(values) {
   /** @type {AbortSignal | undefined} */
   let found;
   const rest = values.map((value) => {
-    if (value instanceof AbortSignal || value instanceof AbortController) {
+    if (tagOf(value) === "AbortSignal" || tagOf(value) === "AbortController") {
       throw invalid(`expected { signal }, got an ${value.constructor.name}`);
     }
     if (!Object.hasOwn(Object(value), "signal")) return value;
