@@ -278,7 +278,7 @@ kafka-releases: $(VENV)/test.group python js
 .PHONY: test-long test-slow test-rust-long test-calculator-long
 
 test-long: prepared
-	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites MARKS=slow BESIDE="packages test-rust-long test-slow"
+	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites MARKS=slow BESIDE="packages test-rust-long test-slow bench-memory"
 	$(MAKE) $(IN_PARALLEL) engines test-calculator-long test-browser test-fleet test-install vectors kafka-diff \
 	  MARKS="not release"
 
@@ -350,7 +350,7 @@ test-wheels: wheels
 	$(BIN)/pytest -q tests/packaging/test_wheels.py
 
 # Benchmarks, on release builds, and other tools.
-.PHONY: moves bench bench-placement bench-wasm bench-cli bench-advice bench-creating bench-live bench-traffic bench-fleet bench-calculator wasm-size lighthouse calculator-pictures fuzz
+.PHONY: moves bench bench-placement bench-wasm bench-memory bench-cli bench-advice bench-creating bench-live bench-traffic bench-fleet bench-calculator wasm-size lighthouse calculator-pictures fuzz
 
 bench: bench-placement
 	cargo bench -p podstripe
@@ -366,6 +366,9 @@ bench-placement: $(VENV)/test.group python-release js-release go jvm
 bench-wasm: js-release
 	@tools/need chromium
 	$(WITH_RELEASE) node tests/bench/wasm.mjs $(ROUNDS)
+
+bench-memory: $(BUILT)/wasm-release
+	for topics in 500 2000 8000; do $(WITH_RELEASE) node tests/bench/memory.mjs $$topics || exit 1; done
 
 moves: $(VENV)/integration.group python python-release
 	$(WITH_RELEASE) $(BIN)/python examples/python/moves_table.py docs/moves.md

@@ -4,40 +4,46 @@ import { argumentsText, decoded } from "./arguments.js";
 import { loadRequest, methodRequest, resultOf } from "./cluster-calls.js";
 import { CLUSTER } from "./fields.js";
 import { METHODS } from "./methods.js";
-import { Models } from "./models.js";
+import { Models, dueForSnapshot } from "./models.js";
 import { seeded } from "./seed.js";
 
-/** @typedef {() => import("./models.js").Model} Parse */
+/** @import { Call, Engine, Source } from "./models.js" */
 
 /** The key of a function that returns the cluster behind a proxy. */
 const TARGET = Symbol("target");
+
+/**
+ * Returns a call with its argument as it is now.
+ *
+ * @param {string} name
+ * @param {unknown} argument
+ * @param {Source} [cluster]
+ * @returns {Call}
+ */
+function callOf(name, argument, cluster) {
+  const [text, texts] = argumentsText([argument]);
+  return { name, text, texts, cluster };
+}
+
+/** @type {(inputs: unknown, options?: unknown) => Call} */
+const loadCall = (inputs, options) => callOf("load", loadRequest(inputs, options));
 
 /**
  * Returns an engine's functions with `load`, and with a `place` whose result always has a verdict.
  *
  * @template {{ enter: Function }} Api
  * @param {Api} api
+ * @param {(bytes: number) => void} [reserve] see `Models`
  */
-export function withClusters(api) {
-  const models = new Models();
+export function withClusters(api, reserve) {
+  const models = new Models(reserve);
   const collected = new FinalizationRegistry(models.evict);
-  /** @param {Parse} parse */
-  const modelOf = (parse) => models.get(parse, parse);
+  let count = 0;
 
-  /**
-   * Returns a function that passes these arguments, as they are now, to the engine.
-   *
-   * @template Result
-   * @param {unknown[]} values
-   * @param {(engine: any, text: string, texts: string[]) => Result} run
-   * @returns {() => Result}
-   */
-  function bound(values, run) {
-    const written = argumentsText(values);
-    return () => api.enter(() => written, null, run);
-  }
+  /** @type {<Result>(run: (engine: Engine) => Result) => Result} */
+  const inEngine = (run) => api.enter(() => [], null, run);
 
-  /** @type {WeakMap<object, { parse: Parse, summary?: any, topics?: any }>} */
+  /** @type {WeakMap<object, { source: Source, summary?: any, topics?: any }>} */
   const states = new WeakMap();
 
   /**
@@ -46,29 +52,20 @@ export function withClusters(api) {
    * @param {any} cluster
    */
   function stateOf(cluster) {
-    return states.get(cluster[TARGET]?.() ?? cluster) ?? register(cluster, parserOf(cluster[CLUSTER]));
+    return states.get(cluster[TARGET]?.() ?? cluster) ?? register(cluster, loadCall(cluster[CLUSTER]));
   }
 
   /**
    * @param {object} cluster
-   * @param {Parse} parse
+   * @param {Call} creation
    * @returns {NonNullable<ReturnType<typeof states.get>>}
    */
-  function register(cluster, parse) {
-    const state = { parse };
-    modelOf(parse);
+  function register(cluster, creation) {
+    const state = { source: { id: (count += 1), call: creation } };
+    inEngine((engine) => models.create(engine, state.source));
     states.set(cluster, state);
-    collected.register(cluster, parse);
+    collected.register(cluster, state.source.id);
     return state;
-  }
-
-  /**
-   * @param {unknown} inputs
-   * @param {unknown} [options]
-   * @returns {Parse}
-   */
-  function parserOf(inputs, options) {
-    return bound([loadRequest(inputs, options)], ({ Model }, text, texts) => new Model(text, texts));
   }
 
   /**
@@ -77,8 +74,9 @@ export function withClusters(api) {
    * @param {unknown[]} values
    */
   function call(cluster, name, ...values) {
-    const { parse } = stateOf(cluster);
-    return bound(values, (_, text, texts) => modelOf(parse).call(name, text, texts))();
+    const { source } = stateOf(cluster);
+    const written = argumentsText(values);
+    return inEngine((engine) => models.get(engine, source).call(name, ...written));
   }
 
   /**
@@ -87,14 +85,15 @@ export function withClusters(api) {
    * @param {unknown} argument
    */
   function derived(cluster, name, argument) {
-    const { parse } = stateOf(cluster);
-    return new Cluster(bound([decoded(argument)], (_, text, texts) => modelOf(parse).derive(name, text, texts)));
+    const creation = callOf(name, decoded(argument), stateOf(cluster).source);
+    for (const source of dueForSnapshot(creation)) source.call = loadCall(call(cluster, "toExactJson"));
+    return new Cluster(creation);
   }
 
   class Cluster {
-    /** @param {Parse} parse */
-    constructor(parse) {
-      register(this, parse);
+    /** @param {Call} creation */
+    constructor(creation) {
+      register(this, creation);
       // Every way of copying an object reads its enumerable properties.
       Object.defineProperty(this, CLUSTER, { enumerable: true, get: () => call(this, "toExactJson") });
       // A reactive proxy wraps the objects that it returns, but not functions.
@@ -159,7 +158,7 @@ export function withClusters(api) {
    * @param {unknown} inputs
    * @param {unknown} [options]
    */
-  const load = (inputs, options) => new Cluster(parserOf(inputs, options));
+  const load = (inputs, options) => new Cluster(loadCall(inputs, options));
 
   /**
    * The result for only brokers and rules comes without its check, which takes longer than placing. It runs on first use.

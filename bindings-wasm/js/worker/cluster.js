@@ -5,26 +5,22 @@ import { argumentsText, decoded } from "../arguments.js";
 import { loadRequest, methodRequest, resultOf } from "../cluster-calls.js";
 import { CLUSTER } from "../fields.js";
 import { METHODS } from "../methods.js";
+import { dueForSnapshot } from "../models.js";
 import { takeSignal } from "./signal.js";
 
-/** @import { Call, Source } from "./server.js" */
+/** @import { Call, Source } from "../models.js" */
 
 /**
- * Returns a call that names its clusters by id, except for a new one.
+ * Returns a call that names its clusters by id.
  *
  * @param {Call} call
- * @param {Source} [fresh]
  * @returns {Call}
  */
-function withoutSources({ cluster, texts, ...rest }, fresh) {
-  /** @type {(source: Source) => Source} */
-  const brief = ({ id, call }) => (call && id === fresh?.id ? { id, call: withoutSources(call) } : { id });
-  return {
-    ...rest,
-    cluster: cluster && brief(cluster),
-    texts: texts.map((own) => (typeof own === "string" ? own : brief(own))),
-  };
-}
+const withoutSources = ({ cluster, texts, ...rest }) => ({
+  ...rest,
+  cluster: cluster && { id: cluster.id },
+  texts: texts.map((own) => (typeof own === "string" ? own : { id: own.id })),
+});
 
 /**
  * @param {string} name
@@ -40,7 +36,7 @@ function callOf(name, argument, cluster) {
 /**
  * Returns `load`, and the function that sends any call.
  *
- * @param {(request: { call: Call, collected: number[] }, signal?: AbortSignal) => Promise<any>} post
+ * @param {(request: import("./server.js").Request, signal?: AbortSignal) => Promise<any>} post
  */
 export function clustersOf(post) {
   let count = 0;
@@ -53,11 +49,11 @@ export function clustersOf(post) {
   /**
    * @param {Call} call
    * @param {AbortSignal} [signal]
-   * @param {Source} [fresh]
+   * @param {number} [creates]
    */
-  async function send(call, signal, fresh) {
-    const result = await post({ call: withoutSources(call, fresh), collected: collected.splice(0) }, signal);
-    return result ?? post({ call, collected: [] }, signal);
+  async function send(call, signal, creates) {
+    const result = await post({ call: withoutSources(call), creates, collected: collected.splice(0) }, signal);
+    return result ?? post({ call, creates, collected: [] }, signal);
   }
 
   /**
@@ -66,9 +62,12 @@ export function clustersOf(post) {
    * @returns {Promise<Cluster>}
    */
   async function created(call, signal) {
+    for (const parent of dueForSnapshot(call)) {
+      parent.call = callOf("load", loadRequest(await send(callOf("toExactJson", null, parent), signal), undefined));
+    }
     const source = { id: (count += 1), call };
     registry.register(source, source.id);
-    return new Cluster(source, JSON.parse(await send(callOf("summary", null, source), signal, source)));
+    return new Cluster(source, JSON.parse(await send(call, signal, source.id)));
   }
 
   class Cluster {
