@@ -54,6 +54,9 @@ export interface PodstripePlacement {
 
 const BLANK: Shown = { topic: "", sentence: "", grid: EMPTY };
 
+/** A simulated DOM, such as jsdom, cannot draw. It gets only the sentence. */
+const hasLayout = (): boolean => typeof ResizeObserver === "function" && typeof matchMedia === "function";
+
 @customElement("podstripe-placement")
 export class PodstripePlacement extends LitElement {
   /** Defaults to the brokers in the assignment. */
@@ -111,7 +114,7 @@ export class PodstripePlacement extends LitElement {
       }
       ${this.fault instanceof LoadError ? html`<button part="retry" @click=${this.ask}>Retry</button>` : nothing}
       ${
-        grid === EMPTY
+        grid === EMPTY || !hasLayout()
           ? nothing
           : html`<podstripe-matrix .grid=${grid} @broken=${this.pressed} @looked=${this.looked}></podstripe-matrix>`
       }

@@ -1,5 +1,5 @@
-// The types of `podstripe-elements/react`: the package, plus the element's JSX props for React 19.
-import type { DetailedHTMLProps, HTMLAttributes } from "react";
+// The types of `podstripe-elements/react`: the package, plus a component and the element's JSX props for React 19.
+import type { DetailedHTMLProps, HTMLAttributes, ReactElement } from "react";
 import type { PodstripePlacement, PodstripePlacementEventMap } from "./index.js";
 
 export * from "./index.js";
@@ -11,6 +11,9 @@ export type PodstripePlacementProps = DetailedHTMLProps<HTMLAttributes<Podstripe
 } & {
   [Name in "broken" | "looked" as `on${Name}`]?: ((event: PodstripePlacementEventMap[Name]) => void) | undefined;
 };
+
+/** Renders `<podstripe-placement>`. Unlike the tag, it also receives its props after server rendering. */
+export function PlacementDiagram(props: PodstripePlacementProps): ReactElement;
 
 declare module "react" {
   namespace JSX {

@@ -9,16 +9,22 @@ const FLAGS = ["--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-ru
 const browser = await chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: FLAGS });
 after(() => browser.close());
 
-/** What a page leaves in `window.outcome`, if nothing complains there. */
-export async function outcomeOf(address) {
+/** Returns the result of `use` on a directly loaded page, if nothing complains there. */
+export async function visit(address, use) {
   const page = await browser.newPage();
   const complaints = [];
   page.on("pageerror", (error) => complaints.push(error.message));
   page.on("console", (message) => ["error", "warning"].includes(message.type()) && complaints.push(message.text()));
   await page.goto(address);
-  const outcome = await page.waitForFunction("window.outcome", undefined, { timeout: 30_000 }).catch(String);
-  assert.deepEqual(complaints, []);
-  const value = typeof outcome === "string" ? outcome : await outcome.jsonValue();
+  const value = await use(page).finally(() => assert.deepEqual(complaints, []));
   await page.close();
   return value;
 }
+
+/** What a page leaves in `window.outcome`. */
+export const outcomeOf = (address) =>
+  visit(address, (page) =>
+    page
+      .waitForFunction("window.outcome", undefined, { timeout: 30_000 })
+      .then((outcome) => outcome.jsonValue(), String),
+  );

@@ -9,14 +9,12 @@ import { gzipSync } from "node:zlib";
 import vue from "@vitejs/plugin-vue";
 import { build, preview } from "vite";
 
-import { run, tarball, tool, unpacked } from "./setup.mjs";
+import { example, run, tarball, tool, unpacked } from "./setup.mjs";
 
 const { chromium } = createRequire(new URL("../../../tools/npm/", import.meta.url))("playwright-core");
 
 const root = await unpacked("podstripe", "podstripe-elements");
 
-const readme = await readFile(join(root, "node_modules/podstripe-elements/README.md"), "utf8");
-const example = (language) => readme.match(new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, "s"))[1];
 const state = `
 const brokers = [1, 2, 3, 4, 5, 6].map((id) => ({ id, pod: id <= 3 ? "stable" : "canary" }));
 const topics = [{ name: "orders", partitions: [
@@ -34,16 +32,16 @@ const violations = (it) => it.audit().isolation.violations + " violations";
 `;
 const mounted = (code) => `<div id="app"></div><script type="module">${code}</script>`;
 const files = {
-  "plain.html": example("html"),
+  "plain.html": await example(root, "podstripe-elements", "html"),
   "empty.html": `<podstripe-placement></podstripe-placement><script type="module">import "podstripe-elements";</script>`,
-  "Placement.tsx": example("tsx"),
+  "Placement.tsx": await example(root, "podstripe-elements", "tsx"),
   "react.html": mounted(`
     import { createElement } from "react";
     import { createRoot } from "react-dom/client";
     import { Placement } from "./Placement.tsx";
     ${state}
     createRoot(document.getElementById("app")).render(createElement(Placement, { brokers, topics }));`),
-  "Placement.vue": example("vue"),
+  "Placement.vue": await example(root, "podstripe-elements", "vue"),
   "vue.html": mounted(`
     import { createApp } from "vue";
     import Placement from "./Placement.vue";

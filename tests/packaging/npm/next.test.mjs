@@ -1,18 +1,45 @@
 // W01: the installed packages in Next.js, built by webpack and by Turbopack: a route, a page, and the native addon in a route. What
 // runs is the standalone server, where nothing of the project is near.
 import assert from "node:assert/strict";
-import { cp, rm } from "node:fs/promises";
+import { cp, rm, writeFile } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import { test } from "node:test";
 import { fileURLToPath } from "node:url";
 
-import { outcomeOf } from "./browser.mjs";
+import { transform } from "esbuild";
+
+import { outcomeOf, visit } from "./browser.mjs";
 import { serve } from "./server.mjs";
-import { ADDON, framework, placedByNode, run, temporary, tool } from "./setup.mjs";
+import { ADDON, example, framework, placedByNode, run, temporary, tool, unpackInto } from "./setup.mjs";
 
 const folder = await framework("next", "podstripe", "podstripe-node", ADDON);
 const expected = await placedByNode(folder);
 const own = relative(dirname(fileURLToPath(import.meta.url)), folder);
+
+await unpackInto(folder, "podstripe-elements");
+for (const name of ["podstripe", "podstripe-elements"]) {
+  // readme.test.mjs checks the types.
+  const { code } = await transform(await example(folder, name, "tsx"), { loader: "tsx", jsx: "preserve" });
+  await writeFile(join(folder, `app/diagram/${name}.jsx`), code);
+}
+
+async function checkExamples(page) {
+  await page.locator("code", { hasText: /,6:4:5$/ }).waitFor();
+  await page.getByText("A bad build on pod canary affects 2 of 20 partitions (10%).").waitFor();
+  await page.waitForFunction(
+    // Reading a copy avoids Chromium's warning about repeated reads.
+    (canvas) => {
+      const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext("2d");
+      copy.drawImage(canvas, 0, 0);
+      return copy.getImageData(0, 0, canvas.width, canvas.height).data.some(Boolean);
+    },
+    await page.locator("podstripe-matrix canvas").first().elementHandle(),
+  );
+  // The element then leaves `broken` alone, so only React's listener and state can change it.
+  await page.evaluate(() => document.addEventListener("broken", (event) => event.preventDefault()));
+  await page.getByRole("button", { name: /^broker 5,/ }).click();
+  await page.getByText("With broker 5 down").waitFor();
+}
 
 /** The standalone server, away from the project. */
 async function deployed() {
@@ -30,6 +57,7 @@ for (const bundler of ["--webpack", "--turbopack"]) {
     const address = await serve("server.js", await deployed());
     assert.equal(await outcomeOf(address), expected);
     assert.equal(await (await fetch(`${address}place`)).text(), expected);
+    await visit(`${address}diagram`, checkExamples);
     const native = await fetch(`${address}native`);
     assert.deepEqual([await native.text(), native.headers.get("engine")], [expected, "native"]);
   });

@@ -74,12 +74,23 @@ export async function framework(name, ...names) {
 export async function unpacked(...names) {
   await mkdir(join(here, "installed"), { recursive: true });
   const root = await temporary(join(here, "installed"));
+  return unpackInto(root, ...names);
+}
+
+/** Adds packages to a project in `installed/`, without their dependencies. */
+export async function unpackInto(root, ...names) {
   for (const name of names) {
     const folder = join(root, "node_modules", name);
     await mkdir(folder, { recursive: true });
     await run("tar", ["-xzf", tarball(name), "-C", folder, "--strip-components=1"]);
   }
   return root;
+}
+
+/** Returns the first code block in this language from the README of an installed package. */
+export async function example(folder, name, language) {
+  const readme = await readFile(join(folder, "node_modules", name, "README.md"), "utf8");
+  return readme.match(new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, "s"))[1];
 }
 
 /** What Node places there: the text that all others are held to. */
