@@ -46,6 +46,16 @@ const KAFKA = [
   ...["platformatic.js", "platformatic-wire.js", "reader.js", "request.js", "rule.js", "rule-log.js"],
   ...["platformatic-internals.js", "reads.js"],
 ];
+/** The resolver, and the CommonJS copy of every script that the entry points for Node import. */
+const JEST = [
+  ...["package.json", "resolver.cjs", "resolver.d.cts"],
+  ...[
+    ...[...COMMON, ...ENTRIES, "instance.js", "podstripe.js", "whole.js"],
+    ...PLACE.map((name) => `place/${name}`),
+    ...WORKER.map((name) => `worker/${name}`),
+  ].filter((name) => name.endsWith(".js") && !/(index|inline|workerd|browser-host|thread|server)\.js$/.test(name)),
+  ...KAFKA.filter((name) => name.endsWith(".js")).map((name) => `kafka/${name}`),
+];
 const OWN = {
   podstripe: [
     ...ENTRIES.filter((name) => name !== "index.js"),
@@ -53,6 +63,7 @@ const OWN = {
     ...PLACE.map((name) => `place/${name}`),
     ...KAFKA.map((name) => `kafka/${name}`),
     ...WORKER.map((name) => `worker/${name}`),
+    ...JEST.map((name) => `jest/${name}`),
     ...BLAST_RADIUS.map((name) => `blast-radius/${name}`),
   ],
   "podstripe-node": ["engine.js", "platform.js"],
