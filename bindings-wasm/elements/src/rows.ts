@@ -25,13 +25,12 @@ type Placed = (Placement | FlatPlacement)["topics"][number];
 function placedRows(topic: Placed): PartitionState[] {
   if (!topic.replicas) return [];
   const { replicas, startPartition, replicationFactor } = topic;
-  const count = replicas instanceof Int32Array ? replicas.length / replicationFactor : replicas.length;
+  const count = ArrayBuffer.isView(replicas) ? replicas.length / replicationFactor : replicas.length;
   return Array.from({ length: count }, (_, at) => ({
     partition: startPartition + at,
-    replicas:
-      replicas instanceof Int32Array
-        ? [...replicas.subarray(at * replicationFactor, (at + 1) * replicationFactor)]
-        : (replicas[at] ?? []),
+    replicas: ArrayBuffer.isView(replicas)
+      ? [...replicas.subarray(at * replicationFactor, (at + 1) * replicationFactor)]
+      : (replicas[at] ?? []),
   }));
 }
 
@@ -47,13 +46,12 @@ export function confinedIn(assignment: Assignment, name: string): (string | null
   if (!topic?.replicas) return undefined;
   const { specs } = topic;
   // A flat placement has three numbers per run: its start, its length and its set of brokers.
-  const runs =
-    specs instanceof Int32Array
-      ? Array.from({ length: specs.length / 3 }, (_, at) => ({
-          count: specs[3 * at + 1] ?? 0,
-          pod: assignment.eligible[specs[3 * at + 2] ?? 0]?.pod ?? null,
-        }))
-      : specs;
+  const runs = ArrayBuffer.isView(specs)
+    ? Array.from({ length: specs.length / 3 }, (_, at) => ({
+        count: specs[3 * at + 1] ?? 0,
+        pod: assignment.eligible[specs[3 * at + 2] ?? 0]?.pod ?? null,
+      }))
+    : specs;
   return runs.flatMap(({ count, pod }) => Array.from({ length: count }, () => pod));
 }
 
