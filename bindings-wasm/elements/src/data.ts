@@ -2,7 +2,7 @@
 export { markOf } from "./condition.js";
 export { columnsOfPlaced, columnsOfRows, type Columns, type Grid } from "./grid.js";
 export { inRows } from "./in-rows.js";
-export { linesOf, nameOf, wordOf, type Line } from "./lines.js";
+export { MOST as MOST_ROWS, linesOf, nameOf, wordOf, type Line } from "./lines.js";
 export { memo } from "./memo.js";
 export { reachOf, type Reach } from "./reach.js";
 export { alreadyDown, ofPod, outagesOf, withoutBroken, type Outages } from "./sentence.js";

@@ -12,6 +12,8 @@ export interface Columns {
   factor: number;
   /** The pod that a rule confines each partition to. */
   pods: readonly (string | null)[];
+  /** For a topic that grows, the column of its first new partition. */
+  firstAdded?: number;
 }
 
 export interface Grid extends Columns {

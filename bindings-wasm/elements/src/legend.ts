@@ -29,6 +29,7 @@ export const SIGNS = {
   number: sign("2", "replicas in a band", "--ink"),
   canary: sign("▼", "canary partition", "--accent"),
   tint: sign("█", "canary partitions", "--tint"),
+  added: sign("▭", "added partitions", "--accent"),
   violation: sign("□", "violates the rule", "--broken"),
   violationBar: sign("▁", "violates the rule", "--broken"),
   brokenLine: sign("━", "failed broker", "--broken"),

@@ -12,7 +12,7 @@ export interface Line {
 }
 
 /** Rows at most, as long as no band is open. */
-const MOST = 40;
+export const MOST = 40;
 /** Rows at most with an open band; the least that one is opened into. */
 const [MOST_OPEN, LEAST_OPEN] = [48, 12];
 /** Runs of brokers of which no rack is known. */

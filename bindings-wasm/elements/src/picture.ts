@@ -27,6 +27,13 @@ export function paint(
     paintBands(context, sheet, window, column, colours, drawn);
   }
   paintViolations(context, sheet, window, column, colours, drawn);
+  const added = Math.max(0, (sheet.firstAdded ?? Infinity) - window.from);
+  if (added < window.shown) {
+    context.lineWidth = 2;
+    context.strokeStyle = colours(SIGNS.added.colour);
+    context.strokeRect(added * column, HEAD, (window.shown - added) * column - 1, lines.length * high - 1);
+    drawn.add("added");
+  }
   paintAxis(context, sheet, window, column, colours);
   paintMarks(context, sheet, window, column, colours, drawn);
   const dead = new Set(broken);
