@@ -4,6 +4,7 @@ import { customElement, query, state } from "lit/decorators.js";
 import "podstripe-elements/diagram";
 import type { Matrix } from "podstripe-elements/diagram";
 import { listen } from "./arrivals.js";
+import type { Draft } from "./controls/draft.js";
 import { DeferredMode } from "./deferred-mode.js";
 import { DesignMode } from "./design/mode.js";
 import { Engine } from "./engine.js";
@@ -13,6 +14,7 @@ import type { Returned } from "./sharing/history.js";
 import { reachBar, type Host, type Mode } from "./mode.js";
 import { layout } from "./page-layout.js";
 import { deleteExpired } from "./sharing/session.js";
+import "./sharing/share-panel.js";
 import { message, stateOf, type Cluster, type Setting, type State, type Text } from "./state.js";
 
 @customElement("placement-calculator")
@@ -20,8 +22,8 @@ export class Calculator extends LitElement implements Host {
   @state() asked: State;
   /** The reason why a link or a file could not be read. */
   @state() private refused: string | undefined;
-  /** The labels of number fields that are empty. The results are then for their previous values. */
-  @state() private emptied: readonly string[] = [];
+  /** The fields on screen that have been edited. */
+  private readonly drafts = new Set<Draft>();
   @query("podstripe-matrix") private readonly diagram!: Matrix | null;
 
   readonly engine = new Engine(() => this.requestUpdate());
@@ -40,8 +42,9 @@ export class Calculator extends LitElement implements Host {
     on("broken", (ids: readonly number[]) => this.toggle(ids));
     on("arrived", (texts: readonly Text[]) => void this.take(texts));
     on("refused", (fault: string) => (this.refused = fault));
-    on("emptied", ({ label, isEmpty }: { label: string; isEmpty: boolean }) => {
-      this.emptied = [...this.emptied.filter((other) => other !== label), ...(isEmpty ? [label] : [])];
+    on("edited", (field: Draft) => {
+      this.drafts.add(field);
+      this.requestUpdate();
     });
     listen(
       (texts) => void this.take(texts),
@@ -49,8 +52,13 @@ export class Calculator extends LitElement implements Host {
     );
   }
 
+  /** The labels of the fields whose text is invalid. */
+  private get invalid(): string[] {
+    return [...this.drafts].filter(({ problem }) => problem).map(({ label }) => label);
+  }
+
   get isIncomplete(): boolean {
-    return this.emptied.length > 0;
+    return this.invalid.length > 0;
   }
 
   readonly matrix = (): Matrix | null => this.diagram;
@@ -60,12 +68,12 @@ export class Calculator extends LitElement implements Host {
   }
 
   become(part: Partial<State>, fault?: string): void {
-    [this.asked, this.refused, this.emptied] = [{ ...this.asked, ...part }, fault, []];
+    [this.asked, this.refused] = [{ ...this.asked, ...part }, fault];
+    for (const field of this.drafts) field.discard();
   }
 
   change(part: Partial<Setting> & Partial<Cluster>): void {
     const { mode } = this.asked;
-    if (part.step) this.emptied = [];
     this.asked = { ...this.asked, [mode]: { ...this.asked[mode], ...part } };
   }
 
@@ -96,8 +104,10 @@ export class Calculator extends LitElement implements Host {
     this.mode.ask();
   }
 
-  /** Nothing else is downloaded before the first answer. */
   protected override updated(): void {
+    this.dataset["mode"] = this.asked.mode;
+    for (const field of this.drafts) if (!field.isConnected && this.drafts.delete(field)) this.requestUpdate();
+    // Nothing else is downloaded before the first answer.
     if (this.hasAnswered || this.mode.headline.text === "") return;
     this.hasAnswered = true;
     deleteExpired().catch(() => {});
@@ -109,10 +119,11 @@ export class Calculator extends LitElement implements Host {
 
   override render() {
     const { text, isFault, share, planned, name, action } = this.mode.headline;
-    const { progress } = this;
-    const alert = (words: string) => html`<p class="fault" role="alert">${words}</p>`;
+    const { progress, invalid } = this;
+    const { card, matrix, redact } = this.mode.sharing;
+    const sentence = invalid.length > 0 ? `Correct the field "${invalid.join('" and "')}".` : text;
     return html`
-      <nav aria-label="Mode and history">
+      <nav aria-label="Mode, history and sharing">
         <div class="modes">
           ${this.modeButton("design", "Design a cluster")} ${this.modeButton("cluster", "My cluster")}
         </div>
@@ -121,20 +132,16 @@ export class Calculator extends LitElement implements Host {
           .isTentative=${this.asked.mode === "cluster" && this.modes.cluster.isCheckingInput}
           @returned=${({ detail }: CustomEvent<Returned>) => this.become(detail.state, detail.fault)}
         ></undo-buttons>
+        <share-panel .asked=${this.asked} .card=${card} .matrix=${matrix} .redact=${redact}></share-panel>
       </nav>
       <main>
         <div class="answer">
-          ${this.refused === undefined ? nothing : alert(this.refused)}
-          ${
-            this.isIncomplete
-              ? alert(`${this.emptied.join(", ")}: enter a number. The results are for the previous value.`)
-              : nothing
-          }
-          <p class="sentence ${isFault ? "fault" : ""}" role="status">
-            ${text.split(/(?<=[.!?]) /).map((part) => html`<span>${part}</span> `)}
+          ${this.refused === undefined ? nothing : html`<p class="fault" role="alert">${this.refused}</p>`}
+          <p class="sentence ${isFault || invalid.length > 0 ? "fault" : ""}" role="status">
+            ${sentence.split(/(?<=[.!?]) /).map((part) => html`<span>${part}</span> `)}
           </p>
           <div class="row about">
-            ${progress.length > 0 ? progress : html`${reachBar(share, planned)} <span class="name">${name}</span>`}
+            ${progress.length > 0 ? progress : html`${reachBar(invalid.length > 0 ? undefined : share, planned)} <span class="name">${name}</span>`}
             ${action}
           </div>
         </div>

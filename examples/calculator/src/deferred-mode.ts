@@ -36,6 +36,10 @@ export class DeferredMode implements Mode {
     return this.mode?.headline ?? { text: this.fault ?? "", isFault: this.fault !== undefined };
   }
 
+  get sharing(): Mode["sharing"] {
+    return this.mode?.sharing ?? {};
+  }
+
   get queries(): Mode["queries"] {
     return this.mode?.queries ?? [];
   }

@@ -24,8 +24,8 @@ const WORKER_OF: { [K in Kind]: string } = {
   designRollout: "counter",
   told: "explainer",
   why: "explainer",
-  sample: "reader",
   inventory: "reader",
+  usage: "reader",
   compliance: "reader",
   stands: "reader",
   drawn: "reader",
@@ -35,6 +35,7 @@ const WORKER_OF: { [K in Kind]: string } = {
   recommendedAt: "adviser",
   recommended: "adviser",
   outcome: "planner",
+  effect: "planner",
   created: "planner",
   mended: "planner",
   rolledOut: "planner",
@@ -46,6 +47,8 @@ const kindsOf = (name: string): Kind[] => (Object.keys(WORKER_OF) as Kind[]).fil
 const PATIENCE = 400;
 /** These questions are left to finish, because a new worker would have to parse all input again. */
 const PATIENT = new Set<Kind>([
+  "usage",
+  "effect",
   "compliance",
   "stands",
   "drawn",

@@ -3,6 +3,7 @@ import { html, type CSSResult, type TemplateResult } from "lit";
 import type { Share as FullShare } from "podstripe";
 import { styled, type Matrix } from "podstripe-elements/diagram";
 import type { Engine, Kind } from "./engine.js";
+import type { SharePanel } from "./sharing/share-panel.js";
 import type { Cluster, Setting, State, Text } from "./state.js";
 import type { Step } from "./workers/step.js";
 
@@ -11,7 +12,7 @@ type Share = Pick<FullShare, "part" | "whole">;
 export interface Host {
   readonly asked: State;
   readonly engine: Engine;
-  /** Whether a number field is empty. */
+  /** Whether a field has invalid text. The results are then for its previous value, and must not be exported. */
   readonly isIncomplete: boolean;
   readonly matrix: () => Matrix | null;
   /** Replaces parts of the state, optionally with an error to show. */
@@ -37,6 +38,7 @@ export interface Headline {
 
 export interface Mode {
   readonly headline: Headline;
+  readonly sharing: Partial<Pick<SharePanel, "card" | "matrix" | "redact">>;
   readonly queries: readonly { kind: Kind; label: string; progress: Step | undefined }[];
   /** Asks the workers whatever the state has changed. Called before each render. */
   ask(): void;

@@ -6,7 +6,8 @@ import { panel } from "./controls/styles.js";
 const frame = css`
   nav {
     display: flex;
-    gap: 0.4rem 1rem;
+    flex-wrap: wrap;
+    gap: 0.4rem clamp(0.3rem, 1vw, 1rem);
     align-items: center;
     padding: 0.5rem var(--gutter) 0;
   }
@@ -17,7 +18,7 @@ const frame = css`
     overflow: hidden;
   }
   .modes button {
-    padding: 0.25rem 0.8rem;
+    padding: 0.25rem clamp(0.4rem, 1.5vw, 0.8rem);
     border: 0;
     background: none;
     color: inherit;
@@ -112,7 +113,17 @@ const frame = css`
   .old {
     opacity: 0.4;
   }
+  @media screen and (min-width: 76rem) {
+    nav {
+      position: absolute;
+      top: 0.4rem;
+      right: 0;
+    }
+  }
   @media (max-width: 44rem) {
+    .modes button {
+      font-size: 0.75rem;
+    }
     .answer .sentence {
       min-height: 3.9em;
       font-size: 1rem;
@@ -129,22 +140,23 @@ const frame = css`
   }
   /* The card has the answer, the diagram and the link. The tables follow it. */
   @media print {
-    nav,
+    nav > :not(share-panel),
     .answer,
     .design > :not(.answers),
-    .sequence > :not(share-panel, .halves),
+    .sequence > :not(.workspace),
+    .workspace > :not(.halves),
     .halves > :not(.answers),
     .use {
       display: none !important;
     }
     .design,
-    .sequence,
+    .workspace,
     .answers {
       display: flex !important;
       flex-direction: column;
     }
     share-panel {
-      order: -1;
+      flex: 1;
     }
   }
 `;

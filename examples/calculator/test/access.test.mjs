@@ -31,6 +31,7 @@ for (const { name, state, scheme = "light", width = 1400, open = [], isRepetitio
   { name: "a hundred brokers", state: hundred(10_000), isRepetition: true },
   { name: "the builders", open: ["Generate brokers", "Choose the canary pod", "Edit brokers"] },
   { name: "the advanced settings", open: ["Advanced", "Show the steps"] },
+  { name: "the menu for sharing", state: at("load"), open: ["Share"], width: 320 },
   { name: "no input yet", state: { mode: "cluster" } },
   ...["load", "pod", "review", "export"].flatMap((step) => [
     { name: `${step}, during an outage`, state: at(step), scheme: "dark" },

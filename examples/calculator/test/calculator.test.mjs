@@ -13,6 +13,7 @@ import {
   racked,
   says,
   selectOnly,
+  share,
   step,
 } from "./page.mjs";
 import { settled } from "./settled.mjs";
@@ -115,7 +116,7 @@ test("steppers step, and an emptied field says so", async () => {
   await input.press("ArrowDown");
   await says(page, "of 20 partitions");
   await input.fill("");
-  await page.getByRole("alert").getByText("Partitions: enter a number.").waitFor();
+  await says(page, 'Correct the field "Partitions".');
   assert.equal(await input.getAttribute("aria-invalid"), "true");
   await page.locator("podstripe-matrix.old").waitFor();
   assert.ok(await page.getByRole("button", { name: "Copy assignment" }).isDisabled());
@@ -287,6 +288,7 @@ test("once it is loaded nothing is asked of anybody", async () => {
   await step(page, "Export");
   await page.getByRole("button", { name: "Design a cluster" }).click();
   await page.getByRole("spinbutton", { name: "Partitions" }).fill("30");
+  await share(page);
   await page.getByRole("button", { name: "Copy link" }).click();
   await page.locator("podstripe-matrix canvas").hover();
   await settled(page);

@@ -137,12 +137,15 @@ function prepare() {
     });
   };
   globalThis.mark = (name) => {
+    // The loader folds once its input has been read again.
+    open();
     for (const element of all(document)) element.removeAttribute("data-pressed");
     const found = globalThis.controls().find((control) => control.name === name);
     found?.element.setAttribute("data-pressed", "");
     return found?.kind;
   };
   globalThis.reset = () => {
+    for (const element of all(document)) if (element.popover) element.togglePopover(false);
     calculator.dispatchEvent(new CustomEvent("state", { detail: structuredClone(start) }));
     for (const element of all(document)) if (element.localName === "topic-table") element.search = "";
     open();
@@ -155,6 +158,7 @@ function prepare() {
       .flatMap((element) => [
         element.ariaPressed,
         element.ariaSort,
+        element.matches(":popover-open"),
         ...[...element.childNodes].filter(({ nodeType }) => nodeType === Node.TEXT_NODE).map(({ data }) => data.trim()),
       ])
       .join(" ");

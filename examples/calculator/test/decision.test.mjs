@@ -32,17 +32,7 @@ test("V2: benefit and cost, with rack failure, need no scrolling on a laptop", a
   // The browser's own bars take about 100 pixels of the screen.
   assert.ok(y + height <= LAPTOP.height - 100, `${y + height}`);
   assert.equal(await page.locator(".tradeoff").getByText("in the worst rack failure").count(), 1);
-  await close();
-});
-
-test("V2: the disk list begins with the canary brokers, marked and unclipped", async () => {
-  const { page, close } = await reviewed();
-  const items = await page.locator(".disks li").allInnerTexts();
-  const marked = items.map((text) => /^broker (\d+) canary/.exec(text)?.[1]);
-  assert.deepEqual(marked.slice(0, 6).sort(), [..."123456"]);
-  assert.equal(marked.filter(Boolean).length, 6);
-  const list = page.getByRole("list", { name: "Canary brokers" });
-  assert.ok(await list.evaluate(({ scrollHeight, clientHeight }) => scrollHeight <= clientHeight));
+  assert.deepEqual((await page.locator("cluster-map .canary .id").allInnerTexts()).sort(), [..."123456"]);
   await close();
 });
 

@@ -60,6 +60,7 @@ const SAMPLES = {
     ...six,
     files: { brokers: kafka("kcat.txt"), current: kafka("kcat.txt") },
     more: ["--disable-rack-aware"],
+    needsConsent: true,
   },
   "internal topics": { ...six, files: { snapshot: kafka("snapshot.json") }, plan: { internalTopics: true } },
   "an exempt topic": {
@@ -111,6 +112,7 @@ for (const [name, given] of Object.entries(SAMPLES)) {
       await step(page, "Review");
       await page.getByRole("combobox", { name: "View" }).selectOption(view);
       await step(page, "Export");
+      if (given.needsConsent) await page.getByLabel("Export it despite the errors").check();
       assert.equal(await copied(page, "Copy plan"), plan, view);
     }
     const rollback = isolate("--rollback-json");
@@ -147,7 +149,12 @@ for (const [name, given] of Object.entries(SAMPLES)) {
 
 test("the exported commands use options that podstripe apply has", async () => {
   const { archiveOf } = await source("my-cluster/archive");
-  const zip = await archiveOf({ plan: "", rollback: "" }, [], { throttle: 1n, perBroker: 1 }, { errors: [] }).bytes();
+  const zip = await archiveOf(
+    { plan: "", rollback: "" },
+    [],
+    { throttle: 1n, perBroker: 1 },
+    { verdict: { sentence: "", errors: [], warnings: [], notChecked: [] } },
+  ).bytes();
   const commands = strFromU8(unzipSync(zip)["README.txt"]).match(/podstripe apply .*/g);
   const help = command("apply", "--help");
   for (const option of commands.join(" ").match(/--[\w-]+/g)) assert.ok(help.includes(`  ${option} `), option);
@@ -171,7 +178,7 @@ test("the costs, a new assignment and the rollout are the command's", async () =
     .waitFor();
   await page.locator(".cost").getByText(`at least ${time.seconds} s at 1 MB per second`).waitFor();
   await page.locator(".cost").getByText(`${leaders.forcedChanges} must move`).waitFor();
-  await page.locator(".disks li", { hasText: "broker 0" }).getByText("939 kB → 1.25 MB").waitFor();
+  assert.match(await button(page, "broker 0").getAttribute("title"), /data 939 kB → 1.25 MB/);
 
   await button(page, "Generate a new assignment").click();
   const rule = withoutMinIsr(options);
@@ -227,7 +234,7 @@ test("a plan that fills disks is exported only after its errors are accepted", a
   const error = "15 brokers would run out of disk space";
   await step(page, "Review");
   assert.equal(await page.locator(".plan .findings .message", { hasText: error }).count(), 1);
-  assert.equal(await page.locator(".disks li", { hasText: "full" }).count(), 15);
+  assert.equal(await page.locator("cluster-map button.full").count(), 15);
 
   await step(page, "Export");
   await page.locator(".export").getByRole("alert").filter({ hasText: error }).waitFor();

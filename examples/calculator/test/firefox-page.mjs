@@ -29,7 +29,7 @@ async function results() {
   const sentence = async (words) => (await having(".sentence", words)).textContent.replaceAll(/\s+/g, " ").trim();
   const design = await sentence("affects");
   for (const words of ["My cluster", "Try a sample", "Create topics"]) (await having("button", words)).click();
-  const creation = await sentence("after the plan");
+  const creation = await sentence("new-topic");
   const canvas = await until("the diagram", () =>
     all("podstripe-matrix")[0]?.shadowRoot.querySelector("canvas[width]"),
   );

@@ -86,7 +86,7 @@ test(
       page: placeJson(REQUEST),
       worker: placeJson(REQUEST),
       design: "A bad build on pod canary affects 2 of 20 partitions (10%). 18 are unaffected.",
-      creation: "The cluster has 588 partitions today, and 600 after the plan.",
+      creation: "new-topic: 12 partitions on 18 brokers in 3 racks.",
       isDrawn: true,
     });
     assert.deepEqual(violations, []);

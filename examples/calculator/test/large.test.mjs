@@ -20,7 +20,7 @@ for (const way of ["pasted", "dropped"]) {
     await settled(page);
     const size = await page.evaluate(arrive, { way, partitions: PARTITIONS });
     assert.ok(size > 30e6, `${size} characters`);
-    await says(page, "No broker is in pod canary");
+    await says(page, "50 brokers, with 313,000 partitions");
     const { frames, shown } = await page.evaluate(() => globalThis.seen);
     assert.equal(await page.locator("paste-field textarea").inputValue(), "");
     // A pod can be selected while the recommendation is still being computed.
@@ -53,8 +53,8 @@ async function arrive({ way, partitions }) {
     const now = performance.now();
     globalThis.seen.frames.push(now - last);
     last = now;
-    const { name } = document.querySelector("placement-calculator").mode.headline;
-    if (name && globalThis.seen.shown === 0) globalThis.seen.shown = now - start;
+    const { text: headline } = document.querySelector("placement-calculator").mode.headline;
+    if (headline.startsWith("50 brokers") && globalThis.seen.shown === 0) globalThis.seen.shown = now - start;
     requestAnimationFrame(frame);
   };
   requestAnimationFrame(frame);

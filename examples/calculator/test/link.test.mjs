@@ -122,7 +122,7 @@ test("a link with a character less, more or another one is damaged", () => {
       assert.deepEqual(fields, fieldsOf(fragment), wrong);
     }
   }
-  assert.throws(() => fieldsOf(fragment.replace("#5.", "#6.")), /newer version/);
+  assert.throws(() => fieldsOf(fragment.replace("#6.", "#7.")), /newer version/);
   for (const wrong of ["#[]", "#%5B%5D", "#5", "#null", "#part-of-a-page", "#2.", "#{"]) {
     assert.throws(() => fieldsOf(wrong), Error, wrong);
   }

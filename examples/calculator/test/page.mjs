@@ -103,8 +103,26 @@ export class Site {
 /** Waits until the page's sentence has these words. */
 export const says = (page, words) => page.locator(".sentence", { hasText: words }).waitFor();
 
+/** Opens the Share menu if it holds this control, and otherwise closes it. */
+async function reach(page, control) {
+  await control.waitFor({ state: "attached" });
+  const menu = page.locator("share-panel [popover]");
+  const isInside = (await menu.locator("*").and(control).count()) > 0;
+  if (isInside !== (await menu.isVisible())) await button(page, "Share").click();
+}
+
+/** Opens the Share menu. */
+export const share = (page) => reach(page, page.locator('copy-button[words="Copy link"]'));
+
+/** Unfolds the loader. */
+export async function unfold(page) {
+  await settled(page);
+  if (await page.locator("paste-field").isHidden()) await page.locator(".loader > summary").click();
+}
+
 /** Presses a button that copies, and gives what is copied. */
 export async function pressed(page, copy) {
+  await reach(page, copy);
   await copy.getByRole("button").click();
   await copy
     .getByRole("status")
@@ -145,6 +163,7 @@ export async function selectOnly(page, id) {
 
 /** Presses a button, and returns the bytes of the file that it saves. */
 export async function saved(page, name) {
+  await reach(page, page.getByRole("button", { name, exact: true, includeHidden: true }));
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, name).click()]);
   return readFileSync(await download.path());
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { Site, data, drop, fragmentOf, inRepository, paste, pressed, says, selectOnly, step } from "./page.mjs";
+import { Site, data, drop, fragmentOf, inRepository, paste, pressed, says, selectOnly, step, unfold } from "./page.mjs";
 import { settled } from "./settled.mjs";
 import { repetitionIf } from "./tier.mjs";
 
@@ -72,7 +72,7 @@ async function shown(page, text) {
     (text) => document.querySelector("placement-calculator").asked.cluster.texts[0] === text,
     text,
   );
-  await settled(page);
+  await unfold(page);
   if ((await entry.locator(".fault").count()) > 0) return { fault: await entry.locator(".fault").innerText() };
   const said = { what: await entry.locator("b").innerText(), notes: await entry.locator(".faint").allTextContents() };
   if (await page.getByRole("button", { name: "3. Review" }).isDisabled()) return said;
@@ -111,6 +111,7 @@ async function carded(page, card) {
   if ((await card.locator("p.fault").count()) > 0) return { fault: await card.locator("p.fault").innerText() };
   const fact = async (name) =>
     (await card.locator(`dt:text-is("${name}") + dd`).allInnerTexts())[0]?.match(/^[\d →]+/)[0].trim();
+  for (const consent of await card.getByLabel("Export it despite the errors").all()) await consent.check();
   return {
     exposure: (await fact("exposure")) ?? null,
     plan: await pressed(page, card.locator("copy-button").first()),
@@ -167,9 +168,9 @@ test("an error names the line, shows it, and goes there", async () => {
 test("the first paste is judged by its own brokers alone, and each text adds what it knows", async () => {
   const { page, faults, close } = await site.page();
   await paste(page, data("kafka-4.4/describe.txt"));
-  await says(page, "No broker is in pod canary");
-  const known = page.locator(".summary li");
-  await known.filter({ hasText: "6 brokers, inferred from replica lists" }).waitFor();
+  await says(page, "6 brokers, with 10 partitions");
+  const known = page.locator(".missing p");
+  await known.filter({ hasText: "inferred from replica lists" }).waitFor();
   await known.filter({ hasText: "Racks are unknown for all brokers" }).waitFor();
   assert.ok(!/no such broker|broker [1-6] is not registered/.test(await page.locator("main").innerText()));
   await selectOnly(page, 3);
@@ -178,8 +179,8 @@ test("the first paste is judged by its own brokers alone, and each text adds wha
     "brokers.txt": data("kafka-4.4/list-endpoints.txt"),
     "sizes.txt": data("kafka-4.4/log-dirs.txt"),
   });
-  await known.filter({ hasText: "3 racks" }).waitFor();
-  await known.filter({ hasText: "Replica sizes are known" }).waitFor();
+  await says(page, "in 3 racks");
+  await page.getByRole("heading", { name: "Data per broker" }).waitFor();
   assert.equal(await page.locator("paste-field li").count(), 3);
   await step(page, "Canary pod");
   await page.getByRole("button", { name: "broker 0 in the canary pod" }).click();
@@ -192,6 +193,7 @@ test("the first paste is judged by its own brokers alone, and each text adds wha
   await ids.press("Enter");
   await page.getByRole("alert").getByText('"x" is not a broker id or a range').waitFor();
   await step(page, "Load");
+  await unfold(page);
   await page.getByRole("button", { name: "Remove input 2" }).click();
   await known.filter({ hasText: "inferred from replica lists" }).waitFor();
   await page.getByRole("button", { name: "Remove all" }).click();
@@ -203,10 +205,8 @@ test("the first paste is judged by its own brokers alone, and each text adds wha
 test("a snapshot is a cluster at once", async () => {
   const { page, close } = await site.page();
   await drop(page, { "cluster.json": data("kafka-4.4/snapshot.json") });
-  const known = page.locator(".summary li");
-  for (const words of ["6 brokers", "3 racks", "3 topics", "Replica sizes are known"]) {
-    await known.filter({ hasText: words }).first().waitFor();
-  }
+  await says(page, "6 brokers in 3 racks, with 16 partitions of 3 topics.");
+  await page.getByRole("heading", { name: "Data per broker" }).waitFor();
   await close();
 });
 
@@ -234,6 +234,7 @@ test("a plan that is pasted after the topics is held against them, and drawn as 
   await step(page, "Review");
   const card = page.locator("proposal-card");
   await card.getByText("1 partition changes: 1 new replica.").waitFor();
+  await card.getByLabel("Export it despite the errors").check();
   const back = JSON.parse(await pressed(page, card.locator("copy-button").last()));
   assert.deepEqual(
     back.partitions.map(({ topic, partition, replicas }) => [topic, partition, replicas]),
@@ -259,12 +260,13 @@ test("a plan that is pasted after the topics is held against them, and drawn as 
 test("sets of brokers become pods", async () => {
   const { page, close } = await site.page();
   await paste(page, data("kafka-4.4/describe.txt"));
-  await says(page, "No broker is in pod canary");
+  await says(page, "6 brokers, with 10 partitions");
   const sets = { canary: [3, 4, 5], stable: [0, 1, 2] };
   const brokerSets = Object.entries(sets).map(([brokerSetId, brokerIds]) => ({ brokerSetId, brokerIds }));
   await paste(page, JSON.stringify({ brokerSets }));
-  await says(page, "affects 9 of 10");
+  await settled(page);
   await step(page, "Review");
+  await says(page, "affects 9 of 10");
   await page.getByRole("button", { name: "broker 4, pod canary" }).waitFor();
   await close();
 });
@@ -275,7 +277,7 @@ test("a text is pasted beside all fields", async () => {
   await page.evaluate((text) => navigator.clipboard.writeText(text), data("kafka-4.4/list-endpoints.txt"));
   await page.keyboard.press("Control+v");
   await page.locator("paste-field b", { hasText: "brokers" }).waitFor();
-  await says(page, "6 brokers, but no topics yet.");
+  await says(page, "6 brokers in 3 racks. The topics are not loaded.");
   await close();
 });
 

@@ -15,14 +15,14 @@ const opened = () => site.page({ mode: "cluster", cluster: { texts, canary: [1],
 test("V1: the picker has a button for each broker, and none for a rack", async () => {
   const { page, close } = await opened();
   const buttons = page.getByRole("group", { name: "Rack zone-a" }).getByRole("button");
-  assert.deepEqual(await buttons.allInnerTexts(), ["1", "4", "7", "10", "13", "16"]);
+  assert.deepEqual(await buttons.locator(".id").allInnerTexts(), ["1", "4", "7", "10", "13", "16"]);
   assert.equal(await page.getByRole("button", { name: /rack .* in the canary pod/ }).count(), 0);
   await close();
 });
 
 test("V1: a broker that is down is marked, and selecting it is reported", async () => {
   const { page, close } = await opened();
-  assert.deepEqual(await page.locator(".chip.down").allInnerTexts(), ["17 down"]);
+  assert.deepEqual(await page.locator("cluster-map .down .id").allInnerTexts(), ["17"]);
   await button(page, "broker 17 down in the canary pod").click();
   await page.getByRole("alert").getByText("Selected, but down: broker 17.").waitFor();
   await close();

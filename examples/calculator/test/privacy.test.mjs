@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import { runnerImport } from "vite";
-import { Site, button, copied, data, fragmentOf, inRepository, racked, saved, step } from "./page.mjs";
+import { Site, button, copied, data, fragmentOf, inRepository, racked, saved, share, step } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -41,6 +41,7 @@ test("W3: a cluster's link says what it contains, and can be redacted", async ()
     cluster: { ...cluster, exempt },
     design: { topic: "draft" },
   });
+  await share(page);
   await page.locator("share-panel").getByRole("note").getByText("your real cluster").waitFor();
   for (const text of await shared(page)) {
     assert.deepEqual(secretsIn(text), SECRETS);

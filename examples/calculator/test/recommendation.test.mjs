@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
-import { Site, button, data, drop, inRepository, saved, says, step, stock } from "./page.mjs";
+import { Site, button, data, drop, inRepository, saved, says, step, stock, unfold } from "./page.mjs";
 import { settled } from "./settled.mjs";
 import { repetitionIf } from "./tier.mjs";
 
@@ -108,7 +108,7 @@ for (const [name, snapshot, limit] of [
     }
     // The small cluster's topics are too short for this interval.
     assert.equal(await point(page, 10).count(), limit ? 0 : 1);
-    assert.doesNotMatch(await page.locator(".choosing").innerText(), /\bRF\b/);
+    assert.doesNotMatch(await page.locator(".workspace").innerText(), /\bRF\b/);
 
     await step(page, "Export");
     const zipped = unzipSync(await saved(page, "Download podstripe-plan.zip"));
@@ -261,6 +261,7 @@ test("a recommendation that the user has not changed follows new input", async (
   const { page, close } = await opened(stock({ brokers: 18, topics: 24 }));
   const [[first]] = await inputs(page);
   await step(page, "Load");
+  await unfold(page);
   await button(page, "Remove all").click();
   const snapshot = stock({ brokers: 18, topics: 24 }, first);
   await drop(page, { "cluster.json": snapshot });

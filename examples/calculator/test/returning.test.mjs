@@ -29,7 +29,7 @@ async function opened(files) {
   const own = await site.page({ mode: "cluster" });
   const list = Object.entries(files).map(([name, bytes]) => ({ name, mimeType: "", buffer: Buffer.from(bytes) }));
   await own.page.getByLabel("Or choose files").setInputFiles(list);
-  await own.page.locator("paste-field li b, [role=alert]").first().waitFor();
+  await own.page.locator("paste-field li b, [role=alert]").first().waitFor({ state: "attached" });
   await settled(own.page);
   return own;
 }

@@ -1,7 +1,7 @@
 // My cluster mode: merged inputs, outages, the table of topics, and reloading.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { Site, button, copied, data, drop, paste, says, step } from "./page.mjs";
+import { Site, button, copied, data, drop, paste, says, step, stock } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -45,10 +45,10 @@ test("W2: a listing of reassignments keeps the other partitions, and the conflic
 
 test("a filtered listing is flagged until the full one is added", async () => {
   const { page, close } = await site.page(clusterOf([kafka("describe-under-min-isr.txt")]));
-  const warning = page.getByRole("note").filter({ hasText: "may omit partitions of 2 topics" });
+  const warning = page.getByRole("note").filter({ hasText: "cover only the listed partitions" });
   await warning.waitFor();
   await drop(page, { full: kafka("describe.txt") });
-  await says(page, "of 10 partitions");
+  await says(page, "with 10 partitions");
   await step(page, "Review");
   assert.equal(await warning.count(), 0);
   await close();
@@ -155,13 +155,13 @@ test("W6: unknown brokers and topics are named, not dropped", async () => {
 test("W6: a reload keeps a cluster that is too large for the address", async () => {
   const { page, faults, close } = await site.page({ partitions: 30 });
   await button(page, "My cluster").click();
-  await button(page, "Try a sample cluster").click();
+  await drop(page, { "cluster.json": stock({ brokers: 18, topics: 24 }) });
   await step(page, "Canary pod");
   await step(page, "Review");
   const shown = await page.locator("main").ariaSnapshot();
   assert.ok(page.url().length < 300, page.url());
   await page.reload();
-  await page.locator(".disks").waitFor();
+  await page.locator(".tradeoff").waitFor();
   await settled(page);
   assert.equal(await page.locator("main").ariaSnapshot(), shown);
   await button(page, "Design a cluster").click();
@@ -169,7 +169,7 @@ test("W6: a reload keeps a cluster that is too large for the address", async () 
   await settled(page);
   await page.reload();
   await button(page, "My cluster").click();
-  await page.locator(".disks").waitFor();
+  await page.locator(".tradeoff").waitFor();
   assert.deepEqual(faults, []);
   await close();
 });
@@ -179,7 +179,7 @@ test("a file that PowerShell saved reads like a clean one", async () => {
     const { page, close } = await site.page({ mode: "cluster" });
     const buffer = Buffer.from(`\uFEFF${BASE[0]}${"\n".repeat(padding)}`.replaceAll("\n", "\r\n"), "utf16le");
     await page.getByLabel("Or choose files").setInputFiles({ name: "topics.txt", mimeType: "text/plain", buffer });
-    await page.getByText("6 brokers, 2 topics (pasted)").waitFor();
+    await says(page, "6 brokers, with 10 partitions of 2 topics.");
     await close();
   }
 });
@@ -187,9 +187,9 @@ test("a file that PowerShell saved reads like a clean one", async () => {
 test("real input replaces the sample", async () => {
   const { page, close } = await site.page({ mode: "cluster" });
   await button(page, "Try a sample cluster").click();
-  await page.getByText("18 brokers, 24 topics (pasted)").waitFor();
+  await says(page, "18 brokers in 3 racks, with 588 partitions of 24 topics.");
   await drop(page, { "describe.txt": BASE[0] });
-  await page.getByText("6 brokers, 2 topics (pasted)").waitFor();
+  await says(page, "6 brokers, with 10 partitions of 2 topics.");
   await close();
 });
 

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
-import { Site, data, fragmentOf, hundred, inRepository, linked, pressed, racked, says } from "./page.mjs";
+import { Site, data, fragmentOf, hundred, inRepository, linked, pressed, racked, says, share } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -16,6 +16,7 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 
 /** The file that a button saves. */
 async function saved(page, name) {
+  await share(page);
   const download = page.waitForEvent("download");
   await button(page, name).click();
   return (await download).path();
@@ -161,8 +162,9 @@ test("another file is not imported, and said to be another one", async () => {
     [file("empty.json", ""), "empty.json is empty"],
     [file("topics.json", "Topic: orders"), "topics.json is not valid JSON"],
     [file("cut.json", '{"madeBy": "podstripe calculator", "brokers": ['), "Cannot read this calculator export"],
-    [file("new.json", '{"madeBy": "podstripe calculator", "version": 6, "mode": "design"}'), "a newer version"],
+    [file("new.json", '{"madeBy": "podstripe calculator", "version": 7, "mode": "design"}'), "a newer version"],
   ]) {
+    await share(page);
     await page.locator("share-panel input[type=file]").setInputFiles(given);
     await page.locator("share-panel").getByRole("status").getByText(words).waitFor();
     await settled(page);
@@ -218,7 +220,7 @@ test("the card as SVG, PNG and Markdown", async () => {
       "pod canary, rack ",
       "1 in 10 partitions must be confined",
       "canary partition",
-      "#5.",
+      "#6.",
     ]) {
       assert.ok(written.includes(words), `${words}: ${written}`);
     }
@@ -227,7 +229,7 @@ test("the card as SVG, PNG and Markdown", async () => {
     assert.equal(png.readUInt32BE(16), 1920);
     const markdown = await pressed(page, page.locator("copy-button[words='Copy card as Markdown']"));
     assert.ok(markdown.includes(`**${sentence}**`), markdown);
-    assert.match(markdown, /\n\[Open in the calculator\]\(http:[^)\s]+#5\.[\w-]+\)\n$/);
+    assert.match(markdown, /\n\[Open in the calculator\]\(http:[^)\s]+#6\.[\w-]+\)\n$/);
     // Few partitions are drawn in characters: a row for each broker, and what the signs mean.
     assert.equal(/\npod canary, rack a, 4  ━+[●○]/.test(markdown), state.broken !== undefined, markdown);
     assert.equal(markdown.includes("✕ goes offline"), state.broken !== undefined);
@@ -244,7 +246,7 @@ test("on paper there are the answer, the tables and the link, and no control", a
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
   await page.emulateMedia({ media: "print" });
   const card = page.locator("share-panel .paper");
-  assert.match(await card.getAttribute("href"), /#5\./);
+  assert.match(await card.getAttribute("href"), /#6\./);
   const corner = await card
     .locator("canvas")
     .evaluate((canvas) => [...canvas.getContext("2d").getImageData(1, 1, 1, 1).data]);
@@ -262,6 +264,7 @@ test("no two buttons have the same name", async () => {
     { mode: "cluster", cluster: { texts: [data("kafka-4.4/describe.txt")], canary: [3, 4, 5] } },
   ]) {
     const { page, close } = await site.page(state);
+    await share(page);
     await button(page, "Save card as PNG").and(page.locator(":enabled")).waitFor();
     await settled(page);
     const names = await page

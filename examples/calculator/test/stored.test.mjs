@@ -1,11 +1,12 @@
 // Stored links and exports open with the same content.
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
 import { load } from "podstripe";
 import { runnerImport } from "vite";
-import { Site, button, drop, inRepository, pressed, saved, says, step } from "./page.mjs";
+import { Site, button, copied, drop, inRepository, pressed, saved, says, source, step, unfold } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 let site;
@@ -79,6 +80,29 @@ test("a stored link and export of version 5 open with their task", async () => {
   for (const { page, close } of [linked, dropped]) {
     await page.getByText("--create --topic refunds --config retention.ms=1000").waitFor();
     assert.deepEqual((await stateOf(page)).cluster, exported.cluster);
+    await close();
+  }
+});
+
+test("a sample fits a link, and the stored links of version 6 open the same clusters", async () => {
+  const { sample } = await source("my-cluster/sample");
+  const stored = JSON.parse(readFileSync(inRepository("tests/compat/calculator-6.json"), "utf8"));
+  for (const { action, hasRule, fragment, exported, sentence, sha256 } of stored) {
+    const { brokers, topics, rules } = load(sample({ brokers: 18, topics: 24 }, hasRule));
+    const facts = [
+      brokers.map(({ id, rack, pod }) => [id, rack, pod]),
+      rules.map(({ pod, interval }) => [pod, interval]),
+      topics.map(({ name, partitions }) => [name, partitions.map(({ replicas }) => replicas)]),
+    ];
+    assert.equal(createHash("sha256").update(JSON.stringify(facts)).digest("hex"), sha256);
+    const { page, close } = await site.page(fragment);
+    await says(page, sentence);
+    assert.deepEqual((await stateOf(page)).cluster, exported.cluster);
+    await unfold(page);
+    await button(page, "Remove all").click();
+    await button(page, action).click();
+    await says(page, sentence);
+    assert.equal(new URL(await copied(page, "Copy link")).hash, fragment);
     await close();
   }
 });

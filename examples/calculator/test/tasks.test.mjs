@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import { load, snapshot, toClientCall } from "podstripe";
-import { Site, button, copied, drop, printed, saved, says, step, stock, task } from "./page.mjs";
+import { Site, button, copied, drop, printed, saved, says, share, step, stock, task } from "./page.mjs";
 import { settled } from "./settled.mjs";
 
 const PODS = { canary: [1, 2, 3, 4], stable: [5, 6, 7, 8, 9, 10, 11, 12] };
@@ -66,10 +66,7 @@ for (const placer of ["balance", "kafka"]) {
     const config = 'note=it\'s $(echo x); `y` "z"';
     await fill(page, { Name: "-refunds", Partitions: 20, Configs: `# why\n${config}\n` });
     await page.getByLabel("Placer").selectOption(placer);
-    await says(
-      page,
-      "164 partitions today, and 184 after the plan. A bad build on pod canary affects 2 of the 20 new ones.",
-    );
+    await says(page, "-refunds: 20 partitions on 12 brokers in 3 racks, 2 of them canaries.");
     const pods = await page.locator("podstripe-matrix").evaluate(({ grid }) => grid.pods);
     assert.deepEqual([pods.indexOf("canary"), pods.lastIndexOf("canary")], [9, 19]);
 
@@ -114,7 +111,7 @@ test("several topics are placed as a topics file is, and a mistake blocks the ex
   for (const [fields, words] of [
     [{ "Configs (topic 2)": "a" }, "Configs (topic 2): line 1 is not name=value."],
     [{ "Configs (topic 2)": "a=1", "Name (topic 2)": "a b" }, "Name (topic 2)"],
-    [{ "Name (topic 2)": "orders.events.v1" }, "Kafka would reject this plan."],
+    [{ "Name (topic 2)": "orders.events.v1" }, "This plan would be rejected."],
   ]) {
     await fill(page, fields);
     await says(page, words);
@@ -140,7 +137,9 @@ test("added partitions are the command's", async () => {
   const { page, close, command } = await opened("Add partitions");
   await says(page, "Choose one of the cluster's topics.");
   await fill(page, { Topic: "search.events.v1", "Partitions to add": 6, "Seed (optional)": 3 });
-  await says(page, "search.events.v1 has 6 partitions today, and 12 after the plan.");
+  await says(page, /search.events.v1: 6 more partitions on .*, 1 of them a canary\.\s+It grows from 6 to 12\./);
+  await page.locator("podstripe-matrix").getByText("added partitions").waitFor();
+  assert.equal(await page.locator("podstripe-matrix").evaluate(({ grid }) => grid.firstAdded), 6);
   await page.getByText("changes the partition of existing keys").first().waitFor();
   await step(page, "Export");
   const growth = ["--topic", "search.events.v1", "--total-partitions", 12, "--balance", "--seed", 3];
@@ -160,14 +159,14 @@ for (const [name, fields, words, headline, text] of [
   [
     "Drain a broker",
     { "Or enter broker ids": 5 },
-    ["drain", "--broker-list", 5],
-    /^Broker 5 holds \d+ replicas today, and none after/,
+    ["drain", "--broker-list", 5, "--internal-topics"],
+    /^The plan empties broker 5: \d+ replicas move to \d brokers/,
   ],
   [
     "Rebalance",
     { "Most replicas to move": 9 },
     ["rebalance", "--max-moves", 9],
-    /^Today, .*% above .* After the plan: /,
+    /^Today, .*% above .* After \d moves: /,
     STOCK,
   ],
 ]) {
@@ -195,7 +194,7 @@ test("a simulated assignment cannot be copied once a cluster is loaded", async (
   await page.getByText("It does not fit the loaded cluster.").waitFor();
   assert.equal(await page.getByRole("button", { name: /Copy (assignment|plan)/ }).count(), 0);
   await button(page, "Place it on the loaded cluster").click();
-  await says(page, "164 partitions today, and 184 after the plan.");
+  await says(page, "orders: 20 partitions on 12 brokers");
   assert.equal(await page.getByLabel("Name", { exact: true }).inputValue(), "orders");
   await close();
 });
@@ -223,6 +222,7 @@ test("the published rule outranks an old zip, and a plan for another pod is publ
 test("a link is offered only if it can hold the input, and redacts the task", async () => {
   const { page, close } = await opened("Create topics");
   await fill(page, { Name: "secret", Configs: "secret=1" });
+  await share(page);
   assert.ok(await button(page, "Copy link").isDisabled());
   await page.getByLabel("Redact hosts, names and configs").check();
   await settled(page);

@@ -1,14 +1,14 @@
 // New topics or partitions on the pasted cluster, and their exports. Runs in a worker.
 import { PlacementError, toClientCall, toReplicaAssignment } from "podstripe";
-import type { BrokerLoad, Exposure, Finding, Note, PlacedTopic, Placement, PlacementWarning } from "podstripe";
+import type { BrokerLoad, Exposure, Finding, PlacedTopic, Placement } from "podstripe";
 import { memo } from "podstripe-elements/data";
 import { taskOf, type Cluster, type Task } from "../state.js";
 import { topicsCommand } from "../tasks/commands.js";
 import { configsOf } from "../tasks/task.js";
 import { pick, type Checked } from "./checked.js";
-import { errorsOf } from "./objections.js";
 import { diagramOf, type Drawn } from "./stands.js";
 import { current, ownOptions, type Subject } from "./subject.js";
+import { verdictOf, type Verdict } from "./verdict.js";
 
 export interface CreatedTopic extends Pick<PlacedTopic, "name" | "startPartition" | "replicationFactor"> {
   /** The number of new partitions. */
@@ -23,17 +23,18 @@ export interface Created {
   topics: CreatedTopic[];
   /** What the new partitions add to each broker. */
   load: BrokerLoad[];
-  /** The warnings of the placer. */
+  /** The findings of the placement, and the placer's other warnings. */
   findings: Finding[];
   /** Whether racks were ignored, because none is known. */
   withoutRacks: boolean;
-  /** Absent while the user types, so that the preview is fast. */
+  /** Only in the last step, so that the preview is fast. */
   exports?: Exports;
 }
 
-export interface Exports extends Pick<Checked, "notChecked"> {
-  errors: string[];
-  command: string;
+export interface Exports {
+  verdict: Verdict;
+  /** Absent if the tool cannot express the assignment. */
+  command?: string;
   /** The output of `podstripe place --save`. */
   plan: string;
   /** The name of the clients' method, and its argument for each client as JSON, or why there is none. */
@@ -51,11 +52,9 @@ export function created(cluster: Cluster): Created {
     seed: placement.seed,
     topics: topics.map((topic) => describe(subject, topic, cluster)),
     load: placement.load,
-    findings: [...(placement.notes ?? []).filter(({ code }) => code === "TOPIC_EXISTS"), ...placement.warnings].map(
-      findingOf,
-    ),
-    withoutRacks: !subject.planning.rackAware,
-    exports: cluster.step === "pod" ? undefined : exportsOf(subject, placement),
+    findings: checked(subject, placement).findings,
+    withoutRacks: subject.ignoresRacks,
+    exports: cluster.step === "export" ? exportsOf(subject, placement) : undefined,
   };
 }
 
@@ -85,6 +84,8 @@ function describe(subject: Subject, topic: PlacedTopic, cluster: Cluster): Creat
   const existing = startPartition > 0 ? subject.topics.find((own) => own.name === name) : undefined;
   const added = replicas.map((ids, at) => ({ partition: startPartition + at, replicas: ids }));
   const partitions = [...(existing?.partitions ?? []), ...added];
+  const drawn = diagramOf(subject, { name, configs: existing?.configs ?? configs, partitions }, cluster);
+  if (drawn && existing) drawn.columns.firstAdded = existing.partitions.length;
   return {
     name,
     startPartition,
@@ -92,26 +93,38 @@ function describe(subject: Subject, topic: PlacedTopic, cluster: Cluster): Creat
     partitions: replicas.length,
     configs: Object.keys(configs).length,
     exposure: exposure[0],
-    drawn: diagramOf(subject, { name, configs: existing?.configs ?? configs, partitions }, cluster),
+    drawn,
   };
 }
 
-const SEVERITIES: Partial<Record<(Note | PlacementWarning)["code"], Finding["severity"]>> = {
-  TOPIC_EXISTS: "error",
-  CREATION_REJECTED: "error",
-  NO_ISOLATED_PARTITION: "info",
+const KEYS_MOVE = {
+  code: "KEYS_MOVE",
+  message: "adding partitions changes the partition of existing keys, and cannot be undone",
 };
 
-const findingOf = ({ code, message }: Note | PlacementWarning): Finding => ({
-  code: code as Finding["code"],
-  severity: SEVERITIES[code] ?? "warning",
-  message,
-});
+function checked({ model, planning }: Subject, placement: Placement): Checked {
+  const check = placement.findings ? placement : model.validate(placement, { rackAware: planning.rackAware });
+  const { findings = [], notChecked = [] } = check;
+  const warnings = [...placement.warnings, ...(isGrowth(placement) ? [KEYS_MOVE] : [])]
+    .filter(({ code }) => !findings.some((finding) => finding.code === code))
+    .map(({ code, message }) => ({ code, message, severity: code === "NO_ISOLATED_PARTITION" ? "info" : "warning" }));
+  return pick({ findings: [...findings, ...(warnings as Finding[])], notChecked });
+}
 
-function exportsOf({ model, planning }: Subject, placement: Placement): Exports {
+const isGrowth = ({ topics }: Placement): boolean => topics.some((topic) => !topic.error && topic.startPartition > 0);
+
+function commandOf(placement: Placement): string | undefined {
   const topics = placement.topics as PlacedTopic[];
-  const checked = pick(model.validate(placement, { rackAware: planning.rackAware }));
-  const method = topics.some(({ startPartition }) => startPartition > 0) ? "createPartitions" : "createTopics";
+  try {
+    return topics.map((topic) => topicsCommand(topic, toReplicaAssignment(placement, topic.name))).join(" &&\n");
+  } catch (fault) {
+    if (fault instanceof PlacementError && isGrowth(placement)) return undefined;
+    throw fault;
+  }
+}
+
+function exportsOf(subject: Subject, placement: Placement): Exports {
+  const method = isGrowth(placement) ? "createPartitions" : "createTopics";
   const callOf = (client: string): Exports["calls"][string] => {
     try {
       return { argument: JSON.stringify(toClientCall(placement, client, method)) };
@@ -121,10 +134,9 @@ function exportsOf({ model, planning }: Subject, placement: Placement): Exports 
     }
   };
   return {
-    errors: errorsOf(checked),
-    notChecked: checked.notChecked,
-    command: topics.map((topic) => topicsCommand(topic, toReplicaAssignment(placement, topic.name))).join(" &&\n"),
-    plan: `${model.savePlan(placement)}\n`,
+    verdict: verdictOf(subject, [checked(subject, placement)]),
+    command: commandOf(placement),
+    plan: `${subject.model.savePlan(placement)}\n`,
     method,
     calls: Object.fromEntries(CLIENTS.map((client) => [client, callOf(client)])),
   };

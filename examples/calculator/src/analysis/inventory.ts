@@ -1,6 +1,8 @@
 // The pasted inputs, merged by podstripe. Runs in a worker.
 import { load, merge } from "podstripe";
 import type { Broker, Cluster, ErrorDetails, Merged, MergedInput, Plan, Snapshot, TopicState } from "podstripe";
+import { SAMPLES, isSample } from "../my-cluster/sample-names.js";
+import { sample } from "../my-cluster/sample.js";
 import type { Text } from "../state.js";
 import { counted } from "../controls/words.js";
 
@@ -21,8 +23,8 @@ export interface Inventory extends Omit<Merged, "snapshot" | "plan" | "inputs"> 
   entries: Entry[];
   brokers: Broker[];
   topics: string[];
-  /** The number of topics that only a filtered listing shows. */
-  partialTopics: number;
+  /** Whether an input lists the topics, even if there are none. */
+  listsTopics: boolean;
   partitions: number;
   /** The number of partitions in the pasted plan. */
   planned: number;
@@ -56,8 +58,13 @@ export function known(texts: readonly Text[]): Known {
   return last.known;
 }
 
+function contentOf(text: Text): string {
+  if (isSample(text)) return sample({ brokers: 18, topics: 24 }, text === SAMPLES.ruled);
+  return typeof text === "string" ? text : new FileReaderSync().readAsText(text);
+}
+
 function merged(texts: readonly Text[]): Known {
-  const inputs = texts.map((text) => (typeof text === "string" ? text : new FileReaderSync().readAsText(text)));
+  const inputs = texts.map(contentOf);
   const { snapshot: given, plan, inputs: read, notes, ...facts } = merge({ inputs });
   const loaded = load(given);
   const { conflict } = loaded.summary;
@@ -76,7 +83,7 @@ function merged(texts: readonly Text[]): Known {
       entries: read.map((input, at) => entryOf(input, inputs[at] ?? "")),
       brokers,
       topics: topics.map(({ name }) => name),
-      partialTopics: topics.filter(({ partial }) => partial).length,
+      listsTopics: model.summary.topics !== null,
       partitions: topics.reduce((sum, { partitions }) => sum + partitions.length, 0),
       planned: plan?.partitions.length ?? 0,
       hasSizes: logDirs !== undefined,

@@ -13,12 +13,11 @@ const linesOf = ({ causes, findings }: Checked): (Cause | Finding)[] => [
   ...findings.filter((finding) => !isCovered(finding, causes)),
 ];
 
-/** Returns the distinct messages of all errors. */
-export const errorsOf = (...results: readonly Checked[]): string[] => [
-  ...new Set(
-    results.flatMap(linesOf).flatMap(({ severity, message }) => (severity === "error" ? [withoutFlags(message)] : [])),
-  ),
-];
+/** Returns the distinct messages of one severity. */
+export function messagesOf(severity: Finding["severity"], results: readonly Checked[]): string[] {
+  const lines = results.flatMap(linesOf).filter((line) => line.severity === severity);
+  return [...new Set(lines.map(({ message }) => withoutFlags(message)))];
+}
 
 /** Returns `result` without the lines that `shown` already has. */
 export function beyond(shown: Checked, result: Checked): Checked {

@@ -1,38 +1,39 @@
 // The moves of a task on the pasted cluster, with its costs and files. Runs in a worker.
 import { diff } from "podstripe";
-import type { BalanceStep, BrokerChange, BrokerDisk, DiffSummary, Impact, PartitionChange, Plan } from "podstripe";
+import type { DiffSummary, Finding, Impact, PartitionChange, Plan, Reassigned } from "podstripe";
+import { memo } from "podstripe-elements/data";
+import { withoutFlags } from "../controls/labels.js";
+import { count, counted } from "../controls/words.js";
 import { pick, type Checked } from "./checked.js";
+import { effect, type Effect } from "./effect.js";
 import { failuresOf, type Failures } from "./failures.js";
 import { isolatedIn, type Isolated } from "./isolated.js";
 import { archiveOf, runCommands, type Settings } from "../my-cluster/archive.js";
 import { followsRule } from "../my-cluster/loaded-rule.js";
 import { known } from "./inventory.js";
-import { beyond, errorsOf } from "./objections.js";
+import { beyond, messagesOf } from "./objections.js";
 import { outcomeOf } from "./recommendation.js";
 import { taskOf, type Cluster } from "../state.js";
 import { current, fewestMoves, type Subject } from "./subject.js";
+import { verdictOf, type Verdict } from "./verdict.js";
+import { drainSentence } from "../tasks/sentences.js";
 import type { Step } from "../workers/step.js";
 
-export interface Planned {
+export interface Planned extends Effect {
   canary: Subject["canary"];
-  isolated: Isolated;
+  /** Only for isolating a cluster that has topics. */
+  isolated?: Isolated;
   checked: Checked;
   /** The number of partitions left for another plan. */
   remaining: number;
-  disks: BrokerDisk[];
-  /** The replicas and leaders of each broker, before and after the plan. */
-  load: BrokerChange[];
-  /** For a rebalance, the balance before and after it. */
-  balance?: Record<"before" | "after", BalanceStep>;
   /** Whether the plan is for other pods or another rule than the published ones. */
   replacesRule: boolean;
-  podBrokers: number[];
-  /** The brokers whose disks the plan takes over their capacity. */
-  overfull: number[];
   /** Only for isolating. Absent if `recommend` cannot plan the selected pod. */
   settings?: Settings;
   /** Absent if nothing has to move or nothing can. The findings say which. */
   moves?: Moves;
+  /** Only in the last step, so that the earlier ones are fast. */
+  files?: PlanFiles;
 }
 
 export interface Moves {
@@ -42,8 +43,12 @@ export interface Moves {
   topics: TopicChanges[];
   /** Its findings leave out those of the planner. */
   costs: Costs;
-  /** The errors that applying the plan or its batches would cause. */
+  /** The errors that applying the plan would cause. */
   errors: string[];
+}
+
+export interface PlanFiles {
+  verdict: Verdict;
   batches: number;
   /** The output of the task's command with `--reassignment-json` and `--rollback-json`. */
   plan: Blob;
@@ -85,51 +90,77 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
   const choice = isIsolating ? outcomeOf(subject).choice : null;
   const { inventory } = known(cluster.texts);
   const replacesRule = isIsolating && inventory.isPublished && !followsRule(cluster, inventory);
-  const [before, after] = [fewest?.progress?.[0], fewest?.progress?.at(-1)];
-  const answer = {
+  const answer: Planned = {
+    ...effect(cluster),
     settings: choice ? { "pods.json": choice.podsJson, "podstripe.toml": choice.settingsToml } : undefined,
     canary: subject.canary,
-    isolated: isolatedIn(subject),
+    isolated: isIsolating && subject.topics.length > 0 ? isolatedIn(subject) : undefined,
     checked: pick(fewest ?? { findings: [], notChecked: [] }),
     remaining: fewest?.remaining ?? 0,
-    disks: fewest?.disks ?? [],
-    load: fewest?.brokers ?? [],
-    balance: before && after && { before, after },
     replacesRule,
-    podBrokers: subject.settings.brokers.filter(({ pod }) => pod === subject.canary.pod).map(({ id }) => id),
-    overfull: fewest?.findings.flatMap(({ code, brokers = [] }) => (code === "DISK_FULL" ? brokers : [])) ?? [],
   };
   if (!fewest?.plan.partitions.length) return answer;
-  const { plan, rollback, summary } = fewest;
-  const { throttle, perBroker } = cluster.plan;
   begin(1);
-  const costs = costsOf(subject, plan, throttle);
+  const costs = lastCosts(subject, fewest.plan, cluster.plan.throttle);
+  answer.moves = {
+    summary: fewest.summary,
+    costs: { ...costs, checked: beyond(answer.checked, costs.checked) },
+    errors: messagesOf("error", [costs.checked]),
+    withoutRacks: subject.ignoresRacks,
+    topics: changesOf(fewest.rollback, fewest.plan),
+  };
+  if (cluster.step !== "export") return answer;
   begin(2);
-  const options = { ...subject.planning, throttle: costs.throttle, maxMovesPerBroker: perBroker };
+  return { ...answer, files: filesOf(cluster, fewest, answer, costs) };
+}
+
+const lastCosts = memo(costsOf);
+
+/** Returns the warnings of earlier steps that the checks of the plan lack. */
+function risksOf(cluster: Cluster, { checked }: Planned, { failures }: Costs): string[] {
+  const { before = 0, after = 0 } = failures.rack?.belowMinIsr ?? {};
+  const risks =
+    after > before
+      ? [`the worst rack failure would take ${counted(after, "partition")} below min ISR (${count(before)} today)`]
+      : [];
+  if (taskOf(cluster).kind !== "isolate") return risks;
+  const { choice, obstacles } = outcomeOf(current(cluster));
+  const isNew = ({ code, severity }: Finding): boolean =>
+    severity !== "info" && !checked.findings.some((own) => own.code === code);
+  const strains = choice?.findings.filter(isNew).map(({ message }) => message) ?? [];
+  return [...obstacles.map((words) => `this pod does not work: ${words}`), ...strains, ...risks].map(withoutFlags);
+}
+
+function filesOf(cluster: Cluster, { plan, rollback, notes }: Reassigned, planned: Planned, costs: Costs): PlanFiles {
+  const [subject, task] = [current(cluster), taskOf(cluster)];
+  const [{ perBroker }, { throttle }, { settings }] = [cluster.plan, costs, planned];
+  const options = { ...subject.planning, throttle, maxMovesPerBroker: perBroker };
   const batched = perBroker === 0 ? undefined : subject.model.batches(plan, options);
   const parts = batched?.batches ?? [];
-  const errors = errorsOf(costs.checked, ...(batched ? [pick(batched)] : []));
-  const limits = { throttle: costs.throttle, perBroker, replacesRule: replacesRule && answer.settings !== undefined };
+  const limits = { throttle, perBroker, replacesRule: planned.replacesRule && settings !== undefined };
   const saved = subject.model.savePlan(plan);
+  const verdict = verdictOf(
+    subject,
+    [planned.checked, costs.checked, ...(batched ? [pick(batched)] : [])],
+    saved,
+    risksOf(cluster, planned, costs),
+  );
   return {
-    ...answer,
-    moves: {
-      summary,
-      costs: { ...costs, checked: beyond(answer.checked, costs.checked) },
-      errors,
-      withoutRacks: !subject.planning.rackAware,
-      batches: parts.length,
-      topics: changesOf(rollback, plan),
-      command: runCommands(limits),
-      plan: new Blob([fileOf(plan)]),
-      rollback: new Blob([fileOf(rollback)]),
-      archive: archiveOf(
-        { plan: `${saved}\n`, rollback: fileOf(rollback), settings: answer.settings },
-        parts.map((part) => ({ plan: fileOf(part.plan), rollback: fileOf(part.rollback) })),
-        limits,
-        { errors, brokersDown: fewest.notes.find(({ code }) => code === "SOURCE_BROKER_DOWN")?.message },
-      ),
-    },
+    verdict,
+    batches: parts.length,
+    command: runCommands(limits),
+    plan: new Blob([fileOf(plan)]),
+    rollback: new Blob([fileOf(rollback)]),
+    archive: archiveOf(
+      { plan: `${saved}\n`, rollback: fileOf(rollback), settings },
+      parts.map((part) => ({ plan: fileOf(part.plan), rollback: fileOf(part.rollback) })),
+      limits,
+      {
+        verdict,
+        outcome: task.kind === "drain" ? drainSentence(task.brokers, planned) : undefined,
+        brokersDown: notes.find(({ code }) => code === "SOURCE_BROKER_DOWN")?.message,
+      },
+    ),
   };
 }
 

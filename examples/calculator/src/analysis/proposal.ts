@@ -2,10 +2,12 @@
 import { PlacementError, diff, toReassignmentJson } from "podstripe";
 import type { Diff, Plan, Validation } from "podstripe";
 import { memo } from "podstripe-elements/data";
+import { pick } from "./checked.js";
 import { isolatedIn, type Isolated } from "./isolated.js";
 import { costsOf, fileOf, type Costs } from "./plan.js";
 import { message, type Cluster } from "../state.js";
 import { current, type Subject } from "./subject.js";
+import { verdictOf, type Verdict } from "./verdict.js";
 
 export interface Proposal {
   name: string;
@@ -20,6 +22,7 @@ export interface Proposal {
   costFault?: string;
   /** Absent if validation found an error. */
   files?: { plan: string; rollback: string };
+  verdict?: Verdict;
 }
 
 /** The number of changes that are listed. */
@@ -76,6 +79,7 @@ function weighed(subject: Subject, plan: Plan, back: Plan, files: Proposal["file
     canary: subject.canary,
     isolated: isolatedIn(subject),
     files: validated(subject, plan).counts.error === 0 ? files : undefined,
+    verdict: verdictOf(subject, [pick(validated(subject, plan))], files?.plan),
     ...costOf(subject, plan),
   };
 }

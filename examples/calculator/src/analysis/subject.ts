@@ -18,6 +18,8 @@ export interface Subject extends Pick<Known, "topics"> {
   settings: { brokers: Broker[]; canary?: Canary; minInsyncReplicas: number | null };
   /** The settings of calls about plans. */
   planning: Subject["settings"] & { rackAware: boolean };
+  /** Whether plans ignore racks only because none is known. The command would refuse to make them. */
+  ignoresRacks: boolean;
 }
 
 /**
@@ -36,17 +38,16 @@ const subjectOf = memo(({ model, topics, inventory }: Known, selected: string, m
   const brokers = selection ? brokersOf(inventory.brokers, selection) : inventory.brokers;
   const canary = { pod, interval, exempt };
   const settings = { brokers, ...(selection && { canary }), minInsyncReplicas: minIsr || null };
+  const wantsRacks = model.summary.settings?.rackAware !== false;
+  const ignoresRacks = wantsRacks && brokers.every(({ rack }) => rack === undefined);
   return {
     canary,
     name: nameOf(brokers, topics, "pasted"),
     topics,
     model,
     settings,
-    planning: {
-      ...settings,
-      // With no rack known at all, this is the command's --disable-rack-aware. Partly known racks are an error.
-      rackAware: model.summary.settings?.rackAware !== false && brokers.some(({ rack }) => rack !== undefined),
-    },
+    ignoresRacks,
+    planning: { ...settings, rackAware: wantsRacks && !ignoresRacks },
   };
 });
 
@@ -64,6 +65,7 @@ export function fewestMoves(cluster: Cluster): Reassigned | undefined {
   const { interval, plan } = cluster;
   const { kind, brokers, maxMoves } = taskOf(cluster);
   const subject = current(cluster);
+  if (subject.topics.length === 0) return undefined;
   if (kind === "isolate") return interval === 0 ? undefined : isolated(subject, plan.partial, plan.internalTopics);
   if (kind === "drain") return drained(subject, plan.partial, JSON.stringify(brokers));
   return kind === "rebalance" ? rebalanced(subject, plan.partial, plan.internalTopics, maxMoves) : undefined;
@@ -76,7 +78,7 @@ const isolated = memo(({ model, planning }: Subject, partial: boolean, internalT
 const drained = memo((subject: Subject, partial: boolean, brokers: string) => {
   const { minInsyncReplicas } = subject.settings;
   const brokerIds = JSON.parse(brokers) as number[];
-  return subject.model.drain({ ...ownOptions(subject), minInsyncReplicas, partial, brokerIds });
+  return subject.model.drain({ ...ownOptions(subject), minInsyncReplicas, partial, brokerIds, internalTopics: true });
 });
 
 const rebalanced = memo((subject: Subject, partial: boolean, internalTopics: boolean, maxMoves: number) => {

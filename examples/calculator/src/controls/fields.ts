@@ -1,7 +1,6 @@
 // Form fields, as all panels use them, and how panels say what was changed.
 import { html, nothing } from "lit";
 import { live } from "lit/directives/live.js";
-import { ref } from "lit/directives/ref.js";
 import "./number-field.js";
 import type { Cluster, Setting, State } from "../state.js";
 
@@ -82,25 +81,15 @@ export const selectField = (
   </div>`;
 };
 
-/** A number that may be left empty, which is reported as 0. `empty` says what that means. */
-export const optionalField = (label: string, value: number, empty: string, changed: (value: number) => void) =>
-  html`<div class="field">
-    <label for=${idOf(label)}>${label}</label>
-    <input
-      id=${idOf(label)}
-      type="number"
-      min="0"
-      step="any"
-      placeholder=${empty}
-      ${ref((input) => showNumber(input as HTMLInputElement | undefined, value))}
-      @input=${(event: Event) => changed(Number(textOf(event)))}
-    />
-  </div>`;
-
-/** Leaves the text alone if it already means this number, such as "0." while the user types "0.5". */
-function showNumber(input: HTMLInputElement | undefined, value: number): void {
-  if (input && Number(input.value) !== value) input.value = value ? String(value) : "";
-}
+/** A positive number that may be left empty, which is reported as 0. `empty` says what that means. */
+export const optionalField = (label: string, value: number, empty: string, changed: (value: number) => void, min = 1) =>
+  html`<number-field
+    label=${label}
+    .value=${value || null}
+    min=${min}
+    placeholder=${empty}
+    @typed=${({ detail }: CustomEvent<number | null>) => changed(detail ?? 0)}
+  ></number-field>`;
 
 export const checkbox = (label: string, isChecked: boolean, changed: (isChecked: boolean) => void) =>
   html`<label class="check">

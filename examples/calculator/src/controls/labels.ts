@@ -17,6 +17,8 @@ const LABELS: { [path: string]: string } = {
   minInsyncReplicas: "Min in-sync replicas",
   maxExposurePercent: "Highest exposure (%)",
   seed: "Seed",
+  maxMoves: "Most replicas to move",
+  maxMovesPerBroker: "New replicas per broker per batch",
 };
 
 /** Errors that come of one field without naming it. */

@@ -1,59 +1,71 @@
-// A field for a whole number, with its label, and what is wrong with it.
+// A field for a number, with its label, and what is wrong with it.
 import { LitElement, html, type PropertyValues } from "lit";
-import { customElement, property, state } from "lit/decorators.js";
+import { customElement, property, query, state } from "lit/decorators.js";
+import { reportEdit, type Draft } from "./draft.js";
 import { field } from "./styles.js";
 
-/** Says "typed" with each number, "set" once it is committed, and "emptied" with whether it is, so that nobody takes the old for new. */
+/** Dispatches "typed" with each number, and "set" once it is committed. */
 @customElement("number-field")
-export class NumberField extends LitElement {
+export class NumberField extends LitElement implements Draft {
   @property() label = "";
   /** Null where there is none that says all. */
   @property({ attribute: false }) value: number | null = 0;
   @property({ type: Number }) min = 0;
+  /** What an empty field means. With it, the field is optional, and rejects a number below `min`. */
+  @property() placeholder = "";
   /** What podstripe says of the number. */
   @property() fault = "";
-  @state() private isEmpty = false;
+  @state() problem = "";
+  @query("input") private readonly input!: HTMLInputElement;
 
   static override styles = field;
 
   override render() {
-    const hint = this.isEmpty ? "Enter a number." : this.fault;
     return html`<div class="field">
       <label for="number">${this.label}</label>
       <input
         id="number"
         type="number"
-        .value=${this.isEmpty ? "" : String(this.value ?? "")}
+        placeholder=${this.placeholder}
         min=${this.min}
-        step="1"
-        aria-invalid=${hint !== ""}
+        step=${Number.isInteger(this.min) ? "1" : "any"}
+        aria-invalid=${this.problem !== "" || this.fault !== ""}
         aria-describedby="hint"
         @input=${this.typed}
-        @change=${() => this.isEmpty || this.value === null || this.tell("set", this.value)}
+        @change=${() => this.problem || this.value === null || this.tell("set")}
       />
-      <span id="hint" class="fault" ?hidden=${hint === "" || !this.isEmpty}>${hint}</span>
+      <span id="hint" class="fault" ?hidden=${this.problem === ""}>${this.problem || this.fault}</span>
     </div>`;
   }
 
-  protected override willUpdate(changed: PropertyValues): void {
-    if (changed.has("value") && changed.get("value") !== undefined) this.empty(false);
+  private get entered(): number | null {
+    return this.input.value === "" ? null : Number(this.input.value);
   }
 
-  private typed({ target }: Event): void {
-    const text = (target as HTMLInputElement).value;
-    this.empty(text === "");
-    if (text === "") return;
-    this.value = Number(text);
-    this.tell("typed", this.value);
+  /** Leaves the text alone if it already means the value, such as "0.50". */
+  protected override updated(changed: PropertyValues): void {
+    if (changed.has("value") && (this.problem || this.entered !== this.value)) this.discard();
   }
 
-  private empty(isEmpty: boolean): void {
-    if (this.isEmpty === isEmpty) return;
-    this.isEmpty = isEmpty;
-    this.tell("emptied", { label: this.label, isEmpty });
+  discard(): void {
+    this.input.value = String(this.value ?? "");
+    if (this.problem) reportEdit(this);
+    this.problem = "";
   }
 
-  private tell(name: string, detail: unknown): void {
-    this.dispatchEvent(new CustomEvent(name, { detail, bubbles: true, composed: true }));
+  private typed(): void {
+    const { entered, placeholder, min } = this;
+    if (entered === null && (!placeholder || this.input.validity.badInput)) this.problem = "Enter a number.";
+    else if (placeholder && entered !== null && entered < min) {
+      this.problem = `Enter at least ${min}, or leave it empty for ${placeholder}.`;
+    } else {
+      [this.problem, this.value] = ["", entered];
+      this.tell("typed");
+    }
+    reportEdit(this);
+  }
+
+  private tell(name: string): void {
+    this.dispatchEvent(new CustomEvent(name, { detail: this.value }));
   }
 }

@@ -11,7 +11,6 @@ import { inputsOf, reachBar, type Headline, type Host, type Mode } from "../mode
 import { RolloutView } from "../controls/rollout-view.js";
 import { definitions, intervalInWords } from "../controls/rule-fields.js";
 import { sentence, share, type Known } from "../controls/sentence.js";
-import "../sharing/share-panel.js";
 import { NEW_TOPIC, taskOf, type Setting } from "../state.js";
 import "./topic-panel.js";
 import { Query } from "../workers/query.js";
@@ -202,21 +201,20 @@ export class DesignMode implements Mode {
     this.host.become({ mode: "cluster", cluster: { ...cluster, task, step: "pod", broken: [] } });
   };
 
+  get sharing(): Mode["sharing"] {
+    const [{ matrix, isIncomplete }, setting] = [this.host, this.shownSetting];
+    if (isIncomplete || !this.placed.current || !setting || (setting.broken.length > 0 && !this.reached.current)) {
+      return { matrix };
+    }
+    const [name, minIsr] = [`${setting.topic} (simulated)`, String(setting.minIsr)];
+    return { matrix, card: cardOf({ ...setting, name, judged: setting, minIsr, sentence: this.said }) };
+  }
+
   private get results(): TemplateResult {
     const { host, shownSetting: setting } = this;
     const placed = host.isIncomplete ? undefined : this.placed.current;
     const reached = this.placed.fault ? undefined : this.reached.answer;
     const copy = (query: Query<"assignment"> | Query<"designPlan">) => () => query.fetch(setting as Setting);
-    const card =
-      placed && setting && (setting.broken.length === 0 || this.reached.current)
-        ? cardOf({
-            ...setting,
-            name: `${setting.topic} (simulated)`,
-            judged: setting,
-            minIsr: String(setting.minIsr),
-            sentence: this.said,
-          })
-        : undefined;
     // The simulated brokers' ids may exist in the loaded cluster too, where the assignment would break the rule.
     const isLoaded = host.asked.cluster.texts.length > 0;
     return html`
@@ -241,7 +239,6 @@ export class DesignMode implements Mode {
         }
       </div>
       <answers-panel .reach=${reached} .fault=${this.reached.fault?.message ?? ""}></answers-panel>
-      <share-panel .asked=${host.asked} .card=${card} .matrix=${host.matrix}></share-panel>
     `;
   }
 }

@@ -1,5 +1,6 @@
 // The exported zip file and its commands. Commands contain only fixed text and numbers.
 import { strToU8, zipSync } from "fflate";
+import type { Verdict } from "../analysis/verdict.js";
 
 export interface Files {
   plan: string;
@@ -19,8 +20,9 @@ export interface Limits {
 }
 
 export interface Warnings {
-  /** The errors that applying the plan would cause. */
-  errors: readonly string[];
+  verdict: Verdict;
+  /** For a drain, what is left on the brokers. */
+  outcome?: string;
   /** The planner's note if a broker that holds a moved partition is down. */
   brokersDown?: string;
 }
@@ -45,7 +47,7 @@ const applyCommand = (limits: Limits): string =>
 export const runCommands = (limits: Limits): string =>
   (limits.replacesRule ? `${PUBLISH} &&\n` : "") + applyCommand(limits);
 
-/** The README begins with the plan's errors, if it has any. */
+/** The README begins with the verdict on the plan. */
 export function archiveOf(
   whole: Files & { settings?: Settings },
   batches: readonly Files[],
@@ -76,9 +78,15 @@ export function archiveOf(
 /** Messages can quote the user's names, so each is a comment on a single line. */
 const comment = (message: string): string => `# ${message.replaceAll(/[\p{Cc}\s]+/gu, " ")}\n`;
 
-function warning({ errors }: Warnings): string {
-  const lines = errors.map(comment);
-  return lines.length === 0 ? "" : `This plan has errors. Kafka's tool does not check for them.\n\n${lines.join("")}\n`;
+function warning({ verdict: { sentence, errors, warnings, notChecked }, outcome }: Warnings): string {
+  const lines = [
+    ...errors,
+    ...warnings.map((message) => `Warning: ${message}`),
+    ...notChecked.map(({ what, needs }) => `Not checked: ${what} (needs ${needs})`),
+  ];
+  const unchecked = errors.length > 0 ? " Kafka's tool does not check for them." : "";
+  const paragraphs = [`${sentence}${unchecked}\n`, lines.map(comment).join(""), outcome && `${outcome}\n`];
+  return `${paragraphs.filter(Boolean).join("\n")}\n`;
 }
 
 function instructions(first: string, limits: Limits, { brokersDown }: Warnings): string {

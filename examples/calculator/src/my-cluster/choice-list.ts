@@ -3,7 +3,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import type { Recommendation, RecommendedChoice } from "podstripe";
 import { gaps, list } from "../controls/findings.js";
 import { counted } from "../controls/words.js";
-import { named } from "./broker-picker.js";
+import { named } from "../tasks/sentences.js";
 import { toCopy } from "./comparison.js";
 
 const TRADEOFFS: Record<RecommendedChoice["tradeoff"], string> = {

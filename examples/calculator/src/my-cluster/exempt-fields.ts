@@ -10,7 +10,8 @@ export const exemptFields = (
   names: readonly string[],
   change: (part: Partial<Cluster>) => void,
 ): TemplateResult =>
-  html`<p class="faint">Exempt topics have no canary partitions and stay out of the canary pod.</p>
+  html`<h3>Exempt topics</h3>
+    <p class="faint">They stay out of the canary pod.</p>
     <list-field
       label="Topic names, or prefixes that end in *"
       placeholder="payments, billing.*"
@@ -31,6 +32,6 @@ function exemptionsOf(items: readonly string[], names: readonly string[]): { top
       .filter((prefix) => !prefix || !names.some((name) => name.startsWith(prefix)))
       .map((prefix) => `${prefix}*`),
   ];
-  if (unknown.length > 0) throw new Error(`No topic matches ${unknown.join(", ")}. The exemptions are unchanged.`);
+  if (unknown.length > 0) throw new Error(`No topic matches ${unknown.join(", ")}.`);
   return { topics, prefixes };
 }

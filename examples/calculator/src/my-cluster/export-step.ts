@@ -18,27 +18,27 @@ const MEGABYTE = 1_000_000;
 export function exportStep(
   host: Host,
   query: Query<"mended">,
-  { topics, isPublished }: Inventory,
+  { listsTopics, isPublished }: Inventory,
   consent: Consent,
 ): TemplateResult {
-  if (topics.length === 0)
+  if (!listsTopics)
     return html`<p>A plan needs the current topics. Add the output of kafka-topics --describe in step 1.</p>`;
   const { plan } = host.asked.cluster;
   const choose = (part: Partial<PlanOptions>): void => host.change({ plan: { ...plan, ...part } });
-  const shown = query.fault ? undefined : query.answer?.moves;
+  const shown = query.fault ? undefined : query.answer?.files;
   const settings = query.fault ? undefined : query.answer?.settings;
-  const errors = shown?.errors ?? [];
-  const moves = consent.allows(errors) ? query.current?.moves : undefined;
+  const isCurrent = query.current !== undefined && !host.isIncomplete;
+  const moves = shown && isCurrent && consent.allows(shown.verdict) ? shown : undefined;
   const copy = (words: string, text: () => string | Promise<string> | undefined): TemplateResult =>
     html`<copy-button words=${words} ?disabled=${!moves} .text=${text}></copy-button>`;
   const throttle = (rate: number): void => choose({ throttle: rate === 0 ? "" : String(Math.round(rate * MEGABYTE)) });
-  return html`<section class="card export" aria-labelledby="export">
+  return html`<section class="card export side" aria-labelledby="export">
       <h2 id="export">Export the plan</h2>
       <div class="fields">
-        ${optionalField("Throttle (MB/s)", Number(plan.throttle) / MEGABYTE, "none", throttle)}
+        ${optionalField("Throttle (MB/s)", Number(plan.throttle) / MEGABYTE, "no throttle", throttle, 0.001)}
         ${optionalField("New replicas per broker per batch", plan.perBroker, "no batches", (perBroker) => choose({ perBroker }))}
       </div>
-      ${consent.render(errors)}
+      ${shown ? consent.render(shown.verdict) : nothing}
       ${
         shown
           ? html`<div class="row">
@@ -53,19 +53,19 @@ export function exportStep(
               </div>
               <p class="faint">
                 The zip has plan.json, rollback.json, ${settings ? "pods.json, podstripe.toml," : ""}
-                ${shown.batches > 0 ? `${counted(shown.batches, "batch", "batches")} with their rollbacks,` : ""} and a
-                README with the commands for Kafka's own tool. Unpack it, then run:
+                ${shown.batches > 0 ? `${counted(shown.batches, "batch", "batches")} with rollbacks,` : ""} and a README
+                with the commands for Kafka's own tool. Unpack it, then run:
               </p>
-              <pre tabindex="0" role="region" aria-label="Command">${shown.command}</pre>
+              <pre tabindex="0" role="region" aria-label="Command">${host.isIncomplete ? "" : shown.command}</pre>
               ${copy("Copy command", () => moves?.command)}
-              ${shown.costs.throttle === null ? html`<p class="warned">Without a throttle, copying can saturate the brokers' network.</p>` : nothing}`
+              ${plan.throttle === "" ? html`<p class="warned">Without a throttle, copying can saturate the brokers' network.</p>` : nothing}`
           : nothing
       }
-      ${settings && !shown ? settingsButtons(settings, !query.current) : nothing}
+      ${settings && !query.answer?.moves ? settingsButtons(settings, !isCurrent) : nothing}
       ${settings ? publishing(isPublished, query.answer?.replacesRule) : nothing}
       ${shown && !settings && taskOf(host.asked.cluster).kind === "isolate" ? html`<p class="warned">The zip has no pods.json or podstripe.toml, because this pod does not work. Step 2 says why.</p>` : nothing}
     </section>
-    <section class="plan ${shown && !query.current ? "pending" : ""}" aria-labelledby="plan">
+    <section class="plan below ${shown && !query.current ? "pending" : ""}" aria-labelledby="plan">
       <h2 id="plan">${wordsOf(host.asked.cluster).plan}</h2>
       ${planSummary(host, query)}
     </section>`;

@@ -8,7 +8,7 @@ import { list } from "../controls/findings.js";
 import { count, counted, firstOf, sizeOf } from "../controls/words.js";
 import type { Cluster } from "../state.js";
 import type { Query } from "../workers/query.js";
-import { named } from "./broker-picker.js";
+import { named } from "../tasks/sentences.js";
 import { changesOf } from "./plan-costs.js";
 
 export function verdictOf({ holds, violations, partitions: { whole } }: Compliance): string {

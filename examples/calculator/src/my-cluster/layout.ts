@@ -2,21 +2,62 @@
 import { css, type CSSResult } from "lit";
 
 export const clusterLayout: CSSResult = css`
-  .sequence {
+  .sequence,
+  .workspace {
     display: grid;
-    gap: 1rem;
+    gap: 0.7rem 1.2rem;
     grid-template-columns: minmax(0, 1fr);
-    padding: 0.8rem var(--gutter) 1.5rem;
+    align-items: start;
   }
-  .sequence > share-panel {
-    padding-top: 1rem;
-    border-top: 1px solid var(--line);
+  .sequence {
+    padding: 0.5rem var(--gutter) 1.5rem;
+  }
+  :is(div.side, div.below) > * + * {
+    margin-top: 0.7rem;
+  }
+  /* The picture leads every step. The step's form or result is beside it, and the details are below it. */
+  @media (min-width: 60rem) {
+    .loaded {
+      grid-template: "map side" auto "below side" 1fr / minmax(0, 1fr) 26rem;
+    }
+    .loaded.at-review {
+      grid-template: "map side" auto "health side" auto "below side" 1fr / minmax(0, 1fr) min(36rem, 42%);
+    }
+    .loaded > * {
+      grid-column: 1 / -1;
+    }
+    .loaded > cluster-map {
+      grid-area: map;
+    }
+    .loaded > .side {
+      grid-area: side;
+    }
+    .loaded > .health {
+      grid-area: health;
+    }
+    .loaded > .below {
+      grid-area: below;
+    }
+  }
+  .loader,
+  details.picture {
+    padding: 0.5rem 1rem;
+  }
+  :is(.loader, .picture) > summary {
+    font-weight: 600;
+    overflow-wrap: anywhere;
   }
   .steps {
-    justify-content: space-between;
     min-height: 2.5rem;
   }
+  .steps > .primary {
+    margin-left: auto;
+  }
+  :host([data-mode="cluster"]) .reach.unknown {
+    display: none;
+  }
   .steps ol {
+    flex-basis: 30rem;
     display: flex;
     flex-wrap: wrap;
     margin: 0;
@@ -41,38 +82,11 @@ export const clusterLayout: CSSResult = css`
     color: var(--accent);
     font-weight: 600;
   }
-  .halves,
-  .browse {
+  .halves {
     display: grid;
     gap: 1rem 1.8rem;
     grid-template-columns: repeat(2, minmax(0, 1fr));
     align-items: start;
-  }
-  .browse {
-    grid-template-columns: minmax(0, 5fr) minmax(0, 6fr);
-  }
-  .choosing {
-    display: grid;
-    gap: 1rem;
-    grid-template:
-      "advice advice outcome"
-      "members exempt outcome" / minmax(0, 4fr) minmax(0, 3fr) minmax(0, 3.9fr);
-    align-items: start;
-  }
-  .advice {
-    grid-area: advice;
-  }
-  .members {
-    grid-area: members;
-  }
-  .exempt {
-    grid-area: exempt;
-  }
-  /* Stays in view while brokers and exemptions are changed. */
-  .outcome {
-    position: sticky;
-    top: 5.5rem;
-    grid-area: outcome;
   }
   .outcome .facts {
     margin: 0.5rem 0;
@@ -143,43 +157,6 @@ export const clusterLayout: CSSResult = css`
     white-space: pre-wrap;
     overflow-wrap: anywhere;
   }
-  .chips {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0.25rem;
-    margin: 0.5rem 0;
-  }
-  .chips > span {
-    flex-basis: 100%;
-    font-size: 0.8rem;
-    overflow-wrap: anywhere;
-  }
-  .chip {
-    overflow: hidden;
-    min-width: 2.3rem;
-    max-width: 100%;
-    padding: 0.25rem 0.5rem;
-    border: 1px solid var(--line);
-    border-radius: 6px;
-    background: none;
-    color: inherit;
-    font: inherit;
-    font-size: 0.85rem;
-    text-overflow: ellipsis;
-    white-space: nowrap;
-    cursor: pointer;
-  }
-  .chip[aria-pressed="true"] {
-    border-color: var(--accent);
-    background: var(--tint);
-    box-shadow: inset 0 0 0 1px var(--accent);
-    font-weight: 600;
-  }
-  .chip.down {
-    border-style: dashed;
-    border-color: var(--broken);
-    color: var(--broken);
-  }
   .outages {
     display: flex;
     flex-wrap: wrap;
@@ -196,6 +173,7 @@ export const clusterLayout: CSSResult = css`
     border-left: 4px solid var(--warning);
     overflow-wrap: anywhere;
   }
+  .side .faint + h3,
   .isolation h3 {
     margin: 0.8rem 0 0;
   }
@@ -211,8 +189,19 @@ export const clusterLayout: CSSResult = css`
     margin-bottom: 0;
   }
   .tradeoff {
-    margin: 0.7rem 0;
-    align-items: stretch;
+    display: grid;
+    gap: 0.5rem 1rem;
+    grid-template-columns: repeat(auto-fit, minmax(min(22rem, 100%), 1fr));
+    margin: 0.5rem 0;
+  }
+  .tradeoff .card {
+    padding-block: 0.4rem;
+  }
+  .tradeoff h3 {
+    margin: 0;
+  }
+  .side.plan :is(.lead, .facts) {
+    font-size: 0.85rem;
   }
   .benefit {
     border-top: 3px solid var(--good);
@@ -227,76 +216,35 @@ export const clusterLayout: CSSResult = css`
     max-width: 36rem;
     margin-bottom: 0.5rem;
   }
-  .disks ul {
-    display: grid;
-    gap: 0.2rem 1.8rem;
-    grid-template-columns: repeat(auto-fill, minmax(min(19rem, 100%), 1fr));
-    padding: 0;
-    font-size: 0.8rem;
-    font-variant-numeric: tabular-nums;
-  }
-  .disks ul:has(li) + ul {
-    margin-top: 0.4rem;
-    padding-top: 0.5rem;
-    border-top: 1px solid var(--line);
-  }
-  .disks li {
-    display: flex;
-    flex-wrap: wrap;
-    justify-content: space-between;
-  }
-  .disks li b {
-    color: var(--accent);
-  }
-  .bars {
-    width: 100%;
+  .verdict {
+    margin: 0.6rem 0;
+    padding: 0.1rem 0.8rem;
+    border-left: 4px solid var(--good);
     background: var(--surface);
   }
-  .bars i {
-    display: block;
-    height: 0.3rem;
+  .verdict:has(.warning) {
+    border-color: var(--warning);
   }
-  .key {
-    display: inline-block;
-    width: 1rem;
-    height: 0.5rem;
-  }
-  .before {
-    background: var(--follower);
-  }
-  .after {
-    background: var(--accent);
-  }
-  .disks .overfull b:last-child {
-    color: var(--broken);
-  }
-  .overfull .after {
-    background: var(--broken);
-  }
-  .errors {
-    margin: 0.6rem 0;
-    padding: 0.1rem 0.8rem 0.4rem;
-    border-left: 4px solid var(--broken);
+  .verdict:has(.error) {
+    border-color: var(--broken);
   }
   @media (max-width: 60rem) {
-    .halves,
-    .browse {
+    .halves {
       grid-template-columns: minmax(0, 1fr);
-    }
-  }
-  @media (max-width: 72rem) {
-    .choosing {
-      grid-template: "advice" "outcome" "members" "exempt" / minmax(0, 1fr);
-    }
-    .outcome {
-      position: static;
     }
   }
   @media (max-width: 44rem) {
     .options {
       grid-template-columns: minmax(0, 1fr);
     }
-    .browse .picture {
+    :host([data-mode="cluster"]) .answer .sentence {
+      min-height: 2.6em;
+      font-size: 0.95rem;
+    }
+    :host([data-mode="cluster"]) .about:not(:has(.waiting)) {
+      display: none;
+    }
+    .below .picture {
       padding-inline: 0;
       border-inline: 0;
       border-radius: 0;

@@ -2,6 +2,7 @@
 import { LitElement, html, nothing, type PropertyValues, type TemplateResult } from "lit";
 import { customElement, property, state } from "lit/decorators.js";
 import { live } from "lit/directives/live.js";
+import { reportEdit, type Draft } from "../controls/draft.js";
 import { textOf } from "../controls/fields.js";
 import { message } from "../state.js";
 import { field } from "../controls/styles.js";
@@ -10,13 +11,13 @@ import { field } from "../controls/styles.js";
 const PAUSE = 300;
 
 @customElement("list-field")
-export class ListField extends LitElement {
+export class ListField extends LitElement implements Draft {
   @property() label = "";
   @property() placeholder = "";
   @property() value = "";
   /** Takes the items, which commas or spaces separate. Throws to reject them. */
   @property({ attribute: false }) accept: (items: string[]) => void = () => {};
-  @state() private fault = "";
+  @state() problem = "";
   @state() private text = "";
   /** Whether the text is the user's. It is not replaced by the value until the user has finished. */
   private isEditing = false;
@@ -25,7 +26,16 @@ export class ListField extends LitElement {
   static override styles = field;
 
   protected override willUpdate(changed: PropertyValues): void {
-    if (changed.has("value") && !this.isEditing) [this.text, this.fault] = [this.value, ""];
+    if (changed.has("value") && !this.isEditing) this.discard();
+  }
+
+  protected override updated(changed: PropertyValues): void {
+    if (changed.has("text") || changed.has("problem")) reportEdit(this);
+  }
+
+  discard(): void {
+    clearTimeout(this.pause);
+    [this.text, this.problem, this.isEditing, this.pause] = [this.value, "", false, undefined];
   }
 
   override render(): TemplateResult {
@@ -36,12 +46,12 @@ export class ListField extends LitElement {
         spellcheck="false"
         placeholder=${this.placeholder}
         .value=${live(this.text)}
-        aria-invalid=${this.fault !== ""}
+        aria-invalid=${this.problem !== ""}
         @input=${this.typed}
         @change=${this.finished}
         @blur=${this.finished}
       />
-      ${this.fault === "" ? nothing : html`<span class="fault" role="alert">${this.fault}</span>`}
+      ${this.problem === "" ? nothing : html`<span class="fault" role="alert">${this.problem}</span>`}
     </div>`;
   }
 
@@ -66,9 +76,9 @@ export class ListField extends LitElement {
     this.pause = undefined;
     try {
       this.accept(this.text.match(/[^\s,]+/g) ?? []);
-      this.fault = "";
+      this.problem = "";
     } catch (fault) {
-      this.fault = message(fault);
+      this.problem = message(fault);
     }
   }
 }

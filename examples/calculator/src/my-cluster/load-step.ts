@@ -2,8 +2,9 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Inventory } from "../analysis/inventory.js";
 import "./paste-field.js";
-import type { Cluster } from "../state.js";
-import { count, counted } from "../controls/words.js";
+import { SAMPLES, isSample } from "./sample-names.js";
+import type { Host } from "../mode.js";
+import { counted } from "../controls/words.js";
 import type { Query } from "../workers/query.js";
 
 const SERVER = "--bootstrap-server HOST:9092";
@@ -14,69 +15,73 @@ const COMMANDS = Object.entries({
   "Replica sizes": `kafka-log-dirs.sh ${SERVER} --describe > sizes.txt`,
 });
 
-export function loadStep({ texts }: Cluster, query: Query<"inventory">, loadSample: () => void): TemplateResult {
-  const { result, current, fault } = query;
-  return html`<div class="halves">
-    <section class="card" aria-labelledby="load">
-      <h2 id="load">Load your cluster</h2>
-      <p class="faint">The input is processed in your browser and is never uploaded.</p>
-      <paste-field
-        .texts=${texts}
-        .entries=${texts.map((text) => result?.answer.entries[result.question.indexOf(text)])}
-        .fault=${fault?.message ?? ""}
-      ></paste-field>
-      ${
-        texts.length === 0
-          ? html`<p class="row"><button class="button primary" @click=${loadSample}>Try a sample cluster</button></p>`
-          : nothing
-      }
-    </section>
-    <section aria-label="Summary and commands">
-      ${current && current.brokers.length > 0 ? summary(current) : nothing}
-      <h2>Where to get the input</h2>
-      <p class="faint">These commands are read-only. Add their output in any order.</p>
-      <dl class="ways">
-        ${COMMANDS.map(
-          ([what, command]) =>
-            html`<dt>${what}</dt>
-              <dd><code>${command}</code></dd>`,
-        )}
-      </dl>
-    </section>
-  </div>`;
+/** The loader is folded once the input has brokers, racks and topics, and nothing is wrong with it. */
+export function loadStep(host: Host, { result, answer, fault }: Query<"inventory">): TemplateResult {
+  const { texts } = host.asked.cluster;
+  const isComplete =
+    answer?.listsTopics && answer.brokersListed && answer.brokers.every(({ rack }) => rack !== undefined);
+  const isDone = isComplete && !fault && answer.entries.every((entry) => !entry.fault);
+  const sample = (words: string, text: string): TemplateResult =>
+    html`<button class="button ${text === SAMPLES.plain ? "primary" : ""}" @click=${() => host.take([text])}>
+      ${words}
+    </button>`;
+  return html`${answer && answer.brokers.length > 0 ? missingFacts(answer) : nothing}
+    <details class="loader" ?open=${!isDone}>
+      <summary>
+        ${texts.length === 0 ? "Load your cluster" : `${counted(texts.length, "input")}: add or remove`}
+      </summary>
+      <div class="halves">
+        <div>
+          <p class="faint">The input is processed in your browser and is never uploaded.</p>
+          <paste-field
+            .texts=${texts}
+            .entries=${texts.map((text) => result?.answer.entries[result.question.indexOf(text)])}
+            .fault=${fault?.message ?? ""}
+          ></paste-field>
+          ${
+            texts.every(isSample)
+              ? html`<p class="row">
+                  ${sample("Try a sample cluster", SAMPLES.plain)}
+                  ${sample("Try one with a canary rule", SAMPLES.ruled)}
+                </p>`
+              : nothing
+          }
+        </div>
+        <section aria-label="Commands">
+          <h2>Where to get the input</h2>
+          <p class="faint">These commands are read-only. Add their output in any order.</p>
+          <dl class="ways">
+            ${COMMANDS.map(
+              ([what, command]) =>
+                html`<dt>${what}</dt>
+                  <dd><code>${command}</code></dd>`,
+            )}
+          </dl>
+        </section>
+      </div>
+    </details>`;
 }
 
-function summary(inventory: Inventory): TemplateResult {
-  const { brokers, brokersListed, unlistedBrokers, topics, partitions, planned, hasSizes, notes } = inventory;
+/** Says what the input lacks, and how to add it. */
+function missingFacts(inventory: Inventory): TemplateResult {
+  const { brokers, brokersListed, unlistedBrokers, topics, listsTopics, planned, hasSizes } = inventory;
   const withoutRack = brokers.filter(({ rack }) => rack === undefined).length;
-  const racks = new Set(brokers.flatMap(({ rack }) => rack ?? [])).size;
-  const fenced = brokers.filter((broker) => broker.fenced).length;
   const unracked = withoutRack === brokers.length ? "all brokers" : counted(withoutRack, "broker");
   const facts = [
-    counted(brokers.length, "broker") +
-      (brokersListed ? "" : ", inferred from replica lists") +
-      (fenced > 0 ? `, ${count(fenced)} fenced` : ""),
+    !brokersListed && "The brokers are inferred from replica lists, so an empty one is missing.",
     withoutRack > 0 && `Racks are unknown for ${unracked}: paste the output of kafka-cluster list-endpoints.`,
-    withoutRack === 0 && (racks > 0 ? counted(racks, "rack") : "The brokers have no racks."),
     unlistedBrokers.length > 0 &&
       `Referenced by topics but missing from the broker list: ${unlistedBrokers.join(", ")}.`,
-    topics.length > 0
-      ? `${counted(topics.length, "topic")}, ${counted(partitions, "partition")}`
-      : "No topics yet: paste the output of kafka-topics --describe.",
-    topics.length > 0 &&
-      inventory.topicsWithoutMinIsr > 0 &&
+    !listsTopics && "The topics are unknown: paste the output of kafka-topics --describe.",
+    inventory.topicsWithoutMinIsr > 0 &&
       `min.insync.replicas is unknown for ${counted(inventory.topicsWithoutMinIsr, "topic")}: set it in step 2.`,
     inventory.rules.length === 0 &&
       brokers.some(({ pod }) => pod) &&
-      "Pods are known, but no rule: add podstripe.toml, or set the interval in step 2.",
-    planned > 0 && `A plan for ${counted(planned, "partition")}`,
-    hasSizes
-      ? "Replica sizes are known."
-      : "Replica sizes are unknown: paste the output of kafka-log-dirs to see how much data a plan copies.",
+      "Pods are known, but no rule: add podstripe.toml, or choose Isolate.",
+    planned > 0 && `A plan for ${counted(planned, "partition")} is loaded: choose Isolate, then Review, to check it.`,
+    topics.length > 0 &&
+      !hasSizes &&
+      "Replica sizes are unknown: paste the output of kafka-log-dirs to see how much data a plan copies.",
   ];
-  return html`<h2>Cluster summary</h2>
-    <ul class="summary">
-      ${facts.map((fact) => (fact ? html`<li>${fact}</li>` : nothing))}
-    </ul>
-    ${notes.map(({ message }) => html`<p class="warned" role="note">Conflict: ${message}.</p>`)}`;
+  return html`<div class="missing faint">${facts.map((fact) => (fact ? html`<p>${fact}</p>` : nothing))}</div>`;
 }

@@ -1,16 +1,17 @@
 // My cluster mode: four steps from pasted input to an exported plan.
 import { html, nothing, type TemplateResult } from "lit";
-import { textOfWords } from "../arrivals.js";
+import { membersOf } from "../cluster.js";
+import { clusterMap } from "../cluster-map/view.js";
 import { refusal } from "../sharing/exported.js";
 import type { Headline, Host, Mode } from "../mode.js";
 import { sentence, share, type Known } from "../controls/sentence.js";
-import "../sharing/share-panel.js";
-import { EMPTY, STEPS, message, taskOf, type Cluster, type State, type Task, type Text } from "../state.js";
+import { EMPTY, STEPS, taskOf, type Cluster, type State, type Task, type Text } from "../state.js";
 import { CreationExport } from "../tasks/creation-export.js";
-import { taskForm } from "../tasks/forms.js";
+import { assumedMinIsr, taskForm } from "../tasks/forms.js";
 import { exposureHeadline, taskHeadline } from "../tasks/headline.js";
 import { taskLayout } from "../tasks/layout.js";
 import { taskPicker } from "../tasks/picker.js";
+import { clusterSentence, named } from "../tasks/sentences.js";
 import { createsPartitions, missingInput, wordsOf } from "../tasks/task.js";
 import { counted } from "../controls/words.js";
 import { Consent } from "./consent.js";
@@ -22,9 +23,9 @@ import { PodStep } from "./pod-step.js";
 import { Queries } from "./queries.js";
 import { ReviewStep } from "./review-step.js";
 import { RuleCheck } from "./rule-check.js";
+import { isSample } from "./sample-names.js";
 import { unpacked } from "./unzip.js";
 
-const SAMPLE = "sample cluster";
 const NAMES = { load: "Load", review: "Review", export: "Export" };
 const NEXT = { pod: "review", review: "export the plan" };
 /** The throttle of a newly loaded cluster, in bytes per second. */
@@ -70,10 +71,10 @@ export class ClusterMode implements Mode {
     const opened = await Promise.all(inputs.map(unpacked));
     const texts = opened.flatMap((own) => own.texts);
     const known = this.asks.inventory.current;
-    const hasSample = this.cluster.texts.some((text) => typeof text !== "string" && text.name === SAMPLE);
+    const hasSample = this.cluster.texts.some(isSample);
     const { task } = this.cluster;
-    const cluster = hasSample ? { ...EMPTY, ...(task && { task }) } : this.cluster;
-    this.arrived = { texts, before: this.host.asked, settings: known && settingsKey(known) };
+    const cluster = hasSample ? { ...EMPTY, ...(task && { task: { ...task, brokers: [] } }) } : this.cluster;
+    this.arrived = { texts, before: this.host.asked, settings: known && !hasSample ? settingsKey(known) : undefined };
     const plan = { ...cluster.plan, throttle: cluster.plan.throttle || THROTTLE };
     const fresh = cluster.texts.length === 0 ? { broken: [], canary: null, topic: "", plan } : {};
     this.host.become({
@@ -108,24 +109,37 @@ export class ClusterMode implements Mode {
   }
 
   get headline(): Headline {
-    const { inventory, stands, hasPartitions } = this.asks;
+    const [{ texts, step }, inventory] = [this.cluster, this.asks.inventory.current];
+    const { name, ...answer } = this.answer;
+    const isSaid = !this.asks.isLoaded || (step === "load" && !this.rule.isShown);
+    const about = name ?? (inventory && !isSaid ? clusterSentence(inventory) : "");
+    return { ...answer, name: (texts.some(isSample) ? "Sample data. " : "") + about };
+  }
+
+  private get answer(): Headline {
+    const { inventory, stands, hasPartitions, isLoaded } = this.asks;
     const fault = inventory.fault ?? (this.isIsolating ? stands.fault : undefined);
     if (fault) return { text: fault.message, isFault: true };
     if (this.cluster.texts.length === 0)
       return { text: "Load a cluster to see what a bad build affects, to create topics, or to plan moves." };
     if (!inventory.current) return { text: "Parsing the input." };
-    const { entries, brokers } = inventory.current;
+    const { entries, brokers, topics } = inventory.current;
     if (entries.every((entry) => entry.fault)) return { text: "None of the input could be parsed." };
-    if (!hasPartitions) {
-      const what =
-        brokers.length === 0 ? "No brokers or topics yet" : `${counted(brokers.length, "broker")}, but no topics yet`;
-      return { text: `${what}. Paste the output of kafka-topics --describe.` };
-    }
+    if (!isLoaded) return { text: "No brokers or topics yet. Paste the output of kafka-topics --describe." };
     if (this.rule.isShown) return this.rule.headline;
-    if (!this.isIsolating) return taskHeadline(this.cluster, inventory.current, this.asks);
+    const { step, pod, interval } = this.cluster;
+    if (step === "load") return { text: clusterSentence(inventory.current) };
+    if (!this.isIsolating || missingInput(taskOf(this.cluster), inventory.current) !== undefined) {
+      return taskHeadline(this.cluster, inventory.current, this.asks);
+    }
+    if (!hasPartitions) {
+      const members = membersOf(brokers, this.cluster);
+      const rule = `Pod ${pod}: ${named(members)}, with interval ${interval}. There are no topics to move.`;
+      return { text: members.length > 0 ? rule : "Select the canary brokers." };
+    }
     if (!stands.result?.answer) return { text: "Computing the blast radius." };
     const { question: setting, answer } = stands.result;
-    const selection = this.cluster.step === "pod" && inventory.current.topics.length > 0 && this.pod.headline;
+    const selection = step === "pod" && topics.length > 0 && this.pod.headline;
     if (selection) return { ...selection, name: answer.name };
     const known: Known = { setting, reached: { ...answer.reach, setting }, outages: answer.outages };
     this.said = sentence(known) ?? this.said;
@@ -133,13 +147,21 @@ export class ClusterMode implements Mode {
     return { text: this.said, share: share(known), ...compared, name: answer.name };
   }
 
+  get sharing(): Mode["sharing"] {
+    const { redact } = this;
+    const hasCard = this.cluster.step === "review" && this.isIsolating && this.asks.hasPartitions;
+    return hasCard ? { redact, card: this.review.card(this.said), matrix: this.host.matrix } : { redact };
+  }
+
   render(): TemplateResult {
     const { host, asks, cluster, go } = this;
-    const step = asks.hasPartitions ? cluster.step : "load";
+    const [task, inventory] = [taskOf(cluster), asks.isLoaded ? asks.inventory.answer : undefined];
+    const isFilled = inventory !== undefined && missingInput(task, inventory) === undefined;
+    let step = inventory ? cluster.step : "load";
+    if (step !== "load" && !isFilled) step = "pod";
     const next = STEPS[STEPS.indexOf(step) + 1];
-    const [task, inventory] = [taskOf(cluster), asks.inventory.answer];
-    const isReady = inventory !== undefined && missingInput(task, inventory) === undefined;
-    const hasCard = step === "review" && this.isIsolating;
+    const isRejected = !this.isIsolating && (asks.created.fault ?? asks.effect.fault) !== undefined;
+    const isReady = isFilled && !(step === "pod" && (host.isIncomplete || isRejected));
     return html`<div class="sequence">
       <div class="row steps">
         <ol aria-label="Steps">
@@ -148,7 +170,7 @@ export class ClusterMode implements Mode {
               html`<li>
                 <button
                   aria-current=${own === step ? "step" : nothing}
-                  ?disabled=${own !== "load" && (!asks.hasPartitions || (own !== "pod" && !isReady))}
+                  ?disabled=${own !== "load" && (!inventory || (own !== "pod" && !isReady))}
                   @click=${() => go(own)}
                 >
                   ${at + 1}. ${own === "pod" ? wordsOf(cluster).step : NAMES[own]}
@@ -156,23 +178,19 @@ export class ClusterMode implements Mode {
               </li>`,
           )}
         </ol>
+        ${step === "pod" ? taskPicker(cluster, this.choose) : nothing}
         ${
-          (step === "pod" || step === "review") && next && isReady && !(this.rule.isShown && this.rule.isChecking)
-            ? html`<button class="button primary" @click=${() => go(next)}>Next: ${NEXT[step]}</button>`
+          (step === "pod" || step === "review") && next && !(this.rule.isShown && this.rule.isChecking)
+            ? html`<button class="button primary" ?disabled=${!isReady} @click=${() => go(next)}>
+                Next: ${NEXT[step]}
+              </button>`
             : nothing
         }
       </div>
-      ${asks.hasPartitions && (step === "load" || step === "pod") ? taskPicker(cluster, this.choose) : nothing}
-      ${step === "load" && !this.rule.isShown ? nothing : this.warnings} ${this.isIsolating ? this.rule.note : nothing}
-      ${this.rule.card}
-      ${step === "load" && this.skipped?.texts === cluster.texts ? this.skipped.notes.map((note) => html`<p class="faint" role="note">${note}</p>`) : nothing}
-      ${this.step(step)}
-      <share-panel
-        .asked=${host.asked}
-        .card=${hasCard ? this.review.card(this.said) : undefined}
-        .matrix=${hasCard ? host.matrix : undefined}
-        .redact=${this.redact}
-      ></share-panel>
+      ${this.warnings} ${this.isIsolating ? this.rule.note : nothing}
+      <div class="workspace at-${step} ${inventory ? "loaded" : ""}">
+        ${inventory ? clusterMap(host, asks, inventory, step) : nothing} ${this.step(step, isFilled)}
+      </div>
     </div>`;
   }
 
@@ -183,39 +201,39 @@ export class ClusterMode implements Mode {
   };
 
   private readonly choose = (kind: Task["kind"]): void => {
-    this.host.change({ task: { ...taskOf(this.cluster), kind }, as: "current", broken: [] });
+    this.host.change({ task: { ...taskOf(this.cluster), kind }, as: "current", broken: [], topic: "" });
     this.go("pod");
   };
 
   private readonly redact = (cluster: Cluster): Promise<Cluster> => this.asks.redacted.fetch(cluster);
 
-  private step(step: Cluster["step"]): unknown {
+  private step(step: Cluster["step"], isFilled: boolean): unknown {
     const { host, asks, cluster } = this;
     const inventory = asks.inventory.answer;
-    if (step === "load" || !inventory) return loadStep(cluster, asks.inventory, () => void this.loadSample());
+    if (step === "load" || !inventory) {
+      const notes = this.skipped?.texts === cluster.texts ? this.skipped.notes : [];
+      return html`${asks.isLoaded ? taskPicker(cluster, this.choose) : nothing}
+        <div class="below">
+          ${this.rule.card} ${notes.map((note) => html`<p class="faint" role="note">${note}</p>`)}
+          ${loadStep(host, asks.inventory)}
+        </div>`;
+    }
     const task = taskOf(cluster);
-    if (!this.isIsolating && (step === "pod" || missingInput(task, inventory) !== undefined)) {
-      return taskForm(host, asks, inventory);
-    }
+    if (step === "pod" && !(this.isIsolating && isFilled)) return taskForm(host, asks, inventory);
     if (step === "export" && createsPartitions(task)) return this.creation.render();
-    if (step === "pod") return this.rule.isChecking ? this.pod.minIsr(inventory) : this.pod.render(inventory);
-    return step === "review" ? this.review.render(inventory) : exportStep(host, asks.mended, inventory, this.consent);
-  }
-
-  private async loadSample(): Promise<void> {
-    try {
-      const text = await this.asks.sample.fetch({ brokers: 18, topics: 24 });
-      await this.host.take([await textOfWords(text, SAMPLE)]);
-    } catch (fault) {
-      this.host.become({}, message(fault));
+    if (step === "pod" && this.rule.isChecking) {
+      return html`<div class="side">${this.rule.card} ${assumedMinIsr(host, inventory, asks.stands.fault)}</div>`;
     }
+    if (step === "pod") return this.pod.render(inventory);
+    return step === "review" ? this.review.render(inventory) : exportStep(host, asks.mended, inventory, this.consent);
   }
 
   /** Problems with the input, which stay visible in the later steps. */
   private get warnings(): unknown {
-    const { entries = [], notes = [], brokers = [], topics = [], partialTopics = 0 } = this.asks.inventory.answer ?? {};
+    const { entries = [], notes = [], brokers = [], topics = [] } = this.asks.inventory.answer ?? {};
     const { canary, exempt } = this.isIsolating ? this.cluster : EMPTY;
     const outdated = this.asks.inventory.answer?.outdated;
+    const violations = this.asks.compliance.answer?.violations ?? 0;
     const rejected = entries.filter(({ fault }) => fault).length;
     const known = new Set(brokers.map(({ id }) => id));
     const unknownBrokers = canary?.filter((id) => !known.has(id)) ?? [];
@@ -224,9 +242,13 @@ export class ClusterMode implements Mode {
       outdated && `The loaded settings are out of date, so the page uses the published rule: ${outdated}.`,
       rejected > 0 &&
         `${counted(rejected, "input")} could not be parsed and ${rejected === 1 ? "is" : "are"} ignored. See step 1.`,
-      partialTopics > 0 &&
-        `The input may omit partitions of ${counted(partialTopics, "topic")}, and the results cover only those listed. ` +
-          "Add the unfiltered output of kafka-topics --describe in step 1.",
+      ...(this.asks.usage.answer?.omissions ?? []).map(
+        (sign) => `The figures cover only the listed partitions: ${sign}.`,
+      ),
+      violations > 0 &&
+        !this.isIsolating &&
+        this.cluster.step !== "load" &&
+        `The rule is already broken by ${counted(violations, "partition")}, which Isolate repairs. This task reports only those that it changes.`,
       ...notes.map(
         ({ code, message }) =>
           `${code === "INPUTS_CONFLICT" || code === "RULE_REPLACED" ? "Conflict" : "Note"}: ${message}.`,

@@ -42,27 +42,29 @@ export function planSummary(host: Host, { answer, fault }: Query<"mended">): Tem
     return html`<p class="fault" role="alert">No plan: ${fault.message}</p>
       ${options}`;
   if (!answer) return html`<p>Planning.</p>`;
-  const { canary, checked, isolated, moves, remaining } = answer;
+  const { canary, checked, isolated, moves, remaining, files } = answer;
   const isDone = isIsolating ? findings.length === 0 : findings.every(({ severity }) => severity === "info");
   const done = isIsolating ? "No moves are needed: every partition satisfies the rule." : "No moves are needed.";
   const none =
     isIsolating && canary.interval === 0 ? "There is no rule to apply." : isDone ? done : "No plan was generated.";
+  // With files, the verdict has the findings.
   return html`
-    ${!isIsolating || has("RULE_IGNORED") || has("VACUOUS_ISOLATION") ? nothing : emptyCanary(isolated, canary, moves && "The plan below only empties the pod.")}
+    ${!isolated || has("RULE_IGNORED") || has("VACUOUS_ISOLATION") ? nothing : emptyCanary(isolated, canary, moves && "The plan below only empties the pod.")}
     <p class="lead">
       ${moves ? changesOf(moves.summary) : none}
-      ${moves?.errors.length ? html`<b class="fault">The plan has ${counted(moves.errors.length, "error")}; see below.</b>` : nothing}
+      ${moves?.errors.length ? html`<b class="fault">The plan has ${counted(moves.errors.length, "error")}.</b>` : nothing}
     </p>
     ${remaining > 0 ? html`<p class="warned">${counted(remaining, "partition")} left for another plan.</p>` : nothing}
-    ${moves ? tradeoff(moves, gainsOf(task, answer)) : nothing} ${findings.length > 0 ? list(checked) : nothing}
-    ${options} ${moves?.costs.checked.findings.length ? list(moves.costs.checked) : nothing}
-    ${moves ? gaps(moves.costs.checked) : nothing}
+    ${moves ? tradeoff(moves, gainsOf(task, answer)) : nothing}
+    ${findings.length > 0 && !files ? list(checked) : nothing} ${options}
+    ${moves?.costs.checked.findings.length && !files ? list(moves.costs.checked) : nothing}
+    ${moves && !files ? gaps(moves.costs.checked) : nothing}
   `;
 }
 
 const tradeoff = ({ costs, withoutRacks }: Moves, gains: readonly TemplateResult[]): TemplateResult => html`
   ${withoutRacks ? RACKS_UNKNOWN : nothing}
-  <div class="halves tradeoff">
+  <div class="tradeoff">
     <div class="card benefit">
       <h3>Benefit</h3>
       ${benefitsList(costs, gains)}

@@ -6,9 +6,10 @@ import type { Outcome } from "../analysis/recommendation.js";
 import { brokersOf, membersOf } from "../cluster.js";
 import { numberField } from "../controls/fields.js";
 import { withoutFlags } from "../controls/labels.js";
-import { definitions, intervalField, intervalInWords, minIsrField, podField } from "../controls/rule-fields.js";
+import { definitions, intervalField, intervalInWords, podField } from "../controls/rule-fields.js";
 import type { Headline, Host } from "../mode.js";
 import { EMPTY, message, type Cluster } from "../state.js";
+import { assumedMinIsr } from "../tasks/forms.js";
 import { todayAndAfter } from "../tasks/headline.js";
 import { brokerPicker } from "./broker-picker.js";
 import type { Point } from "./chart-points.js";
@@ -164,37 +165,31 @@ export class PodStep {
     const { cluster, change } = this;
     const brokers = brokersOf(inventory.brokers, cluster);
     const hasOtherPods = inventory.brokers.some(({ pod }) => pod && pod !== cluster.pod);
-    const hasTopics = inventory.topics.length > 0;
     const wrong = this.asks.stands.fault;
-    return html`<div class="choosing">
-      <section class="card advice" aria-labelledby="advice">
+    return html`<div class="side">
+        <section class="card" aria-labelledby="pod">
+          <h2 id="pod">Canary pod</h2>
+          <p class="faint">Its brokers get a new build first. Select some from each rack in the picture.</p>
+          ${brokerPicker(brokers, cluster.pod, change)}
+          ${hasOtherPods ? podField(cluster, brokers, (part) => change({ ...part, canary: null })) : nothing}
+          ${intervalField(cluster, change, wrong)}
+          <p class="faint">${intervalInWords(cluster)}</p>
+          ${exemptFields(cluster, inventory.topics, change)} ${assumedMinIsr(this.host, inventory, wrong)}
+        </section>
+        ${
+          inventory.listsTopics && !this.host.isIncomplete
+            ? html`<section class="card outcome" aria-labelledby="outcome">
+                <h2 id="outcome">Your selection</h2>
+                ${this.comparison}
+              </section>`
+            : nothing
+        }
+      </div>
+      <section class="card advice below" aria-labelledby="advice">
         <h2 id="advice">Recommendation</h2>
-        ${hasTopics ? this.advice : html`<p>A recommendation needs the current topics. Add them in step 1.</p>`}
-      </section>
-      <section class="card outcome" aria-labelledby="outcome">
-        <h2 id="outcome">Your selection</h2>
-        ${intervalField(cluster, change, wrong)}
-        <p class="faint">${intervalInWords(cluster)}</p>
-        ${hasTopics ? this.comparison : nothing}
-      </section>
-      <section class="card members" aria-labelledby="pod">
-        <h2 id="pod">Canary brokers</h2>
-        <p class="faint">They get a new build first. Select some from each rack.</p>
-        ${brokerPicker(brokers, cluster.pod, change)}
-        ${hasOtherPods ? podField(cluster, brokers, (part) => change({ ...part, canary: null })) : nothing}
-      </section>
-      <section class="card exempt" aria-labelledby="exempt">
-        <h2 id="exempt">Exempt topics</h2>
-        ${exemptFields(cluster, inventory.topics, change)} ${this.minIsr(inventory)} ${definitions}
-      </section>
-    </div>`;
-  }
-
-  /** Renders the field for min ISR, unless every topic shows its own. */
-  minIsr({ topics, topicsWithoutMinIsr }: Inventory): unknown {
-    const label = "Min ISR of topics that do not show theirs (0 if unknown)";
-    const isNeeded = topicsWithoutMinIsr > 0 || topics.length === 0;
-    return isNeeded ? minIsrField(label, this.cluster, this.change, this.asks.stands.fault, 0) : nothing;
+        ${inventory.listsTopics ? this.advice : html`<p>A recommendation needs the current topics. Add them in step 1.</p>`}
+        ${definitions}
+      </section>`;
   }
 
   private get advice(): TemplateResult {

@@ -4,6 +4,7 @@ import { customElement, property } from "lit/decorators.js";
 import "../controls/copy-button.js";
 import { emptyCanary } from "../controls/empty-canary.js";
 import { list } from "../controls/findings.js";
+import { Consent } from "./consent.js";
 import { benefitsList, changesOf, changesTable, costsList } from "./plan-costs.js";
 import type { Proposal } from "../analysis/proposal.js";
 import { panel } from "../controls/styles.js";
@@ -14,6 +15,7 @@ export class ProposalCard extends LitElement {
   @property({ attribute: false }) proposal: Proposal | undefined;
   /** Whether a newer proposal is pending. */
   @property({ type: Boolean }) disabled = false;
+  private readonly consent = new Consent(() => this.requestUpdate());
 
   static override styles = [
     panel,
@@ -28,24 +30,26 @@ export class ProposalCard extends LitElement {
 
   override render() {
     if (!this.proposal) return nothing;
-    const { name, fault, summary, changes = [], costs, costFault, files, canary, isolated } = this.proposal;
-    if (!summary) {
+    const { name, fault, summary, changes = [], costs, costFault, files, canary, isolated, verdict } = this.proposal;
+    if (!summary || !verdict) {
       return html`<h3>${name}</h3>
         <p class="fault">No plan: ${fault}</p>`;
     }
     const changed = summary.partitions - summary.unchanged;
+    const isDisabled = this.disabled || !this.consent.allows(verdict);
     return html`
       <h3>${name}</h3>
       <p class="lead">${changed > 0 ? changesOf({ ...summary, partitions: changed }) : "No partition changes."}</p>
       ${isolated && canary ? emptyCanary(isolated, canary) : nothing}
       ${costs ? [benefitsList(costs), costsList(costs), list(costs.checked)] : html`<p class="faint">Cannot estimate the cost: ${costFault}</p>`}
+      ${files && verdict.errors.length > 0 ? this.consent.render(verdict) : nothing}
       ${
         files
           ? html`<p class="row">
-              <copy-button words="Copy this plan" ?disabled=${this.disabled} .text=${() => files.plan}></copy-button>
+              <copy-button words="Copy this plan" ?disabled=${isDisabled} .text=${() => files.plan}></copy-button>
               <copy-button
                 words="Copy its rollback"
-                ?disabled=${this.disabled}
+                ?disabled=${isDisabled}
                 .text=${() => files.rollback}
               ></copy-button>
             </p>`

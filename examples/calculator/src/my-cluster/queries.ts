@@ -1,5 +1,5 @@
 // The questions of My cluster mode. Each step asks only for what it shows.
-import type { Inventory } from "../analysis/inventory.js";
+import { memo } from "podstripe-elements/data";
 import { brokersOf } from "../cluster.js";
 import { inputsOf, type Host, type Mode } from "../mode.js";
 import { RolloutView } from "../controls/rollout-view.js";
@@ -7,10 +7,12 @@ import { taskOf, type Cluster, type Task } from "../state.js";
 import { createsPartitions, missingInput } from "../tasks/task.js";
 import { Query } from "../workers/query.js";
 import { keyOf, ownExemptions } from "./exemptions.js";
+import { withMoves } from "./topic-row.js";
 
 export class Queries {
-  readonly sample: Query<"sample">;
   readonly inventory: Query<"inventory">;
+  readonly usage: Query<"usage">;
+  readonly effect: Query<"effect">;
   readonly compliance: Query<"compliance">;
   readonly stands: Query<"stands">;
   readonly drawn: Query<"drawn">;
@@ -30,8 +32,9 @@ export class Queries {
 
   constructor(private readonly host: Host) {
     const { engine } = host;
-    this.sample = new Query(engine, "sample", "Generating the sample");
     this.inventory = new Query(engine, "inventory", "Parsing the input");
+    this.usage = new Query(engine, "usage", "Adding up the load");
+    this.effect = new Query(engine, "effect", "Finding the moves");
     this.compliance = new Query(engine, "compliance", "Checking the rule");
     this.stands = new Query(engine, "stands", "Computing the blast radius");
     this.drawn = new Query(engine, "drawn", "Drawing the topic");
@@ -47,12 +50,14 @@ export class Queries {
   }
 
   get all(): Mode["queries"] {
-    return [this.sample, this.inventory, this.redacted, ...this.derived];
+    return [this.inventory, this.redacted, ...this.derived];
   }
 
   private get derived() {
     const choosing = [this.recommended, this.recommendedAt, this.outcome];
     return [
+      this.usage,
+      this.effect,
       this.compliance,
       this.stands,
       ...choosing,
@@ -65,7 +70,11 @@ export class Queries {
     ];
   }
 
-  /** Whether the input describes partitions. Until then, only the first step is available. */
+  /** Whether the input describes a cluster. Until then, only the first step is available. */
+  get isLoaded(): boolean {
+    return this.hasPartitions || Boolean(this.inventory.answer?.brokers.length);
+  }
+
   get hasPartitions(): boolean {
     const { topics = [], planned = 0 } = this.inventory.answer ?? {};
     return topics.length > 0 || planned > 0;
@@ -77,25 +86,34 @@ export class Queries {
     if (texts.length === 0) this.inventory.clear();
     else this.inventory.ask(texts, [texts]);
     const inventory = this.inventory.current;
-    if (!inventory || !this.hasPartitions) {
+    if (!inventory || !this.isLoaded) {
       for (const query of this.derived) query.clear();
       return;
     }
-    if (inventory.rules.length > 0) this.compliance.ask(texts, [texts]);
+    this.usage.ask(texts, [texts]);
+    if (inventory.rules.length > 0 && inventory.topics.length > 0) this.compliance.ask(texts, [texts]);
     const { kind } = taskOf(cluster);
-    if (kind !== this.kind) for (const query of [this.mended, this.created, this.drawn, this.judged]) query.clear();
+    const isMissing = missingInput(taskOf(cluster), inventory) !== undefined;
+    if (kind !== this.kind || isMissing) {
+      for (const query of [this.effect, this.mended, this.created, this.drawn, this.judged]) query.clear();
+    }
     this.kind = kind;
+    if (isMissing) return;
     const rule = ruleInputs(cluster);
     const view = [
       ...rule,
       as,
       ...(as === "running" || as === "isolated" ? [plan.partial, plan.internalTopics] : [0, 0]),
     ];
-    if (kind !== "isolate") return this.askForTask(cluster, inventory, view);
-    if (step === "pod" && !isChecking && inventory.topics.length > 0) {
+    const hasPod = brokersOf(inventory.brokers, cluster).some(({ pod }) => pod === cluster.pod);
+    const hasMoves = kind === "isolate" ? hasPod : !createsPartitions(taskOf(cluster));
+    if (hasMoves && step !== "load") this.effect.ask(cluster, [...rule, plan.partial, plan.internalTopics]);
+    else this.effect.clear();
+    if (kind !== "isolate") return this.askForTask(cluster, view);
+    if (step === "pod" && !isChecking && inventory.listsTopics) {
       // This step describes the cluster as it is today, whatever Review shows.
       this.stands.ask({ ...cluster, as: "current", broken: [] }, ["today", ...rule]);
-      if (brokersOf(inventory.brokers, cluster).some(({ pod }) => pod === cluster.pod)) this.outcome.ask(cluster, rule);
+      if (hasPod) this.outcome.ask(cluster, rule);
       else this.outcome.clear();
       this.recommend(cluster);
     } else this.stands.ask(cluster, [...view, cluster.broken]);
@@ -103,28 +121,35 @@ export class Queries {
       this.anewFor = undefined;
       this.anew.clear();
     }
-    if (step === "review") {
-      this.drawn.ask(cluster, [...view, cluster.broken, cluster.topic]);
+    if (step === "review" && this.hasPartitions) {
+      this.draw(cluster, view);
       this.judged.ask(cluster, view);
       this.rollout.ask(cluster, view);
     }
     const needsRepair = isChecking && this.compliance.current?.holds === false;
-    if ((step === "review" || step === "export" || needsRepair) && inventory.topics.length > 0)
-      this.mended.ask(cluster, [...rule, plan]);
+    if ((step === "review" || step === "export" || needsRepair) && inventory.listsTopics)
+      this.mended.ask(cluster, [...rule, plan, step === "export"]);
   }
 
-  private askForTask(cluster: Cluster, inventory: Inventory, view: unknown[]): void {
+  private askForTask(cluster: Cluster, view: unknown[]): void {
     const { texts, step, minIsr, broken, plan } = cluster;
     const task = taskOf(cluster);
-    if (step === "load" || missingInput(task, inventory) !== undefined) {
-      for (const query of [this.mended, this.created]) query.clear();
-      return;
-    }
-    if (createsPartitions(task)) this.created.ask(cluster, [texts, task, minIsr, broken, step === "pod"]);
-    else this.mended.ask(cluster, [texts, task, minIsr, plan]);
-    if (step !== "review") return;
+    if (step === "load") return;
+    if (createsPartitions(task)) this.created.ask(cluster, [texts, task, minIsr, broken, step === "export"]);
+    else this.mended.ask(cluster, [texts, task, minIsr, plan, step === "export"]);
+    if (step !== "review" || !this.hasPartitions) return;
     this.judged.ask(cluster, view);
-    if (!createsPartitions(task)) this.drawn.ask(cluster, [...view, broken, cluster.topic]);
+    if (!createsPartitions(task)) this.draw(cluster, view);
+  }
+
+  private readonly ranked = memo(withMoves);
+
+  /** Draws the selected topic, or else the worst one that the plan changes. */
+  private draw(cluster: Cluster, view: unknown[]): void {
+    const rows = this.ranked(this.judged.answer?.rows, this.mended.answer?.moves?.topics);
+    const row = rows.find(({ name }) => name === cluster.topic) ?? rows.find(({ moves }) => moves);
+    const topic = row?.name ?? cluster.topic;
+    this.drawn.ask({ ...cluster, topic }, [...view, cluster.broken, topic]);
   }
 
   private recommend(cluster: Cluster): void {

@@ -8,6 +8,7 @@ import { selectField } from "../controls/fields.js";
 import { gaps, list } from "../controls/findings.js";
 import type { Inventory } from "../analysis/inventory.js";
 import type { Health, Judgment } from "../analysis/judged.js";
+import type { Planned } from "../analysis/plan.js";
 import type { Host } from "../mode.js";
 import { changesOf } from "./plan-costs.js";
 import "./proposal-card.js";
@@ -16,7 +17,6 @@ import { creationReview } from "../tasks/creation-review.js";
 import { createsPartitions, wordsOf } from "../tasks/task.js";
 import { count, counted } from "../controls/words.js";
 import { diagram } from "./diagram.js";
-import { diskUse } from "./disk-use.js";
 import { planSummary, topicChanges } from "./plan-summary.js";
 import type { Queries } from "./queries.js";
 import "./topic-table.js";
@@ -32,12 +32,26 @@ export class ReviewStep {
     const { cluster } = this.host.asked;
     const [{ judged, stands }, task] = [asks, taskOf(cluster)];
     const judgment = judged.fault ? undefined : judged.answer;
-    return html`
+    const health = html`<div class="health">
       ${judged.fault ? html`<p class="fault" role="alert">${judged.fault.message}</p>` : nothing}
       ${judgment?.health ? outages(judgment.health, inventory) : nothing}
-      ${createsPartitions(task) ? creationReview(asks.created, cluster, (topic) => this.open(topic)) : this.moves(inventory, judgment)}
+    </div>`;
+    if (createsPartitions(task))
+      return html`${health} ${creationReview(asks.created, cluster, (topic) => this.open(topic))}`;
+    const planned = asks.mended.fault ? undefined : asks.mended.answer;
+    return html`
+      ${health}
       ${
-        task.kind === "isolate"
+        inventory.listsTopics
+          ? html`<section class="plan side ${planned && !asks.mended.current ? "pending" : ""}" aria-labelledby="plan">
+              <h2 id="plan">${wordsOf(cluster).plan}</h2>
+              ${planSummary(this.host, asks.mended)} ${planned?.moves ? topicChanges(planned.moves.topics) : nothing}
+            </section>`
+          : nothing
+      }
+      <div class="below">${asks.hasPartitions ? this.topics(inventory, judgment, planned) : nothing}</div>
+      ${
+        task.kind === "isolate" && asks.hasPartitions
           ? html`${judgment ? this.findings(judgment) : nothing}
               <div class="halves">
                 <section class="answers" aria-label="Blast radius">
@@ -50,30 +64,19 @@ export class ReviewStep {
     `;
   }
 
-  private moves(inventory: Inventory, judgment: Judgment | undefined): TemplateResult {
-    const { judged, drawn, mended } = this.asks;
-    const planned = mended.fault ? undefined : mended.answer;
+  private topics(inventory: Inventory, judgment: Judgment | undefined, planned: Planned | undefined): TemplateResult {
+    const { judged, drawn } = this.asks;
     return html`
-      ${
-        inventory.topics.length > 0
-          ? html`<section class="plan ${planned && !mended.current ? "pending" : ""}" aria-labelledby="plan">
-              <h2 id="plan">${wordsOf(this.host.asked.cluster).plan}</h2>
-              ${planSummary(this.host, mended)} ${planned?.moves ? topicChanges(planned.moves.topics) : nothing}
-            </section>`
-          : nothing
-      }
-      <div class="browse">
-        <section aria-label="Topics" class=${judged.isStale ? "old" : ""}>
-          <topic-table
-            .rows=${judgment?.rows}
-            .changes=${planned?.moves?.topics}
-            .selected=${drawn.answer?.topic}
-            @selected=${({ detail }: CustomEvent<string>) => this.open(detail)}
-          ></topic-table>
-        </section>
-        <section class="card picture" aria-label="Diagram">${this.diagram(inventory)}</section>
-      </div>
-      ${planned ? diskUse(planned) : nothing}
+      <section aria-label="Topics" class=${judged.isStale ? "old" : ""}>
+        <topic-table
+          .rows=${judgment?.rows}
+          .changes=${planned?.moves?.topics}
+          .hasRule=${inventory.rules.length > 0 || taskOf(this.host.asked.cluster).kind === "isolate"}
+          .selected=${drawn.answer?.topic}
+          @selected=${({ detail }: CustomEvent<string>) => this.open(detail)}
+        ></topic-table>
+      </section>
+      <section class="card picture" aria-label="Diagram">${this.diagram(inventory)}</section>
     `;
   }
 

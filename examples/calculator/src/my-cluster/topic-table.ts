@@ -5,10 +5,7 @@ import { textField } from "../controls/fields.js";
 import type { TopicChanges } from "../analysis/plan.js";
 import { panel } from "../controls/styles.js";
 import { count, counted } from "../controls/words.js";
-import { byName, type TopicRow } from "./topic-row.js";
-
-/** `moves` is null while there is no plan. */
-type Row = TopicRow & { moves: number | null };
+import { byName, withMoves, type TopicRow as Row } from "./topic-row.js";
 
 const COLUMNS: Record<keyof Row, string> = {
   name: "topic",
@@ -25,8 +22,9 @@ const MOST_ROWS = 500;
 @customElement("topic-table")
 export class TopicTable extends LitElement {
   /** Worst first. */
-  @property({ attribute: false }) rows: readonly TopicRow[] | undefined;
+  @property({ attribute: false }) rows: readonly Row[] | undefined;
   @property({ attribute: false }) changes: readonly TopicChanges[] | undefined;
+  @property({ attribute: false }) hasRule = true;
   @property() selected: string | undefined;
   @state() private search = "";
   @state() private order: { column: keyof Row; isAscending: boolean } | undefined;
@@ -35,7 +33,7 @@ export class TopicTable extends LitElement {
     panel,
     css`
       .scroll {
-        max-height: 24rem;
+        max-height: 14rem;
       }
       thead th {
         position: sticky;
@@ -78,12 +76,9 @@ export class TopicTable extends LitElement {
   ];
 
   private get shown(): Row[] {
-    const { rows = [], changes, order } = this;
+    const { rows, changes, order } = this;
     const search = this.search.trim().toLowerCase();
-    const moves = new Map(changes?.map(({ name, partitions }) => [name, partitions]));
-    const shown = rows
-      .filter(({ name }) => name.toLowerCase().includes(search))
-      .map((row) => ({ ...row, moves: changes ? (moves.get(row.name) ?? 0) : null }));
+    const shown = withMoves(rows, changes).filter(({ name }) => name.toLowerCase().includes(search));
     if (!order) return shown;
     const { column, isAscending } = order;
     const compare = (left: Row, right: Row): number =>
@@ -93,7 +88,8 @@ export class TopicTable extends LitElement {
 
   override render(): TemplateResult {
     const { shown, rows, order } = this;
-    const columns = (Object.keys(COLUMNS) as (keyof Row)[]).filter((column) => column !== "moves" || this.changes);
+    const hidden = [...(this.changes ? [] : ["moves"]), ...(this.hasRule ? [] : ["violations", "exposed"])];
+    const columns = (Object.keys(COLUMNS) as (keyof Row)[]).filter((column) => !hidden.includes(column));
     return html`<h2>Topics${order ? "" : ", worst first"}</h2>
       ${textField("Search topics", this.search, (search) => (this.search = search))}
       <div class="scroll" tabindex="0" role="region" aria-label="Table of topics">

@@ -9,10 +9,10 @@ export type Fields = { [name: string]: Json };
 
 /**
  * The version of links and exports. Version 1 was JSON, which begins with a brace. Later versions are encoded alike,
- * and add fields that an older page would ignore: exempt topics in version 3, the highest exposure in version 4, and
- * the task in version 5.
+ * and add fields that an older page would ignore: exempt topics in version 3, the highest exposure in version 4, the
+ * task in version 5, and the names of samples in version 6.
  */
-export const VERSION = 5;
+export const VERSION = 6;
 const PREFIX = `#${VERSION}.`;
 
 /** What links often hold, so that they need not, the likeliest last. With another text old links do not open. */

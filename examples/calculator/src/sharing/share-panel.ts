@@ -8,6 +8,7 @@ import "../controls/copy-button.js";
 import { exported, imported } from "./exported.js";
 import { change, checkbox } from "../controls/fields.js";
 import type { Matrix } from "podstripe-elements/diagram";
+import { isSample } from "../my-cluster/sample-names.js";
 import { save } from "./saved.js";
 import { FIRST, fitsLink, fragmentOf, message, type Cluster, type State } from "../state.js";
 import { panel } from "../controls/styles.js";
@@ -36,6 +37,21 @@ export class SharePanel extends LitElement {
   static override styles = [
     panel,
     css`
+      #menu {
+        inset: 3.2rem max(var(--gutter), 50% - 50rem) auto auto;
+        width: min(19rem, 80vw);
+        padding: 0.8rem;
+        border: 1px solid var(--line);
+        border-radius: 8px;
+        background: var(--paper);
+        box-shadow: 0 0.3rem 1rem #0004;
+        color: inherit;
+      }
+      @media (max-width: 76rem) {
+        #menu {
+          top: 7rem;
+        }
+      }
       .paper {
         display: none;
       }
@@ -59,24 +75,26 @@ export class SharePanel extends LitElement {
     const hasCard = this.card !== undefined;
     const { mode, cluster } = this.asked;
     return html`
-      <h2>Share</h2>
-      ${mode === "cluster" && cluster.texts.length > 0 ? this.disclosure : nothing}
-      <div class="row">
-        <copy-button words="Copy link" ?disabled=${!this.hasLink} .text=${this.link}></copy-button>
-        ${button("Save to file", () => void this.export())} ${button("Open file", () => this.file.click())}
-        ${
-          this.matrix
-            ? html`<copy-button
-                  words="Copy card as Markdown"
-                  ?disabled=${!hasCard}
-                  .text=${this.markdown}
-                ></copy-button>
-                ${button("Save card as SVG", this.svg, hasCard)} ${button("Save card as PNG", this.png, hasCard)}`
-            : nothing
-        }
+      <button class="button" popovertarget="menu">Share</button>
+      <div id="menu" popover>
+        ${mode === "cluster" && !cluster.texts.every(isSample) ? this.disclosure : nothing}
+        <div class="row">
+          <copy-button words="Copy link" ?disabled=${!this.hasLink} .text=${this.link}></copy-button>
+          ${button("Save to file", () => void this.export())} ${button("Open file", () => this.file.click())}
+          ${
+            this.matrix
+              ? html`<copy-button
+                    words="Copy card as Markdown"
+                    ?disabled=${!hasCard}
+                    .text=${this.markdown}
+                  ></copy-button>
+                  ${button("Save card as SVG", this.svg, hasCard)} ${button("Save card as PNG", this.png, hasCard)}`
+              : nothing
+          }
+        </div>
+        <input type="file" accept=".json,application/json" hidden aria-label="File to open" @change=${this.read} />
+        <p role="status">${this.said}</p>
       </div>
-      <input type="file" accept=".json,application/json" hidden aria-label="File to open" @change=${this.read} />
-      <p role="status">${this.said}</p>
       <a class="paper" href="./"></a>
     `;
   }
@@ -98,10 +116,11 @@ export class SharePanel extends LitElement {
 
   /** Says what of a real cluster would be shared. */
   private get disclosure() {
-    const carriers = fitsLink(this.asked.cluster.texts)
+    const carriers = this.hasLink
       ? "The link, the saved file and this page's address contain"
-      : "The input is too long for a link. The saved file contains";
-    return html`<p class="warned" role="note">
+      : "The saved file contains";
+    return html`<p role="note">
+        ${this.hasLink ? "" : "The input is too long for a link."}
         ${
           this.isRedacted
             ? "The link and the saved file keep only broker ids, racks, pods, assignments, sizes and the configs that reports use. Cards and this page's address still show real names."
@@ -112,7 +131,7 @@ export class SharePanel extends LitElement {
   }
 
   private get redacts(): boolean {
-    return this.isRedacted && this.asked.mode === "cluster" && this.asked.cluster.texts.length > 0;
+    return this.isRedacted && this.asked.mode === "cluster" && !this.asked.cluster.texts.every(isSample);
   }
 
   private async shared(): Promise<State> {

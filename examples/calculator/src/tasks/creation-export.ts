@@ -11,6 +11,8 @@ import type { Query } from "../workers/query.js";
 import { creationSummary } from "./creation-review.js";
 
 const APPLY = `podstripe apply plan.json ${SERVER}`;
+const NO_COMMAND =
+  "This tool needs every existing partition, with equal replica counts. Let any reassignment finish, and load the whole topic.";
 /** The characters of a text that are shown. */
 const MOST_SHOWN = 20_000;
 
@@ -25,29 +27,37 @@ export class CreationExport {
 
   render(): TemplateResult {
     const exports = this.query.current?.exports;
-    return html`${creationSummary(this.query, this.host.asked.cluster)}
-    ${exports ? this.consent.render(exports.errors) : nothing}
-    ${exports && this.consent.allows(exports.errors) ? this.ways(exports) : nothing}`;
+    const allowed = exports && this.consent.allows(exports.verdict) ? exports : undefined;
+    return html`<section class="card export side" aria-labelledby="by-plan">
+        <h2 id="by-plan">Export the plan</h2>
+        ${exports ? this.consent.render(exports.verdict) : nothing}
+        ${
+          allowed
+            ? html`<button class="button primary" @click=${() => save("plan.json", allowed.plan)}>
+                  Download plan.json
+                </button>
+                <p class="faint">This checks it against the live cluster and its rule, and asks before it starts:</p>
+                ${copyable("Apply command", APPLY)}`
+            : nothing
+        }
+      </section>
+      <div class="below">
+        ${creationSummary(this.query, this.host.asked.cluster)} ${allowed ? this.ways(allowed) : nothing}
+      </div>`;
   }
 
-  private ways({ command, plan, method, calls }: Exports): TemplateResult {
+  private ways({ command, method, calls }: Exports): TemplateResult {
     const { argument, fault } = calls[this.client] ?? {};
     const choose = (client: string): void => {
       this.client = client;
       this.host.requestUpdate();
     };
     const clients = Object.keys(calls).map((name) => [name, name] as const);
-    return html`<div class="ways-out export">
-      <section class="card" aria-labelledby="by-plan">
-        <h2 id="by-plan">With podstripe</h2>
-        <p class="faint">It checks the plan against the live cluster and its rule, and asks before it starts.</p>
-        <button class="button primary" @click=${() => save("plan.json", plan)}>Download plan.json</button>
-        ${copyable("Apply command", APPLY)}
-      </section>
+    return html`<div class="ways-out">
       <section class="card" aria-labelledby="by-tool">
         <h2 id="by-tool">With kafka-topics</h2>
         <p class="faint">Kafka does not check the rule, so use a recent snapshot.</p>
-        ${copyable("Command", command)}
+        ${command === undefined ? html`<p class="fault">${NO_COMMAND}</p>` : copyable("Command", command)}
       </section>
       <section class="card" aria-labelledby="by-client">
         <h2 id="by-client">With a client</h2>

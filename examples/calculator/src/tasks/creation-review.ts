@@ -1,8 +1,9 @@
 // New topics or partitions: the preview beside the form, and the review.
 import { html, nothing, type TemplateResult } from "lit";
+import { MOST_ROWS } from "podstripe-elements/data";
 import type { Created, CreatedTopic } from "../analysis/creation.js";
 import { selectField } from "../controls/fields.js";
-import { gaps, list } from "../controls/findings.js";
+import { list } from "../controls/findings.js";
 import { count } from "../controls/words.js";
 import { diagram } from "../my-cluster/diagram.js";
 import { RACKS_UNKNOWN } from "../my-cluster/plan-summary.js";
@@ -12,32 +13,26 @@ import { wordsOf } from "./task.js";
 
 type Show = (topic: string) => void;
 
-/** Draws the selected topic, or else the first. The last result stays, dimmed, while the form has an error. */
-function picture({ result, isStale }: Query<"created">, cluster: Cluster, show: Show): TemplateResult {
+/** Draws the selected topic, or else the first. The diagram is folded if it cannot give each broker a row. */
+function picture({ result, isStale, fault }: Query<"created">, cluster: Cluster, show: Show): unknown {
   const topics = result?.answer.topics ?? [];
   const topic = topics.find(({ name }) => name === cluster.topic) ?? topics[0];
+  if (!topic?.drawn || fault) return nothing;
   const names = topics.map(({ name }) => [name, name] as const);
-  return html`<section class="card picture" aria-label="Diagram">
-    <div class="row title">
-      <h2>${topic?.name ?? "Diagram"}</h2>
-      ${topic && names.length > 1 ? selectField("Show", topic.name, names, show) : nothing}
-    </div>
-    ${diagram(topic?.drawn, result?.question.broken, isStale)}
-  </section>`;
+  return html`<details class="picture" ?open=${topic.drawn.brokers.length <= MOST_ROWS}>
+    <summary>The partitions of ${topic.name}</summary>
+    ${names.length > 1 ? selectField("Show", topic.name, names, show) : nothing}
+    ${diagram(topic.drawn, result?.question.broken, isStale)}
+  </details>`;
 }
 
 export const preview = (query: Query<"created">, cluster: Cluster, show: Show): TemplateResult =>
   html`${query.answer && !query.fault ? findingsOf(query.answer) : nothing} ${picture(query, cluster, show)}`;
 
-const KEYS_MOVE = html`<p class="warned" role="note">
-  Adding partitions changes the partition of existing keys, and cannot be undone.
-</p>`;
+const findingsOf = ({ findings, withoutRacks }: Created): TemplateResult =>
+  html`${withoutRacks ? RACKS_UNKNOWN : nothing} ${findings.length > 0 ? list({ findings, causes: [] }) : nothing}`;
 
-const findingsOf = ({ findings, withoutRacks, topics }: Created): TemplateResult =>
-  html`${topics.some(({ startPartition }) => startPartition > 0) ? KEYS_MOVE : nothing}
-  ${withoutRacks ? RACKS_UNKNOWN : nothing} ${findings.length > 0 ? list({ findings, causes: [] }) : nothing}`;
-
-/** The topics with their findings, which Review and Export both show. */
+/** The topics of the plan. Export shows the verdict in place of their findings. */
 export function creationSummary({ answer, fault }: Query<"created">, cluster: Cluster): TemplateResult {
   const placer = taskOf(cluster).balance
     ? "Balanced by load, which is not the controller's placement"
@@ -49,22 +44,15 @@ export function creationSummary({ answer, fault }: Query<"created">, cluster: Cl
         ? html`<p class="fault" role="alert">No plan: ${fault.message}</p>`
         : answer
           ? html`<p class="faint">${placer}. Seed ${answer.seed}.</p>
-              ${topicsTable(answer.topics)} ${findingsOf(answer)} ${answer.exports ? gaps(answer.exports) : nothing}`
+              ${topicsTable(answer.topics)} ${cluster.step === "export" ? nothing : findingsOf(answer)}`
           : html`<p>Placing partitions.</p>`
     }
   </section>`;
 }
 
 export const creationReview = (query: Query<"created">, cluster: Cluster, show: Show): TemplateResult =>
-  html`${creationSummary(query, cluster)}
-  ${
-    query.answer && !query.fault
-      ? html`<div class="browse">
-          <section aria-label="Load per broker">${loadTable(query.answer)}</section>
-          ${picture(query, cluster, show)}
-        </div>`
-      : nothing
-  }`;
+  html`<div class="side card">${creationSummary(query, cluster)}</div>
+    <div class="below">${picture(query, cluster, show)}</div>`;
 
 function table(label: string, columns: readonly string[], rows: readonly (readonly unknown[])[]): TemplateResult {
   const row = ([name, ...cells]: readonly unknown[]): TemplateResult =>
@@ -98,19 +86,3 @@ const topicsTable = (topics: readonly CreatedTopic[]): TemplateResult =>
       startPartition > 0 ? "unchanged" : configs,
     ]),
   );
-
-const loadTable = ({ load }: Created): TemplateResult =>
-  html`<h2>What each broker receives</h2>
-    ${table(
-      "Brokers that receive replicas",
-      ["broker", "rack", "pod", "leaders", "replicas"],
-      load
-        .filter(({ replicas }) => replicas > 0)
-        .map(({ broker, rack, pod, leaders, replicas }) => [
-          broker,
-          rack,
-          pod,
-          `+${count(leaders)}`,
-          `+${count(replicas)}`,
-        ]),
-    )}`;

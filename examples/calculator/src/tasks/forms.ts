@@ -1,11 +1,13 @@
 // Step 2 of every task except isolating: a small form beside its result.
 import { html, nothing, type TemplateResult } from "lit";
+import { keyed } from "lit/directives/keyed.js";
 import { live } from "lit/directives/live.js";
 import type { Inventory } from "../analysis/inventory.js";
 import { numberField, optionalField, selectField, textField, textOf } from "../controls/fields.js";
 import { topicLabel, type Wrong } from "../controls/labels.js";
+import { minIsrField } from "../controls/rule-fields.js";
 import type { Host } from "../mode.js";
-import { brokerFields } from "../my-cluster/broker-picker.js";
+import { brokerIds } from "../my-cluster/broker-picker.js";
 import { ruleInWords } from "../my-cluster/isolation-card.js";
 import { planSummary } from "../my-cluster/plan-summary.js";
 import type { Queries } from "../my-cluster/queries.js";
@@ -28,22 +30,31 @@ export function taskForm(host: Host, { created, mended }: Queries, inventory: In
   const fields = {
     create: () => [newTopics(task, change, show, created.fault), placer(task, change)],
     grow: () => [growth(task, change, inventory), placer(task, change)],
-    drain: () => brokerFields(inventory.brokers, task.brokers, "to drain", (brokers) => change({ brokers })),
+    drain: () => [
+      html`<p class="faint">Select brokers in the picture. Kafka's internal topics move too.</p>`,
+      brokerIds(inventory.brokers, task.brokers, (brokers) => change({ brokers })),
+    ],
     rebalance: () =>
       optionalField("Most replicas to move", task.maxMoves, "no limit", (maxMoves) => change({ maxMoves })),
     isolate: () => nothing,
   }[task.kind];
   const result = (): unknown => (createsPartitions(task) ? preview(created, cluster, show) : planSummary(host, mended));
-  return html`<div class="task">
-    <section class="card" aria-labelledby="task">
+  return html`<section class="card task side" aria-labelledby="task">
       <h2 id="task">${WORDS[task.kind].name}</h2>
       ${fields()}
+      ${createsPartitions(task) || inventory.topics.length === 0 ? nothing : assumedMinIsr(host, inventory, mended.fault)}
       <div class="faint">${ruleOf(inventory)}</div>
     </section>
-    <section class="plan ${mended.answer && !mended.current ? "pending" : ""}" aria-label="Preview">
-      ${missing === undefined ? result() : html`<p class="faint">${missing}</p>`}
-    </section>
-  </div>`;
+    <section class="plan below ${mended.answer && !mended.current ? "pending" : ""}" aria-label="Preview">
+      ${missing === undefined && !host.isIncomplete ? result() : nothing}
+    </section>`;
+}
+
+/** Renders the field for min ISR, unless every topic shows its own. */
+export function assumedMinIsr(host: Host, { listsTopics, topicsWithoutMinIsr }: Inventory, wrong?: Wrong): unknown {
+  if (listsTopics && topicsWithoutMinIsr === 0) return nothing;
+  const label = "Min ISR of topics that do not show theirs (0 if unknown)";
+  return minIsrField(label, host.asked.cluster, (part) => host.change(part), wrong, 0);
 }
 
 function ruleOf(inventory: Inventory): unknown {
@@ -95,7 +106,8 @@ function newTopics(
     change({ newTopics: [...topics, { ...(topics.at(-1) ?? NEW_TOPIC), name }] });
     show(name);
   };
-  return html`${topics.map(fields)}
+  // The key keeps the text of a removed topic from passing to the next one.
+  return html`${keyed(topics.length, topics.map(fields))}
     <p><button class="button" ?disabled=${topics.length >= MOST_TOPICS} @click=${add}>Add a topic</button></p>`;
 }
 

@@ -3,16 +3,9 @@ import { html, type TemplateResult } from "lit";
 import type { Change } from "../analysis/failures.js";
 import type { Planned } from "../analysis/plan.js";
 import { count } from "../controls/words.js";
-import { named } from "../my-cluster/broker-picker.js";
 import { fact } from "../my-cluster/plan-costs.js";
 import type { Task } from "../state.js";
-
-/** Returns the number of replicas on these brokers. */
-export function replicasOn(brokers: readonly number[], { load }: Planned): Change {
-  const rows = load.filter(({ broker }) => brokers.includes(broker));
-  const sum = (name: "replicasBefore" | "replicasAfter"): number => rows.reduce((total, row) => total + row[name], 0);
-  return { before: sum("replicasBefore"), after: sum("replicasAfter") };
-}
+import { named, replicasOn } from "./sentences.js";
 
 /** Returns a row for each figure of the task that improves. */
 export function gainsOf({ kind, brokers }: Task, planned: Planned): TemplateResult[] {
@@ -24,7 +17,7 @@ export function gainsOf({ kind, brokers }: Task, planned: Planned): TemplateResu
   const most = (name: "leadersBefore" | "leadersAfter"): number => Math.max(...planned.load.map((own) => own[name]));
   const above = { before: before.percentAboveMeanNumber, after: after.percentAboveMeanNumber };
   return [
-    ...row("balance", above, "above its pod's mean on the fullest broker", "%"),
+    ...row("balance", above, "above the mean on the fullest broker", "%"),
     ...row(
       "spread",
       { before: before.surplusReplicas, after: after.surplusReplicas },

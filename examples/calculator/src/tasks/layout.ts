@@ -27,7 +27,7 @@ export const taskLayout: CSSResult = css`
   .tasks.asking > div {
     display: grid;
     gap: 0.6rem;
-    grid-template-columns: repeat(auto-fit, minmax(9.5rem, 1fr));
+    grid-template-columns: repeat(auto-fit, minmax(min(15rem, 40vw), 1fr));
   }
   .tasks.asking button {
     padding: 0.6rem 0.8rem;
@@ -38,15 +38,6 @@ export const taskLayout: CSSResult = css`
   }
   .tasks button:hover {
     border-color: var(--accent);
-  }
-  .task {
-    display: grid;
-    gap: 1rem 1.8rem;
-    grid-template-columns: minmax(0, 24rem) minmax(0, 1fr);
-    align-items: start;
-  }
-  .task .plan > * + .picture {
-    margin-top: 0.7rem;
   }
   .task .knobs {
     column-gap: 0.8rem;
@@ -74,9 +65,10 @@ export const taskLayout: CSSResult = css`
     max-height: 10rem;
     overflow: auto;
   }
-  @media (max-width: 60rem) {
-    .task {
-      grid-template-columns: minmax(0, 1fr);
+  @media (max-width: 44rem) {
+    .tasks:not(.asking) button {
+      padding: 0.25rem 0.4rem;
+      font-size: 0.72rem;
     }
   }
 `;

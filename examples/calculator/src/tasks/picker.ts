@@ -11,7 +11,7 @@ export function taskPicker(cluster: Cluster, choose: (kind: Task["kind"]) => voi
     html`<button aria-current=${kind === chosen ? "true" : nothing} @click=${() => choose(kind)}>
       <b>${WORDS[kind].name}</b>${isAsking ? html` <span>${WORDS[kind].purpose}</span>` : nothing}
     </button>`;
-  return html`<section class="tasks ${isAsking ? "asking" : ""}" aria-label="Tasks">
+  return html`<section class="tasks ${isAsking ? "asking side" : ""}" aria-label="Tasks">
     ${isAsking ? html`<h2>What do you want to do?</h2>` : nothing}
     <div>${TASKS.map(button)}</div>
   </section>`;

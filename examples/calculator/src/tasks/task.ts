@@ -37,16 +37,22 @@ export const wordsOf = (cluster: Cluster): Words => WORDS[taskOf(cluster).kind];
 export const createsPartitions = ({ kind }: Task): boolean => kind === "create" || kind === "grow";
 
 /** Returns what the user must still enter, or undefined if the task can be planned. podstripe checks the values. */
-export function missingInput(task: Task, { topics }: Inventory): string | undefined {
-  if (task.kind === "isolate") return undefined;
-  if (topics.length === 0) return "This task needs the current topics. Add them in step 1.";
+export function missingInput(task: Task, { topics, listsTopics, planned }: Inventory): string | undefined {
+  if (task.kind === "isolate" && (listsTopics || planned > 0)) return undefined;
+  if (task.kind !== "create" && topics.length === 0) {
+    return listsTopics
+      ? "The cluster has no topics for this task."
+      : "This task needs the current topics. Add them in step 1.";
+  }
   if (task.kind === "drain" && task.brokers.length === 0) return "Select the brokers to drain.";
   if (task.kind === "grow" && !topics.includes(task.topic)) return "Choose one of the cluster's topics.";
+  if (task.kind === "grow" && task.partitions < 1) return "Partitions to add: enter at least 1.";
   if (task.kind !== "create") return undefined;
   if (task.newTopics.length === 0) return "Add a topic.";
-  for (const [at, { name, configs }] of task.newTopics.entries()) {
+  for (const [at, { name, partitions, configs }] of task.newTopics.entries()) {
     const { fault } = configsOf(configs);
     if (name.trim() === "") return `${topicLabel("Name", at)}: enter a name.`;
+    if (partitions < 1) return `${topicLabel("Partitions", at)}: enter at least 1.`;
     if (fault !== undefined) return `${topicLabel("Configs", at)}: ${fault}.`;
   }
   return undefined;

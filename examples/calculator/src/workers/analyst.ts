@@ -3,10 +3,10 @@ import { init } from "podstripe";
 import { serve } from "podstripe/worker/channel";
 import { compliance } from "../analysis/compliance.js";
 import { created } from "../analysis/creation.js";
+import { effect, usage } from "../analysis/effect.js";
 import { inventory } from "../analysis/inventory.js";
 import { judged } from "../analysis/judged.js";
 import { redacted } from "../my-cluster/redaction.js";
-import { sample } from "../my-cluster/sample.js";
 import { pinned } from "../analysis/pinned.js";
 import { mended } from "../analysis/plan.js";
 import { anew } from "../analysis/proposal.js";
@@ -22,8 +22,9 @@ const ANSWERS = {
   told,
   why,
   designRollout: rolledOut,
-  sample,
   inventory,
+  usage,
+  effect,
   compliance,
   stands,
   drawn,
