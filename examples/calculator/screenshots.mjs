@@ -7,20 +7,6 @@ import { settled } from "./test/settled.mjs";
 const folder = inRepository("docs/calculator");
 rmSync(folder, { recursive: true, force: true });
 
-/** Returns a snapshot of 60 brokers, of which the last six are new and empty. */
-function grown() {
-  const snapshot = JSON.parse(stock({ brokers: 54, topics: 120 }));
-  const totalBytes = Math.round(0.62 * snapshot.disks[0].totalBytes);
-  for (const disk of snapshot.disks)
-    Object.assign(disk, { totalBytes, usableBytes: disk.usableBytes - disk.totalBytes + totalBytes });
-  for (const broker of [55, 56, 57, 58, 59, 60]) {
-    snapshot.brokers.push({ id: broker, rack: snapshot.brokers[(broker - 1) % 3].rack });
-    snapshot.logDirs.brokers.push({ broker, logDirs: [{ logDir: "/data", error: null, partitions: [] }] });
-    snapshot.disks.push({ broker, logDir: "/data", totalBytes, usableBytes: totalBytes });
-  }
-  return JSON.stringify(snapshot);
-}
-
 const large = { "cluster.json": stock({ brokers: 60, topics: 400 }, 17) };
 const kafka = (...names) => names.map((name) => data(`kafka-4.4/${name}`));
 const cluster = (fields) => ({ mode: "cluster", cluster: fields });
@@ -53,9 +39,13 @@ const shots = [
   { name: "phone-dark", viewport: phone, colorScheme: "dark", state: outage },
   { name: "broken-pod", state: { brokers: racked, broken: [4, 5, 6], interval: 5, pinned: { interval: 10 } } },
   { name: "hundred", state: { ...hundred(10_000), topic: "clicks" } },
-  { name: "load", state: cluster({ texts: [...kafka("describe.txt", "list-endpoints.txt"), wrong], step: "load" }) },
+  {
+    name: "load",
+    viewport: wide(1240),
+    state: cluster({ texts: [...kafka("describe.txt", "list-endpoints.txt"), wrong], step: "load" }),
+  },
   { name: "create", files: drifted(), chosen: "Create topics", viewport: wide(1040) },
-  { name: "pod", viewport: wide(1040), files: { "cluster.json": grown() } },
+  { name: "pod", viewport: wide(1140), files: large },
   { name: "repair", viewport: wide(640), files: drifted() },
   { name: "review", viewport: wide(1100), files: large, at: "Review" },
   { name: "export", state: cluster({ plan: { throttle: "50000000", perBroker: 5 } }), files: large, at: "Export" },

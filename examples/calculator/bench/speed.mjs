@@ -66,6 +66,7 @@ for (const placer of ["balance", "kafka"]) {
     const { page, close } = await site.page({ mode: "cluster" });
     await drop(page, { "cluster.json": stock({ brokers: 60, topics: 2000 }) });
     await task(page, "Create topics");
+    await page.getByText("The partitions of").click();
     await page.getByLabel("Placer").selectOption(placer);
     await page.getByLabel("Name", { exact: true }).fill("refunds");
     await settled(page);
@@ -73,6 +74,28 @@ for (const placer of ["balance", "kafka"]) {
     await close();
   });
 }
+
+test("from a selected broker to the preview of its drain: 60 brokers, 400 topics", async (context) => {
+  const { page, close } = await site.page({ mode: "cluster" });
+  await drop(page, { "cluster.json": stock({ brokers: 60, topics: 400 }) });
+  await task(page, "Drain");
+  const times = [];
+  for (const broker of (await page.locator("cluster-map .rack button").all()).slice(0, 30)) {
+    const time = await broker.evaluate(async (own) => {
+      const start = performance.now();
+      own.click();
+      while (!own.querySelector(".loss")) await new Promise(requestAnimationFrame);
+      await new Promise((resume) => setTimeout(resume));
+      return performance.now() - start;
+    });
+    times.push(time);
+    await settled(page);
+    await broker.click();
+    await settled(page);
+  }
+  context.diagnostic(`drain: median ${times.sort((left, right) => left - right)[15].toFixed(0)} ms`);
+  await close();
+});
 
 for (const partitions of [10_000, 100_000]) {
   test(`while a slider is dragged: ${partitions} partitions`, async (context) => {

@@ -308,7 +308,7 @@ test("once it was loaded it works without a network", async () => {
   await page.getByText("Advanced").click();
   await page.locator("placement-charts svg").first().waitFor();
   await paste(page, data("kafka-4.4/describe.txt"));
-  await says(page, "No broker is in pod canary");
+  await says(page, "6 brokers, with 10 partitions");
   await close();
 });
 

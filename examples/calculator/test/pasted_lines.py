@@ -66,11 +66,17 @@ def drawn(brokers: Any, topics: Any) -> dict[str, Any]:
     radius = podstripe.blast_radius(topics, brokers=brokers, min_insync_replicas=MIN_ISR, list_partitions=True, **RULE)
     findings = podstripe.audit(brokers, topics, min_insync_replicas=MIN_ISR, **RULE).findings
     misplaced = [one.topic for one in findings if one.code in ("CANARY_OUTSIDE_POD", "ORDINARY_INSIDE_POD")]
+    try:
+        planned = podstripe.isolate(brokers, topics, min_insync_replicas=MIN_ISR, **RULE)
+        moved = [row.topic for row in planned.plan.partitions]
+    except podstripe.PlacementError:
+        moved = []
     worst = min(
         radius.partitions,
         key=lambda one: (
             -one.now.count("offline"),
             -one.now.count("underMinIsr"),
+            -moved.count(one.topic),
             -misplaced.count(one.topic),
             one.topic,
         ),

@@ -9,7 +9,7 @@ import { fewestMoves } from "./subject.js";
 export interface Effect {
   load: BrokerChange[];
   disks: BrokerDisk[];
-  /** The brokers whose disks the plan takes over their capacity. */
+  /** The brokers whose disks the plan takes over their limit. */
   overfull: number[];
   /** For a rebalance, the balance before and after it. */
   balance?: Record<"before" | "after", BalanceStep>;
@@ -26,7 +26,9 @@ function effectOf(planned: Reassigned | undefined): Effect {
   return {
     load: planned.brokers,
     disks: planned.disks,
-    overfull: planned.findings.flatMap(({ code, brokers = [] }) => (code === "DISK_FULL" ? brokers : [])),
+    overfull: planned.findings.flatMap(({ code, brokers = [] }) =>
+      code === "DISK_FULL" || code === "DISK_NEARLY_FULL" ? brokers : [],
+    ),
     balance: before && after && { before, after },
     summary: planned.plan.partitions.length > 0 ? planned.summary : undefined,
     hasErrors: planned.counts.error > 0,

@@ -68,7 +68,7 @@ export class ClusterMap extends LitElement {
         ${sorted.map(
           ([name, own]) =>
             html`<div class="rack" role="group" aria-label=${name} ${styled({ "--brokers": String(own.length) })}>
-              <p title=${name}><b>${name}</b> <span class="faint">${counted(own.length, "broker")}</span></p>
+              <p><b>${name}</b> <span class="faint">${counted(own.length, "broker")}</span></p>
               <div>${own.map((bar) => this.button(bar, bar === tabStop, colours.get(bar.broker.pod ?? "")))}</div>
             </div>`,
         )}
@@ -125,7 +125,9 @@ export class ClusterMap extends LitElement {
       key("gain", "gained", ({ before, after, added }) => added === 0 && (after ?? 0) > (before ?? 0)),
       key("dot", "new replica", ({ added }) => added > 0),
       key("loss", "freed", ({ before, after }) => after !== null && after < (before ?? 0)),
-      ["down", "cordoned", "full"].map((mark) => key(mark, mark, (bar) => bar.state === mark)),
+      ["down", "cordoned", "full"].map((mark) =>
+        key(mark, mark === "full" ? "too full" : mark, (bar) => bar.state === mark),
+      ),
     ];
   }
 

@@ -20,7 +20,7 @@ export const mapStyles: CSSResult = css`
     margin-right: 0.3rem;
   }
   .racks {
-    --column: max(var(--narrowest), var(--digits) * 0.5rem + 0.2rem);
+    --column: max(var(--narrowest), var(--digits) * 0.45rem + 0.25rem);
     display: flex;
     flex-wrap: wrap;
     gap: 0.3rem 1.2rem;
@@ -44,12 +44,10 @@ export const mapStyles: CSSResult = css`
     min-width: min(100%, 5.5rem);
   }
   .rack p {
-    overflow: hidden;
     margin: 0 0 0.1rem;
     border-bottom: 1px solid var(--line);
     font-size: 0.78rem;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    overflow-wrap: anywhere;
   }
   .rack div {
     display: grid;
@@ -77,6 +75,7 @@ export const mapStyles: CSSResult = css`
     margin-inline: -7%;
     color: var(--faint);
   }
+  .large .faint,
   .small .figure {
     display: none;
   }
@@ -115,6 +114,9 @@ export const mapStyles: CSSResult = css`
     color: var(--good);
     line-height: 1.1;
     translate: -50%;
+  }
+  .large .added {
+    padding: 0.1rem 0.25rem;
   }
   .loss {
     border: 1px dashed var(--warning);

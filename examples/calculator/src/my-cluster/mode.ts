@@ -241,7 +241,7 @@ export class ClusterMode implements Mode {
     return [
       outdated && `The loaded settings are out of date, so the page uses the published rule: ${outdated}.`,
       rejected > 0 &&
-        `${counted(rejected, "input")} could not be parsed and ${rejected === 1 ? "is" : "are"} ignored. See step 1.`,
+        `${counted(rejected, "input")} could not be parsed and ${rejected === 1 ? "is" : "are"} ignored. The list of inputs ${this.cluster.step === "load" ? "below" : "in step 1"} says why.`,
       ...(this.asks.usage.answer?.omissions ?? []).map(
         (sign) => `The figures cover only the listed partitions: ${sign}.`,
       ),

@@ -144,10 +144,10 @@ export class Queries {
 
   private readonly ranked = memo(withMoves);
 
-  /** Draws the selected topic, or else the worst one that the plan changes. */
+  /** Draws the selected topic, or else the first of the table: one with an outage, or with the most moves. */
   private draw(cluster: Cluster, view: unknown[]): void {
     const rows = this.ranked(this.judged.answer?.rows, this.mended.answer?.moves?.topics);
-    const row = rows.find(({ name }) => name === cluster.topic) ?? rows.find(({ moves }) => moves);
+    const row = rows.find(({ name }) => name === cluster.topic) ?? rows.find(({ partitions }) => partitions > 0);
     const topic = row?.name ?? cluster.topic;
     this.drawn.ask({ ...cluster, topic }, [...view, cluster.broken, topic]);
   }

@@ -66,9 +66,20 @@ export const taskLayout: CSSResult = css`
     overflow: auto;
   }
   @media (max-width: 44rem) {
-    .tasks:not(.asking) button {
-      padding: 0.25rem 0.4rem;
-      font-size: 0.72rem;
+    .steps .tasks > div {
+      flex-wrap: nowrap;
+      gap: 0.2rem;
+    }
+    .steps .tasks button {
+      align-content: center;
+      padding: 0.25rem 1vw;
+      font-size: min(0.8rem, 2.9vw);
+      line-height: 1.15;
+      text-align: center;
+    }
+    /* The steps beside it do the same. */
+    .steps > .primary {
+      display: none;
     }
   }
 `;
