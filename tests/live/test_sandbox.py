@@ -8,6 +8,7 @@ import signal
 import subprocess
 import sys
 import tempfile
+from collections import Counter
 from contextlib import contextmanager
 from pathlib import Path
 
@@ -69,13 +70,15 @@ def test_the_tutorial(tmp_path, changes):
         # The bad build reached one broker, and was undone there.
         assert deployed[6:] == pods["canary"][:1] * 2 and not any(box.cluster.builds.values())
         box.writer.__exit__(None, None, None)
-        failed = {failure.partition(":")[0] for failure in box.writer.failures}
+        failed = Counter(failure.partition(":")[0] for failure in box.writer.failures)
         topics = parse(box.cluster.run("kafka-topics.sh --describe --bootstrap-server $KAFKA")).topics
         rows = [(topic.name, row) for topic in topics if topic.name in sandbox.TOPICS for row in topic.partitions]
-        assert failed == {f"{name}-{row.partition}" for name, row in rows if row.leader == pods["canary"][0]}
+        assert set(failed) == {f"{name}-{row.partition}" for name, row in rows if row.leader == pods["canary"][0]}
         assert all(name.endswith("9") for name in failed)
-        stored = [count(box.cluster.bootstrap, *topic) for topic in sandbox.TOPICS.items()]
-        assert {key: records for topic in stored for key, records in topic.items()} == box.writer.written
+        stored = sum((count(box.cluster.bootstrap, *topic) for topic in sandbox.TOPICS.items()), Counter())
+        # A write that fails while its leader changes can have been stored all the same.
+        for (topic, partition), acknowledged in box.writer.written.items():
+            assert 0 <= stored[topic, partition] - acknowledged <= failed[f"{topic}-{partition}"], (topic, partition)
         assert len(box.writer.written) == sum(sandbox.TOPICS.values())
     if "UPDATE" in os.environ:
         for step, output in reversed(outputs.items()):
