@@ -72,7 +72,7 @@ def test_a_bad_build_stays_in_the_canary_pod_and_is_undone(shell):
         "denies-clients",
         pytest.param("closed-port", marks=pytest.mark.slow),
         pytest.param("one-in-five", marks=pytest.mark.slow),
-        "one-client-writes",
+        pytest.param("one-client-writes", marks=pytest.mark.slow),
     ],
 )
 def test_a_build_that_fails_clients_is_stopped_and_undone(shell, name):
