@@ -33,7 +33,7 @@ LIMIT = 10 * 1024 * 1024
 # Of what pip installs beside the package. They ask for their notice alone; the Rust crates are judged by deny.toml.
 LICENCES = {"Apache-2.0", "BSD-2-Clause", "BSD-3-Clause", "ISC", "MIT", "MIT-0", "PSF-2.0"}
 # What npm packages need that is not ours: under the BSD and MIT licences.
-FOREIGN = {"lit", "@types/react"}
+FOREIGN = {"lit", "react", "@types/react"}
 # Packages without a licence expression name it in words.
 IN_WORDS = {"MIT License": "MIT", "ISC License (ISCL)": "ISC"}
 
