@@ -1,6 +1,6 @@
 //! Decides which requests are left to create the partitions of a plan. `apply` and Node's `create` both send these.
 
-use alloc::{string::String, vec::Vec};
+use alloc::{format, string::String, vec::Vec};
 
 use super::action::{ActionKind, ClusterAction, MAX_NEW_PARTITIONS};
 use crate::{
@@ -40,7 +40,7 @@ impl<'a> Remaining<'a> {
     /// Returns the info about the settled topics, if there are any.
     pub(crate) fn finding(&self) -> Option<Finding> {
         let message =
-            format_args!("already as declared, with other replicas than planned: {}", listed(&self.settled));
+            format!("already as declared, with other replicas than planned: {}", listed(&self.settled));
         (!self.settled.is_empty()).then(|| Finding::new(FindingCode::NoOp, Severity::Info, message))
     }
 }

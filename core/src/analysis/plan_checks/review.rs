@@ -1,6 +1,6 @@
 //! The one check of a change. Every call that returns, evaluates or executes a plan or a placement runs it.
 
-use alloc::{borrow::Cow, collections::BTreeSet, vec::Vec};
+use alloc::{borrow::Cow, collections::BTreeSet, format, vec::Vec};
 
 use super::{
     change::{DiskUse, Known, Proposal},
@@ -116,7 +116,7 @@ impl Review {
             self.skip(NotChecked::UNLISTED);
         }
         if !unlisted.is_empty() && known.coverage == Coverage::Partial && !known.has_implied_topics {
-            let message = format_args!(
+            let message = format!(
                 "the input is incomplete, and does not show the partitions that the plan moves in {}; use a snapshot",
                 listed(&unlisted)
             );

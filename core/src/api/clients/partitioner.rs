@@ -177,9 +177,9 @@ pub(crate) fn only_canary(
     {
         return Ok((CanarySpec { pod: rule.pod.clone(), interval }, rule.matcher.exemptions().clone()));
     }
+    let described = rules_text(rules);
     let what = format_args!(
-        "clients follow one rule with an interval, but the cluster has {}; give that rule as canary",
-        rules_text(rules)
+        "clients follow one rule with an interval, but the cluster has {described}; give that rule as canary"
     );
     Err(field.error(ErrorCode::InvalidRequest, what))
 }

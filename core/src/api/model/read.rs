@@ -67,8 +67,9 @@ pub(crate) fn add_input<'a>(
     if let Some(version) =
         input.pending.overrides.kafka_version.as_deref().filter(|it| KafkaVersion::parse(it).is_none())
     {
-        let what = format_args!("kafka-version: expected a release such as 3.9, got {}", quoted(version));
-        return Err(refused(field, ErrorCode::InvalidConfig, what, &quoted(version)));
+        let given = quoted(version);
+        let what = format_args!("kafka-version: expected a release such as 3.9, got {given}");
+        return Err(refused(field, ErrorCode::InvalidConfig, what, &given));
     }
     facts.merge(input, Rank::Input { field, name: &format!("input {}", index + 1) })
 }

@@ -1,6 +1,6 @@
 //! Checks a plan that names log directories, as the rollback that Kafka's tool prints does.
 
-use alloc::vec::Vec;
+use alloc::{format, vec::Vec};
 
 use crate::{
     analysis::{Finding, FindingCode, PlanOptions, Severity, check_plan},
@@ -33,7 +33,7 @@ pub(super) fn check_directories(plan: &SavedPlan, observed: &Observed<'_>) -> Re
             .push_str(", which apply does not do; remove log_dirs, or use kafka-reassign-partitions");
     }
     if findings.is_empty() {
-        let message = format_args!(
+        let message = format!(
             "the log directories of {} are ignored: Kafka chooses the directory of each new replica",
             count_of("partition", named.entries.len())
         );

@@ -1,6 +1,6 @@
 //! Checks the rest of a run against a rule that may have been published since it began.
 
-use alloc::vec::Vec;
+use alloc::{format, vec::Vec};
 
 use super::{
     journal::{Mark, Run},
@@ -37,7 +37,7 @@ pub(super) fn obstacles(
                 count += u64::from(!judge.misplaced(set, &missing(&entry.to, &entry.from)).is_empty());
             }
         }
-        let message = format_args!(
+        let message = format!(
             "the rest of this run would break the cluster's rule for {}; cancel the run, and plan again",
             count_of("partition", count)
         );

@@ -248,7 +248,8 @@ fn content_of(
         | Format::TopicctlPartitions
         | Format::Topicctl => json_content(source, text, format, notes)?,
         _ => {
-            let what = format_args!("this is {}; it cannot be read", format.what());
+            let kind = format.what();
+            let what = format_args!("this is {kind}; it cannot be read");
             return Err(refused(source, ErrorCode::UnexpectedFormat, what, &format.name()));
         }
     })

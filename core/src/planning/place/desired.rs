@@ -84,7 +84,7 @@ impl Comparison {
     }
 
     pub(crate) fn note(&self) -> Option<Note> {
-        let message = format_args!(
+        let message = format!(
             "not compared, because the inputs do not show them for every existing topic: {}; check their spelling, \
              and read all configs from the live cluster, or add the output of kafka-configs --describe --all",
             listed(self.unknown.iter().map(|name| brief(name)))

@@ -44,7 +44,8 @@ impl Selection {
             let unknown: Vec<BrokerId> =
                 ids.iter().copied().filter(|id| judge.broker(*id).is_none()).collect();
             if let Some(first) = unknown.first() {
-                let what = format_args!("the cluster has no {}", named(&unknown));
+                let brokers = named(&unknown);
+                let what = format_args!("the cluster has no {brokers}");
                 return Err(refused(
                     &format!("{}", Name(field)),
                     ErrorCode::BrokerIdNotRegistered,

@@ -87,7 +87,7 @@ impl ClusterFacts<'_> {
         };
         let stopped = add_stopped_brokers(brokers, state, &self.pending.former_brokers);
         if !stopped.is_empty() {
-            let message = format_args!(
+            let message = format!(
                 "{}: not listed but holding replicas, and so taken as stopped; for one that is gone for good, use \
                  drain, or give the brokers as a list without it",
                 named(&stopped)
