@@ -41,6 +41,12 @@ def test_what_balance_builds_needs_no_warning_and_hardly_a_move(racks, ratio):
     assert sum(move.bytes for move in cluster.rebalance().moves) <= 0.03 * total
 
 
+@pytest.mark.parametrize(("racks", "seed"), [("aaaaaaabbbbbccc", 7), (UNEVEN, 3), ("abcde" * 12, 1)])
+def test_balance_makes_up_for_a_very_large_topic(racks, seed):
+    cluster, total = built_by_balance(racks, 1, seed)
+    assert sum(move.bytes for move in cluster.rebalance().moves) <= 0.03 * total
+
+
 def test_the_tolerance_applies_to_the_share_that_a_small_rack_must_hold():
     # Brokers 7 and 8 are 1% above and below their share, and both far above the mean.
     rows = [([1 + at % 3, 4 + at % 3, 7 if at < 101 else 8], GB) for at in range(200)]

@@ -9,7 +9,7 @@ use super::{
 use crate::{
     analysis::fair_share::{
         Disk, Pace,
-        tolerance::{FAIR, HIGHEST, equally_good},
+        tolerance::{FAIR, HIGHEST, NEARLY_FAIR, equally_good},
     },
     cluster::BrokerId,
     reassign::{
@@ -45,6 +45,8 @@ struct Rank {
 struct Candidate {
     pace: Pace,
     noise: i128,
+    /// Whether it skips a round, because it is much fuller than most of its rivals.
+    sits_out: bool,
     rank: Rank,
 }
 
@@ -60,6 +62,11 @@ impl Range {
         let Self { lowest, highest } = range.unwrap_or(Self { lowest: prospect.now, highest: prospect.then });
         Self { lowest: lowest.min(prospect.now), highest: highest.max(prospect.then) }
     }
+}
+
+fn median(mut levels: Vec<i128>) -> Option<i128> {
+    levels.sort_unstable();
+    levels.get(levels.len() / 2).copied()
 }
 
 impl ClusterLoad<'_> {
@@ -98,6 +105,11 @@ impl ClusterLoad<'_> {
             for _ in 1..topic.factor {
                 row.extend(pool.pick(&RackCounts::new(self.judge, &row), &row));
             }
+            for rack in &topic.avoided_racks {
+                if let Some(other) = pool.first_in(*rack) {
+                    self.relieve(&mut row, other, &candidates);
+                }
+            }
             for id in &row {
                 let at = self.index(*id);
                 let (rack, candidate) = (self.nodes.at(at).rack, candidates.at(at));
@@ -112,6 +124,20 @@ impl ClusterLoad<'_> {
         }
         debug_assert_eq!(replicas.len(), count * topic.factor, "a missing replica would become broker 0");
         replicas
+    }
+
+    /// Gives the replica on a row's fullest broker to one in an avoided rack, once that is the emptier of the two.
+    fn relieve(&self, row: &mut [BrokerId], (rank, other): (Rank, BrokerId), candidates: &[Candidate]) {
+        let rack_of = |id: BrokerId| self.nodes.at(self.index(id)).rack;
+        if rank.objection != Objection::OverfullRack || row.iter().any(|id| rack_of(*id) == rack_of(other)) {
+            return;
+        }
+        let level_of = |id: BrokerId| candidates.at(self.index(id)).rank.level;
+        if let Some(fullest) = row.iter_mut().max_by_key(|id| level_of(**id))
+            && rank.level < level_of(*fullest)
+        {
+            *fullest = other;
+        }
     }
 
     /// Returns a candidate at the index of each member.
@@ -133,6 +159,14 @@ impl ClusterLoad<'_> {
         // If every partition uses every rack, a broker competes only with those of its own.
         let uses_all_racks = racks.iter().flatten().count() <= topic.factor;
         let pace_of = Pace::among(open.iter().map(|at| self.nodes.at(*at).disk.share).collect());
+        let group_of = |node: &Node| if uses_all_racks { node.rack } else { 0 };
+        let mut levels = vec![Vec::new(); numbers];
+        for node in open.iter().filter(|_| self.is_large(topic)).map(|at| self.nodes.at(*at)) {
+            if let Some(group) = levels.get_mut(group_of(&node) as usize) {
+                group.push(node.disk.level(weight));
+            }
+        }
+        let medians: Vec<Option<i128>> = levels.into_iter().map(median).collect();
         let mut candidates = vec![Candidate::default(); self.nodes.len()];
         for at in members {
             let node = self.nodes.at(*at);
@@ -141,7 +175,10 @@ impl ClusterLoad<'_> {
             // Most topics are far smaller than the mean, so one of unknown size counts as small.
             let limit = equally_good(if topic.size.is_some() { step } else { 0 });
             let noise = topic.dice.noise(rivals.map_or(0, |it| it.highest - it.lowest), count, limit);
-            let mut candidate = Candidate { pace: pace_of(node.disk.share), noise, rank: Rank::default() };
+            let sits_out =
+                medians.at(group_of(&node)).is_some_and(|it| node.disk.level(0) * FAIR > it * NEARLY_FAIR);
+            let mut candidate =
+                Candidate { pace: pace_of(node.disk.share), noise, sits_out, rank: Rank::default() };
             candidate.rank = self.rank(*at, candidate, topic);
             candidates.update(*at, |it| *it = candidate);
         }
@@ -153,7 +190,7 @@ impl ClusterLoad<'_> {
         let level = self.prospect(broker, topic).then + candidate.noise;
         Rank {
             objection: self.objection(broker, topic),
-            round: candidate.pace.round(held),
+            round: candidate.pace.round(held).saturating_add(candidate.sits_out.into()),
             level: level.try_into().unwrap_or(i64::MAX),
         }
     }
