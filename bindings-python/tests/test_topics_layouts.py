@@ -247,6 +247,9 @@ def test_a_missing_count_takes_the_given_default_and_then_the_clusters():
         "isRequired: true",
         "businessSegment: retail",
         "data.classification: pii",
+        "log.level: info",
+        "message.schema: avro",
+        "segment: retail",
         "consumers: [{name: x, replicas: 2}]",
     ],
 )

@@ -273,3 +273,23 @@ def test_apply_elects_a_new_replica_that_had_nothing_to_copy():
     before = snapshot(brokers_in("abca"), {"t": [([3, 1], 10 * GB)]})
     step = apply_step(before, 1, journal=apply_step(before, 0, plan=reorder([2, 1]), first=True).journal)
     assert [it.kind for it in apply_step(with_empty_replica([2, 1]), 60, journal=step.journal).actions] == ["elect"]
+
+
+@pytest.mark.parametrize(
+    ("name", "policy", "severity"),
+    [
+        ("device-connect-status", "delete", None),
+        ("device-connect-status", "compact", "error"),
+        ("connect-status", "delete", "error"),
+        ("product-changelog", "compact", None),
+        ("shop-product-changelog", "delete", None),
+        ("shop-product-changelog", "compact,delete", "warning"),
+        ("shop-join-repartition", "delete", "warning"),
+    ],
+)
+def test_a_topic_that_only_has_a_name_like_a_protected_one_may_grow(name, policy, severity):
+    facts = json.loads(snapshot(brokers_in("abc"), {name: [(ROWS[0], GB)]}))
+    facts["topics"][0]["configs"]["cleanup.policy"] = policy
+    grown = load(facts).add_partitions(name, partitions=2)
+    assert codes(grown).get("PROTECTED_TOPIC") == codes(load(facts).validate(grown)).get("PROTECTED_TOPIC") == severity
+    assert ("PROTECTED_TOPIC" in grown.warnings) == bool(severity)

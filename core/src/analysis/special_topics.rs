@@ -7,10 +7,12 @@ use crate::{
     analysis::{Finding, FindingCode, Judge, Severity, Topics, located},
     error::{Error, count_of},
     placement::RULE_TOPIC,
-    state::{CONSTRAINTS, PROBE_TOPIC, Row, is_internal, missing},
+    state::{CLEANUP_POLICY, CONSTRAINTS, PROBE_TOPIC, Row, TopicState, is_internal, missing},
 };
 
 const REMOTE_LOG_METADATA: &str = "__remote_log_metadata";
+const CONNECT: &str = "Kafka Connect";
+const CONNECT_WORDS: [&str; 3] = ["connect", "mm2", "mirrormaker2"];
 
 /// Returns the service that keeps the state of all its users in a topic. Kafka does not mark such topics as internal.
 ///
@@ -22,10 +24,8 @@ fn service_of(topic: &str) -> Option<&'static str> {
     match topic {
         REMOTE_LOG_METADATA | "_confluent-tier-state" => Some("tiered storage"),
         "_schemas" => Some("the schema registry"),
-        _ if has_word(&["connect", "mm2", "mirrormaker2"])
-            && has_word(&["offsets", "configs", "status", "statuses"]) =>
-        {
-            Some("Kafka Connect")
+        _ if has_word(&CONNECT_WORDS) && has_word(&["offsets", "configs", "status", "statuses"]) => {
+            Some(CONNECT)
         }
         _ => None,
     }
@@ -36,6 +36,22 @@ pub(crate) fn is_shared(topic: &str) -> bool {
     service_of(topic).is_some()
 }
 
+/// Returns whether a topic only has a name like those of Kafka Connect or of a changelog, which are compacted.
+///
+/// Older releases of Connect do not check that, so a name that begins like its own always counts.
+pub(super) fn is_namesake(topic: &TopicState) -> bool {
+    let is_like_connect = service_of(&topic.name) == Some(CONNECT)
+        && !CONNECT_WORDS.iter().any(|word| topic.name.trim_start_matches('_').starts_with(word));
+    let is_uncompacted = topic.config(CLEANUP_POLICY).is_some() && !topic.is_compacted();
+    is_uncompacted && (is_like_connect || topic.name.ends_with("-changelog"))
+}
+
+/// Returns whether a name has the form of Kafka Streams: an application, a store or operator, and a suffix.
+fn is_named_by_streams(topic: &str) -> bool {
+    let stem = topic.strip_suffix("-changelog").or_else(|| topic.strip_suffix("-repartition"));
+    stem.is_some_and(|stem| stem.contains('-'))
+}
+
 /// Returns a finding if others depend on the partition count of a topic that grows, or if its owner should create it.
 pub(crate) fn protected_topic(topic: &str, grows: bool, allows_growth: bool) -> Option<Finding> {
     let owner = match topic {
@@ -44,7 +60,7 @@ pub(crate) fn protected_topic(topic: &str, grows: bool, allows_growth: bool) -> 
         _ => None,
     };
     // Kafka Streams checks these counts when it starts, so such a topic may grow together with its input.
-    if grows && ["-changelog", "-repartition"].iter().any(|suffix| topic.ends_with(suffix)) {
+    if grows && is_named_by_streams(topic) {
         let message = format_args!(
             "{topic}: if Kafka Streams owns this topic, it fails unless the input topics grow too"
         );

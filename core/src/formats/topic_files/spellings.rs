@@ -89,7 +89,8 @@ const EXPLAINING: &str = "key reason rationale description note comment owner av
     producer group";
 
 /// The first words of other settings with dots.
-const OTHER_PREFIXES: &str = "log kafka topic num default confluent redpanda diskless write";
+const OTHER_PREFIXES: &str = "log kafka topic num default";
+const VENDOR_PREFIXES: &str = "confluent redpanda diskless write";
 
 const MOST_TYPOS: usize = 2;
 
@@ -127,9 +128,13 @@ fn has_stem(name: &str, stem: &str) -> bool {
 }
 
 /// Returns whether a name with dots begins like a config of Kafka or of a vendor.
-fn has_config_prefix(key: &str) -> bool {
-    let Some((first, _)) = key.split_once('.').filter(|_| !key.contains('/')) else { return false };
-    CONFIGS.split(' ').chain(OTHER_PREFIXES.split(' ')).any(|name| name.split('.').next() == Some(first))
+///
+/// Two words with a text, such as `log.level: info`, are no such config. The only ones that Kafka has are found by their stems.
+fn has_config_prefix(key: &str, is_prose: bool) -> bool {
+    let Some((first, rest)) = key.split_once('.').filter(|_| !key.contains('/')) else { return false };
+    let is_in = |names: &str| names.split(' ').any(|name| name.split('.').next() == Some(first));
+    let is_label = is_prose && !rest.contains('.');
+    is_in(VENDOR_PREFIXES) || !is_label && (is_in(CONFIGS) || is_in(OTHER_PREFIXES))
 }
 
 /// Returns the meaning of the first spelling that matches.
@@ -173,6 +178,8 @@ impl Meaning {
         if value.is_null() || known == Self::Unknown && mentions(key, EXPLAINING) {
             return None;
         }
+        let is_prose =
+            matches!(value, Value::Text(text) if !text.starts_with(|it: char| it.is_ascii_digit()));
         let is_policy = matches!(value, Value::Text(text) if text == "compact" || text == "compacted");
         let stem = STEMS
             .iter()
@@ -180,16 +187,17 @@ impl Meaning {
             .map(|(_, meaning)| *meaning);
         let meaning = match Self::nearest(key) {
             Self::Unknown if is_policy => Self::Config(CLEANUP_POLICY),
-            Self::Unknown if has_config_prefix(key) => stem.unwrap_or(Self::Configs),
+            Self::Unknown if has_config_prefix(key, is_prose) => stem.unwrap_or(Self::Configs),
             Self::Unknown => stem?,
             meaning => meaning,
         };
-        let is_prose =
-            matches!(value, Value::Text(text) if !text.starts_with(|it: char| it.is_ascii_digit()));
         match meaning {
             Self::Description | Self::Enabled | Self::Disabled => None,
             Self::Defaults | Self::Topics if !matches!(value, Value::Map(_) | Value::List(_)) => None,
-            Self::Partitions | Self::Factor | Self::Configs | Self::Config("segment.bytes")
+            Self::Partitions
+            | Self::Factor
+            | Self::Configs
+            | Self::Config("segment.bytes" | "segment.ms")
                 if is_prose && known == Self::Unknown && !key.contains('.') =>
             {
                 None
