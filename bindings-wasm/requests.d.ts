@@ -129,6 +129,13 @@ export interface ApplyStepRequest {
    * without a journal: every call has the plan and all final `failures`, and the snapshot may stay the same.
    */
   created?: Readonly<Record<string, number>> | null;
+  /**
+   * In a first call, the answers to each `inspecting` so far. Start with none, and a snapshot that has
+   * `retention.ms`. Without this field, only sizes show that a future leader lacks records.
+   */
+  inspections?: readonly Inspection[] | null;
+  /** The losses of records to accept: `records`, or `records:` and a topic. */
+  acceptChanges?: readonly string[] | null;
 }
 
 export interface AssignPartitionsRequest {

@@ -244,6 +244,7 @@ export type FindingCode =
   | "REQUEST_TOO_LARGE"
   | "RESTART_BLOCKED"
   | "RESTART_NEEDS_DOWNTIME"
+  | "RETENTION_SHORTER"
   | "RULE_CONFLICT"
   | "RULE_IGNORED"
   | "RULE_UNKNOWN"
@@ -2744,6 +2745,8 @@ export interface ApplyStep {
   skipsValidation?: boolean;
   /** Whether the run follows the request's `created`, and needs neither a journal nor the lease. The first of `creations` is then sent before the others, so only a dry run needs to validate it. */
   isCreation?: boolean;
+  /** If set, read this from the brokers, and repeat the call with the answers added to `inspections`. Store nothing. */
+  inspecting?: InspectionWork;
 }
 /** A change to the cluster, or a command to start. */
 export interface ClusterAction {
@@ -2816,6 +2819,33 @@ export interface RuleRecord {
   key: string;
   /** The value, or `null` for a tombstone. */
   value: string | null;
+}
+/** One round of requests. A driver may skip it while the previous round is running. */
+export interface InspectionWork {
+  /** The brokers whose configs to read. */
+  configs: number[];
+  /** The replicas to read: first the followers' start offsets, then the leaders', and then all sizes. */
+  topics: TopicToInspect[];
+  /** The brokers that are being restarted. Report the sizes of all their replicas as soon as they answer again. */
+  restarting: number[];
+}
+/** The partitions of a topic whose replicas a driver must read. */
+export interface TopicToInspect {
+  /** The topic's name. */
+  topic: string;
+  /** The partitions. */
+  partitions: PartitionToInspect[];
+}
+/** A partition whose replicas a driver must read. */
+export interface PartitionToInspect {
+  /** The partition id. */
+  partition: number;
+  /** The leader. */
+  leader: number;
+  /** The other replicas on live brokers. */
+  followers: number[];
+  /** If set, also ask the leader for its first record with this timestamp or a later one. */
+  sinceMillis?: number;
 }
 /** The next step of a deployment. */
 export interface DeployStep {
@@ -3037,33 +3067,6 @@ export interface WatchedTopic {
   leaders: number[];
   /** The groups that read the topic in the baseline. A driver that limits its groups must prefer these. */
   groups?: string[];
-}
-/** One round of requests. A driver may skip it while the previous round is running. */
-export interface InspectionWork {
-  /** The brokers whose configs to read. */
-  configs: number[];
-  /** The replicas to read: first the followers' start offsets, then the leaders', and then all sizes. */
-  topics: TopicToInspect[];
-  /** The brokers that are being restarted. Report the sizes of all their replicas as soon as they answer again. */
-  restarting: number[];
-}
-/** The partitions of a topic whose replicas a driver must read. */
-export interface TopicToInspect {
-  /** The topic's name. */
-  topic: string;
-  /** The partitions. */
-  partitions: PartitionToInspect[];
-}
-/** A partition whose replicas a driver must read. */
-export interface PartitionToInspect {
-  /** The partition id. */
-  partition: number;
-  /** The leader. */
-  leader: number;
-  /** The other replicas on live brokers. */
-  followers: number[];
-  /** If set, also ask the leader for its first record with this timestamp or a later one. */
-  sinceMillis?: number;
 }
 /** How the restarted brokers differ from their former selves. */
 export interface BrokerComparison {

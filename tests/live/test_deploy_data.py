@@ -14,6 +14,8 @@ from records import Writer, count
 
 CHECKS_OFTEN = {"log.retention.check.interval.ms": "1000"}
 SHORT_RETENTION = CHECKS_OFTEN | {"log.retention.ms": "3000", "log.roll.ms": "1000"}
+# Each fetch of 1 MB takes 200 ms. On loopback, a broker can otherwise copy everything before it first answers.
+SLOW_COPIES = {"replica.fetch.min.bytes": "10000000", "replica.fetch.wait.max.ms": "200"}
 CANARIES = [("orders", 9), ("orders", 19)]
 PASSING = f"{QUICK} --canary-only --soak 20s"
 
@@ -47,11 +49,22 @@ def test_a_shorter_retention_holds_and_no_record_is_lost(shell):
         steps, _, _ = deploy(shell, build, "--cancel", 0)
         assert comparison_of(steps[-1])["warnings"][0].startswith("broker 4 must not lead orders-9, orders-19, because")
         shell("kafka-leader-election.sh --election-type preferred --all-topic-partitions --bootstrap-server $KAFKA")
+
+    # Another operator has no journal, and the logs are too small for their sizes to tell.
+    shell.plan(orders={9: [4, 5, 6]})
+    elect = "podstripe apply plan.json --bootstrap-server $KAFKA"
+    findings = shell.json(f"{elect} --yes", status=1)["findings"]
+    assert {(it["code"], it["severity"]) for it in findings} >= {
+        ("REPLICA_LACKS_DATA", "error"),
+        ("RETENTION_SHORTER", "warning"),
+    }
+    assert shell.json(f"{elect} --dry-run --accept-change records:orders")["status"] == "confirm"
     assert count(shell.cluster.bootstrap, "orders", 20) == writer.written
 
     # The advice works.
     shell.cluster.install({4: {WITHOUT_FILES: "orders-*"}})
     shell.wait_for_replicas()
+    assert shell.json(f"{elect} --dry-run")["verdict"] == "fine"
     assert "the replica order is restored" in shell(f"podstripe deploy --bootstrap-server $KAFKA {RULE} --cancel --yes")
     assert shell.replica_lists() == before
     shell("kafka-leader-election.sh --election-type preferred --all-topic-partitions --bootstrap-server $KAFKA")
@@ -87,7 +100,8 @@ def test_a_build_that_deletes_a_segment_holds(shell, position):
 def test_a_broker_that_copies_a_topic_again_is_a_warning(shell):
     shell.create_striped("orders", 20)
     write_segments(shell, "orders", 20)
-    steps, _, _ = deploy(shell, build_with({WITHOUT_FILES: "orders-*"}), f"{QUICK} --canary-only --soak 0", 0)
+    build = build_with(SLOW_COPIES | {WITHOUT_FILES: "orders-*"})
+    steps, _, _ = deploy(shell, build, f"{QUICK} --canary-only --soak 0", 0)
     expected = [f"broker {id} started without data of orders, and copied it again" for id in (4, 5, 6)]
     assert (steps[-1]["awaitsPromotion"], comparison_of(steps[-1])["warnings"]) == (True, expected)
 

@@ -1446,6 +1446,8 @@ def apply_step(
     rack_aware: bool | None = None,
     ignore_cluster_rule: bool | None = None,
     created: Mapping[str, int] | None = None,
+    inspections: Sequence[Mapping[str, Any]] | None = None,
+    accept_changes: Sequence[str] | None = None,
 ) -> ApplyStep:
     """Return the next actions for applying a plan, or the reason to wait or stop. Changes nothing.
 
@@ -1483,6 +1485,9 @@ def apply_step(
         created: The partition count that Kafka has confirmed for each topic. With it, a plan that only creates
             partitions runs without a journal: every call has the plan and all final `failures`, and the snapshot may
             stay the same.
+        inspections: In a first call, the answers to each `inspecting` so far. Start with none, and a snapshot that has
+            `retention.ms`. Without this field, only sizes show that a future leader lacks records.
+        accept_changes: The losses of records to accept: `records`, or `records:` and a topic.
     """
     result: ApplyStep = call("applyStep", locals())
     return result

@@ -110,7 +110,7 @@ pub use rollout::{BlockedCreation, GroupRule, Rollout, RolloutOptions, RolloutSt
 pub(crate) use rollout::{Safeguards, canary_brokers};
 pub use share::Share;
 pub(crate) use special_topics::{is_shared, protected_topic};
-pub(crate) use storage::hollow::{ShortReplica, hollow_in_plan, hollow_replicas};
+pub(crate) use storage::hollow::{ShortReplica, hollow_in_plan, hollow_replicas, relied_on};
 pub use storage::{capacity::DiskLimits, ledger::BrokerDisk, pods::PodDisk};
 pub(crate) use storage::{
     current_use::{CurrentUse, failed_directories},

@@ -11,6 +11,7 @@ from .common import (
     Cause,
     ClusterAction,
     Finding,
+    InspectionWork,
     NotChecked,
     Plan,
     RuleRecord,
@@ -65,6 +66,9 @@ class ApplyStep(Answer):
     is_creation: bool | None = None
     """Whether the run follows the request's `created`, and needs neither a journal nor the lease. The first of
     `creations` is then sent before the others, so only a dry run needs to validate it."""
+    inspecting: InspectionWork | None = None
+    """If set, read this from the brokers, and repeat the call with the answers added to `inspections`. Store
+    nothing."""
 
 
 @with_added_fields

@@ -565,6 +565,47 @@ class RuleRecord:
 @with_added_fields
 @with_rows
 @dataclass(frozen=True, slots=True)
+class InspectionWork:
+    """One round of requests. A driver may skip it while the previous round is running."""
+
+    configs: tuple[int, ...]
+    """The brokers whose configs to read."""
+    topics: Rows[TopicToInspect]
+    """The replicas to read: first the followers' start offsets, then the leaders', and then all sizes."""
+    restarting: tuple[int, ...]
+    """The brokers that are being restarted. Report the sizes of all their replicas as soon as they answer again."""
+
+
+@with_added_fields
+@with_rows
+@dataclass(frozen=True, slots=True)
+class TopicToInspect:
+    """The partitions of a topic whose replicas a driver must read."""
+
+    topic: str
+    """The topic's name."""
+    partitions: Rows[PartitionToInspect]
+    """The partitions."""
+
+
+@with_added_fields
+@dataclass(frozen=True, slots=True)
+class PartitionToInspect:
+    """A partition whose replicas a driver must read."""
+
+    partition: int
+    """The partition id."""
+    leader: int
+    """The leader."""
+    followers: tuple[int, ...]
+    """The other replicas on live brokers."""
+    since_millis: int | None = None
+    """If set, also ask the leader for its first record with this timestamp or a later one."""
+
+
+@with_added_fields
+@with_rows
+@dataclass(frozen=True, slots=True)
 class ProbeWork:
     """What a driver must do to collect samples."""
 
@@ -614,20 +655,6 @@ class TrafficWork:
     """Whether this is the search for the busiest topics. It needs only end offsets. Copy this field to each reading."""
     interval_seconds: int
     """The time between two readings."""
-
-
-@with_added_fields
-@with_rows
-@dataclass(frozen=True, slots=True)
-class InspectionWork:
-    """One round of requests. A driver may skip it while the previous round is running."""
-
-    configs: tuple[int, ...]
-    """The brokers whose configs to read."""
-    topics: Rows[TopicToInspect]
-    """The replicas to read: first the followers' start offsets, then the leaders', and then all sizes."""
-    restarting: tuple[int, ...]
-    """The brokers that are being restarted. Report the sizes of all their replicas as soon as they answer again."""
 
 
 @with_added_fields
@@ -756,18 +783,6 @@ class WatchedTopic:
 
 
 @with_added_fields
-@with_rows
-@dataclass(frozen=True, slots=True)
-class TopicToInspect:
-    """The partitions of a topic whose replicas a driver must read."""
-
-    topic: str
-    """The topic's name."""
-    partitions: Rows[PartitionToInspect]
-    """The partitions."""
-
-
-@with_added_fields
 @dataclass(frozen=True, slots=True)
 class ConfigDifference:
     """One line about changed configs."""
@@ -828,18 +843,3 @@ class TrafficProblem:
     """For a stop, when the application last ran, if that is known."""
     is_unreadable: bool | None = None
     """For lost evidence, whether the offsets cannot be read at all."""
-
-
-@with_added_fields
-@dataclass(frozen=True, slots=True)
-class PartitionToInspect:
-    """A partition whose replicas a driver must read."""
-
-    partition: int
-    """The partition id."""
-    leader: int
-    """The leader."""
-    followers: tuple[int, ...]
-    """The other replicas on live brokers."""
-    since_millis: int | None = None
-    """If set, also ask the leader for its first record with this timestamp or a later one."""

@@ -197,7 +197,7 @@ codes! {
         ReplicationFactor = "REPLICATION_FACTOR",
         /// The plan changes a partition's replication factor.
         ReplicationFactorChange = "REPLICATION_FACTOR_CHANGE",
-        /// An in-sync replica is clearly smaller than its leader. It is a warning if it lacks most of the log, and a plan or a restart relies on it.
+        /// An in-sync replica is clearly smaller than its leader. It is a warning if it lacks most of the log, and a plan or a restart relies on it. In `apply`, it is an error if offsets prove the loss.
         ReplicaLacksData = "REPLICA_LACKS_DATA",
         /// A broker has far more replicas than the most even share that the racks and rules allow.
         ReplicaSkew = "REPLICA_SKEW",
@@ -207,6 +207,8 @@ codes! {
         RestartBlocked = "RESTART_BLOCKED",
         /// Partitions have no spare replica even when all are in sync, so waiting does not make a restart safe.
         RestartNeedsDowntime = "RESTART_NEEDS_DOWNTIME",
+        /// A plan may elect a broker whose default retention is shorter than that of the current leader.
+        RetentionShorter = "RETENTION_SHORTER",
         /// The given pods or rules differ from those that the cluster has published.
         RuleConflict = "RULE_CONFLICT",
         /// A rule has no effect because no usable broker declares its pod.
@@ -310,7 +312,7 @@ impl FindingCode {
             | Self::NothingToCopyFrom
             | Self::UnavailableBroker
             | Self::TooFewBrokers => &[Error, Warning],
-            Self::NoIsolatedPartition => &[Error, Warning, Info],
+            Self::NoIsolatedPartition | Self::ReplicaLacksData => &[Error, Warning, Info],
             Self::DirectoriesUnknown
             | Self::MinIsrNeedsAllReplicas
             | Self::DiskGrowth
@@ -323,7 +325,6 @@ impl FindingCode {
             | Self::PodlessBrokers
             | Self::RacksUnbalanced
             | Self::ReplicaSkew
-            | Self::ReplicaLacksData
             | Self::RequestTooLarge
             | Self::RacksUnknown
             | Self::ReassignmentInFlight

@@ -91,7 +91,7 @@ impl TopicSizes<'_> {
 }
 
 /// Returns the replicas of a target that may be elected first, or all of them if it lowers the replication factor.
-fn relied_on<'t>(now: &PartitionState, target: &'t [BrokerId]) -> &'t [BrokerId] {
+pub(crate) fn relied_on<'t>(now: &PartitionState, target: &'t [BrokerId]) -> &'t [BrokerId] {
     if target.len() < now.target_count() {
         return target;
     }

@@ -2,7 +2,10 @@
 
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
-use super::inputs::{OBSERVATION, OVERRIDE, RUN, cluster_from, now_from, saved_plan_from};
+use super::{
+    inputs::{OBSERVATION, OVERRIDE, RUN, cluster_from, now_from, saved_plan_from},
+    inspections::{accepted_from, inspections_from},
+};
 use crate::{
     api::request::{
         declared::{Declared, Signature, fields},
@@ -46,9 +49,17 @@ const CREATED: &[Declared] = fields! {
     created: "counts",
 };
 
+const INSPECTED: &[Declared] = fields! {
+    /// In a first call, the answers to each `inspecting` so far. Start with none, and a snapshot that has `retention.ms`.
+    /// Without this field, only sizes show that a future leader lacks records.
+    inspections: "inspections",
+    /// The losses of records to accept: `records`, or `records:` and a topic.
+    accept_changes: "names",
+};
+
 pub(crate) const SIGNATURE: Signature = Signature {
     what: "an applyStep request",
-    groups: &[OBSERVATION, RUN, FIELDS, parts::RULES, parts::RACK_AWARE, OVERRIDE, CREATED],
+    groups: &[OBSERVATION, RUN, FIELDS, parts::RULES, parts::RACK_AWARE, OVERRIDE, CREATED, INSPECTED],
     required: &["cluster", "now"],
 };
 
@@ -86,6 +97,8 @@ impl ApplyRequest {
                 unthrottled: object.flag_or("unthrottled", false)?,
                 ignore_cluster_rule: object.flag_or("ignoreClusterRule", false)?,
                 created: object.get("created")?.as_ref().map(counts_from).transpose()?,
+                inspections: object.get("inspections")?.map(|_| inspections_from(&object)).transpose()?,
+                accept_changes: accepted_from(&object)?,
             })
         })
     }

@@ -1,4 +1,4 @@
-//! Reads the fields that `probeStep` and `deployStep` share for the comparison of brokers with their former selves.
+//! Reads the fields with which a driver reports its inspections of the brokers.
 
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 

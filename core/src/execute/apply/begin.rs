@@ -7,6 +7,7 @@ use super::{
     create::{Tense, rejected_creations, summary_of_creations},
     directories::check_directories,
     drained::drain_records,
+    handovers,
     journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun, version_for},
     leftovers::leftovers,
     outcome::progress,
@@ -26,6 +27,7 @@ use crate::{
     execute::{
         ClusterAction, SavedPlan, StepStatus,
         creation::{Remaining, requests_for},
+        inspection::successors::Compared,
         observed::{Observed, partition},
         saved_plan::Target,
     },
@@ -103,6 +105,10 @@ fn validate(
     run.bytes = progress.bytes.and_then(|bytes| bytes.get().try_into().ok());
     if open.is_empty() {
         return Ok(ApplyStep { progress, ..without_moves(request, observed, run, remaining.finding()) });
+    }
+    match handovers::compare(request, observed, &run) {
+        Compared::Needs(work) => return Ok(handovers::asking_for(work)),
+        Compared::Found(mut found) => findings.append(&mut found),
     }
     findings.extend(remaining.finding());
     let (new, moved): (Vec<&Target>, Vec<&Target>) =

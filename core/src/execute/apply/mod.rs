@@ -17,6 +17,7 @@ mod directories;
 mod drained;
 mod elect;
 mod focus;
+mod handovers;
 pub(super) mod journal;
 mod leftovers;
 mod outcome;

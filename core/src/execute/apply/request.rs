@@ -3,7 +3,12 @@
 use alloc::{collections::BTreeMap, string::String, vec::Vec};
 
 use super::journal::ApplyJournal;
-use crate::{cluster::BrokerId, execute::SavedPlan, planning::ruled_cluster::RuledCluster, state::Snapshot};
+use crate::{
+    cluster::BrokerId,
+    execute::{Inspection, SavedPlan},
+    planning::ruled_cluster::RuledCluster,
+    state::Snapshot,
+};
 
 /// Request for [`apply_step`](crate::api::apply_step).
 #[derive(Clone, Debug)]
@@ -50,6 +55,11 @@ pub struct ApplyRequest {
     /// The partition count that Kafka has confirmed for each topic. With it, a plan that only creates partitions runs
     /// without a journal: every call has the plan and all final `failures`, and the snapshot may stay the same.
     pub created: Option<BTreeMap<String, i32>>,
+    /// In a first call, the answers to each `inspecting` so far. Start with none, and a snapshot that has `retention.ms`.
+    /// Without this field, only sizes show that a future leader lacks records.
+    pub inspections: Option<Vec<Inspection>>,
+    /// The losses of records to accept: `records`, or `records:` and a topic.
+    pub accept_changes: Vec<String>,
 }
 
 impl ApplyRequest {
@@ -76,6 +86,8 @@ impl ApplyRequest {
             unthrottled: false,
             ignore_cluster_rule: false,
             created: None,
+            inspections: None,
+            accept_changes: Vec::new(),
         }
     }
 }

@@ -6,7 +6,7 @@ use serde::Serialize;
 use super::journal::ApplyJournal;
 use crate::{
     analysis::{BrokerDisk, Cause, Counts, Finding, Judge, NotChecked, Verdict, causes},
-    execute::{ClusterAction, RuleRecord, StepStatus},
+    execute::{ClusterAction, InspectionWork, RuleRecord, StepStatus},
     state::Plan,
     value::Decimal,
 };
@@ -61,6 +61,9 @@ pub struct ApplyStep {
     /// `creations` is then sent before the others, so only a dry run needs to validate it.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     pub is_creation: bool,
+    /// If set, read this from the brokers, and repeat the call with the answers added to `inspections`. Store nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub inspecting: Option<InspectionWork>,
 }
 
 /// The progress of a run.

@@ -10,6 +10,7 @@ use super::{
     creating::creation_step,
     elect::elections,
     focus::{carry_bytes, has_skipped, keep_skipped, next_topics},
+    handovers,
     journal::{AGREEING, ApplyJournal, Mark, Phase, Run, TopicRun, version_for},
     leftovers::{clear, leftovers},
     outcome::{add_pace, conclusion, progress, unfinished},
@@ -25,7 +26,7 @@ use crate::{
     analysis::{DiskLimits, Feasibility, Finding, FindingCode, Ledger, Severity, Sizes, with_replicas},
     cluster::BrokerId,
     error::{Error, ErrorCode, count_of},
-    execute::{ClusterAction, SavedPlan, StepStatus, observed::Observed},
+    execute::{ClusterAction, SavedPlan, StepStatus, inspection::successors::Compared, observed::Observed},
     state::{Fact, missing},
 };
 
@@ -84,11 +85,7 @@ pub fn apply_step(request: &ApplyRequest) -> Result<ApplyStep, Error> {
         }
         (Some(run), _) if run.phase != Phase::Closed => {
             if request.first && run.phase == Phase::Moving {
-                let findings = obstacles(request, &observed, run)?;
-                if !findings.is_empty() {
-                    return Ok(ApplyStep::new(StepStatus::Rejected, "the run was not resumed")
-                        .with_findings(findings, None));
-                }
+                return resume(request, &observed, run);
             }
             Ok(advance(request, &observed, run.clone()))
         }
@@ -99,6 +96,26 @@ pub fn apply_step(request: &ApplyRequest) -> Result<ApplyStep, Error> {
             Err(Error::new(ErrorCode::InvalidRequest, message).with_field("plan"))
         }
     }
+}
+
+/// Returns a driver's first step for a run that has begun.
+fn resume(request: &ApplyRequest, observed: &Observed<'_>, run: &Run) -> Result<ApplyStep, Error> {
+    let mut findings = obstacles(request, observed, run)?;
+    match handovers::compare(request, observed, run) {
+        Compared::Needs(work) => return Ok(handovers::asking_for(work)),
+        Compared::Found(mut found) => findings.append(&mut found),
+    }
+    if findings.iter().any(|it| it.severity == Severity::Error) {
+        return Ok(
+            ApplyStep::new(StepStatus::Rejected, "the run was not resumed").with_findings(findings, None)
+        );
+    }
+    let mut step = advance(request, observed, run.clone());
+    if findings.is_empty() {
+        return Ok(step);
+    }
+    findings.append(&mut step.findings);
+    Ok(step.with_findings(findings, None))
 }
 
 /// Cancels the moves in progress that match the plan, if there is one.

@@ -5,7 +5,8 @@
 //!                                                        └─> retention, logs ──┘
 //! ```
 //!
-//! A deployment keeps the `history` in its journal. A probe takes it from its baseline.
+//! A deployment keeps the `history` in its journal. A probe takes it from its baseline. `apply` has no former state, so
+//! `successors` compares replicas with their leaders.
 
 mod configs;
 mod guards;
@@ -16,4 +17,5 @@ pub(super) mod reading;
 pub(super) mod report;
 pub(super) mod restart;
 mod retention;
+pub(super) mod successors;
 pub(super) mod work;

@@ -9,8 +9,9 @@ use super::{
     configs::Configs,
     guards::{CLEANUP, Guard, RETENTION_SIZE, RETENTION_TIME, limit},
 };
-use crate::state::{
-    CLEANUP_POLICY, PROBE_TOPIC, RETENTION_BYTES, RETENTION_MILLIS, SEGMENT_BYTES, TopicState,
+use crate::{
+    cluster::BrokerId,
+    state::{CLEANUP_POLICY, PROBE_TOPIC, RETENTION_BYTES, RETENTION_MILLIS, SEGMENT_BYTES, TopicState},
 };
 
 /// A witness is chosen so that it has this long to live, or a tenth of the retention if that is longer.
@@ -44,6 +45,11 @@ impl Retention {
     /// Returns whether replicas can differ greatly in size just because each cleans its log in its own time.
     pub(super) const fn is_volatile(&self) -> bool {
         self.is_compacted || self.millis < 2 * CHECK_INTERVAL_MILLIS
+    }
+
+    /// Returns whether either limit is lower than the other's.
+    pub(super) const fn is_shorter_than(&self, other: &Self) -> bool {
+        self.millis < other.millis || self.bytes < other.bytes
     }
 
     /// Returns whether a record with this timestamp is too young to be deleted.
@@ -106,6 +112,32 @@ impl Retentions {
             has_other_policy: CLEANUP.is_among(permitted.accepted)
                 && (permitted.has_other_policy || permitted.is_denied),
         }
+    }
+
+    /// Collects the defaults of brokers that have no former state.
+    pub(super) fn of_brokers(configs: &Configs) -> Self {
+        let accepted = &BTreeSet::new();
+        Self::new(Permitted {
+            former: configs,
+            current: configs,
+            accepted,
+            is_denied: false,
+            has_other_policy: false,
+        })
+    }
+
+    /// Returns the limits under one broker's defaults. If those are unknown, the snapshot's values apply.
+    pub(super) fn on(&self, configs: &Configs, broker: BrokerId) -> Self {
+        let own = |all: &Defaults, guard: &Guard| match guard.number(configs, broker) {
+            Some(shortest) => Defaults { known: all.known.clone(), shortest, is_open: false },
+            None => Defaults { known: Vec::new(), ..*all },
+        };
+        Self { millis: own(&self.millis, &RETENTION_TIME), bytes: own(&self.bytes, &RETENTION_SIZE), ..*self }
+    }
+
+    /// Returns whether the snapshot has a topic's time limit, which only inspecting drivers read.
+    pub(super) fn is_stated(topic: &TopicState) -> bool {
+        topic.any_config(RETENTION_MILLIS).is_some()
     }
 
     /// Returns a topic's limits, or `None` if it is tiered, keeps its records only briefly, or has unknown limits.

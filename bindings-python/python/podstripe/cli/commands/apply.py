@@ -78,6 +78,14 @@ def apply(
     allow_blocked_writes: Annotated[
         bool, option("--allow-blocked-writes", "Let moves block acks=all writes while they copy.")
     ] = False,
+    accept_changes: Annotated[
+        list[str] | None,
+        option(
+            "--accept-change",
+            "Let replicas that lack records lead: records:TOPIC, or records for all topics. Repeatable.",
+            metavar="NAME",
+        ),
+    ] = None,
     clear_throttles: Annotated[
         bool,
         option(
@@ -144,6 +152,7 @@ def apply(
             allow_replication_factor_change=allow_replication_factor_change,
             allow_isolation_violations=allow_isolation_violations,
             allow_blocked_writes=allow_blocked_writes,
+            accept_changes=accept_changes,
             clear_throttles=clear_throttles,
             unthrottled=unthrottled,
             warn=say,

@@ -5,18 +5,21 @@ from __future__ import annotations
 import time
 import warnings
 from collections.abc import Callable, Collection, Mapping
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 from os import PathLike
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from ... import PlacementError
 from ..._calls import apply_step
+from .._internals import addresses_of
+from .._probe.inspector import Inspector
 from .cluster import Cluster
 from .creation import Creation
 from .error import ExecutionError
 from .journal import Journal, opened, write_durably
 from .lease import Lease, is_overruled
+from .observer import INSPECTED_CONFIGS
 
 if TYPE_CHECKING:
     from ... import ApplyStep
@@ -58,7 +61,8 @@ def apply(
     `confirm` receives the validated plan of a new run and may decline it; `progress` receives every later step. With
     `dry_run`, the first step is returned and nothing is written or changed.
     `topic_configs` apply to created topics that do not set them.
-    `warn` receives a message for each input that is not used, and while the run waits for the lease or for a quota.
+    `warn` receives a message for each input that is not used, for the warnings of a resumed run, and while the run
+    waits for the lease or for a quota.
 
     A plan that only creates partitions writes no journal and takes no lease, and is resumed by applying it again. It
     starts from `snapshot`, if you have just read the brokers, topics, log directories and the published rule.
@@ -70,6 +74,7 @@ def apply(
     Raises `ExecutionError` without a permission, or if the cluster does not respond for `timeout` seconds.
     """
     cluster = Cluster(admin, timeout, topic_configs)
+    cluster.wanted_configs = INSPECTED_CONFIGS
     is_cancelling = bool(options.get("cancel"))
     tolerate = warn if is_cancelling and plan is not None else None
     with opened(Path(journal), read_only=dry_run, tolerate=tolerate) as stored, ExitStack() as stack:
@@ -83,17 +88,20 @@ def apply(
             now = cluster.observe(sizes=True, only=only)
             return apply_step(now, int(time.time()), journal=stored.text, **options, **given)
 
+        def validate(**given: Any) -> ApplyStep:
+            return _first_step(cluster, plan=plan, journal=stored.text, **options, **given)
+
         def begin() -> ApplyStep:
             if is_cancelling:
                 return _begin_cancelling(decide, plan, stored, warn)
-            return cluster.undisputed(lambda: decide(plan=plan, first=True))
+            return cluster.undisputed(validate)
 
         if plan is None or is_cancelling:
             step = begin()
         else:
             request = {**options, "plan": plan, "journal": stored.text}
             now = snapshot or cluster.observe(sizes=True)
-            step = apply_step(now, int(time.time()), first=True, created={}, **request)
+            step = apply_step(now, int(time.time()), first=True, created={}, inspections=[], **request)
             if step.is_creation:
                 creation = Creation(cluster, now, request, warn)
                 _check_topic_configs(step, cluster, warn)
@@ -102,7 +110,7 @@ def apply(
                     return step
                 return creation.run(lambda: confirm is None or confirm(step), progress) or step
             # Throttles are restored from what the driver's own snapshots show.
-            step = begin() if snapshot else cluster.undisputed(lambda: decide(plan=plan, first=True), step)
+            step = begin() if snapshot or step.inspecting is not None else cluster.undisputed(validate, step)
         if not dry_run and not cluster.reads_rule:
             lease.offer(cluster)
         elif not dry_run and _needs_lease(step) and lease.take(cluster):
@@ -114,7 +122,7 @@ def apply(
         ):
             if topic_configs:
                 raise ExecutionError(f"Kafka would not create topic {failures[0]['topic']}: {failures[0]['error']}")
-            step = decide(plan=plan, first=True, failures=failures)
+            step = validate(failures=failures)
         if dry_run:
             return step
         if step.status == "confirm":
@@ -129,6 +137,10 @@ def apply(
             stored.store(step.journal)
             # The question may have taken a while.
             step = decide(first=True)
+        elif step.status in ACTIVE:
+            # A resumed run has no review that would show them.
+            for finding in step.findings:
+                warn(finding.message)
         while True:
             if step.status in ACTIVE and cluster.reads_rule:
                 lease.check()
@@ -147,6 +159,17 @@ def apply(
                 step = decide(first=True)
             else:
                 step = decide(step.next_topics, failures=failures)
+
+
+def _first_step(cluster: Cluster, **request: Any) -> ApplyStep:
+    """Returns the first step of a run, after the inspections of brokers that it asks for."""
+    now, inspections = cluster.observe(sizes=True), list[Any]()
+    while True:
+        step = apply_step(now, int(time.time()), first=True, inspections=inspections, **request)
+        if step.inspecting is None:
+            return step
+        with closing(Inspector(cluster.admin.config)) as inspector:
+            inspections.append(inspector.read(step.inspecting, addresses_of(cluster.admin)))
 
 
 def _task(step: ApplyStep) -> str:

@@ -56,6 +56,12 @@ class Inspector:
             self._is_reading = True
             self._loop.start(self._read, work)
 
+    def read(self, work: InspectionWork, addresses: Mapping[int, Address]) -> dict[str, Any]:
+        """Runs one round, and returns its answers."""
+        self._connections.addresses = dict(addresses)
+        self._loop.run(self._read, work)
+        return self.inspections()[-1]
+
     def inspections(self) -> list[dict[str, Any]]:
         """Returns the answers since the last call. Raises the error of a crashed round."""
         self._loop.check()

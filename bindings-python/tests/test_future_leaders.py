@@ -1,0 +1,112 @@
+"""`apply` compares the replicas that a plan may elect with their leaders."""
+
+import json
+
+import pytest
+from test_balance import brokers_in, snapshot
+from test_fair_shares import codes
+from test_troubled_brokers import reorder
+
+from podstripe import apply_step
+
+HOUR = 3_600_000
+WEEK = 168 * HOUR
+NOW = 1000 * WEEK
+SIZE = 100_000
+CONFIGS = {"cleanup.policy": "delete", "retention.ms": WEEK, "retention.bytes": -1, "segment.bytes": 1 << 30}
+# The leader has one record for each of the last 200 hours, so those before offset 32 have expired.
+TIMESTAMPS = [NOW - (200 - offset) * HOUR for offset in range(200)]
+LOST = {"REPLICA_LACKS_DATA": "error"}
+UNKNOWN = {"PARTIAL_VIEW": "warning"}
+
+
+def cluster(configs, isr=None):
+    facts = json.loads(snapshot(brokers_in("abca"), {"t": [([1, 2, 3], SIZE)]}))
+    facts["topics"][0]["configs"] |= {name: str(value) for name, value in (CONFIGS | configs).items()}
+    facts["topics"][0]["partitions"][0]["isr"] = isr or [1, 2, 3]
+    return json.dumps(facts)
+
+
+def answers(work, starts, hours):
+    brokers = [
+        {"broker": id, "configs": {"log.retention.hours": str(hours.get(id, 168))}}
+        for id in work.configs
+        if hours.get(id, 168)
+    ]
+    for it in (it for topic in work.topics for it in topic.partitions):
+        for id in (it.leader, *it.followers):
+            replica = {"topic": "t", "partition": 0, "start": starts.get(id, 0), "bytes": SIZE}
+            if id == it.leader and it.since_millis is not None:
+                offset = next(at for at, time in enumerate(TIMESTAMPS) if time >= it.since_millis)
+                replica |= {"record_offset": offset, "record_millis": TIMESTAMPS[offset]}
+            brokers.append({"broker": id, "replicas": [replica]})
+    return {"at_millis": NOW, "brokers": brokers}
+
+
+def first_step(target=(2, 1, 3), starts=None, hours=None, configs=None, isr=None, **options):
+    rounds, plan = [], reorder(list(target))
+    while True:
+        step = apply_step(cluster(configs or {}, isr), 0, plan=plan, first=True, inspections=rounds, **options)
+        if step.inspecting is None:
+            return step
+        assert not step.actions and len(rounds) < 2
+        rounds.append(answers(step.inspecting, starts or {}, hours or {}))
+
+
+@pytest.mark.parametrize(
+    ("case", "expected"),
+    [
+        ({}, {}),
+        ({"starts": {2: 32}}, {}),
+        ({"starts": {2: 60}}, LOST),
+        ({"starts": {3: 60}}, {}),
+        ({"starts": {1: 60, 2: 60}}, {}),
+        ({"starts": {2: 1}, "configs": {"retention.ms": -1}}, LOST),
+        ({"starts": {2: 60}, "configs": {"retention.ms": 24 * HOUR}}, {}),
+        ({"starts": {2: 60}, "configs": {"retention.bytes": SIZE}}, {}),
+        ({"starts": {2: 60}, "configs": {"retention.bytes": 2 * SIZE}}, LOST),
+        ({"configs": {"cleanup.policy": "compact,delete"}}, {}),
+        ({"starts": {2: 60}, "configs": {"cleanup.policy": "compact,delete"}}, UNKNOWN),
+        ({"starts": {2: 32}, "hours": dict.fromkeys(range(5))}, UNKNOWN),
+        ({"starts": {2: 60}, "isr": [1, 3]}, LOST),
+        ({"starts": {2: 60}, "hours": dict.fromkeys(range(5))}, LOST),
+        ({"starts": {2: None}}, UNKNOWN),
+        ({"starts": {2: 60}, "accept_changes": ["records:other"]}, LOST),
+        ({"starts": {2: 60}, "accept_changes": ["records:t"]}, {"REPLICA_LACKS_DATA": "warning"}),
+        ({"starts": {2: 60}, "accept_changes": ["records"]}, {"REPLICA_LACKS_DATA": "warning"}),
+    ],
+)
+def test_only_a_record_that_must_be_kept_counts_as_lost(case, expected):
+    step = first_step(**case)
+    assert {code: severity for code, severity in codes(step).items() if severity != "info"} == expected
+    assert step.status == ("rejected" if expected == LOST else "confirm")
+
+
+def test_a_snapshot_from_the_bad_broker_does_not_excuse_its_loss():
+    step = first_step(starts={2: 176}, hours={2: 24}, configs={"retention.ms": 24 * HOUR})
+    assert codes(step).items() >= LOST.items()
+
+
+@pytest.mark.parametrize("target", [[2, 1, 3], [4, 2, 3]])
+def test_a_future_leader_with_a_shorter_default_retention_is_a_warning(target):
+    hours = {target[0]: 24}
+    assert codes(first_step(target, hours=hours))["RETENTION_SHORTER"] == "warning"
+    assert "RETENTION_SHORTER" not in codes(first_step(target, hours=hours, configs={"retention.ms": 48 * HOUR}))
+    assert "RETENTION_SHORTER" not in codes(first_step(target, hours={1: 24}))
+
+
+def test_a_lower_replication_factor_relies_on_every_kept_replica():
+    assert codes(first_step([1, 3], starts={3: 60}, allow_replication_factor_change=True)).items() >= LOST.items()
+
+
+def test_a_resumed_run_is_compared_again_and_can_still_be_cancelled():
+    journal = first_step().journal
+    assert first_step(journal=journal).status == "running"
+    assert codes(first_step(journal=journal, starts={2: 60})) == LOST
+    assert codes(first_step(journal=journal, starts={2: None})) == UNKNOWN
+    assert first_step(journal=journal, starts={2: 60}, cancel=True).status != "rejected"
+
+
+def test_nothing_is_asked_of_an_older_driver_or_for_a_leader_that_stays():
+    assert apply_step(cluster({}), 0, plan=reorder([2, 1, 3]), first=True).status == "confirm"
+    assert apply_step(cluster({}), 0, plan=reorder([1, 3, 2]), first=True, inspections=[]).status == "confirm"

@@ -1,0 +1,230 @@
+//! Compares the replicas that a plan may elect with their leaders, before `apply` starts or resumes it.
+//!
+//! It takes two rounds. The first reads the brokers' default limits, because a snapshot shows those of an arbitrary
+//! broker. The second asks each leader for a record that it must keep. A replica whose log starts later has lost it.
+
+use alloc::{
+    collections::{BTreeMap, BTreeSet},
+    format,
+    string::String,
+    vec::Vec,
+};
+
+use super::{
+    configs::Configs,
+    history::RECORDS,
+    reading::{InspectedReplica, Inspection},
+    retention::{Retention, Retentions},
+    work::{InspectionWork, PartitionToInspect, TopicToInspect},
+};
+use crate::{
+    analysis::{Finding, FindingCode, Severity, leader_of, relied_on},
+    cluster::BrokerId,
+    error::{listed, named},
+    execute::observed::{Observed, partition},
+    state::{Row, TopicState},
+    value::brief,
+};
+
+/// The state of the comparison.
+pub(in crate::execute) enum Compared {
+    Needs(InspectionWork),
+    Found(Vec<Finding>),
+}
+
+/// A partition that may get another leader.
+struct Handover<'a> {
+    topic: &'a TopicState,
+    partition: i32,
+    leader: BrokerId,
+    /// The brokers that may lead it next.
+    successors: Vec<BrokerId>,
+    /// Those of them that have a replica now. One that lags or is offline may return during the run.
+    followers: Vec<BrokerId>,
+}
+
+impl<'a> Handover<'a> {
+    fn of(row: &Row<'_>, observed: &Observed<'a>) -> Option<Self> {
+        let topic = observed.topics.get(row.topic).filter(|topic| Retentions::is_stated(topic))?;
+        let now = partition(topic, row.partition)?;
+        let leader = leader_of(now, &now.replicas).filter(|id| observed.is_live(*id))?;
+        let mut successors = relied_on(now, row.replicas).to_vec();
+        successors.retain(|id| *id != leader);
+        let mut followers = successors.clone();
+        followers.retain(|id| now.replicas.contains(id) && !now.adding.contains(id));
+        (!successors.is_empty()).then_some(Self {
+            topic,
+            partition: row.partition,
+            leader,
+            successors,
+            followers,
+        })
+    }
+}
+
+/// Returns the next round, or the findings once `rounds` has all answers. `accepted` are the user's accepted changes.
+#[inline(never)]
+pub(in crate::execute) fn compare_successors(
+    rows: &[Row<'_>],
+    observed: &Observed<'_>,
+    rounds: &[Inspection],
+    accepted: &[String],
+) -> Compared {
+    let handovers: Vec<Handover<'_>> = rows.iter().filter_map(|row| Handover::of(row, observed)).collect();
+    if handovers.is_empty() {
+        return Compared::Found(Vec::new());
+    }
+    let Some(first) = rounds.first() else {
+        let configs = observed.brokers.iter().map(|it| it.id).filter(|id| observed.is_live(*id)).collect();
+        return Compared::Needs(InspectionWork { configs, ..InspectionWork::default() });
+    };
+    let mut configs = Configs::default();
+    for answer in &first.brokers {
+        if let Some(values) = &answer.configs {
+            configs.insert(answer.broker, values);
+        }
+    }
+    let limits = Limits { retentions: Retentions::of_brokers(&configs), configs };
+    let topics = handovers.chunk_by(|left, right| left.topic.name == right.topic.name);
+    let Some(second) = rounds.get(1) else {
+        let topics = topics.filter_map(|it| limits.to_inspect(it, observed, first.at_millis)).collect();
+        return Compared::Needs(InspectionWork { topics, ..InspectionWork::default() });
+    };
+    let mut answers: BTreeMap<(&str, i32), Vec<(BrokerId, &InspectedReplica)>> = BTreeMap::new();
+    for answer in &second.brokers {
+        for replica in &answer.replicas {
+            answers.entry((&replica.topic, replica.partition)).or_default().push((answer.broker, replica));
+        }
+    }
+    let (mut findings, mut shorter, mut unknown) = (Vec::new(), Affected::default(), Affected::default());
+    for handovers in topics {
+        let Some(Handover { topic, .. }) = handovers.first() else { continue };
+        let mut lost = Affected::default();
+        for handover in handovers {
+            let (kept, knows_defaults) =
+                (limits.on(handover.leader, topic), limits.configs.has(handover.leader));
+            let answer_of = |broker: BrokerId| {
+                let replicas = answers.get(&(topic.name.as_str(), handover.partition))?;
+                replicas.iter().find(|(id, _)| *id == broker).map(|(_, replica)| *replica)
+            };
+            for &id in &handover.successors {
+                if let Some(kept) = kept
+                    && knows_defaults
+                    && limits.configs.has(id)
+                    && limits.on(id, topic).is_none_or(|own| own.is_shorter_than(&kept))
+                {
+                    shorter.add(id, handover);
+                }
+            }
+            for &id in &handover.followers {
+                match gap_of(answer_of(id), answer_of(handover.leader), kept, second.at_millis) {
+                    Some(Gap::Lost) => lost.add(id, handover),
+                    Some(Gap::Absent) => {}
+                    // Otherwise, the limits may be those of the broker that has lost the records.
+                    Some(Gap::Expired) if knows_defaults => {}
+                    Some(Gap::Expired) | None => unknown.add(id, handover),
+                }
+            }
+        }
+        let name = format!("{RECORDS}:{}", topic.name);
+        let is_accepted = accepted.iter().any(|it| it == RECORDS || *it == name);
+        let problem = format!(
+            "it lacks records that have not expired, so they would be lost; rebuild that replica, or accept the loss with \
+             apply --accept-change {name}"
+        );
+        let severity = if is_accepted { Severity::Warning } else { Severity::Error };
+        let finding = lost.finding(FindingCode::ReplicaLacksData, severity, &problem);
+        findings.extend(finding.map(|it| it.with_topic(&topic.name)));
+    }
+    let problem =
+        "its broker's default retention is shorter than the leader's, so records would expire sooner";
+    findings.extend(shorter.finding(FindingCode::RetentionShorter, Severity::Warning, problem));
+    let problem = "it may lack records: it or its leader did not answer, or its log starts later and the retention is uncertain";
+    findings.extend(unknown.finding(FindingCode::PartialView, Severity::Warning, problem));
+    Compared::Found(findings)
+}
+
+/// The records that a leader has before the start of another replica.
+enum Gap {
+    Absent,
+    Expired,
+    /// The leader must keep one of them.
+    Lost,
+}
+
+/// Returns a replica's gap, or `None` if an answer or a limit is missing.
+fn gap_of(
+    own: Option<&InspectedReplica>,
+    leader: Option<&InspectedReplica>,
+    kept: Option<Retention>,
+    now_millis: u64,
+) -> Option<Gap> {
+    let (own, leader) = (own?, leader?);
+    let start = own.start?;
+    if start <= leader.start? {
+        return Some(Gap::Absent);
+    }
+    let kept = kept?;
+    let is_full = kept.bytes < u64::MAX && own.bytes? >= kept.bytes;
+    let is_kept = leader.record_millis.is_some_and(|timestamp| kept.keeps(timestamp, now_millis));
+    let is_missing = leader.record_offset.is_some_and(|offset| offset < start);
+    Some(if is_kept && is_missing && !is_full { Gap::Lost } else { Gap::Expired })
+}
+
+/// Answers what each broker keeps of a topic.
+struct Limits {
+    retentions: Retentions,
+    configs: Configs,
+}
+
+impl Limits {
+    fn on(&self, broker: BrokerId, topic: &TopicState) -> Option<Retention> {
+        self.retentions.on(&self.configs, broker).of(topic)
+    }
+
+    /// Returns the requests for the partitions of one topic.
+    fn to_inspect(
+        &self,
+        handovers: &[Handover<'_>],
+        observed: &Observed<'_>,
+        now_millis: u64,
+    ) -> Option<TopicToInspect> {
+        let (topic, mut partitions) = (handovers.first()?.topic, Vec::new());
+        for it in handovers.iter().filter(|it| !it.followers.is_empty()) {
+            partitions.push(PartitionToInspect {
+                partition: it.partition,
+                leader: it.leader,
+                followers: it.followers.iter().copied().filter(|id| observed.is_live(*id)).collect(),
+                since_millis: self.on(it.leader, topic).map(|kept| kept.since_millis(now_millis)),
+            });
+        }
+        (!partitions.is_empty()).then(|| TopicToInspect { topic: topic.name.clone(), partitions })
+    }
+}
+
+/// The replicas that have one problem.
+#[derive(Default)]
+struct Affected {
+    brokers: BTreeSet<BrokerId>,
+    partitions: Vec<String>,
+}
+
+impl Affected {
+    fn add(&mut self, broker: BrokerId, handover: &Handover<'_>) {
+        self.brokers.insert(broker);
+        let name = format!("{}-{}", brief(&handover.topic.name), handover.partition);
+        if self.partitions.last() != Some(&name) {
+            self.partitions.push(name);
+        }
+    }
+
+    fn finding(self, code: FindingCode, severity: Severity, problem: &str) -> Option<Finding> {
+        let brokers = Vec::from_iter(self.brokers);
+        let message = format!(
+            "{}: a replica on {} may become the leader, but {problem}",
+            listed(&self.partitions),
+            named(&brokers)
+        );
+        (!brokers.is_empty()).then(|| Finding::new(code, severity, message).with_brokers(brokers))
+    }
+}
