@@ -54,10 +54,7 @@ def test_a_shorter_retention_holds_and_no_record_is_lost(shell):
     shell.plan(orders={9: [4, 5, 6]})
     elect = "podstripe apply plan.json --bootstrap-server $KAFKA"
     findings = shell.json(f"{elect} --yes", status=1)["findings"]
-    assert {(it["code"], it["severity"]) for it in findings} >= {
-        ("REPLICA_LACKS_DATA", "error"),
-        ("RETENTION_SHORTER", "warning"),
-    }
+    assert [(it["code"], it["severity"]) for it in findings] == [("REPLICA_LACKS_DATA", "error")]
     assert shell.json(f"{elect} --dry-run --accept-change records:orders")["status"] == "confirm"
     assert count(shell.cluster.bootstrap, "orders", 20) == writer.written
 
@@ -69,6 +66,17 @@ def test_a_shorter_retention_holds_and_no_record_is_lost(shell):
     assert shell.replica_lists() == before
     shell("kafka-leader-election.sh --election-type preferred --all-topic-partitions --bootstrap-server $KAFKA")
     assert count(shell.cluster.bootstrap, "orders", 20) == writer.written
+
+
+@pytest.mark.slow
+def test_apply_warns_of_a_future_leader_with_a_shorter_retention(shell):
+    shell.create_striped("orders", 20)
+    shell.cluster.install({5: {"log.retention.hours": "24"}})
+    shell.wait_for_replicas()
+    shell.plan(orders={9: [5, 6, 4]})
+    shell("kafka-leader-election.sh --election-type preferred --all-topic-partitions --bootstrap-server $KAFKA")
+    step = shell.json("podstripe apply plan.json --bootstrap-server $KAFKA --dry-run")
+    assert [(it["code"], it["brokers"]) for it in step["findings"]] == [("RETENTION_SHORTER", [5])]
 
 
 @pytest.mark.slow
