@@ -178,6 +178,13 @@ fn seeded_applications_hold_a_deployment_only_if_they_stop() {
 }
 
 #[test]
+fn a_group_whose_members_commit_rarely_and_in_turn_is_not_held() {
+    // Its three members commit once a minute. It stops only long after the deployment.
+    let applications = Applications::steady(1602, &[86_400], Stop::Nothing);
+    assert!(deployed(applications, 120, is_held).awaits_promotion);
+}
+
+#[test]
 #[ignore = "a rate needs many runs: make test-long"]
 fn at_least_99_percent_of_stops_at_first_contact_are_held() {
     let (runs, held) = (runs(2_000) / 10, held_at_contact(runs(2_000) / 10));

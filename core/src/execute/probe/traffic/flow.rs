@@ -177,7 +177,8 @@ impl Pulse {
         self.sound().is_none_or(|sound| self.read.saturating_sub(sound) > limit)
     }
 
-    /// Returns the reads of a group so far, at a rate of at most `per_minute`. The topic gets `written` records a minute.
+    /// Returns the reads of a group so far, at a rate of at most `per_minute`. The partitions that it has committed
+    /// get `written` records a minute.
     pub(super) fn measured(&self, per_minute: u64, written: u64, is_timed: bool) -> Flow {
         let millis = self.read.saturating_sub(self.first.unwrap_or(0));
         // A single commit covers the records since the one before.

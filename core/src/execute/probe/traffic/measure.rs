@@ -11,6 +11,7 @@ use super::{
     flow::{Flow, MAX_PAUSE_MILLIS, Pulse},
     partitions::{Partitions, Seen},
     plan::Choice,
+    readers::Reader,
     reading::OffsetReading,
 };
 use crate::execute::probe::trial::Trial;
@@ -203,7 +204,8 @@ impl TopicBaseline {
         &mut self,
         name: &str,
         pulse: &Pulse,
-        is_timed: bool,
+        reader: &Reader,
+        partitions: &Partitions,
         period: u64,
         trial: Trial<'_>,
     ) {
@@ -212,7 +214,10 @@ impl TopicBaseline {
         }
         let (_, records) = self.lag_of(name).unwrap_or_default();
         let per_minute = self.writes.as_ref().map_or(0, |it| it.per_minute);
-        let flow = pulse.measured(per_minute, scaled(records, 60_000, period), is_timed);
+        // Members commit at different times, so the first commit covers only the partitions of one.
+        let written = reader.advanced_part(scaled(records, 60_000, period), partitions);
+        let is_timed = reader.is_timed();
+        let flow = pulse.measured(per_minute, written, is_timed);
         if is_timed && pulse.is_overdue(&flow) {
             // It has ended during the baseline, which a later driver could not tell from its first offsets.
             self.groups.remove(name);

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{
     arithmetic::{median, scaled},
-    partitions::Seen,
+    partitions::{Partitions, Seen},
     reading::{INTERVAL_MILLIS, PartitionOffsets},
 };
 use crate::{
@@ -126,6 +126,19 @@ impl Reader {
 
     pub(super) fn has_moved(&self) -> bool {
         self.partitions.values().any(|it| it.moved)
+    }
+
+    /// Returns the part of a topic's rate of writes that goes to the partitions where the offset has advanced.
+    pub(super) fn advanced_part(&self, rate: u64, partitions: &Partitions) -> u64 {
+        let (mut part, mut whole) = (0_u64, 0_u64);
+        for (id, progress) in &self.partitions {
+            let written = partitions.get(id).map_or(0, |seen| seen.end.saturating_sub(seen.first));
+            whole = whole.saturating_add(written);
+            if progress.advanced.is_some() {
+                part = part.saturating_add(written);
+            }
+        }
+        if part == 0 { rate } else { scaled(rate, part, whole) }
     }
 
     /// Returns whether some offset has advanced twice.

@@ -137,7 +137,7 @@ impl Track {
         let Some(base) = base else { return pulse.take(beat, trial.now, None) };
         pulse.take(beat, trial.now, base.reads.get_mut(name));
         if reader.has_moved() {
-            base.add_group(name, pulse, beat.is_timed, period, trial);
+            base.add_group(name, pulse, reader, &self.partitions, period, trial);
         }
         if let Some(flow) = base.reads.get_mut(name) {
             let served = served(&self.partitions, &base.partitions, |id, seen| {
