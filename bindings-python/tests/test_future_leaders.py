@@ -69,7 +69,7 @@ def first_step(target=(2, 1, 3), starts=None, hours=None, configs=None, isr=None
         ({"starts": {2: 60}, "configs": {"cleanup.policy": "compact,delete"}}, UNKNOWN),
         ({"starts": {2: 32}, "hours": dict.fromkeys(range(5))}, UNKNOWN),
         ({"starts": {2: 60}, "isr": [1, 3]}, LOST),
-        ({"starts": {2: 60}, "hours": dict.fromkeys(range(5))}, LOST),
+        ({"starts": {2: 60}, "hours": dict.fromkeys(range(5))}, LOST | UNKNOWN),
         ({"starts": {2: None}}, UNKNOWN),
         ({"starts": {2: 60}, "accept_changes": ["records:other"]}, LOST),
         ({"starts": {2: 60}, "accept_changes": ["records:t"]}, {"REPLICA_LACKS_DATA": "warning"}),
@@ -79,7 +79,7 @@ def first_step(target=(2, 1, 3), starts=None, hours=None, configs=None, isr=None
 def test_only_a_record_that_must_be_kept_counts_as_lost(case, expected):
     step = first_step(**case)
     assert {code: severity for code, severity in codes(step).items() if severity != "info"} == expected
-    assert step.status == ("rejected" if expected == LOST else "confirm")
+    assert step.status == ("rejected" if "error" in expected.values() else "confirm")
 
 
 def test_a_snapshot_from_the_bad_broker_does_not_excuse_its_loss():
@@ -93,6 +93,16 @@ def test_a_future_leader_with_a_shorter_default_retention_is_a_warning(target):
     assert codes(first_step(target, hours=hours))["RETENTION_SHORTER"] == "warning"
     assert "RETENTION_SHORTER" not in codes(first_step(target, hours=hours, configs={"retention.ms": 48 * HOUR}))
     assert "RETENTION_SHORTER" not in codes(first_step(target, hours={1: 24}))
+
+
+@pytest.mark.parametrize("target", [[2, 1, 3], [4, 2, 3]])
+def test_a_retention_that_cannot_be_compared_is_a_warning(target):
+    for unreadable in (1, target[0]):
+        step = first_step(target, hours={unreadable: None})
+        (finding,) = (it for it in step.findings if it.code == "PARTIAL_VIEW")
+        assert (step.status, finding.severity, list(finding.brokers)) == ("confirm", "warning", target[:1])
+        assert "its retention was not checked" in finding.message
+    assert "PARTIAL_VIEW" not in codes(first_step(target, hours={3: None}))
 
 
 def test_a_lower_replication_factor_relies_on_every_kept_replica():

@@ -285,3 +285,8 @@ impl History {
         InspectionWork { configs, topics, restarting }
     }
 }
+
+/// Returns whether an accepted change covers lost records in a topic.
+pub(super) fn accepts_loss_in(change: &str, topic: &str) -> bool {
+    change == RECORDS || change.split_once(':') == Some((RECORDS, topic))
+}

@@ -105,9 +105,17 @@ pub(super) struct Answers<'a> {
     pub(super) at_millis: u64,
 }
 
+/// Returns one broker's answer among those for a partition.
+pub(super) fn replica_on<'a>(
+    replicas: &[(BrokerId, &'a InspectedReplica)],
+    broker: BrokerId,
+) -> Option<&'a InspectedReplica> {
+    replicas.iter().find(|(id, _)| *id == broker).map(|(_, replica)| *replica)
+}
+
 impl Answers<'_> {
     fn of(&self, broker: BrokerId) -> Option<&InspectedReplica> {
-        self.replicas.iter().find(|(id, _)| *id == broker).map(|(_, replica)| *replica)
+        replica_on(&self.replicas, broker)
     }
 
     pub(super) fn start(&self, broker: BrokerId) -> Option<u64> {

@@ -11,7 +11,7 @@ use serde::Serialize;
 use super::{
     configs::HIDDEN,
     guards::{GUARDS, Guard},
-    history::{History, RECORDS},
+    history::{History, RECORDS, accepts_loss_in},
     logs::Entry,
     restart::Restart,
 };
@@ -112,7 +112,7 @@ impl History {
     }
 
     fn accepts_loss(&self, topic: &str) -> bool {
-        self.accepted.contains(RECORDS) || self.accepted.contains(&format!("{RECORDS}:{topic}"))
+        self.accepted.iter().any(|change| accepts_loss_in(change, topic))
     }
 
     /// Returns the reasons to hold, for the brokers that match.

@@ -12,7 +12,8 @@ use alloc::{
 
 use super::{
     configs::Configs,
-    history::RECORDS,
+    history::{RECORDS, accepts_loss_in},
+    log::replica_on,
     reading::{InspectedReplica, Inspection},
     retention::{Retention, Retentions},
     work::{InspectionWork, PartitionToInspect, TopicToInspect},
@@ -78,70 +79,89 @@ pub(in crate::execute) fn compare_successors(
         let configs = observed.brokers.iter().map(|it| it.id).filter(|id| observed.is_live(*id)).collect();
         return Compared::Needs(InspectionWork { configs, ..InspectionWork::default() });
     };
-    let mut configs = Configs::default();
-    for answer in &first.brokers {
-        if let Some(values) = &answer.configs {
-            configs.insert(answer.broker, values);
+    let limits = Limits::of(first);
+    let Some(second) = rounds.get(1) else {
+        let topics = by_topic(&handovers).filter_map(|it| limits.to_inspect(it, observed, first.at_millis));
+        return Compared::Needs(InspectionWork { topics: topics.collect(), ..InspectionWork::default() });
+    };
+    let mut findings = compare_logs(&handovers, &limits, second, accepted);
+    findings.extend(compare_retentions(&handovers, &limits));
+    Compared::Found(findings)
+}
+
+fn by_topic<'a>(handovers: &'a [Handover<'a>]) -> impl Iterator<Item = &'a [Handover<'a>]> {
+    handovers.chunk_by(|left, right| left.topic.name == right.topic.name)
+}
+
+/// Reports the successors that would keep less than their leaders, and those for which that is unknown.
+fn compare_retentions(handovers: &[Handover<'_>], limits: &Limits) -> Vec<Finding> {
+    let (mut shorter, mut unknown) = (Affected::default(), Affected::default());
+    for handover in handovers {
+        let kept = limits.on(handover.leader, handover.topic);
+        for &id in &handover.successors {
+            if !limits.configs.has(handover.leader) || !limits.configs.has(id) {
+                unknown.add(id, handover);
+            } else if let Some(kept) = kept
+                && limits.on(id, handover.topic).is_none_or(|own| own.is_shorter_than(&kept))
+            {
+                shorter.add(id, handover);
+            }
         }
     }
-    let limits = Limits { retentions: Retentions::of_brokers(&configs), configs };
-    let topics = handovers.chunk_by(|left, right| left.topic.name == right.topic.name);
-    let Some(second) = rounds.get(1) else {
-        let topics = topics.filter_map(|it| limits.to_inspect(it, observed, first.at_millis)).collect();
-        return Compared::Needs(InspectionWork { topics, ..InspectionWork::default() });
-    };
+    let mut findings = Vec::new();
+    let problem =
+        "its broker's default retention is shorter than the leader's, so records would expire sooner";
+    findings.extend(shorter.finding(FindingCode::RetentionShorter, Severity::Warning, problem));
+    let problem =
+        "its retention was not checked: the configs of its broker or of the leader could not be read";
+    findings.extend(unknown.finding(FindingCode::PartialView, Severity::Warning, problem));
+    findings
+}
+
+/// Reports the followers that lack records, and those for which that is unknown.
+fn compare_logs(
+    handovers: &[Handover<'_>],
+    limits: &Limits,
+    round: &Inspection,
+    accepted: &[String],
+) -> Vec<Finding> {
     let mut answers: BTreeMap<(&str, i32), Vec<(BrokerId, &InspectedReplica)>> = BTreeMap::new();
-    for answer in &second.brokers {
+    for answer in &round.brokers {
         for replica in &answer.replicas {
             answers.entry((&replica.topic, replica.partition)).or_default().push((answer.broker, replica));
         }
     }
-    let (mut findings, mut shorter, mut unknown) = (Vec::new(), Affected::default(), Affected::default());
-    for handovers in topics {
+    let (mut findings, mut unknown) = (Vec::new(), Affected::default());
+    for handovers in by_topic(handovers) {
         let Some(Handover { topic, .. }) = handovers.first() else { continue };
         let mut lost = Affected::default();
         for handover in handovers {
-            let (kept, knows_defaults) =
-                (limits.on(handover.leader, topic), limits.configs.has(handover.leader));
-            let answer_of = |broker: BrokerId| {
-                let replicas = answers.get(&(topic.name.as_str(), handover.partition))?;
-                replicas.iter().find(|(id, _)| *id == broker).map(|(_, replica)| *replica)
-            };
-            for &id in &handover.successors {
-                if let Some(kept) = kept
-                    && knows_defaults
-                    && limits.configs.has(id)
-                    && limits.on(id, topic).is_none_or(|own| own.is_shorter_than(&kept))
-                {
-                    shorter.add(id, handover);
-                }
-            }
+            let kept = limits.on(handover.leader, topic);
+            let replicas = answers.get(&(topic.name.as_str(), handover.partition));
+            let answer_of = |broker: BrokerId| replica_on(replicas?, broker);
             for &id in &handover.followers {
-                match gap_of(answer_of(id), answer_of(handover.leader), kept, second.at_millis) {
+                match gap_of(answer_of(id), answer_of(handover.leader), kept, round.at_millis) {
                     Some(Gap::Lost) => lost.add(id, handover),
                     Some(Gap::Absent) => {}
                     // Otherwise, the limits may be those of the broker that has lost the records.
-                    Some(Gap::Expired) if knows_defaults => {}
+                    Some(Gap::Expired) if limits.configs.has(handover.leader) => {}
                     Some(Gap::Expired) | None => unknown.add(id, handover),
                 }
             }
         }
-        let name = format!("{RECORDS}:{}", topic.name);
-        let is_accepted = accepted.iter().any(|it| it == RECORDS || *it == name);
         let problem = format!(
             "it lacks records that have not expired, so they would be lost; rebuild that replica, or accept the loss with \
-             apply --accept-change {name}"
+             apply --accept-change {RECORDS}:{}",
+            topic.name
         );
+        let is_accepted = accepted.iter().any(|change| accepts_loss_in(change, &topic.name));
         let severity = if is_accepted { Severity::Warning } else { Severity::Error };
         let finding = lost.finding(FindingCode::ReplicaLacksData, severity, &problem);
         findings.extend(finding.map(|it| it.with_topic(&topic.name)));
     }
-    let problem =
-        "its broker's default retention is shorter than the leader's, so records would expire sooner";
-    findings.extend(shorter.finding(FindingCode::RetentionShorter, Severity::Warning, problem));
     let problem = "it may lack records: it or its leader did not answer, or its log starts later and the retention is uncertain";
     findings.extend(unknown.finding(FindingCode::PartialView, Severity::Warning, problem));
-    Compared::Found(findings)
+    findings
 }
 
 /// The records that a leader has before the start of another replica.
@@ -178,6 +198,16 @@ struct Limits {
 }
 
 impl Limits {
+    fn of(round: &Inspection) -> Self {
+        let mut configs = Configs::default();
+        for answer in &round.brokers {
+            if let Some(values) = &answer.configs {
+                configs.insert(answer.broker, values);
+            }
+        }
+        Self { retentions: Retentions::of_brokers(&configs), configs }
+    }
+
     fn on(&self, broker: BrokerId, topic: &TopicState) -> Option<Retention> {
         self.retentions.on(&self.configs, broker).of(topic)
     }
