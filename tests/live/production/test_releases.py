@@ -113,7 +113,12 @@ def test_every_command_that_only_reads_agrees_with_a_snapshot(kafka):
         "fill --broker-list 5",
         "change-replication-factor --replication-factor 1",
     ]
-    ruled += [f"place {new} --max-disk-percent 100", f"explain {new}", "generate --seed 1"]
+    limited = f"place {new} --max-disk-percent 100"
+    has_capacities = kafka.version > "3.3"
+    if not has_capacities:
+        ended = kafka.run(*limited.split(), server=server)
+        assert ended.returncode == 2 and "no disk capacity is known" in ended.stderr
+    ruled += [limited if has_capacities else f"place {new}", f"explain {new}", "generate --seed 1"]
     ruled += ["validate move.json", "impact move.json", "batches move.json"]
     others = [
         "show",
