@@ -102,7 +102,12 @@ def judge(view, call, intent, seen):
         for harm in harms if route == "own" else harms - {"leftover"}:
             if not is_reported(harm, found, view):
                 yield harm, route
-        if is_plain and serious(found) - (set() if creates else SIDE_EFFECTS):
+        # A plan does not state its purpose, so `apply` must warn about exactly those that may be incomplete drains.
+        is_like_drain = is_plain and route == "apply" and view.truth.leaves_only_internal_topics(rows)
+        required = {"DRAIN_INCOMPLETE"} if is_like_drain else set()
+        if required - serious(found):
+            yield "leftover", route
+        if is_plain and serious(found) - required - (set() if creates else SIDE_EFFECTS):
             yield "needless", f"{route} {serious(found)}"
         if rows and not agree(route, serious(found), serious(results["validate"]), creates):
             yield "differs", f"{route} {serious(found)} {serious(results['validate'])}"
