@@ -148,11 +148,14 @@ class Release:
             self.launch("zookeeper", "Server", "org.apache.zookeeper.server.ZooKeeperServerMain", file)
         for node, file in files.items():
             self.launch(node, "Server", "kafka.Kafka", file)
+        self.connect()
+        until("all brokers are live", self.is_live, 180)
+        self.populate()
+
+    def connect(self):
         self.admin = AdminClient(
             {"bootstrap.servers": self.address("PLAIN"), "log_level": 0, "reconnect.backoff.max.ms": 500}
         )
-        until("all brokers are live", self.is_live, 180)
-        self.populate()
 
     def is_live(self):
         for name, process in self.processes.items():

@@ -339,6 +339,8 @@ def test_growth_onto_a_stopped_broker_is_rejected_where_kafka_rejects_it(kafka):
     plan = json.dumps({"version": 1, "podstripePlan": 1, "partitions": [row]})
     findings = load(result(kafka, "snapshot")).validate(plan).findings
     is_rejected = "CREATION_REJECTED" in [finding.code for finding in findings]
+    # KRaft names a random broker as the controller, and an older client may still wait for the stopped one.
+    kafka.connect()
     (answer,) = kafka.admin.create_partitions([NewPartitions("orders", count + 1, [replicas])]).values()
     assert (is_rejected, answer.exception(60) is not None) == (not kafka.is_kraft, not kafka.is_kraft)
 
