@@ -6,7 +6,7 @@ from collections import Counter
 from contextlib import closing
 
 import pytest
-from cluster import until
+from cluster import RACKS, until
 from enforcing import RULE, create, pods_of, snapshot, topics
 from kafka import TopicPartition
 from kafka.admin import KafkaAdminClient
@@ -172,3 +172,6 @@ def test_a_file_that_exceeds_one_request_is_created(shell, admin):
         assert shell.json(PLACE)["topics"] == []
     finally:
         admin.delete_topics([name for name in admin.list_topics() if name[0] == "t"])
+        # kafka-topics fails if one broker still lists a topic that another has deleted.
+        folders = [folder for broker in RACKS for folder in shell.cluster.log_dirs(broker)]
+        until("every broker has deleted the topics", lambda: not [log for it in folders for log in it.glob("t*-0")])
