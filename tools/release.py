@@ -36,6 +36,8 @@ LICENCES = {"Apache-2.0", "BSD-2-Clause", "BSD-3-Clause", "ISC", "MIT", "MIT-0",
 FOREIGN = {"lit", "react", "@types/react"}
 # Packages without a licence expression name it in words.
 IN_WORDS = {"MIT License": "MIT", "ISC License (ISCL)": "ISC"}
+# "BSD License" does not say which one. The licence files of these packages have three clauses.
+THREE_CLAUSE_BSD = {"lz4", "python-snappy"}
 
 
 @dataclass(frozen=True)
@@ -117,6 +119,8 @@ def licence(described: PackageMetadata) -> str:
         return described["License-Expression"]
     classifiers: list[str] = described.get_all("Classifier", [])
     words = [line.rpartition(" :: ")[2] for line in classifiers if line.startswith("License")]
+    if words == ["BSD License"] and described["Name"] in THREE_CLAUSE_BSD:
+        return "BSD-3-Clause"
     return " AND ".join(IN_WORDS.get(word, word) for word in words) or "none named"
 
 
