@@ -25,6 +25,13 @@ def admin(shell):
         yield admin
 
 
+def delete_many(shell, admin, names):
+    """Deletes topics in one request, and waits: kafka-topics fails if only some brokers still list a topic."""
+    admin.delete_topics(names)
+    logs = [folder / f"{name}-0" for broker in RACKS for folder in shell.cluster.log_dirs(broker) for name in names]
+    until("every broker has deleted the topics", lambda: not any(log.exists() for log in logs))
+
+
 def drawn(draw, counts):
     """Returns a topic's name, its first new partition, the replicas and the configs, with faults of every kind."""
     name = draw.choice(["new", "new.x", "a_b", "a.b_", "__cluster_metadata", "bad name", "x" * 250, *counts, *counts])
@@ -153,7 +160,7 @@ def test_a_file_is_the_desired_state(shell, admin):
         assert "done" in shell(APPLY)
         assert planned() == {} and pods_of(shell, "t2") == ["stable"] * 9 + ["canary"]
     finally:
-        admin.delete_topics([name for name in admin.list_topics() if name[0] in "tu"])
+        delete_many(shell, admin, [name for name in admin.list_topics() if name[0] in "tu"])
 
 
 @pytest.mark.slow
@@ -171,7 +178,4 @@ def test_a_file_that_exceeds_one_request_is_created(shell, admin):
         assert "done" in shell(APPLY)
         assert shell.json(PLACE)["topics"] == []
     finally:
-        admin.delete_topics([name for name in admin.list_topics() if name[0] == "t"])
-        # kafka-topics fails if one broker still lists a topic that another has deleted.
-        folders = [folder for broker in RACKS for folder in shell.cluster.log_dirs(broker)]
-        until("every broker has deleted the topics", lambda: not [log for it in folders for log in it.glob("t*-0")])
+        delete_many(shell, admin, [name for name in admin.list_topics() if name[0] == "t"])
