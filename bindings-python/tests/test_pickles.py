@@ -108,3 +108,16 @@ def test_a_placement_of_version_0_4_ignores_the_fields_that_its_files_did_not_us
     assert len(pairs) == 6
     for placement, replicas in pairs:
         assert placement.topics["a"].replicas == replicas
+
+
+def test_results_of_version_0_5_open_whole():
+    stored = unpickled("stored-2de1e685/results.pickle")
+    assignment = (COMPAT / "stored-2de1e685/placement.txt").read_text().strip()
+    assert stored["placement"].to_replica_assignment() == assignment
+    plan, audit = (json.loads(stored[name].to_json()) for name in ("plan", "audit"))
+    assert [it["percent_before"] for it in dataclasses.asdict(stored["plan"])["disks"]] == [
+        it["percentBefore"] for it in plan["disks"]
+    ]
+    assert [it["replicas"] for it in dataclasses.asdict(stored["audit"])["load"]] == [
+        it["replicas"] for it in audit["load"]
+    ]

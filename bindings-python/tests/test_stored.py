@@ -131,3 +131,12 @@ def test_the_plans_of_a_calculator_task_are_read_whole(with_topics_file, name):
 
     text = zipfile.Path("calculator-plan.zip", name).read_text()
     assert rows(podstripe("convert", "-", "--to", "reassignment", stdin=text).out) == rows(text) != []
+
+
+def test_the_files_of_a_drained_cluster_are_read_whole(root, tmp_path, monkeypatch):
+    monkeypatch.chdir(shutil.copytree(root / "tests/compat/stored-2de1e685", tmp_path / "drained"))
+    cluster = load(Path("cluster.json"))
+    assert json.loads(cluster.to_json()) == stored("cluster.json")
+    assert settings()["--cluster-id"] == stored("cluster.json")["clusterId"]
+    for name in ("creation.json", "drain.json"):
+        assert json.loads(cluster.save_plan(Path(name))) == stored(name)

@@ -17,11 +17,12 @@ use crate::support::files;
 
 const CLUSTER_ID: &str = "MkU3OEVBNTcwNTJENDM2Qg";
 
-/// The folders of `tests/compat` with journals of versions 1 to 4.
+/// The folders of `tests/compat` with journals of versions 1 to 5.
 const V1: &str = "stored-d68981f1";
 const V2: &str = "stored-17026986";
 const V3: &str = "stored-282523e7";
 const V4: &str = "stored-14222c16";
+const V5: &str = "stored-2de1e685";
 
 fn stored(folder: &str, name: &str) -> String {
     files::read(&format!("tests/compat/{folder}/{name}")).trim_end().into()
@@ -88,12 +89,19 @@ fn the_journal_of_enforce_opens_whole() {
 
 #[test]
 fn the_files_of_a_cluster_with_a_published_rule_open_whole() {
-    for (folder, journal) in [(V3, "plan.journal"), (V4, "creation.journal")] {
+    for (folder, journal) in [(V3, "plan.journal"), (V4, "creation.journal"), (V5, "drain.journal")] {
         let [journal, baseline] = [journal, "baseline.json"].map(|name| stored(folder, name));
         assert_eq!(ApplyJournal::from_text(&journal).unwrap().to_text(), journal);
         assert_eq!(TrafficBaseline::from_text(&baseline).unwrap().to_text(), baseline);
     }
-    for plan in [stored(V3, "plan.json"), stored(V3, "creation.json"), stored(V4, "creation.json")] {
+    for (folder, name) in [
+        (V3, "plan.json"),
+        (V3, "creation.json"),
+        (V4, "creation.json"),
+        (V5, "creation.json"),
+        (V5, "drain.json"),
+    ] {
+        let plan = stored(folder, name);
         let request = Value::from_json("", &json!({"plan": plan}).to_string()).unwrap();
         assert_eq!(call("savePlan", &[request]).unwrap().into_text(), plan);
     }
@@ -110,6 +118,7 @@ fn resuming(folder: &str, name: &str) -> Deployer {
     let own = digest(&deployer.decide().journal.unwrap().to_text());
     deployer.journal = Some(text.replace(&digest(&text), &own));
     let now = match folder {
+        V5 => 1_798_840_000,
         V4 => 1_798_700_000,
         V3 => 1_798_600_000,
         _ => 1_798_400_000,
@@ -157,6 +166,8 @@ fn the_journals_of_deploy_are_undone() {
         (V2, "deploy-failed-after-promotion.journal", &[1, 4, 5, 6]),
         (V3, "deploy-failed.journal", &[4, 5, 6]),
         (V4, "deploy-held.journal", &[4]),
+        (V5, "deploy-held.journal", &[4]),
+        (V5, "deploy-handed-back.journal", &[4]),
     ] {
         let mut deployer = resuming(folder, name);
         (deployer.request.cancel, deployer.request.has_undo) = (true, true);

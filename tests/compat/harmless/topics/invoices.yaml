@@ -1,0 +1,3 @@
+name: invoices
+replicas: 3
+email: sales@example.com

@@ -1,0 +1,2 @@
+name: refunds
+acls: [{user: billing, role: read}]

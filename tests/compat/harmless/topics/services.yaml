@@ -1,0 +1,2 @@
+- name: billing-events
+- name: search-events
