@@ -11,6 +11,8 @@ from typer.main import get_command
 from podstripe import Broker, place
 from podstripe.cli.app import application
 from podstripe.cli.errors import CommandError
+from podstripe.cli.framework.groups import options_of, typer_command
+from podstripe.cli.framework.shared import BrokerList, Voters
 
 COMMANDS = get_command(application([])).commands
 ASCII = {"LC_ALL": "C", "PYTHONUTF8": "0", "PYTHONCOERCECLOCALE": "0"}
@@ -41,6 +43,15 @@ def test_every_repeated_option_adds_up_or_is_an_error_that_names_it(name):
         else:
             with pytest.raises(CommandError, match=f"^{flag}(/-o)? is given 2 times"):
                 command.make_context(name, words)
+
+
+@pytest.mark.parametrize(("parsed", "passed"), [(None, None), ((), None), ([], None), ((1, 2), [1, 2])])
+def test_an_omitted_list_is_none_however_typer_represents_it(parsed, passed):
+    def command(brokers: BrokerList = None, voters: Voters = None): ...
+
+    # The empty list of `--voters none` is a value.
+    values = typer_command(command, options_of(command), dict)(brokers=parsed, voters=[])
+    assert values == {"brokers": passed, "voters": []}
 
 
 def test_a_switch_may_be_repeated_but_not_contradicted():

@@ -80,12 +80,24 @@ def typer_command(
 
     def command(**values: Any) -> int:
         with suggesting(flags_of(options)):
-            return invoke(values)
+            return invoke({each.name: _declared_value(each, values[each.name]) for each in options})
 
     command.__name__, command.__doc__ = function.__name__, cleandoc(function.__doc__ or "")
     command.__signature__ = Signature(options)  # type: ignore[attr-defined]
     command.__annotations__ = {each.name: each.annotation for each in options}
     return command
+
+
+def _declared_value(option: Parameter, value: Any) -> Any:
+    """Returns a parsed value in the form that its option declares.
+
+    Depending on the release of typer, an omitted list is `None`, `()` or `[]`. A list that was given is never empty.
+    """
+    kind = get_args(option.annotation)[0]
+    is_list = any(get_origin(member) is list for member in (kind, *get_args(kind)))
+    if not is_list:
+        return value
+    return list(value) if value else None
 
 
 @cache
