@@ -91,3 +91,9 @@ def test_the_package_of_an_addon_says_where_it_fits(
     assert {name: made[name] for name in ("os", "cpu", "libc") if name in made} == machine
     whole = json.loads((ROOT / "bindings-node/package.json").read_text())
     assert made["name"] in whole["optionalDependencies"]
+
+
+def test_a_dependency_before_its_first_major_version_has_an_upper_bound() -> None:
+    extras = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["optional-dependencies"]
+    unstable = [it for requirements in extras.values() for it in requirements if ">=0." in it]
+    assert unstable and [it for it in unstable if not re.search(r",<0\.\d+$", it)] == []
