@@ -83,6 +83,7 @@ def test_kubectl_and_topicctl_read_yaml_1_1(typed, value):
         ("- {name: a, confluent.value.schema.validation: true}", "under configs"),
         ("- {name: a, partitions: 1, overrides: {prod: {replicas: 3}}}", "overrides.prod.replicas"),
         ("- {name: a, retention_ms: 1, config: {retention.ms: 2}}", "given twice"),
+        ("- {name: a, rf: 1, replicas: 2}", "given too, with another value"),
         ("- {name: a, topic: b}", "is given too"),
         ("prefix: dev\ntopics: [{name: a}]", "write each name in full"),
         ("replication_factor: 3\ntopics: [{name: a}]", "replicationFactor under defaults"),
@@ -171,9 +172,9 @@ def test_an_empty_config_is_named_and_a_count_may_have_a_point():
 def test_a_mere_name_is_a_topic_only_if_its_file_was_chosen_or_says_so(text):
     for topics in (text + "\n", folder(topics_yaml=text)):
         assert list(declared(topics, default_partitions=1, default_replication_factor=1)) == ["a"]
-    with pytest.raises(PlacementError, match="unclear whether this declares topics"):
-        declared(folder(a_yaml=text))
-    assert list(declared(folder(events_yaml=EVENTS, teams_yaml=text))) == ["events"]
+    for name in ("other_yaml", "teams_yaml"):
+        with pytest.raises(PlacementError, match="unclear whether this declares topics"):
+            declared(folder(events_yaml=EVENTS, **{name: text}))
 
 
 def test_a_topic_whose_name_begins_like_a_version_field_is_read():
@@ -260,8 +261,16 @@ def test_a_field_that_only_resembles_a_setting_gets_a_note(field):
 @pytest.mark.parametrize(
     ("files", "cause"),
     [
-        ({"users_yaml": "- {name: users, replicas: 3}"}, "unclear whether"),
-        ({"billing_yaml": "- {name: billing, version: 2}"}, "unclear whether"),
+        ({"users_yaml": "- {name: logins, replicas: 3}"}, "unclear whether"),
+        ({"users_yaml": "- {name: logins, email: a@example.com}"}, "unclear whether"),
+        ({"users__logins_yaml": "{name: logins, email: a@example.com}"}, "unclear whether"),
+        ({"t_yaml": "- {name: billing, version: 2}"}, "unclear whether"),
+        ({"t_yaml": "- {name: billing, services: [shop], roles: [reader], members: [ops]}"}, "unclear whether"),
+        ({"t_yaml": "billing: {acls: [{user: shop}]}"}, "unclear whether"),
+        ({"t_yaml": "group: payments\ntopics: [billing]"}, "unclear whether"),
+        ({"consumers_yaml": "topics: [billing]"}, "unclear whether"),
+        ({"billing_yaml": "replicas: 3"}, "name: missing"),
+        ({"shop-topics_yaml": "billing: {sla: gold}"}, "this is not a KafkaTopic"),
         ({"t_yaml": "defaults: {enabled: off}\ntopics: [{name: a, partitions: 1}]"}, "cannot disable"),
         ({"t_yaml": "- {name: a, partitions: 1, messageTTL: 5}"}, "did you mean retention"),
     ],
@@ -271,15 +280,83 @@ def test_a_topic_is_neither_skipped_nor_created_on_a_guess(files, cause):
         declared(folder(events_yaml=EVENTS, **files), default_partitions=3, default_replication_factor=3)
 
 
-def test_only_a_patch_that_may_reach_a_topic_needs_rendering():
-    def patching(kind):
-        patches = f"patches: [{{path: p, target: {{kind: {kind}}}}}]"
-        return folder(events_yaml=EVENTS, kustomization_yaml=f"resources: [events.yaml]\n{patches}")
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("a_yaml", "name: a\nreplicas: 3\nemail: sales@example.com"),
+        ("t_yaml", "name: a\nacls: [{user: billing, role: read}]"),
+        ("t_yaml", "- {name: a, permissions: {billing: read}, contact: ops}"),
+        ("services_yaml", "- name: a"),
+        ("a_yaml", "{name: a, version: 1.0.0, sla: gold}"),
+        ("t_yaml", "- {name: a, replicas: 3, geoReplication: true}"),
+    ],
+)
+def test_a_topic_without_counts_is_read_from_a_folder(name, text):
+    files = folder(events_yaml=EVENTS, **{name: text})
+    assert declared(files, default_partitions=6, default_replication_factor=3)["a"] == (6, 3, {})
 
-    assert list(declared(patching("KafkaUser"))) == ["events"]
-    for kind in ("KafkaTopic", "Kafka.*"):
-        with pytest.raises(PlacementError, match="patches"):
-            declared(patching(kind))
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"teams_yaml": "- {name: payments, members: [ops]}"},
+        {"users__app_yaml": "{name: app, principal: 'User:app'}"},
+        {"order_json": '{"type": "record", "name": "Order", "fields": []}'},
+        {"package_json": '{"name": "topics", "version": "1.0.0"}'},
+    ],
+)
+def test_another_thing_with_a_name_is_skipped(files):
+    assert list(declared(folder(events_yaml=EVENTS, **files))) == ["events"]
+
+
+USER = "apiVersion: kafka.strimzi.io/v1\nkind: KafkaUser\nmetadata: {name: app}"
+RENAMED = resource("events", spec="topicName: events, partitions: 3, replicas: 3")
+
+
+def kustomized(change, topic=EVENTS, patch=USER):
+    """Returns a folder whose kustomization includes a topic through another one."""
+    return folder(
+        kustomization_yaml=f"resources: [base]\n{change}",
+        patch_yaml=patch,
+        base__kustomization_yaml="resources: [events.yaml]",
+        base__events_yaml=topic,
+    )
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        "patches: [{path: p, target: {kind: KafkaUser}}]",
+        "patches: [{path: ./patch.yaml}]",
+        "patchesStrategicMerge: [patch.yaml]",
+        "patches: [{patch: '{kind: KafkaUser, metadata: {name: app}}'}]",
+        "namePrefix: prod-\nnameSuffix: -v2",
+    ],
+)
+def test_a_kustomization_may_change_everything_but_topics(change):
+    assert list(declared(kustomized(change, RENAMED))) == ["events"]
+
+
+@pytest.mark.parametrize(
+    ("change", "patch"),
+    [
+        ("patches: [{path: p, target: {kind: KafkaTopic}}]", USER),
+        ("patches: [{path: p, target: {kind: Kafka.*}}]", USER),
+        ("patches: [{path: patch.yaml, target: {name: events}}]", USER),
+        ("patches: [{path: missing.yaml}]", USER),
+        ("patches: [{path: patch.yaml}]", f"{USER}\n---\n{EVENTS}"),
+        ("patchesStrategicMerge: ['{kind: KafkaTopic, metadata: {name: events}}']", USER),
+        ("nameSuffix: -v2", USER),
+    ],
+)
+def test_a_kustomization_that_may_change_a_topic_needs_rendering(change, patch):
+    with pytest.raises(PlacementError, match=f"changes its resources with {change[:7]}"):
+        declared(kustomized(change, patch=patch))
+
+
+def test_a_prefix_concerns_only_the_resources_of_its_kustomization():
+    users = {"users__kustomization_yaml": "resources: [app.yaml]\nnamePrefix: prod-", "users__app_yaml": USER}
+    assert list(declared(folder(events_yaml=EVENTS, **users))) == ["events"]
 
 
 @pytest.mark.parametrize(("value", "differs"), [("0.0001", False), ("0.001", True)])

@@ -7,6 +7,7 @@ use alloc::{
 };
 
 use super::{
+    hints::{Hint, hinted, not_used},
     layout::{Context, Origin},
     spellings::{Meaning, mentions},
 };
@@ -22,84 +23,136 @@ const DEFAULT: i32 = -1;
 
 /// What a file declares about one topic.
 #[derive(Clone)]
-pub(super) struct Declared {
+pub(super) struct Declared<'f> {
     /// Until [`finish`](Self::finish), a count may be -1.
     pub(super) topic: DesiredTopic,
     /// What identifies its cluster, such as `("cluster", "main")`.
     pub(super) cluster: Vec<(&'static str, String)>,
     /// The paths of the fields that are not used.
     pub(super) ignored: Vec<String>,
+    /// Those of them that seem to set something. Whether they matter depends on the other fields.
+    hints: Vec<Hint<'f>>,
     /// Why the topic is not wanted, if it is not.
     pub(super) skipped: Option<&'static str>,
+    /// Whether its name is that of a Kubernetes resource, which kustomize can change.
+    pub(super) has_resource_name: bool,
 }
 
-impl Declared {
+impl<'f> Declared<'f> {
     pub(super) fn new(name: String) -> Self {
-        Self { topic: DesiredTopic::new(name), cluster: Vec::new(), ignored: Vec::new(), skipped: None }
+        Self {
+            topic: DesiredTopic::new(name),
+            cluster: Vec::new(),
+            ignored: Vec::new(),
+            hints: Vec::new(),
+            skipped: None,
+            has_resource_name: false,
+        }
     }
 
     pub(super) fn identify(&mut self, what: &'static str, value: Option<&Value>) {
         self.cluster.extend(value.and_then(scalar).filter(|name| !name.is_empty()).map(|name| (what, name)));
     }
 
-    /// Reads a count or one config. Returns `false` for any other meaning.
+    /// Returns the topic's own count or config.
+    fn value_of(&self, meaning: Meaning) -> Option<String> {
+        let topic = &self.topic;
+        let count = match meaning {
+            Meaning::Partitions => topic.partitions,
+            Meaning::Factor => topic.replication_factor.map(i32::from),
+            _ => {
+                return topic
+                    .configs
+                    .iter()
+                    .find(|(name, _)| name == meaning.name())
+                    .map(|(_, it)| it.clone());
+            }
+        };
+        count.filter(|count| *count != DEFAULT).map(|count| count.to_string())
+    }
+
+    /// Reads a count or one config, which may be repeated with the same value. Returns `false` for any other meaning.
     pub(super) fn set(&mut self, meaning: Meaning, field: &Field<'_>) -> Result<bool, Error> {
+        let earlier = self.value_of(meaning);
         let topic = &mut self.topic;
-        let was_set = match meaning {
+        match meaning {
             Meaning::Partitions => {
-                topic.partitions.replace(count(field, i32::MAX, ErrorCode::InvalidPartitions)?).is_some()
+                topic.partitions = Some(count(field, i32::MAX, ErrorCode::InvalidPartitions)?)
             }
             Meaning::Factor => {
                 let factor = count(field, i16::MAX.into(), ErrorCode::InvalidReplicationFactor)?;
-                topic.replication_factor.replace(factor.try_into().unwrap_or(i16::MAX)).is_some()
+                topic.replication_factor = Some(factor.try_into().unwrap_or(i16::MAX));
             }
-            Meaning::Config(name) => add_new_config(&mut topic.configs, name, field).map(|()| false)?,
+            Meaning::Config(_) if earlier.is_some() && earlier == scalar(field.value()) => {}
+            Meaning::Config(name) => add_new_config(&mut topic.configs, name, field)?,
             Meaning::Retention(unit) => {
                 let time = i64::from(count(field, i32::MAX, ErrorCode::InvalidConfig)?);
-                let was_set = topic.configs.iter().any(|(name, _)| name == meaning.name());
                 *topic = topic.clone().with_config(meaning.name(), (time * unit).max(-1).to_string());
-                was_set
             }
             _ => return Ok(false),
-        };
-        if was_set {
-            return Err(
-                field.error(ErrorCode::InvalidRequest, format_args!("{} is given too", meaning.name()))
-            );
+        }
+        if earlier.is_some() && earlier != self.value_of(meaning) {
+            let what = format_args!("{} is given too, with another value", meaning.name());
+            return Err(field.error(ErrorCode::InvalidRequest, what));
         }
         Ok(true)
     }
 
-    /// Notes a field that is not used, unless it seems to set something. `advise` says where that belongs instead.
+    /// Notes a field that is not used, unless that could change the topic. `advise` says where a setting belongs instead.
     pub(super) fn ignore(
         &mut self,
         path: &str,
-        key: &str,
-        field: &Field<'_>,
+        key: &'f str,
+        field: &Field<'f>,
         origin: Origin<'_>,
         context: Context,
         advise: fn(Meaning) -> String,
     ) -> Result<(), Error> {
-        // Clients have replicas and partitions of their own.
-        let context = if context == Context::Topic && mentions(key, "consumer producer") {
-            Context::Resource
-        } else {
-            context
-        };
-        let (found, what) = match Meaning::likely(key, field.value()) {
-            Some(meaning) => (Some(*field), advise(meaning)),
-            None => (origin.setting_in(field, context), format!("{path}{} is not a known field", brief(key))),
-        };
-        if let Some(found) = found {
-            let what = format_args!("this looks like a setting, but would not be used; {what}");
-            return Err(found.error(ErrorCode::InvalidRequest, what));
+        // Labels set nothing, and clients have replicas and partitions of their own.
+        let context =
+            if context == Context::Topic && mentions(key, "labels tags annotations consumer producer") {
+                Context::Resource
+            } else {
+                context
+            };
+        if let Some(meaning) = hinted(key, field.value()) {
+            let hint = Hint { meaning, key, field: *field, advise };
+            if !hint.has_equivalent() {
+                return Err(hint.error());
+            }
+            self.hints.push(hint);
+        } else if let Some(found) = origin.setting_in(field, context) {
+            return Err(not_used(&found, &format!("{path}{} is not a known field", brief(key))));
         }
         self.ignored.push(format!("{path}{}", brief(key)));
         Ok(())
     }
 
+    /// Finishes the defaults of a file. Of their hints, it keeps one for each setting that every topic must then have.
+    pub(super) fn finish_defaults(&mut self) {
+        for hint in core::mem::take(&mut self.hints) {
+            let is_listed = self.hints.iter().any(|it| it.meaning == hint.meaning);
+            if !is_listed && !hint.is_redundant(self.value_of(hint.meaning).as_deref(), None) {
+                self.hints.push(hint);
+            }
+        }
+    }
+
     /// Returns the topic, with the defaults of its file for what it does not set.
-    pub(super) fn finish(mut self, defaults: &DesiredTopic) -> Self {
+    pub(super) fn finish(mut self, defaults: &Declared<'_>) -> Result<Self, Error> {
+        if self.skipped.is_some() {
+            return Ok(self);
+        }
+        for hint in &self.hints {
+            let own = self.value_of(hint.meaning);
+            if !hint.is_redundant(own.as_deref(), defaults.value_of(hint.meaning).as_deref()) {
+                return Err(hint.error().with_topic(&self.topic.name));
+            }
+        }
+        if let Some(hint) = defaults.hints.iter().find(|hint| self.value_of(hint.meaning).is_none()) {
+            return Err(hint.error());
+        }
+        let defaults = &defaults.topic;
         let topic = &mut self.topic;
         topic.partitions = topic.partitions.or(defaults.partitions).filter(|count| *count != DEFAULT);
         topic.replication_factor = topic
@@ -108,7 +161,7 @@ impl Declared {
             .filter(|count| i32::from(*count) != DEFAULT);
         topic.expected_bytes = topic.expected_bytes.or(defaults.expected_bytes);
         add_default_configs(&mut topic.configs, &defaults.configs);
-        self
+        Ok(self)
     }
 }
 

@@ -2,7 +2,10 @@
 
 use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 
-use super::spellings::{Meaning, folded, mentions};
+use super::{
+    hints::hinted,
+    spellings::{Meaning, folded, is_one_of, mentions},
+};
 use crate::{
     error::{Error, ErrorCode},
     value::{Field, Value, brief},
@@ -43,17 +46,6 @@ pub(super) const CONVERT: &str = "convert the topics to a list of {name, partiti
 const SECTIONS: &str = "kafka spring app application global common cluster broker producer consumer server spec \
     provisioning dev development test staging prod production local";
 
-/// The fields of other things that have a name, such as charts, workflows, playbooks, schemas and users.
-const FOREIGN_FIELDS: &str = "apiversion version services jobs steps hosts tasks roles fields dependencies image acls \
-    password permissions principal members email connectorclass";
-/// The names of the files that list other things.
-const FOREIGN_FILES: &str = "users acls teams services schemas connectors consumers groups quotas clusters";
-
-fn is_one_of(key: &str, names: &str) -> bool {
-    let key = folded(key);
-    names.split(' ').any(|name| name == key)
-}
-
 /// Returns whether a value is a resource of Kubernetes or topicctl.
 pub(super) fn is_resource(value: &Value) -> bool {
     let has = |name| value.at(name).is_some();
@@ -74,7 +66,7 @@ const fn is_nested(value: &Value) -> bool {
     matches!(value, Value::Map(_) | Value::List(_))
 }
 
-fn has(value: &Value, meaning: Meaning) -> bool {
+pub(super) fn has(value: &Value, meaning: Meaning) -> bool {
     value.entries().iter().any(|(key, _)| Meaning::of(key) == meaning)
 }
 
@@ -84,7 +76,7 @@ pub(super) fn is_section(key: &str) -> bool {
 
 /// Returns whether a map has a field that only a topic would have. Many things have a name and replicas.
 pub(super) fn has_topic_field(value: &Value) -> bool {
-    value.entries().iter().any(|(key, value)| match Meaning::likely(key, value) {
+    value.entries().iter().any(|(key, value)| match hinted(key, value) {
         Some(Meaning::Partitions | Meaning::TopicName) => !is_nested(value),
         Some(Meaning::Factor) => mentions(key, "replication factor"),
         Some(Meaning::Configs) => value.entries().iter().any(|(name, _)| Meaning::of(name).is_config()),
@@ -93,35 +85,12 @@ pub(super) fn has_topic_field(value: &Value) -> bool {
     })
 }
 
-fn unclear(field: &Field<'_>) -> Error {
-    let what = format_args!(
-        "it is unclear whether this declares topics; give partitions, put \"topics\" in the file's name, or move the file away"
-    );
-    field.error(ErrorCode::InvalidRequest, what).with_value(&"a name")
-}
-
-/// Fails if something that is about to be skipped may be a topic: only its file's name or a version says otherwise.
-pub(super) fn require_other(field: &Field<'_>, origin: Origin<'_>) -> Result<(), Error> {
-    let value = field.value();
-    let has_known_fields =
-        value.entries().iter().all(|(key, _)| key == "version" || Meaning::of(key) != Meaning::Unknown);
-    // The version of a package or a chart has dots.
-    let has_sign = has(value, Meaning::Factor)
-        || matches!(value.at("version"), Some(Value::Int(_)))
-        || value.text_at("name") == Some(origin.stem());
-    if has(value, Meaning::Name) && !has(value, Meaning::Topics) && has_known_fields && has_sign {
-        Err(unclear(field))
-    } else {
-        Ok(())
-    }
-}
-
 impl Origin<'_> {
     /// Returns whether an item of a list, or a whole document, is one topic.
     pub(super) fn is_topic(self, value: &Value) -> bool {
         let is_named = has(value, Meaning::Name) || has(value, Meaning::TopicName);
         match (value, value.entries()) {
-            (Value::Text(_), _) => !self.is_foreign(value),
+            (Value::Text(_), _) => true,
             _ if is_resource(value) || has(value, Meaning::Topics) => false,
             (_, [(key, inner @ Value::Map(_))]) => {
                 let is_key = matches!(Meaning::of(key), Meaning::Unknown | Meaning::Name) && !is_section(key);
@@ -132,46 +101,10 @@ impl Origin<'_> {
             _ if is_named => has_topic_field(value) || !self.is_foreign(value),
             _ => {
                 value.at("partitions").is_some_and(|count| !is_nested(count))
-                    || has_topic_field(value) && !has(value, Meaning::Unknown)
+                    || (has_topic_field(value) || value.at("replicas").is_some())
+                        && !has(value, Meaning::Unknown)
             }
         }
-    }
-
-    fn file(&self) -> &str {
-        self.path.and_then(|path| path.rsplit('/').next()).unwrap_or_default()
-    }
-
-    fn stem(&self) -> &str {
-        self.file().split('.').next().unwrap_or_default()
-    }
-
-    /// Returns whether the file's name says that it is a list of topics.
-    pub(super) fn promises_topics(self) -> bool {
-        Meaning::of(self.stem()) == Meaning::Topics
-    }
-
-    fn is_foreign(self, value: &Value) -> bool {
-        let configs = value.at("config").map(Value::entries).unwrap_or_default();
-        is_one_of(self.stem(), FOREIGN_FILES)
-            || value.entries().iter().chain(configs).any(|(key, _)| {
-                is_one_of(key, FOREIGN_FIELDS) && !(key == "version" && mentions(self.file(), "topic"))
-            })
-    }
-
-    /// Fails unless it is certain that these are topics. In a folder, a name with unknown fields may be anything.
-    pub(super) fn require_topics(self, items: &[Field<'_>]) -> Result<(), Error> {
-        let is_certain = |item: &Field<'_>| {
-            let value = item.value();
-            let is_named = has(value, Meaning::Name) && !has(value, Meaning::Unknown);
-            is_named
-                || has_topic_field(value)
-                || value.entries().iter().any(|(_, inner)| has_topic_field(inner))
-        };
-        let is_chosen = self.path.is_none() || mentions(self.file(), "topic");
-        let Some(first) = items.first().filter(|_| !is_chosen && !items.iter().any(is_certain)) else {
-            return Ok(());
-        };
-        Err(unclear(first))
     }
 
     /// Returns the layout of a document.
@@ -203,15 +136,18 @@ impl Origin<'_> {
             let has_only_names = self.path.is_some()
                 && items.iter().any(|(_, it)| matches!(it.value(), Value::Text(_)))
                 && !items.iter().any(|(_, it)| is_nested(it.value()));
+            let has_counts = items.iter().any(|(_, it)| {
+                matches!(it.value(), Value::Int(_))
+                    || matches!(it.value(), Value::Text(text) if text.starts_with(|it: char| it.is_ascii_digit()))
+            });
             let is_mention = has_only_names
-                && (matches!(topics.value(), Value::Map(_))
-                    || self.is_foreign(&Value::Null)
-                    || fields.iter().any(|(key, _)| mentions(key, "group consumer bootstrap connector")));
+                && (matches!(topics.value(), Value::Map(_)) && !has_counts
+                    || fields.iter().any(|(key, _)| mentions(key, "groupid consumergroup connector")));
             if *key == "items" && !items.iter().any(|(_, it)| self.is_topic(it.value())) {
                 return Ok(Layout::List(*topics));
             }
             if !is_mention {
-                if has_only_names && has(value, Meaning::Unknown) {
+                if has_only_names && (has(value, Meaning::Unknown) || self.lists_others()) {
                     self.require_topics(&[*field])?;
                 }
                 return Ok(Layout::Keyed(*topics));

@@ -3,6 +3,8 @@
 //! A file is read or rejected, and never guessed at. `layout` first decides what kind of document it is.
 
 mod declared;
+mod foreign;
+mod hints;
 mod kustomize;
 mod layout;
 mod plain;

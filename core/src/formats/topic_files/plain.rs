@@ -4,8 +4,9 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{
     declared::{Declared, bytes_from, name_from, scalar},
+    hints::hinted,
     layout::{Context, Origin, children, has_topic_field, is_section},
-    spellings::{Meaning, folded, mentions},
+    spellings::{Meaning, folded, has_config_prefix, is_one_of, mentions},
 };
 use crate::{
     error::{Error, ErrorCode},
@@ -16,6 +17,9 @@ use crate::{
 };
 
 const TOPIC: &str = "a topic {name, partitions, replicationFactor, configs}";
+
+/// The spellings that files also use for other things, as in `replication: async` and `properties: {owner: x}`.
+const AMBIGUOUS: &str = "partition replica replication configuration settings properties options";
 
 fn did_you_mean(meaning: Meaning) -> String {
     match meaning {
@@ -38,7 +42,11 @@ fn under_defaults(meaning: Meaning) -> String {
 
 impl Origin<'_> {
     /// Reads the fields beside the topics of a document. Returns the defaults, and the fields that are not used.
-    pub(super) fn defaults_in(self, document: &Field<'_>, is_by_name: bool) -> Result<Declared, Error> {
+    pub(super) fn defaults_in<'f>(
+        self,
+        document: &Field<'f>,
+        is_by_name: bool,
+    ) -> Result<Declared<'f>, Error> {
         let (mut defaults, mut has_topics) = (Declared::new(String::new()), false);
         for (key, field) in children(document) {
             let meaning = Meaning::of(key);
@@ -50,7 +58,7 @@ impl Origin<'_> {
                 field.open_object("the defaults {partitions, replicationFactor, configs}")?;
                 for (key, field) in children(&field) {
                     let is_template = self.templates.contains(key) && Meaning::of(key) == Meaning::Unknown;
-                    if !is_template && !read_field(&mut defaults, Meaning::of(key), &field)? {
+                    if !is_template && !self.read_field(&mut defaults, key, Meaning::of(key), &field)? {
                         defaults.ignore("defaults.", key, &field, self, Context::Topic, did_you_mean)?;
                     }
                 }
@@ -60,7 +68,7 @@ impl Origin<'_> {
                 }
             } else if !is_by_name
                 && !self.templates.contains(key)
-                && !read_field(&mut defaults, default, &field)?
+                && !self.read_field(&mut defaults, key, default, &field)?
             {
                 self.ignore_beside(&mut defaults, key, &field)?;
             }
@@ -70,11 +78,17 @@ impl Origin<'_> {
                 format_args!("the defaults cannot disable topics; disable each one, or move the file away");
             return Err(document.error(ErrorCode::InvalidRequest, what));
         }
+        defaults.finish_defaults();
         Ok(defaults)
     }
 
     /// Notes a field beside the topics. The document's own name and the settings of clients concern no topic.
-    fn ignore_beside(self, defaults: &mut Declared, key: &str, field: &Field<'_>) -> Result<(), Error> {
+    fn ignore_beside<'f>(
+        self,
+        defaults: &mut Declared<'f>,
+        key: &'f str,
+        field: &Field<'f>,
+    ) -> Result<(), Error> {
         let context = if mentions(key, "consumer producer") {
             Context::Unknown
         } else if has_topic_field(field.value()) {
@@ -84,7 +98,7 @@ impl Origin<'_> {
         } else {
             Context::Unknown
         };
-        let is_own = matches!(Meaning::likely(key, field.value()), Some(Meaning::Configs))
+        let is_own = matches!(hinted(key, field.value()), Some(Meaning::Configs))
             || Meaning::of(key) == Meaning::Name && scalar(field.value()).is_some()
             || key.contains('.') && !Meaning::of(key).is_config();
         if is_own {
@@ -95,7 +109,7 @@ impl Origin<'_> {
     }
 
     /// Reads a topic. `key` is its key in a map of topics, or empty in a list.
-    pub(super) fn plain_from(self, key: &str, field: &Field<'_>) -> Result<Declared, Error> {
+    pub(super) fn plain_from<'f>(self, key: &str, field: &Field<'f>) -> Result<Declared<'f>, Error> {
         let fields = children(field);
         match (field.value(), fields.as_slice()) {
             (Value::Text(_) | Value::Int(_), _) if key.is_empty() => {
@@ -114,7 +128,7 @@ impl Origin<'_> {
             for (key, field) in &fields {
                 let meaning = Meaning::of(key);
                 if !matches!(meaning, Meaning::Name | Meaning::TopicName)
-                    && !read_field(&mut declared, meaning, field)?
+                    && !self.read_field(&mut declared, key, meaning, field)?
                 {
                     if meaning == Meaning::Topics {
                         return Err(field.error(
@@ -138,6 +152,73 @@ impl Origin<'_> {
             Ok(()) => Ok(declared),
             Err(error) => Err(error.with_topic(&declared.topic.name)),
         }
+    }
+
+    /// Reads a field of a topic or of the defaults. Returns `false` if it is not used.
+    fn read_field<'f>(
+        self,
+        declared: &mut Declared<'f>,
+        key: &str,
+        meaning: Meaning,
+        field: &Field<'f>,
+    ) -> Result<bool, Error> {
+        let value = field.value();
+        let is_ambiguous = is_one_of(key, AMBIGUOUS);
+        match meaning {
+            Meaning::Unknown | Meaning::Description | Meaning::Topics => return Ok(false),
+            _ if value.is_null() => return Ok(!meaning.is_config()),
+            Meaning::ExpectedBytes => declared.topic.expected_bytes = Some(bytes_from(field)?),
+            Meaning::Configs if is_ambiguous => return self.read_mixed_configs(declared, key, field),
+            Meaning::Configs => {
+                for (name, value) in configs_in(field)? {
+                    read_config(declared, name, &value)?;
+                }
+            }
+            Meaning::Enabled | Meaning::Disabled => {
+                let is_on = match scalar(value).unwrap_or_default().to_ascii_lowercase().as_str() {
+                    "true" | "yes" | "on" | "present" => true,
+                    "false" | "no" | "off" | "absent" | "deleted" => false,
+                    _ => return Ok(false),
+                };
+                if is_on != (meaning == Meaning::Enabled) {
+                    declared.skipped = Some("disabled");
+                }
+            }
+            _ if is_ambiguous && !has_digit(value) => return Ok(false),
+            _ => return declared.set(meaning, field),
+        }
+        Ok(true)
+    }
+
+    /// Reads the counts and configs of a field that may also hold labels. Returns `false` if it has no named values.
+    fn read_mixed_configs<'f>(
+        self,
+        declared: &mut Declared<'f>,
+        key: &str,
+        field: &Field<'f>,
+    ) -> Result<bool, Error> {
+        let has_names = match field.value() {
+            Value::List(items) => items.iter().all(|item| matches!(item, Value::Map(_))),
+            value => matches!(value, Value::Map(_)),
+        };
+        if !has_names {
+            return Ok(false);
+        }
+        for (name, value) in configs_in(field)? {
+            let meaning = Meaning::of(name);
+            let is_count = matches!(meaning, Meaning::Partitions | Meaning::Factor);
+            let is_prose = matches!(value.value(), Value::Text(_)) && !has_digit(value.value());
+            if is_count || meaning.is_config() || has_config_prefix(name, is_prose) {
+                read_config(declared, name, &value)?;
+            } else {
+                // A name here is a label, and not that of the topic.
+                let is_label = meaning == Meaning::Name;
+                let (path, name) =
+                    if is_label { (format!("{key}.{name}"), "") } else { (format!("{key}."), name) };
+                declared.ignore(&path, name, &value, self, Context::Topic, did_you_mean)?;
+            }
+        }
+        Ok(true)
     }
 }
 
@@ -168,39 +249,28 @@ fn name_in(key: &str, topic: &Field<'_>, fields: &[(&str, Field<'_>)]) -> Result
     check_name(topic, key).map(|()| key.into())
 }
 
-/// Reads a field of a topic or of the defaults. Returns `false` if it is not used.
-fn read_field(declared: &mut Declared, meaning: Meaning, field: &Field<'_>) -> Result<bool, Error> {
-    match meaning {
-        Meaning::Unknown | Meaning::Description | Meaning::Topics => return Ok(false),
-        _ if field.value().is_null() => return Ok(!meaning.is_config()),
-        Meaning::ExpectedBytes => declared.topic.expected_bytes = Some(bytes_from(field)?),
-        Meaning::Configs => read_configs(declared, field)?,
-        Meaning::Enabled | Meaning::Disabled => {
-            let is_on = match scalar(field.value()).unwrap_or_default().to_ascii_lowercase().as_str() {
-                "true" | "yes" | "on" | "present" => true,
-                "false" | "no" | "off" | "absent" | "deleted" => false,
-                _ => return Ok(false),
-            };
-            if is_on != (meaning == Meaning::Enabled) {
-                declared.skipped = Some("disabled");
-            }
-        }
-        _ => return declared.set(meaning, field),
+fn has_digit(value: &Value) -> bool {
+    match value {
+        Value::Text(text) => text.contains(|it: char| it.is_ascii_digit()),
+        Value::List(items) => items.iter().any(has_digit),
+        Value::Map(entries) => entries.iter().any(|(_, inner)| has_digit(inner)),
+        Value::Null | Value::Bool(_) => false,
+        _ => true,
     }
-    Ok(true)
 }
 
-/// Reads configs by name, or a list of `{name, value}`.
-fn read_configs(declared: &mut Declared, configs: &Field<'_>) -> Result<(), Error> {
+/// Returns configs that are given by name, or as a list of `{name, value}`.
+fn configs_in<'f>(configs: &Field<'f>) -> Result<Vec<(&'f str, Field<'f>)>, Error> {
     const WHAT: &str = "configs {name: value}";
     if !matches!(configs.value(), Value::List(_)) {
         configs.open_object(WHAT)?;
     }
-    let entries = children(configs);
+    let mut entries = children(configs);
     configs.check_count(entries.len(), "configs", MAX_TOPIC_CONFIGS)?;
-    for (key, field) in entries {
-        let (name, value) = match (configs.value(), children(&field).as_slice()) {
-            (Value::Map(_), _) => (key, field),
+    for entry in &mut entries {
+        let field = entry.1;
+        *entry = match (configs.value(), children(&field).as_slice()) {
+            (Value::Map(_), _) => continue,
             (_, [(name, value)]) if !name.is_empty() => (*name, *value),
             (_, pair) => {
                 let name = field.value().text_at("name").or(field.value().text_at("key"));
@@ -208,9 +278,13 @@ fn read_configs(declared: &mut Declared, configs: &Field<'_>) -> Result<(), Erro
                 name.zip(value).ok_or_else(|| configs.expected(format_args!("{WHAT}")))?
             }
         };
-        if !declared.set(Meaning::of(name), &value)? {
-            add_new_config(&mut declared.topic.configs, name, &value)?;
-        }
     }
-    Ok(())
+    Ok(entries)
+}
+
+fn read_config(declared: &mut Declared<'_>, name: &str, value: &Field<'_>) -> Result<(), Error> {
+    if declared.set(Meaning::of(name), value)? {
+        return Ok(());
+    }
+    add_new_config(&mut declared.topic.configs, name, value)
 }

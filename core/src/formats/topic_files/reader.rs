@@ -5,7 +5,7 @@ use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 use super::{
     declared::Declared,
     kustomize::{Kustomizations, normalized},
-    layout::{CONVERT, Layout, Origin, children, is_resource, require_other},
+    layout::{CONVERT, Layout, Origin, children, is_resource},
     resources::{strimzi_from, topicctl_from},
     spellings::{Meaning, expected_instead, mentions},
     yaml::{Document, documents},
@@ -98,7 +98,9 @@ impl TopicFiles {
             (Err(_), Some(_)) if is_unrelated() => Vec::new(),
             (documents, _) => documents?,
         };
-        self.kustomizations.found.extend(path.map(normalized));
+        if let Some(path) = path {
+            self.kustomizations.add_file(path, &documents)?;
+        }
         if documents.is_empty() {
             let what = "the file has no document; for no topics, write []";
             self.skipped_files.insert(
@@ -144,7 +146,13 @@ impl TopicFiles {
                 }
                 return origin.require_topics(if is_plain { &items } else { &[] });
             }
-            Layout::Strimzi => self.accept(field, strimzi_from(field, origin)?, &none)?,
+            Layout::Strimzi => {
+                let declared = strimzi_from(field, origin)?;
+                if declared.has_resource_name {
+                    self.kustomizations.renamable.insert(normalized(origin.path.unwrap_or_default()));
+                }
+                self.accept(field, declared, &none)?;
+            }
             Layout::Topicctl => match topicctl_from(field, origin)? {
                 Some(declared) => self.accept(field, declared, &none)?,
                 None => drop(self.skipped.insert("topicctl's configs of clusters and ACLs".into())),
@@ -170,7 +178,6 @@ impl TopicFiles {
                     let what = format_args!("this is {what}; if it has topics, {CONVERT}");
                     return Err(field.error(ErrorCode::InvalidRequest, what).with_value(&"no topics"));
                 };
-                require_other(field, origin)?;
                 self.skipped_files.insert(path.into());
                 return Ok(());
             }
@@ -182,7 +189,7 @@ impl TopicFiles {
     fn add_plain(
         &mut self,
         topics: &Field<'_>,
-        mut defaults: Declared,
+        mut defaults: Declared<'_>,
         origin: Origin<'_>,
         has_defaults: bool,
     ) -> Result<(), Error> {
@@ -200,8 +207,13 @@ impl TopicFiles {
         Ok(())
     }
 
-    fn accept(&mut self, field: &Field<'_>, declared: Declared, defaults: &Declared) -> Result<(), Error> {
-        let Declared { topic, cluster, ignored, skipped } = declared.finish(&defaults.topic);
+    fn accept(
+        &mut self,
+        field: &Field<'_>,
+        declared: Declared<'_>,
+        defaults: &Declared<'_>,
+    ) -> Result<(), Error> {
+        let Declared { topic, cluster, ignored, skipped, .. } = declared.finish(defaults)?;
         let name = &topic.name;
         self.has_documents = true;
         if let Some(reason) = skipped {

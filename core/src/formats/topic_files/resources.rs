@@ -44,11 +44,11 @@ impl Spec {
         }
     }
 
-    fn ignore_all_but(
+    fn ignore_all_but<'f>(
         &self,
-        declared: &mut Declared,
+        declared: &mut Declared<'f>,
         origin: Origin<'_>,
-        object: &Field<'_>,
+        object: &Field<'f>,
         path: &str,
         used: &[&str],
     ) -> Result<(), Error> {
@@ -60,7 +60,12 @@ impl Spec {
         Ok(())
     }
 
-    fn read(&self, declared: &mut Declared, origin: Origin<'_>, field: &Field<'_>) -> Result<(), Error> {
+    fn read<'f>(
+        &self,
+        declared: &mut Declared<'f>,
+        origin: Origin<'_>,
+        field: &Field<'f>,
+    ) -> Result<(), Error> {
         let spec = field.open_object("an object")?;
         self.ignore_all_but(
             declared,
@@ -82,20 +87,21 @@ impl Spec {
 }
 
 /// Completes a topic, and names it in any error.
-fn completed(
-    mut declared: Declared,
-    read: &dyn Fn(&mut Declared) -> Result<(), Error>,
-) -> Result<Declared, Error> {
+fn completed<'f>(
+    mut declared: Declared<'f>,
+    read: &dyn Fn(&mut Declared<'f>) -> Result<(), Error>,
+) -> Result<Declared<'f>, Error> {
     read(&mut declared).map_err(|error| error.with_topic(&declared.topic.name))?;
     Ok(declared)
 }
 
 /// Reads a `KafkaTopic`. Its labels, annotations and status describe the resource, not the topic.
-pub(super) fn strimzi_from(field: &Field<'_>, origin: Origin<'_>) -> Result<Declared, Error> {
+pub(super) fn strimzi_from<'f>(field: &Field<'f>, origin: Origin<'_>) -> Result<Declared<'f>, Error> {
     let (root, value) = (field.open_object("a resource")?, field.value());
     let metadata = |name| value.at("metadata").and_then(|metadata| metadata.at(name));
     let spec = root.get("spec")?;
-    let name = match spec.map(|spec| spec.open_object("an object")?.get("topicName")).transpose()?.flatten() {
+    let topic_name = spec.map(|spec| spec.open_object("an object")?.get("topicName")).transpose()?.flatten();
+    let name = match topic_name {
         Some(name) => name,
         None => root.required("metadata", "{name}")?.open_object("{name}")?.required("name", "a name")?,
     };
@@ -110,8 +116,10 @@ pub(super) fn strimzi_from(field: &Field<'_>, origin: Origin<'_>) -> Result<Decl
         (metadata("deletionTimestamp").is_some_and(|time| !time.is_null()), "being deleted"),
     ];
     if let Some((_, reason)) = reasons.iter().find(|(applies, _)| *applies) {
-        return Ok(Declared { skipped: Some(reason), ..declared });
+        declared.skipped = Some(reason);
+        return Ok(declared);
     }
+    declared.has_resource_name = topic_name.is_none();
     declared.identify("cluster", metadata("labels").and_then(|labels| labels.at("strimzi.io/cluster")));
     declared.identify("namespace", metadata("namespace"));
     completed(declared, &|declared| {
@@ -133,7 +141,10 @@ pub(super) fn strimzi_from(field: &Field<'_>, origin: Origin<'_>) -> Result<Decl
 }
 
 /// Reads a config of topicctl. Returns `None` for that of a cluster or of ACLs.
-pub(super) fn topicctl_from(field: &Field<'_>, origin: Origin<'_>) -> Result<Option<Declared>, Error> {
+pub(super) fn topicctl_from<'f>(
+    field: &Field<'f>,
+    origin: Origin<'_>,
+) -> Result<Option<Declared<'f>>, Error> {
     let root = field.open_object("a topic config {meta, spec}")?;
     let (meta, spec) = (root.required("meta", "{name}")?, root.required("spec", "{partitions}")?);
     if ["bootstrapAddrs", "acls"].iter().any(|name| spec.value().at(name).is_some()) {
@@ -144,7 +155,7 @@ pub(super) fn topicctl_from(field: &Field<'_>, origin: Origin<'_>) -> Result<Opt
     for what in ["cluster", "environment", "region"] {
         declared.identify(what, meta.value().at(what));
     }
-    let read = |declared: &mut Declared| {
+    let read = |declared: &mut Declared<'f>| {
         TOPICCTL.ignore_all_but(declared, origin, field, "", &["meta", "spec"])?;
         let labels = ["name", "cluster", "environment", "region", "description", "labels", "consumers"];
         TOPICCTL.ignore_all_but(declared, origin, &meta, "meta.", &labels)?;

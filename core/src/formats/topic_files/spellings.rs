@@ -2,10 +2,7 @@
 
 use alloc::string::String;
 
-use crate::{
-    state::CLEANUP_POLICY,
-    value::{Value, distance},
-};
+use crate::value::distance;
 
 /// What a field says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,7 +51,10 @@ const SPELLINGS: [(Meaning, &str); 16] = [
     (Meaning::Retention(3_600_000), "retentionHours"),
     (Meaning::Retention(86_400_000), "retentionDays"),
     (Meaning::Config("min.insync.replicas"), "minIsr minimumInSyncReplicas"),
-    (Meaning::Description, "description desc comment note notes owner owners team tags labels purpose"),
+    (
+        Meaning::Description,
+        "description desc comment note notes owner owners team tags labels purpose email contact acls acl permissions",
+    ),
 ];
 
 /// The topic configs of Kafka 2.8 to 4.4.
@@ -67,26 +67,6 @@ const CONFIGS: &str = "cleanup.policy compression.gzip.level compression.lz4.lev
     min.insync.replicas preallocate remote.log.copy.disable remote.log.delete.on.disable remote.storage.enable \
     retention.bytes retention.ms segment.bytes segment.index.bytes segment.jitter.ms segment.ms \
     unclean.leader.election.enable";
-
-/// The parts of an unknown name that suggest a meaning. The first match counts.
-const STEMS: [(&str, Meaning); 12] = [
-    ("insync isr", Meaning::Config("min.insync.replicas")),
-    ("retentionbytes retentionsize", Meaning::Config("retention.bytes")),
-    ("retention retain ttl", Meaning::Config("retention.ms")),
-    ("cleanup compact", Meaning::Config(CLEANUP_POLICY)),
-    ("compress", Meaning::Config("compression.type")),
-    ("segment", Meaning::Config("segment.bytes")),
-    ("messagebytes messagesize maxbytes", Meaning::Config("max.message.bytes")),
-    ("tiered remotestorage", Meaning::Config("remote.storage.enable")),
-    ("partition shard", Meaning::Partitions),
-    ("replic copies", Meaning::Factor),
-    ("config", Meaning::Configs),
-    ("prefix suffix topicname", Meaning::Name),
-];
-
-/// A name with one of these parts explains a topic or concerns its clients, such as `partitionKey`.
-const EXPLAINING: &str = "key reason rationale description note comment owner average avg typical estimated consumer \
-    producer group";
 
 /// The first words of other settings with dots.
 const OTHER_PREFIXES: &str = "log kafka topic num default";
@@ -109,28 +89,29 @@ pub(super) fn mentions(name: &str, words: &str) -> bool {
     words.split(' ').any(|word| name.contains(word))
 }
 
-/// Returns whether a name contains a stem. An abbreviation must be a word of its own, unlike "ttl" in `settlement`.
-fn has_stem(name: &str, stem: &str) -> bool {
-    if stem.len() > "ttl".len() {
-        return mentions(name, stem);
-    }
-    let (mut words, mut is_after_lower) = (String::new(), false);
+/// Returns whether a name equals one of these, which are folded and separated by spaces.
+pub(super) fn is_one_of(name: &str, names: &str) -> bool {
+    names.split(' ').any(|other| letters(name).eq(other.bytes()))
+}
+
+/// Returns the words of a name in lower case, separated by spaces.
+pub(super) fn words(name: &str) -> String {
+    let mut words = String::new();
+    let mut is_after_lower = false;
     for letter in name.chars() {
         if is_after_lower && letter.is_ascii_uppercase() {
             words.push(' ');
         }
         is_after_lower = letter.is_ascii_lowercase();
-        words.push(letter.to_ascii_lowercase());
+        words.push(if letter.is_ascii_alphabetic() { letter.to_ascii_lowercase() } else { ' ' });
     }
     words
-        .split(|it: char| !it.is_ascii_alphabetic())
-        .any(|word| word.starts_with(stem) || word.ends_with(stem))
 }
 
 /// Returns whether a name with dots begins like a config of Kafka or of a vendor.
 ///
 /// Two words with a text, such as `log.level: info`, are no such config. The only ones that Kafka has are found by their stems.
-fn has_config_prefix(key: &str, is_prose: bool) -> bool {
+pub(super) fn has_config_prefix(key: &str, is_prose: bool) -> bool {
     let Some((first, rest)) = key.split_once('.').filter(|_| !key.contains('/')) else { return false };
     let is_in = |names: &str| names.split(' ').any(|name| name.split('.').next() == Some(first));
     let is_label = is_prose && !rest.contains('.');
@@ -170,40 +151,6 @@ impl Meaning {
             own.len().abs_diff(letters(name).count()) <= allowed
                 && distance(own.as_bytes(), folded(name).as_bytes()) <= allowed
         })
-    }
-
-    /// Returns what an unused field seems to set, if it looks like a count, a name or a config.
-    pub(super) fn likely(key: &str, value: &Value) -> Option<Self> {
-        let known = Self::of(key);
-        if value.is_null() || known == Self::Unknown && mentions(key, EXPLAINING) {
-            return None;
-        }
-        let is_prose =
-            matches!(value, Value::Text(text) if !text.starts_with(|it: char| it.is_ascii_digit()));
-        let is_policy = matches!(value, Value::Text(text) if text == "compact" || text == "compacted");
-        let stem = STEMS
-            .iter()
-            .find(|(stems, _)| stems.split(' ').any(|stem| has_stem(key, stem)))
-            .map(|(_, meaning)| *meaning);
-        let meaning = match Self::nearest(key) {
-            Self::Unknown if is_policy => Self::Config(CLEANUP_POLICY),
-            Self::Unknown if has_config_prefix(key, is_prose) => stem.unwrap_or(Self::Configs),
-            Self::Unknown => stem?,
-            meaning => meaning,
-        };
-        match meaning {
-            Self::Description | Self::Enabled | Self::Disabled => None,
-            Self::Defaults | Self::Topics if !matches!(value, Value::Map(_) | Value::List(_)) => None,
-            Self::Partitions
-            | Self::Factor
-            | Self::Configs
-            | Self::Config("segment.bytes" | "segment.ms")
-                if is_prose && known == Self::Unknown && !key.contains('.') =>
-            {
-                None
-            }
-            _ => Some(meaning),
-        }
     }
 
     /// Returns the usual spelling.
