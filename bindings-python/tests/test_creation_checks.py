@@ -88,6 +88,7 @@ def test_a_full_disk_is_a_warning_and_over_a_given_limit_an_error():
     assert "broker 2 at 99%" in warned(placed)["DISK_NEARLY_FULL"].message
     assert serious(load(text).validate(placed)) == serious(stepped(placed, text)) == [("DISK_NEARLY_FULL", "warning")]
     assert serious(load(text).validate(placed, max_disk_percent=95)) == [("DISK_FULL", "error")]
+    assert serious(load(text).validate(load(text).place([Topic("t", 3, 3)], max_disk_percent=100))) == []
     too_large = load(text).place([Topic("t", 3, 3, expected_bytes=20 * GB)])
     assert serious(load(text).validate(too_large)) == [("DISK_FULL", "error")]
 

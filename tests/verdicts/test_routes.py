@@ -199,15 +199,15 @@ def test_a_stopped_or_failed_broker_is_noticed_whichever_input_shows_it(truth):
     assert not load(views.snapshot(truth), running).brokers[0].fenced
 
 
-def test_a_placement_keeps_its_disk_limit(truth):
+def test_the_disk_limit_of_a_placement_is_no_gate_for_its_creation(truth):
     for node in truth.nodes.values():
         node.volumes[0].other = node.volumes[1].other = 2000 * GB
     cluster = loaded(truth)
     placed = cluster.place(NEW, max_disk_percent=50)
-    assert (
-        agreed(cluster, placed) == {"DISK_FULL": "error"}
-        and serious(cluster.validate(placed, max_disk_percent=95)) == {}
-    )
+    assert serious(placed) == serious(cluster.validate(placed, max_disk_percent=50)) == {"DISK_FULL": "error"}
+    for plan in (placed, cluster.save_plan(placed)):
+        assert serious(cluster.validate(plan)) == serious(apply_step(cluster.to_json(), 0, plan=plan, first=True)) == {}
+    assert serious(cluster.create_step(placed)) == {}
 
 
 def test_harmless_changes_to_a_saved_plan_or_its_partitions_pass(truth):

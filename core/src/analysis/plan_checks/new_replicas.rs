@@ -57,11 +57,19 @@ pub(super) fn check_new_replicas(
 }
 
 /// Returns at most one error and one warning about the brokers on which the ledger has reserved new replicas.
-pub(super) fn full_disks(receivers: &BTreeSet<BrokerId>, ledger: &Ledger) -> Vec<Finding> {
+///
+/// `placed_with` is the limit that the placement was made with. That is a preference of the placer, so it can only raise
+/// the threshold of the warning.
+pub(super) fn full_disks(
+    receivers: &BTreeSet<BrokerId>,
+    ledger: &Ledger,
+    placed_with: Option<u32>,
+) -> Vec<Finding> {
+    let preferred = ledger.preferred_percent().max(placed_with.unwrap_or(0));
     let mut findings = Vec::<Finding>::new();
     for (code, severity, limit) in [
         (FindingCode::DiskFull, Severity::Error, ledger.allowed_percent()),
-        (FindingCode::DiskNearlyFull, Severity::Warning, ledger.preferred_percent()),
+        (FindingCode::DiskNearlyFull, Severity::Warning, preferred),
     ] {
         let (mut brokers, mut disks) = (Vec::new(), Vec::new());
         for id in

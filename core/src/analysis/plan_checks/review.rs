@@ -20,7 +20,7 @@ use crate::{
         hollow_in_plan, ignored_rules, located, unknowns,
     },
     error::{Error, listed},
-    state::{ClusterState, Coverage, NO_SIZES, Row, SizesBuilder, sort_rows},
+    state::{ClusterState, Coverage, NO_SIZES, PlacementDetails, Row, SizesBuilder, sort_rows},
 };
 
 impl Review {
@@ -57,9 +57,7 @@ impl Review {
         if let Some(judge) = known.judge {
             review.findings.extend(new_weak_spots(rows, &topics, judge, !creations.is_empty())?);
         }
-        let mut limits = known.disks.cloned().unwrap_or_default();
-        limits.max_percent = limits.max_percent.or(details.max_disk_percent);
-        let ledger = review.check_disks(&creations, &moves, &topics, known, &limits, disks);
+        let ledger = review.check_disks(&creations, &moves, &topics, known, details, disks);
         excuse_skews(&moves, known, &ledger, &mut review.findings)?;
         review.findings.extend(unfit_receivers(rows, &topics, known));
         review.findings.extend(refilled(&moves, &topics, known));
@@ -133,9 +131,11 @@ impl Review {
         moves: &[Row<'_>],
         topics: &Topics<'_>,
         known: &Known<'_>,
-        limits: &DiskLimits,
+        details: &PlacementDetails,
         disks: DiskUse,
     ) -> Ledger {
+        let no_limits = DiskLimits::default();
+        let limits = known.disks.unwrap_or(&no_limits);
         let (no_topics, sizes) = (ClusterState::default(), known.sizes.unwrap_or(&NO_SIZES));
         let is_ordered = matches!(disks, DiskUse::AfterBatches(_));
         let checks_moves = known.current.is_some() && known.sizes.is_some();
@@ -155,7 +155,7 @@ impl Review {
                 receivers.insert(*id);
             }
         }
-        self.findings.extend(full_disks(&receivers, &ledger));
+        self.findings.extend(full_disks(&receivers, &ledger, details.max_disk_percent));
 
         let (mut frees, mut without_size) = (Vec::new(), Vec::new());
         for row in moves.iter().filter(|_| checks_moves) {
