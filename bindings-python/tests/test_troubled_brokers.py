@@ -280,7 +280,12 @@ def test_apply_elects_a_new_replica_that_had_nothing_to_copy():
     [
         ("device-connect-status", "delete", None),
         ("device-connect-status", "compact", "error"),
+        ("device-connect-status", None, None),
+        ("connect-call-status", "delete", None),
         ("connect-status", "delete", "error"),
+        ("connect-cluster-offsets", None, "error"),
+        ("product-price-changelog", None, None),
+        ("stock-daily-repartition", None, None),
         ("product-changelog", "compact", None),
         ("shop-product-changelog", "delete", None),
         ("shop-product-changelog", "compact,delete", "warning"),
@@ -289,7 +294,7 @@ def test_apply_elects_a_new_replica_that_had_nothing_to_copy():
 )
 def test_a_topic_that_only_has_a_name_like_a_protected_one_may_grow(name, policy, severity):
     facts = json.loads(snapshot(brokers_in("abc"), {name: [(ROWS[0], GB)]}))
-    facts["topics"][0]["configs"]["cleanup.policy"] = policy
+    facts["topics"][0]["configs"] = {"cleanup.policy": policy} if policy else {}
     grown = load(facts).add_partitions(name, partitions=2)
     assert codes(grown).get("PROTECTED_TOPIC") == codes(load(facts).validate(grown)).get("PROTECTED_TOPIC") == severity
     assert ("PROTECTED_TOPIC" in grown.warnings) == bool(severity)

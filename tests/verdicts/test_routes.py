@@ -60,7 +60,9 @@ def agreed(cluster, placed):
     ],
 )
 def test_a_protected_topic_grows_only_with_consent(truth, name):
-    cluster = loaded(truth.after({(name, 0): truth.pick(0)})[0])
+    truth, _ = truth.after({(name, 0): truth.pick(0)})
+    topics = [it | {"configs": it["configs"] | {"cleanup.policy": "compact"}} for it in views.topics(truth)]
+    cluster = loaded(truth, topics=topics)
     assert agreed(cluster, cluster.add_partitions(name, partitions=2)) == {"PROTECTED_TOPIC": "error"}
     assert agreed(cluster, cluster.place(f"- {{name: {name}, partitions: 40}}")) == {"PROTECTED_TOPIC": "error"}
     allowed = cluster.add_partitions(name, partitions=2, allow_protected_growth=True)

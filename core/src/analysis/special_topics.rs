@@ -13,6 +13,7 @@ use crate::{
 const REMOTE_LOG_METADATA: &str = "__remote_log_metadata";
 const CONNECT: &str = "Kafka Connect";
 const CONNECT_WORDS: [&str; 3] = ["connect", "mm2", "mirrormaker2"];
+const CONNECT_STORES: [&str; 4] = ["offsets", "configs", "status", "statuses"];
 
 /// Returns the service that keeps the state of all its users in a topic. Kafka does not mark such topics as internal.
 ///
@@ -24,9 +25,7 @@ fn service_of(topic: &str) -> Option<&'static str> {
     match topic {
         REMOTE_LOG_METADATA | "_confluent-tier-state" => Some("tiered storage"),
         "_schemas" => Some("the schema registry"),
-        _ if has_word(&CONNECT_WORDS) && has_word(&["offsets", "configs", "status", "statuses"]) => {
-            Some(CONNECT)
-        }
+        _ if has_word(&CONNECT_WORDS) && has_word(&CONNECT_STORES) => Some(CONNECT),
         _ => None,
     }
 }
@@ -36,14 +35,21 @@ pub(crate) fn is_shared(topic: &str) -> bool {
     service_of(topic).is_some()
 }
 
-/// Returns whether a topic only has a name like those of Kafka Connect or of a changelog, which are compacted.
+/// Returns whether a topic's configs show that it only has a name like those of Kafka Connect or Kafka Streams.
 ///
-/// Older releases of Connect do not check that, so a name that begins like its own always counts.
+/// Both set the cleanup policy of their topics: `compact`, except on those that repartition. Older releases of Connect
+/// accept a topic without it, so their default names always count.
 pub(super) fn is_namesake(topic: &TopicState) -> bool {
-    let is_like_connect = service_of(&topic.name) == Some(CONNECT)
-        && !CONNECT_WORDS.iter().any(|word| topic.name.trim_start_matches('_').starts_with(word));
-    let is_uncompacted = topic.config(CLEANUP_POLICY).is_some() && !topic.is_compacted();
-    is_uncompacted && (is_like_connect || topic.name.ends_with("-changelog"))
+    let name = topic.name.as_str();
+    if topic.configs.is_none() || topic.is_compacted() {
+        return false;
+    }
+    if service_of(name) == Some(CONNECT) {
+        let mut words = name.split(['-', '_', '.']).filter(|word| !["", "cluster"].contains(word));
+        let is_next_in = |word: Option<&str>, words: &[&str]| word.is_some_and(|word| words.contains(&word));
+        return !(is_next_in(words.next(), &CONNECT_WORDS) && is_next_in(words.next(), &CONNECT_STORES));
+    }
+    name.ends_with("-changelog") || name.ends_with("-repartition") && topic.config(CLEANUP_POLICY).is_none()
 }
 
 /// Returns whether a name has the form of Kafka Streams: an application, a store or operator, and a suffix.
@@ -97,7 +103,8 @@ pub(super) fn special_topics(
     let (mut shared, mut constrained) = (BTreeMap::new(), BTreeMap::new());
     for rows in plan.chunk_by(|left, right| left.topic == right.topic) {
         let Some(Row { topic, .. }) = rows.first() else { continue };
-        let service = service_of(topic);
+        let is_ordinary = topics.get(topic).is_some_and(is_namesake);
+        let service = if is_ordinary { None } else { service_of(topic) };
         let constraints = topics.get(topic).and_then(|topic| topic.config(CONSTRAINTS));
         let has_constraints = constraints.is_some_and(|value| !value.trim().is_empty());
         for row in rows.iter().filter(|_| service.is_some() || has_constraints) {

@@ -322,6 +322,10 @@ impl FindingCode {
             | Self::LimitTooLow
             | Self::LittleBenefit
             | Self::PodDependency
+            | Self::PodRacksNarrow
+            | Self::IsrUnknown
+            | Self::MinIsrUnknown
+            | Self::SizesUnknown
             | Self::PodlessBrokers
             | Self::RacksUnbalanced
             | Self::ReplicaSkew

@@ -4,7 +4,9 @@ use alloc::{collections::BTreeSet, vec, vec::Vec};
 
 use crate::{
     analysis::{
-        Finding, Judge, Topics, located, partitions::checks::narrow_pod, special_topics::single_replica,
+        Finding, Judge, Severity, Topics, located,
+        partitions::checks::narrow_pod,
+        special_topics::{is_namesake, single_replica},
     },
     error::Error,
     state::Row,
@@ -32,9 +34,11 @@ pub(super) fn new_weak_spots(
             *most = after.max(*most);
         }
     }
+    single.retain(|name| !topics.get(name).is_some_and(is_namesake));
     let mut findings: Vec<Finding> = single.iter().filter_map(|name| single_replica(name, judge)).collect();
     for (set, most) in most_replicas.into_iter().enumerate() {
-        findings.extend(narrow_pod(judge, set, most));
+        // No placement can do better under the rule. It is the pod that needs another rack, and `audit` warns of that.
+        findings.extend(narrow_pod(judge, set, most).map(|it| Finding { severity: Severity::Info, ..it }));
     }
     Ok(findings)
 }

@@ -18,7 +18,7 @@ use crate::{
     limits::MAX_TOPICS,
     planning::{place::checks::check_unique, ruled_cluster::RuledCluster},
     setter::setter,
-    state::{ClusterState, LogDirs, NO_SIZES, Part},
+    state::{ClusterState, Coverage, LogDirs, NO_SIZES, Part},
     value::{Field, Note, Value},
 };
 
@@ -62,7 +62,10 @@ impl ClusterModel<'_> {
     pub fn preflight(&self, options: &PreflightOptions) -> Result<Preflight, Error> {
         let ruled @ RuledCluster { cluster, rules, rack_aware } = self.listed_brokers()?;
         let (mut topics, required) = (options.topics.clone(), &options.replication_factors);
-        if let Some(current) = self.topics() {
+        // The one topic of `kcat -L -t` says nothing about the cluster if that output was given for its brokers.
+        let is_incidental = self.scope.has_implied_topics && self.coverage() == Coverage::Partial;
+        let current = if is_incidental { None } else { self.topics() };
+        if let Some(current) = current {
             add_current(&mut topics, current);
         }
         let factors = factors_of(required, &topics);
@@ -72,7 +75,7 @@ impl ClusterModel<'_> {
         let what_if = options.what_if.as_ref();
         let mut found =
             analysis::preflight::preflight(cluster, rules, *rack_aware, &topics, &factors, required, what_if);
-        if let Some(current) = self.topics().filter(|_| !rules.as_slice().is_empty()) {
+        if let Some(current) = current.filter(|_| !rules.as_slice().is_empty()) {
             let (sizes, limits) =
                 (self.sizes().unwrap_or(&NO_SIZES), self.disk_limits(options.max_disk_percent));
             // Conflicting rules are already a finding.

@@ -5,6 +5,7 @@ use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 use super::cluster::ClusterModel;
 use crate::{
     analysis::{Finding, Topics, located, unknowns},
+    error::listed,
     state::{Coverage, Fact, NO_SIZES, PROBE_TOPIC, Part, Row, ids_where, is_internal, missing},
     value::{Note, NoteCode, brief},
 };
@@ -62,18 +63,29 @@ impl ClusterModel<'_> {
         if let Some(topic) = topics.iter().find(|topic| !topic.shows_all_partitions()) {
             return Some(format!("the listing has only some partitions of {}", topic.name));
         }
-        let sizes = self.read_sizes()?;
-        let names: BTreeSet<&str> = topics.iter().map(|topic| topic.name.as_str()).collect();
-        // Beside a listing with internal topics, a topic on a single broker is more likely a stray.
+        // The logs of one topic, or of a tenth as many as are listed, are more likely left over from a deletion.
+        let unlisted = self.unlisted_topics();
+        let ordinary = topics.iter().filter(|topic| !is_internal(&topic.name)).count();
+        let are_few = unlisted.len() < ordinary && unlisted.len() <= (ordinary / 10).max(1);
+        let internal = unlisted.iter().find(|name| is_internal(name));
+        let name = if are_few { internal? } else { unlisted.first()? };
+        Some(format!("the log directories hold topics that the listing lacks, such as {}", brief(name)))
+    }
+
+    /// Returns the topics that have logs, and that the listing lacks.
+    fn unlisted_topics(&self) -> Vec<&str> {
+        let Some((listing, sizes)) = self.topics().zip(self.read_sizes()) else { return Vec::new() };
+        let names: BTreeSet<&str> = listing.topics.iter().map(|topic| topic.name.as_str()).collect();
+        // Beside a listing with internal topics, a topic on a single broker is a stray.
         let looks_whole = names.iter().any(|name| is_internal(name));
-        let (name, _) = sizes.topics().find(|(name, logs)| {
+        let unlisted = sizes.topics().filter(|(name, logs)| {
             let mut brokers = logs.iter().map(|log| sizes.broker_of(log));
             let first = brokers.next();
             !names.contains(name)
                 && ![PROBE_TOPIC, "__cluster_metadata"].contains(name)
                 && (!looks_whole || brokers.any(|id| Some(id) != first))
-        })?;
-        Some(format!("the log directories hold topics that the listing lacks, such as {}", brief(name)))
+        });
+        unlisted.map(|(name, _)| name).collect()
     }
 
     /// Returns the topics that a call needs if it names none. Nobody chose those that came along with the brokers.
@@ -89,14 +101,25 @@ impl ClusterModel<'_> {
                 note.code = NoteCode::PartialView;
             }
         }
-        if needs == Needs::AllTopics
-            && self.scope.coverage(self.topics(), &self.details, &self.notes) == Coverage::Unstated
-            && let Some(sign) = self.sign_of_filter()
-        {
+        let is_unstated =
+            self.scope.coverage(self.topics(), &self.details, &self.notes) == Coverage::Unstated;
+        if needs != Needs::AllTopics || !is_unstated {
+            return notes;
+        }
+        let advice = "list all topics, or use a snapshot, which also tells topics from strays";
+        let unlisted = self.unlisted_topics();
+        if let Some(sign) = self.sign_of_filter() {
+            notes.push(Note::new(
+                NoteCode::PartialView,
+                format_args!("{sign}, so it looks filtered; {advice}"),
+            ));
+        } else if !unlisted.is_empty() {
             let message = format_args!(
-                "{sign}, so it looks filtered; list all topics, or use a snapshot, which also tells topics from strays"
+                "the listing lacks {}, whose logs are taken for leftovers of a deletion and stay where they are; if that is \
+                 wrong, {advice}",
+                listed(unlisted.iter().map(|name| brief(name)))
             );
-            notes.push(Note::new(NoteCode::PartialView, message));
+            notes.push(Note::new(NoteCode::ListingMayBePartial, message));
         }
         notes
     }

@@ -41,7 +41,9 @@ impl Placement {
         self.warnings.retain(|warning| warning.kind != WarningKind::ProtectedTopic);
         let unplaced: BTreeSet<_> = self.details().unplaced.into_iter().map(|it| it.topic).collect();
         let (own, mut narrow) = (self.warnings.len(), 0_u64);
-        for finding in check.findings.iter().filter(|finding| finding.severity > Severity::Info) {
+        // A pod with few racks is only an info of the check, but whoever places a topic there should see it.
+        let is_shown = |it: &&Finding| it.severity > Severity::Info || it.code == FindingCode::PodRacksNarrow;
+        for finding in check.findings.iter().filter(is_shown) {
             let Some(kind) = kind_of(finding) else { continue };
             let covers = |it: &PlacementWarning| {
                 it.kind == kind && finding.brokers.iter().all(|id| it.brokers.contains(id))

@@ -1,0 +1,56 @@
+"""Harmless calls pass, and still say what they noticed. tests/compat/scripts.txt also runs them."""
+
+import json
+from pathlib import Path
+
+import pytest
+
+from podstripe import Canary, Topic, load
+
+FILES = Path(__file__).parents[2] / "tests/compat/harmless"
+BROKERS, DESCRIBE, LOG_DIRS = FILES / "brokers.json", FILES / "describe.txt", FILES / "log-dirs.txt"
+
+
+def severities(result):
+    return {it.code: it.severity for it in result.findings}
+
+
+def test_a_missing_min_isr_fails_the_check_of_a_plan_and_not_its_estimate():
+    cluster = load(BROKERS, FILES / "two-replicas.txt")
+    assert severities(cluster.validate(FILES / "move.json")) == {"MIN_ISR_UNKNOWN": "warning"}
+    assert severities(cluster.impact(FILES / "move.json")) == {"MIN_ISR_UNKNOWN": "info"}
+
+
+def test_a_pod_with_few_racks_fails_the_audit_and_not_each_creation():
+    cluster = load(FILES / "narrow-pod.json", current=[], canary=Canary("canary", 10))
+    placed = cluster.place(Topic("new", 20, 3), seed=1)
+    for result in (placed, cluster.validate(placed)):
+        assert (result.verdict, severities(result)) == ("fine", {"POD_RACKS_NARROW": "info"})
+    assert "POD_RACKS_NARROW" in placed.warnings
+    assert severities(cluster.after(placed).audit())["POD_RACKS_NARROW"] == "warning"
+
+
+def test_a_drain_names_the_logs_of_a_deleted_topic():
+    plan = load(BROKERS, DESCRIBE, LOG_DIRS).drain([3])
+    [note] = (it for it in plan.notes if it.code == "LISTING_MAY_BE_PARTIAL")
+    assert plan.verdict == "fine" and "the listing lacks deleted," in note.message
+
+
+@pytest.mark.parametrize("unlisted", [["__consumer_offsets"], ["a", "b"]])
+def test_a_listing_without_an_internal_topic_or_many_others_is_filtered(unlisted):
+    logs = json.loads(LOG_DIRS.read_bytes())
+    for broker in logs["brokers"]:
+        [rows] = (it["partitions"] for it in broker["logDirs"])
+        rows[:] = [it for it in rows if not it["partition"].startswith("deleted")]
+        rows += [rows[0] | {"partition": f"{name}-0"} for name in unlisted]
+    assert severities(load(BROKERS, DESCRIBE, log_dirs=logs).drain([3]))["PARTIAL_VIEW"] == "warning"
+
+
+def test_preflight_takes_only_the_brokers_from_a_listing_of_one_topic():
+    kcat = FILES / "kcat-one-topic.txt"
+    known = {"racks": FILES / "racks.json", "pods": FILES / "pods.json", "canary": Canary("canary", 2)}
+    assert (
+        load(brokers=kcat, **known).preflight().findings
+        == load(brokers="1,2,3,4,5,6,7,8", **known).preflight().findings
+    )
+    assert "heartbeat" in load(brokers="1,2,3,4,5,6,7,8", current=kcat, **known).preflight().to_json()
