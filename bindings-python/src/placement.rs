@@ -53,11 +53,6 @@ impl Placement {
     }
 }
 
-/// Returns a list in which `in` also finds a row by its name, id or code.
-fn keyed(rows: Bound<'_, PyAny>) -> PyResult<Bound<'_, PyAny>> {
-    rows.py().import("podstripe._keyed")?.getattr("keyed")?.call1((rows,))
-}
-
 /// An object that is made once.
 struct Kept(PyOnceLock<Py<PyAny>>);
 
@@ -99,7 +94,7 @@ impl Placement {
     /// With a topics file, its topics that the cluster already has.
     #[getter]
     fn existing<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        keyed(object_of(py, || &self.answer().existing)?)
+        object_of(py, || &self.answer().existing)
     }
 
     /// How partitions were grouped: "controller" by consecutive run, or "grouped" by set of eligible brokers.
@@ -139,7 +134,7 @@ impl Placement {
     /// Warnings to review before using the placement.
     #[getter]
     fn warnings<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        self.warnings.get(py, || keyed(object_of(py, || &self.answer().warnings)?))
+        self.warnings.get(py, || object_of(py, || &self.answer().warnings))
     }
 
     /// "fine" if no finding is an error or a warning, and otherwise "findings".
@@ -153,14 +148,14 @@ impl Placement {
     #[getter]
     fn findings<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         let check = self.check(py)?;
-        keyed(object_of(py, || &check.findings)?)
+        object_of(py, || &check.findings)
     }
 
     /// The checks that were skipped for lack of input.
     #[getter]
     fn not_checked<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         let check = self.check(py)?;
-        keyed(object_of(py, || &check.not_checked)?)
+        object_of(py, || &check.not_checked)
     }
 
     /// The cluster that the placement was made for, or `None` if its id is unknown.
@@ -172,13 +167,13 @@ impl Placement {
     /// Notes about the input.
     #[getter]
     fn notes<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        keyed(object_of(py, || &self.answer().notes)?)
+        object_of(py, || &self.answer().notes)
     }
 
     /// The load of this placement on each broker, sorted by id.
     #[getter]
     fn load<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
-        self.load.get(py, || keyed(object_of(py, || self.answer().load())?))
+        self.load.get(py, || object_of(py, || self.answer().load()))
     }
 
     /// Returns the result as JSON. Every engine produces the same bytes.
@@ -377,7 +372,7 @@ impl TopicPlacement {
     #[getter]
     fn exposure<'py>(&self, py: Python<'py>) -> PyResult<Bound<'py, PyAny>> {
         let placed = self.topic()?.1;
-        self.exposure.get(py, || keyed(object_of(py, || self.placed.exposure(placed))?))
+        self.exposure.get(py, || object_of(py, || self.placed.exposure(placed)))
     }
 
     fn __eq__(&self, other: &Self) -> PyResult<bool> {

@@ -29,10 +29,27 @@ def test_in_finds_names_ids_and_codes() -> None:
         CLUSTER.topics["order"]
 
 
-def test_in_rejects_what_cannot_match() -> None:
-    for item, rows in (("1", CLUSTER.brokers), (0, CLUSTER.topics)):
-        with pytest.raises(TypeError, match="cannot identify"):
-            assert item in rows
+def test_in_finds_nothing_that_is_not_a_key() -> None:
+    assert "1" not in CLUSTER.brokers and 0 not in CLUSTER.topics and 1 not in set(CLUSTER.brokers)
+    assert Broker(1, "a") != Broker(1, "b") and len({Broker(1, "a"), Broker(1, "a")}) == 1
+
+
+def test_rows_are_plain_tuples() -> None:
+    # Serializers such as orjson reject a subclass.
+    plan, placed = CLUSTER.drain([1]), place([Broker(1)], Topic("t", 1, 1))
+    lists = (
+        CLUSTER.brokers,
+        CLUSTER.topics[0].partitions,
+        plan.moves,
+        CLUSTER.audit().load,
+        placed.warnings,
+        placed.load,
+    )
+    assert all(rows and type(rows) is tuple for rows in lists)
+
+
+def test_rows_that_were_pickled_as_a_subclass_become_plain() -> None:
+    assert type(rows := pickle.loads(b"cpodstripe._keyed\nKeyed\n((I1\nI2\nttR.")) is tuple and rows == (1, 2)
 
 
 def test_a_placement_prints_its_verdict() -> None:

@@ -76,6 +76,7 @@ IMPORTS = """from __future__ import annotations
 from dataclasses import dataclass, field
 from typing import Any, Literal
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._keyed import with_key
 from .._mixins import WithPlan, _Fraction, _PlanExports, _SnakeCaseCall, _WithProposed
 from .._pickles import with_added_fields
 from .._types import UNKNOWN, Broker, Counts, Exemptions, Group, Rule, Unknown
@@ -166,6 +167,8 @@ def _class(core: Core, name: str) -> str:
     is_result = name in (*map(target, core.calls.values()), "ClusterSummary")
     bases = ", ".join(filter(None, (BASES.get(name), "Answer" * is_result)))
     decorators = "@with_added_fields\n" + "@with_rows\n" * (": Rows[" in body)
+    first = re.match(r" *(\w*)", body)
+    decorators += "@with_key\n" * (not bases and first is not None and first[1] in KEYS)
     decorators += f"@dataclass(frozen=True{', repr=False' if is_result else ', slots=True'})\n"
     return f"{decorators}class {name}({bases}):\n{_docstring(node, '    ')}\n{body}\n"
 

@@ -7,7 +7,6 @@ from dataclasses import fields
 from typing import Any, TypeVar
 
 from . import _native
-from ._keyed import keyed
 
 Item = TypeVar("Item")
 AnyClass = TypeVar("AnyClass", bound=type[Any])
@@ -81,10 +80,10 @@ class _RowsField:
         if instance is None:
             return self
         value = self.unread(instance)
-        rows = keyed(value.tuple() if isinstance(value, _native.Rows) else value)
-        if rows is not value:
-            self._set(instance, rows)
-        return rows
+        if isinstance(value, _native.Rows):
+            value = value.tuple()
+            self._set(instance, value)
+        return value
 
     def __set__(self, instance: Any, value: Any) -> None:
         self._set(instance, value)

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import Any, Final, Literal
 
 from ._ids import IdsLike
+from ._keyed import with_key
 from ._pickles import with_added_fields
 
 Counts = dict[str, int]
@@ -28,6 +29,7 @@ UNKNOWN: Final[Literal[Unknown.UNKNOWN]] = Unknown.UNKNOWN
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class Broker:
     """A broker. As in Kafka, `""` is a valid rack or pod name; `None` means no rack or pod."""
@@ -78,6 +80,7 @@ class Canary:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class Rule:
     """An isolation rule: exactly one of `interval`, `ranges` (first, end) and `partitions`."""
@@ -101,6 +104,7 @@ class Spec:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class Group:
     """A group and its subscribed topics. `type` is "consumer", "share", "streams" or "classic"; `client_rack` is

@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
@@ -97,6 +98,7 @@ class ApplyProgress:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class MoveProgress:
     """The progress of one move."""

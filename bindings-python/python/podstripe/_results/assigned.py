@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
@@ -28,6 +29,7 @@ class Assigned(Answer):
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class AssignedMember:
     """A member and its partitions."""

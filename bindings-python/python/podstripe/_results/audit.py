@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
@@ -105,6 +106,7 @@ class RackSpread:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class SetBalance:
     """The load balance within one set of eligible brokers."""

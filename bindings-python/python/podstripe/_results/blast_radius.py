@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
@@ -110,6 +111,7 @@ class SetRadius(Radius):
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class TouchedTopic:
     """A topic with a replica on the failing brokers."""
@@ -125,6 +127,7 @@ class TouchedTopic:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class TopicConditions:
     """The health of a topic's partitions, as parallel lists with one entry per partition."""
@@ -144,6 +147,7 @@ class TopicConditions:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class GroupCoordinator:
     """The coordinator of a group."""

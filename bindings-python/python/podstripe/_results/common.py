@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._keyed import with_key
 from .._mixins import _Fraction, _PlanExports, _SnakeCaseCall
 from .._pickles import with_added_fields
 from .._types import UNKNOWN, Rule, Unknown
@@ -22,6 +23,7 @@ from .enums import (
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class Exposure:
     """A topic's exposure to a pod."""
@@ -40,6 +42,7 @@ class Exposure:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class PlacementWarning:
     """A warning about a placement."""
@@ -57,6 +60,7 @@ class PlacementWarning:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class BrokerLoad:
     """The load on one broker."""
@@ -76,6 +80,7 @@ class BrokerLoad:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class BrokerDisk:
     """The data and disk use of one broker, before and after a plan."""
@@ -119,6 +124,7 @@ class PlacementBalance:
 
 @with_added_fields
 @with_rows
+@with_key
 @dataclass(frozen=True, slots=True)
 class ExistingTopic:
     """A topic of a topics file that the cluster already has."""
@@ -130,6 +136,7 @@ class ExistingTopic:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class TopicDifference:
     """A setting in which a topic differs from its file."""
@@ -143,6 +150,7 @@ class TopicDifference:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class Note:
     """A note about an input, such as skipped lines or missing information."""
@@ -193,6 +201,7 @@ class Published:
 
 @with_added_fields
 @with_rows
+@with_key
 @dataclass(frozen=True, slots=True)
 class TopicState:
     """The current state of a topic."""
@@ -216,6 +225,7 @@ class TopicState:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class PartitionState:
     """The current state of a partition."""
@@ -255,6 +265,7 @@ class Plan(_PlanExports):
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class PlanPartition:
     """One partition of a plan."""
@@ -270,6 +281,7 @@ class PlanPartition:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class Finding:
     """A problem or observation reported by a check."""
@@ -291,6 +303,7 @@ class Finding:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class Cause:
     """A common cause of findings."""
@@ -319,6 +332,7 @@ class Cause:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class NotChecked:
     """A check that was skipped because of missing input."""
@@ -381,6 +395,7 @@ class DiffSummary:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class BrokerChange:
     """The load on a broker before and after a change."""
@@ -436,6 +451,7 @@ class WhatIf:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class PodDisk:
     """The data that a pod holds once every partition follows the rules."""
@@ -456,6 +472,7 @@ class PodDisk:
 
 @with_added_fields
 @with_rows
+@with_key
 @dataclass(frozen=True, slots=True)
 class RolloutStep:
     """Brokers that can be restarted together."""
@@ -485,6 +502,7 @@ class RolloutStep:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class PartitionAt:
     """A partition."""
@@ -496,6 +514,7 @@ class PartitionAt:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class BlockedCreation:
     """Partitions that cannot be created while the brokers of a step shut down."""
@@ -509,6 +528,7 @@ class BlockedCreation:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class BrokerTime:
     """The minimum time that a broker spends sending or receiving."""
@@ -578,6 +598,7 @@ class InspectionWork:
 
 @with_added_fields
 @with_rows
+@with_key
 @dataclass(frozen=True, slots=True)
 class TopicToInspect:
     """The partitions of a topic whose replicas a driver must read."""
@@ -589,6 +610,7 @@ class TopicToInspect:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class PartitionToInspect:
     """A partition whose replicas a driver must read."""
@@ -605,6 +627,7 @@ class PartitionToInspect:
 
 @with_added_fields
 @with_rows
+@with_key
 @dataclass(frozen=True, slots=True)
 class ProbeWork:
     """What a driver must do to collect samples."""
@@ -678,6 +701,7 @@ class BrokerComparison:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class ProbeTarget:
     """A broker and its partition of the probe's topic."""
@@ -691,6 +715,7 @@ class ProbeTarget:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class FeatureTarget:
     """A broker to test with every codec and a large record, and with the ids that are given."""
@@ -708,6 +733,7 @@ class FeatureTarget:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class ProbedBroker:
     """The verdict on one broker with the new build."""
@@ -768,6 +794,7 @@ class TrafficVerdict:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class WatchedTopic:
     """The partitions of a topic whose offsets a driver must read."""
@@ -798,6 +825,7 @@ class ConfigDifference:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class LostReplica:
     """A replica that lacks records."""
@@ -811,6 +839,7 @@ class LostReplica:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class TrafficProblem:
     """A partition on a broker with the new build whose traffic is worse than on the old build, has stopped, or is

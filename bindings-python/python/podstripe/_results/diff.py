@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     BrokerChange,
@@ -35,6 +36,7 @@ class Diff(Answer):
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class PartitionChange:
     """A partition that differs."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Broker, Group
 from .common import (
@@ -78,6 +79,7 @@ class Document(Answer):
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class PartitionCondition:
     """A partition in an abnormal state."""
@@ -108,6 +110,7 @@ class LogDirs:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class BrokerSet:
     """A Cruise Control broker set."""
@@ -136,6 +139,7 @@ class Proposal:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class DiskCapacity:
     """The capacity of the volume that holds a log directory. Directories on the same volume report the same figures."""
@@ -164,6 +168,7 @@ class Quorum:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class BrokerThrottle:
     """A broker's replication throttles, in bytes per second. `None` means that the throttle is not set."""
@@ -179,6 +184,7 @@ class BrokerThrottle:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class UnknownFact:
     """A fact that could not be read from the cluster."""
@@ -190,6 +196,7 @@ class UnknownFact:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class Configs:
     """Configs of topics and brokers that an input does not list itself."""
@@ -201,6 +208,7 @@ class Configs:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class LogDir:
     """A log directory of a broker."""
@@ -212,6 +220,7 @@ class LogDir:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class FailedLogDir:
     """A log directory that its broker could not read."""
@@ -225,6 +234,7 @@ class FailedLogDir:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class ReplicaSize:
     """A replica in a log directory."""

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from .._answer import Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
@@ -39,6 +40,7 @@ class Explanation(Answer):
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class ExplainedBroker:
     """A broker as seen by the placer."""
@@ -55,6 +57,7 @@ class ExplainedBroker:
 
 @with_added_fields
 @with_rows
+@with_key
 @dataclass(frozen=True, slots=True)
 class ExplainedTopic:
     """A topic and the reasons for its placement."""
@@ -92,6 +95,7 @@ class ExplainedSpec:
 
 @with_added_fields
 @with_rows
+@with_key
 @dataclass(frozen=True, slots=True)
 class ExplainedPartition:
     """A partition."""
@@ -107,6 +111,7 @@ class ExplainedPartition:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class Resonance:
     """How evenly other seeds would place the partitions of one set of brokers."""
@@ -130,6 +135,7 @@ class Resonance:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class ExplainedReplica:
     """A replica and the reason for its placement."""

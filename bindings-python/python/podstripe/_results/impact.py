@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
@@ -145,6 +146,7 @@ class PlanTime:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class HashChange:
     """A topic whose hash (KIP-1101) changes during or after a plan."""
@@ -160,6 +162,7 @@ class HashChange:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class GroupImpact:
     """Whether a plan triggers a group rebalance."""
@@ -212,6 +215,7 @@ class CanaryChange:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class DirectoryMove:
     """A replica move between log directories, throttled by `--replica-alter-log-dirs-throttle`. It does not affect
@@ -261,6 +265,7 @@ class DiskChange:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class StrayLeft:
     """A removed replica that remains on disk because its broker is offline."""
@@ -276,6 +281,7 @@ class StrayLeft:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class ReplicaCopy:
     """A replica that the plan adds, and how much it copies."""
@@ -295,6 +301,7 @@ class ReplicaCopy:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class ReplicaAt:
     """A replica."""
@@ -308,6 +315,7 @@ class ReplicaAt:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class ThinReplica:
     """A new replica whose local log starts later than its leader's: reads of older data there go to remote storage."""
@@ -360,6 +368,7 @@ class CanaryCheck:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class DirectoryPeak:
     """The data added to a log directory before any source log is removed."""
@@ -373,6 +382,7 @@ class DirectoryPeak:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class DiskOver:
     """A broker without enough free space for its incoming replicas."""

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from .._answer import Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
@@ -38,6 +39,7 @@ class Merged(Answer):
 
 @with_added_fields
 @with_rows
+@with_key
 @dataclass(frozen=True, slots=True)
 class MergedInput:
     """A summary of one input of `merge`."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
@@ -57,6 +58,7 @@ class Preflight(Answer):
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class PodReadiness:
     """Broker counts for a pod, or for the brokers without one."""
@@ -101,6 +103,7 @@ class FactorFit:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class Scenario:
     """The outcome of placing new partitions for one state of a pod's brokers."""
@@ -118,6 +121,7 @@ class Scenario:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class TopicExposure:
     """How much of a topic is isolated."""
@@ -137,6 +141,7 @@ class TopicExposure:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class PodLoad:
     """The expected load on a set of eligible brokers."""

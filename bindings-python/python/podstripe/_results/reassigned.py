@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._keyed import with_key
 from .._mixins import WithPlan
 from .._pickles import with_added_fields
 from .._types import Counts
@@ -62,6 +63,7 @@ class Reassigned(WithPlan, Answer):
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class Unreachable:
     """Partitions with too few eligible brokers to reach the goal."""
@@ -94,6 +96,7 @@ class BalanceStep:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class PartitionMove:
     """The change that a plan makes to one partition."""

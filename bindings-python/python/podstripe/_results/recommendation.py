@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Counts, Rule
 from .common import (
@@ -166,6 +167,7 @@ class PodExposure:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class FullestDisk:
     """The broker whose disk is fullest."""
@@ -179,6 +181,7 @@ class FullestDisk:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class PropertiesFile:
     """Lines to add to a `server.properties` file."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from .._answer import NOT_SET, Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .._types import Counts
 from .common import (
@@ -49,6 +50,7 @@ class Rollout(Answer):
 
 @with_added_fields
 @with_rows
+@with_key
 @dataclass(frozen=True, slots=True)
 class WaitingBroker:
     """A broker that cannot be restarted yet."""

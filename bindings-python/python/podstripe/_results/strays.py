@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
@@ -40,6 +41,7 @@ class Strays(Answer):
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class FoundLog:
     """A log on a broker's disk."""
@@ -63,6 +65,7 @@ class FoundLog:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class UnscannedDir:
     """A log directory that could not be read."""
@@ -76,6 +79,7 @@ class UnscannedDir:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class MissingReplica:
     """An assigned replica with no log on disk."""

@@ -4,6 +4,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from .._answer import Answer, Rows, with_rows
+from .._keyed import with_key
 from .._pickles import with_added_fields
 from .common import (
     Note,
@@ -25,6 +26,7 @@ class TopicHashes(Answer):
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class TopicHash:
     """A topic's hash, as computed by Kafka 4.1 and later."""
@@ -42,6 +44,7 @@ class TopicHash:
 
 
 @with_added_fields
+@with_key
 @dataclass(frozen=True, slots=True)
 class GroupHash:
     """The metadata hash that Kafka stores for a group."""
