@@ -29,7 +29,7 @@ use crate::{
         },
         topicctl, topics_to_move,
     },
-    limits::MAX_TEXT_BYTES,
+    limits::{MAX_JSON_BYTES, MAX_TEXT_BYTES},
     state::{ClusterFacts, ClusterState, Part, Rank},
     value::{Field, Note, NoteCode, Top, Value, checked_text, opens_json, quoted},
 };
@@ -66,7 +66,11 @@ fn detect(source: &str, text: &str, hints: Hints) -> Result<Input, Error> {
     if hints.format.is_none_or(|format| format == Format::Snapshot) && opens_snapshot(text) {
         return Ok(Input::whole(Format::Snapshot, Format::Snapshot.what(), read_snapshot(source, text)?));
     }
-    let text = &*as_printed(checked_text(source, text, MAX_TEXT_BYTES)?);
+    // A list on one line can only be JSON, so its limit is known without the many passes that detect a format.
+    let is_list =
+        text.starts_with('[') && !text.trim_end().contains('\n') && hints.part != Some(Part::LogDirs);
+    let limit = if is_list { MAX_JSON_BYTES } else { MAX_TEXT_BYTES };
+    let text = &*as_printed(checked_text(source, text, limit)?);
     if hints.format.is_none()
         && let Some(supplement) = Supplement::take(source, text)?
     {

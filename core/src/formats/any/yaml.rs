@@ -8,6 +8,7 @@ use crate::{
         text::{Format, as_printed, kind_of_text, refused},
         topic_files::{unquoted, unresolved_documents},
     },
+    limits::MAX_TEXT_BYTES,
     value::{ToJson as _, Value, opens_json},
 };
 
@@ -77,6 +78,10 @@ fn resolve(value: &mut Value, key: &str) {
 ///
 /// Broken JSON is often valid YAML, and must stay an error. So must a plan in YAML, which Kafka's tool cannot read.
 pub(super) fn as_last_resort(source: &str, text: &str) -> Option<Result<String, Error>> {
+    // The first reader has rejected such a text for its length, without reading it.
+    if text.len() > MAX_TEXT_BYTES {
+        return None;
+    }
     let text = text.trim_start_matches('\u{feff}');
     let first = text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))?;
     if opens_json(first) || Format::of(text) == Some(Format::ReplicaAssignment) && !text.contains(": ") {
