@@ -2,7 +2,7 @@
 "use client";
 
 // @ts-expect-error: React is an optional peer dependency, which the build does not install.
-import { createElement, useSyncExternalStore } from "react";
+import { createElement, useSyncExternalStore, version } from "react";
 import { PodstripePlacement } from "./index.js";
 
 export { PodstripePlacement };
@@ -15,6 +15,10 @@ const needsScript = (name: string): boolean => PodstripePlacement.elementPropert
  * back until then. The wrapper of @lit/react sets none in Node, where it would leave component tests empty.
  */
 export function PlacementDiagram(props: Record<string, unknown>): unknown {
+  // The peer range is open, so that npm also installs the plain element beside an older React.
+  if (Number.parseInt(version, 10) < 19) {
+    throw new Error(`PlacementDiagram needs React 19, because React ${version} does not set an element's properties`);
+  }
   const isHydrated: boolean = useSyncExternalStore(
     subscribe,
     () => true,
