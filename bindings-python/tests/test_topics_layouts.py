@@ -264,6 +264,9 @@ def test_a_field_that_only_resembles_a_setting_gets_a_note(field):
         ({"users_yaml": "- {name: logins, replicas: 3}"}, "unclear whether"),
         ({"users_yaml": "- {name: logins, email: a@example.com}"}, "unclear whether"),
         ({"users__logins_yaml": "{name: logins, email: a@example.com}"}, "unclear whether"),
+        ({"team_yaml": "{name: checkout-team, owner: ops, email: a@example.com}"}, "unclear whether"),
+        ({"topic-owners_yaml": "- {name: payments-team, slack: payments}"}, "unclear whether"),
+        ({"t_yaml": "topics: [{name: a}]\ncompacted_topics: [b]"}, "list all topics under topics"),
         ({"t_yaml": "- {name: billing, version: 2}"}, "unclear whether"),
         ({"t_yaml": "- {name: billing, services: [shop], roles: [reader], members: [ops]}"}, "unclear whether"),
         ({"t_yaml": "billing: {acls: [{user: shop}]}"}, "unclear whether"),
@@ -302,6 +305,8 @@ def test_a_topic_without_counts_is_read_from_a_folder(name, text):
         {"teams_yaml": "- {name: payments, members: [ops]}"},
         {"users__app_yaml": "{name: app, principal: 'User:app'}"},
         {"order_json": '{"type": "record", "name": "Order", "fields": []}'},
+        {"topic-acls_yaml": "- {principal: 'User:a', topic: legacy-, operation: read}"},
+        {"access_yaml": "- {principal: 'User:a', topic: orders, operation: read}"},
         {"package_json": '{"name": "topics", "version": "1.0.0"}'},
     ],
 )

@@ -77,7 +77,7 @@ impl<'f> Declared<'f> {
         let topic = &mut self.topic;
         match meaning {
             Meaning::Partitions => {
-                topic.partitions = Some(count(field, i32::MAX, ErrorCode::InvalidPartitions)?)
+                topic.partitions = Some(count(field, i32::MAX, ErrorCode::InvalidPartitions)?);
             }
             Meaning::Factor => {
                 let factor = count(field, i16::MAX.into(), ErrorCode::InvalidReplicationFactor)?;

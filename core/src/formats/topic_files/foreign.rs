@@ -5,7 +5,7 @@
 
 use super::{
     layout::{Origin, has, has_topic_field},
-    spellings::{Meaning, is_one_of, mentions},
+    spellings::{Meaning, is_one_of, mentions, words},
 };
 use crate::{
     error::{Error, ErrorCode},
@@ -13,9 +13,10 @@ use crate::{
 };
 
 /// The names of the files and folders that usually list other things.
-const OTHER_LISTS: &str = "users acls teams schemas connectors consumers groups quotas clusters";
-/// The fields that no topic has: those of charts, containers, playbooks, accounts, connectors and npm packages.
-const OTHER_FIELDS: &str = "apiversion image hosts password connectorclass devdependencies lockfileversion";
+const OTHER_LISTS: &str = "users acls teams owners schemas connectors consumers groups quotas clusters";
+/// The fields that no topic has: those of charts, containers, playbooks, accounts, ACLs, connectors and npm packages.
+const OTHER_FIELDS: &str =
+    "apiversion image hosts password patterntype connectorclass devdependencies lockfileversion";
 /// The fields that confirm what the name of such a list says.
 const FIELDS_OF_LISTS: &str = "members roles principal fields";
 /// The fields that describe a topic as well as a user.
@@ -59,9 +60,11 @@ impl Origin<'_> {
         Meaning::of(self.stem()) == Meaning::Topics || self.stem().to_ascii_lowercase().ends_with("topics")
     }
 
-    /// Returns whether the name of the file suggests that it lists other things.
+    /// Returns whether the name of the file suggests that it lists other things, as `topic-owners.yaml` does.
     pub(super) fn lists_others(self) -> bool {
-        is_one_of(self.stem(), OTHER_LISTS)
+        let ends_in_list =
+            words(self.stem()).split_whitespace().next_back().is_some_and(|it| is_one_of(it, OTHER_LISTS));
+        ends_in_list || is_one_of(self.stem(), "user acl team owner")
     }
 
     /// Returns whether something that has a name is certainly not a topic.
@@ -69,6 +72,7 @@ impl Origin<'_> {
         let is_in_list = self.lists_others() || is_one_of(self.folder(), OTHER_LISTS);
         self.file() == "package.json"
             || has_any(value, OTHER_FIELDS)
+            || has_any(value, "principal") && has_any(value, "operation operations")
             || value.at("config").is_some_and(|config| has_any(config, "connectorclass"))
             || value.entries().iter().any(|(key, inner)| has_other_shape(key, inner))
             || is_in_list && has_any(value, FIELDS_OF_LISTS)
@@ -90,13 +94,14 @@ impl Origin<'_> {
 
     /// Fails unless it is certain that these are topics. In a folder, a name with unknown fields may be anything.
     pub(super) fn require_topics(self, items: &[Field<'_>]) -> Result<(), Error> {
-        let is_chosen = self.path.is_none() || mentions(self.file(), "topic");
+        let is_chosen = self.path.is_none() || mentions(self.file(), "topic") && !self.lists_others();
         if is_chosen || items.iter().any(|item| self.is_certain(item.value())) {
             return Ok(());
         }
         let Some(first) = items.first() else { return Ok(()) };
         let what = format_args!(
-            "it is unclear whether this declares topics; give partitions, put \"topics\" in the file's name, or move the file away"
+            "it is unclear whether this declares topics; if it does, give partitions or end the file's name with \"topics\", and \
+             otherwise move the file out of the folder"
         );
         Err(first.error(ErrorCode::InvalidRequest, what).with_value(&"a name"))
     }

@@ -5,10 +5,7 @@
 
 use alloc::string::String;
 
-use super::{
-    layout::children,
-    spellings::{Meaning, has_config_prefix, is_one_of, mentions, words},
-};
+use super::spellings::{Meaning, has_config_prefix, is_one_of, mentions, words};
 use crate::{
     error::{Error, ErrorCode},
     state::{CLEANUP_POLICY, COMPRESSION, MIN_ISR, REMOTE_STORAGE, RETENTION_MILLIS},
@@ -122,8 +119,11 @@ fn has_configs(value: &Value) -> bool {
         }
         Value::List(items) => items.iter().any(has_configs),
         _ => value.entries().iter().any(|(key, inner)| {
-            hinted(key, inner).is_some_and(|it| !matches!(it, Meaning::Name | Meaning::TopicName))
-                || has_configs(inner)
+            // For such a key, `hinted` would search the value a second time at every level.
+            let holds_configs =
+                by_stem(key) == Some(Meaning::Configs) || Meaning::nearest(key) == Meaning::Configs;
+            let is_setting = |it: Meaning| !matches!(it, Meaning::Name | Meaning::TopicName);
+            !holds_configs && hinted(key, inner).is_some_and(is_setting) || has_configs(inner)
         }),
     }
 }
@@ -139,8 +139,9 @@ fn could_be(meaning: Meaning, is_named: bool, value: &Value) -> bool {
             let is_period = text
                 .strip_prefix('P')
                 .is_some_and(|rest| rest.trim_start_matches('T').starts_with(|it: char| it.is_ascii_digit()));
+            let is_sentence = text.contains(' ') && !mentions(text, "hour day week month year ever compact");
             text.contains(['{', '$'])
-                || is_named && (is_switch || is_retention)
+                || is_named && (is_switch || is_retention) && !is_sentence
                 || is_retention && (is_period || is_one_of(text, FOREVER))
                 || is_switch && (is_one_of(text, COMPACTED) || is_one_of(text, CODECS))
         }
@@ -183,7 +184,7 @@ impl Hint<'_> {
         let stated = match self.field.value() {
             Value::Text(text) => text.to_ascii_lowercase(),
             // It may hold further settings, as in `retention: {ms, bytes}`.
-            _ if !children(&self.field).is_empty() => return Some(false),
+            Value::Map(_) | Value::List(_) => return Some(false),
             other => other.shown(),
         };
         if stated == actual {

@@ -98,8 +98,8 @@ impl Kustomization {
             (Some(text), _) if text.contains(':') => {
                 documents("", text).is_ok_and(|all| are_other_resources(&all))
             }
-            (Some(path), _) | (None, Some(path)) => {
-                self.patches.push(self.path_of(path));
+            (Some(file), _) | (None, Some(file)) => {
+                self.patches.push(self.path_of(file));
                 self.folder.is_some()
             }
             (None, None) => false,

@@ -4,7 +4,7 @@ use alloc::{format, string::String, vec::Vec};
 
 use super::{
     declared::{Declared, bytes_from, name_from, scalar},
-    hints::hinted,
+    hints::{hinted, not_used},
     layout::{Context, Origin, children, has_topic_field, is_section},
     spellings::{Meaning, folded, has_config_prefix, is_one_of, mentions},
 };
@@ -89,6 +89,10 @@ impl Origin<'_> {
         key: &'f str,
         field: &Field<'f>,
     ) -> Result<(), Error> {
+        let is_list = matches!(field.value(), Value::List(items) if !items.is_empty());
+        if is_list && folded(key).ends_with("topics") && !mentions(key, "consum") {
+            return Err(not_used(field, "list all topics under topics"));
+        }
         let context = if mentions(key, "consumer producer") {
             Context::Unknown
         } else if has_topic_field(field.value()) {
