@@ -11,11 +11,13 @@ import tempfile
 import time
 from collections.abc import Callable, Iterable
 from contextlib import suppress
+from functools import cache
 from glob import glob
 from pathlib import Path
 from types import TracebackType
 from typing import Any
 
+from class_archive import archive_option
 from kafka_tool import CLASSES
 
 ROOT = Path(__file__).parents[2]
@@ -72,6 +74,12 @@ def free_port() -> int:
 
 def log_of(folder: Path) -> dict[str, Any]:
     """A log's folder, bytes and topic id."""
+@cache
+def server_java() -> list[str]:
+    """Returns the command that runs the JVM of a server."""
+    return [*JAVA, archive_option(JAVA, [free_port(), free_port()])]
+
+
     metadata = dict(line.split(": ") for line in (folder / "partition.metadata").read_text().splitlines())
     size = sum(segment.stat().st_size for segment in folder.glob("*.log"))
     return {"dir": folder.name, "size": size, "topicId": metadata["topic_id"]}
@@ -115,6 +123,7 @@ class Cluster:
         self.classpath = kafka_classpath()
         (self.home / "bin").mkdir()
         for tool in CLASSES:
+        self.java = server_java()
             (self.home / "bin" / tool).symlink_to(Path(__file__).with_name("kafka_tool.py"))
         self.launch("tools", "tools", str(self.home / "tools"))
         until("the process for the tools listens", (self.home / "tools").exists)
@@ -182,7 +191,7 @@ class Cluster:
                     path.unlink()
         with open(self.home / f"{name}.log", "ab") as log:
             self.processes[name] = subprocess.Popen(
-                [*JAVA, "-cp", os.pathsep.join(jars), "podstripe.live.Live", *arguments],
+                [*self.java, "-cp", os.pathsep.join(jars), "podstripe.live.Live", *arguments],
                 # The process ends when this pipe closes.
                 stdin=subprocess.PIPE,
                 stdout=log,

@@ -12,7 +12,7 @@ from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from certificates import write_stores
-from cluster import JAVA, kafka_classpath, until
+from cluster import kafka_classpath, server_java, until
 from confluent_kafka import KafkaError, KafkaException
 from confluent_kafka.admin import (
     AclBinding,
@@ -129,7 +129,7 @@ class Release:
 
     def launch(self, name, *arguments):
         with (self.home / f"{name}.log").open("ab") as log:
-            command = [*JAVA, "-cp", self.classpath, *arguments]
+            command = [*server_java(), "-cp", self.classpath, *arguments]
             self.processes[name] = subprocess.Popen(
                 command, cwd=self.home, stdin=subprocess.PIPE, stdout=log, stderr=log
             )
