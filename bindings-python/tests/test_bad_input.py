@@ -198,6 +198,7 @@ def test_a_guard_against_exceptions_goes_on_to_the_next_topic() -> None:
     assert list(results()) == [True, False, False, True]
 
 
+@pytest.mark.exhaustive
 def test_ten_thousand_failures_leave_the_next_call_good() -> None:
     for _ in range(10_000):
         with pytest.raises(podstripe.InvalidReplicationFactorError):

@@ -130,6 +130,7 @@ def test_help_of_place_has_examples_that_fit_a_terminal() -> None:
         assert f"  {option} " in ended.out
 
 
+@pytest.mark.exhaustive
 @pytest.mark.parametrize(
     "name",
     ["generate", "show", "convert", "diff", "validate", "explain", "impact", "strays", "topic-hash", *REASSIGNING],

@@ -91,6 +91,7 @@ def test_settings_come_from_a_file_and_the_environment(tmp_path: Path) -> None:
     assert (shown["canary-interval"], shown["pods"]) == ("5", str(tmp_path / "pods.json"))
 
 
+@pytest.mark.exhaustive
 def test_settings_that_do_not_matter_to_a_call_are_passed_over(tmp_path: Path) -> None:
     settings = {"PODSTRIPE_PODS": "no.json", "PODSTRIPE_CANARY_NAME": "canary", "PODSTRIPE_CANARY_INTERVAL": "5"}
     plan = tmp_path / "plan.json"

@@ -63,6 +63,7 @@ LARGE = {
 
 @pytest.mark.parametrize("encoded", LARGE.values(), ids=LARGE)
 @pytest.mark.parametrize("arguments", [("audit",), ("audit", "--topic", "t"), ("show",), ("snapshot", "--redact")])
+@pytest.mark.exhaustive
 def test_a_large_snapshot_gives_the_same_result(cluster, arguments, encoded):
     Path("large.json").write_bytes(encoded(json.dumps(cluster)))
     ended = podstripe(*arguments, "--snapshot", "large.json")

@@ -114,6 +114,7 @@ def start(seed):
 @pytest.mark.parametrize(
     ("seed", "weeks"), [(1, 8), *(pytest.param(seed, 52, marks=pytest.mark.slow) for seed in range(12))]
 )
+@pytest.mark.exhaustive
 def test_advice_ends_and_planners_agree(seed, weeks):
     cluster, rng = start(seed), random.Random(seed)
     for week in range(1, weeks + 1):

@@ -35,6 +35,7 @@ def test_a_larger_disk_may_have_more_replicas():
 
 @pytest.mark.parametrize("ratio", [1, 1.5, 4])
 @pytest.mark.parametrize("racks", ["aabbcc", "------", "aaaaaaabbbbbccc", "abababab", "abcde" * 4, UNEVEN])
+@pytest.mark.exhaustive
 def test_what_balance_builds_needs_no_warning_and_hardly_a_move(racks, ratio):
     cluster, total = built_by_balance(racks, ratio, seed=1)
     assert set(codes(cluster.audit(min_insync_replicas=1)).values()) <= {"info"}
@@ -42,6 +43,7 @@ def test_what_balance_builds_needs_no_warning_and_hardly_a_move(racks, ratio):
 
 
 @pytest.mark.parametrize(("racks", "seed"), [("aaaaaaabbbbbccc", 7), (UNEVEN, 3), ("abcde" * 12, 1)])
+@pytest.mark.exhaustive
 def test_balance_makes_up_for_a_very_large_topic(racks, seed):
     cluster, total = built_by_balance(racks, 1, seed)
     assert sum(move.bytes for move in cluster.rebalance().moves) <= 0.03 * total
@@ -76,6 +78,7 @@ def test_rebalance_keeps_the_spread_of_balance_on_mixed_disks(expected_bytes):
 
 @pytest.mark.parametrize(("old", "new"), [("aaabbbccc", "abc"), ("-" * 9, "---")])
 @pytest.mark.parametrize("planner", ["rebalance", "fill"])
+@pytest.mark.exhaustive
 def test_new_brokers_get_different_partitions(old, new, planner):
     topics = stock(old, COUNTS * 10, size=heavy_tail)
     cluster = cluster_of(old + new, topics)

@@ -21,6 +21,7 @@ def test_the_document_is_what_the_example_writes(root: Path, tmp_path: Path) -> 
 
 
 @pytest.mark.parametrize("job", JOBS)
+@pytest.mark.exhaustive
 def test_the_table_was_written_with_the_current_planner(root: Path, job: str) -> None:
     text = (root / "docs/moves.md").read_text(encoding="utf-8")
     assert fingerprint(job) in text, "the planner has changed: run `make moves` and review the table"

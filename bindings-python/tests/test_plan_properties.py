@@ -170,6 +170,7 @@ def test_no_plan_loses_a_rack_or_overfills_a_volume_or_burdens_a_pod_silently(pl
 @every_seed
 @with_and_without_sizes
 @pytest.mark.parametrize("planner", ["isolate", "drain", "fill", "raise RF", "rebalance"])
+@pytest.mark.exhaustive
 def test_runs_with_a_budget_end_near_one_run_without(planner, sized, seed):
     cluster = Cluster.generate(planner, seed, use=30)
     whole = cluster.step(planner, sized)

@@ -54,6 +54,7 @@ def test_rebalance_and_leader_balancing_do_not_undo_each_other(sized, seed):
 
 
 @pytest.mark.parametrize("seed", SEEDS[:2])
+@pytest.mark.exhaustive
 def test_the_budget_table_predicts_runs_with_a_budget(seed):
     cluster = grown(seed)
     _, *steps, _ = run(cluster, podstripe.rebalance)[1].progress

@@ -298,6 +298,7 @@ def most_even(cluster: Cluster, tasks: dict[int, Task], plan: Plan, groups: list
 @pytest.mark.parametrize("what", ["replicas", "leaders"])
 @pytest.mark.parametrize("name", GOALS)
 @quick_and_long
+@pytest.mark.exhaustive
 def test_no_plan_with_as_many_moves_is_much_more_even(name: str, what: str, clusters: int) -> None:
     gaps: Counter[int] = Counter()
     for cluster, tasks, plan in GOALS[name].plans(clusters):
@@ -311,6 +312,7 @@ def test_no_plan_with_as_many_moves_is_much_more_even(name: str, what: str, clus
     assert gaps[1] <= gaps.total() * 5 // 100
 
 
+@pytest.mark.exhaustive
 def test_leaders_are_as_even_as_an_order_of_replicas_can_make_them() -> None:
     draw = random.Random(7)
     gaps: Counter[int] = Counter()

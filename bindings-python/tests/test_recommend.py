@@ -55,6 +55,7 @@ def reason(found):
 
 
 @pytest.mark.parametrize("first", seeds(range(0, 200, 10)))
+@pytest.mark.exhaustive
 def test_every_choice_works_and_has_the_figures_of_impact(first):
     checked = 0
     for stock in map(Stock.messy, range(first, first + 10)):
@@ -101,6 +102,7 @@ def test_nothing_works_only_if_exhaustive_search_agrees(first):
 
 @pytest.mark.parametrize("racks", [(2, 2, 2), (4, 4, 4), (5, 4, 3), (6, 6), (3, 3, 3, 3), (6, 6, 6)])
 @pytest.mark.parametrize("seed", range(3))
+@pytest.mark.exhaustive
 def test_no_pod_of_the_same_size_copies_much_less(racks, seed):
     stock = Stock(seed, racks, use=0.2, voters=(1, 2, 3))
     best = load(stock.snapshot()).recommend().choices[0]

@@ -28,6 +28,7 @@ def codes(result):
 @pytest.mark.parametrize(
     "seed", [pytest.param(seed, marks=() if seed in QUICK else pytest.mark.slow) for seed in range(200)]
 )
+@pytest.mark.exhaustive
 def test_the_first_choice_is_small_and_agrees_with_an_audit(seed):
     cluster = uneven(seed).load()
     count, choices = len(cluster.brokers), cluster.recommend().choices

@@ -7,6 +7,8 @@ import subprocess
 import sys
 from pathlib import Path
 
+import pytest
+
 PROMISED = {"no racks", "3 racks"}
 
 
@@ -19,6 +21,7 @@ def rows(text: str) -> dict[tuple[str, str, str], list[int]]:
     return {(racks, pod, spread): [int(cell) for cell in cells] for racks, pod, spread, *cells in table[1:]}
 
 
+@pytest.mark.exhaustive
 def test_the_document_is_what_the_example_writes(root: Path) -> None:
     example = root / "examples/python/spread_table.py"
     written = subprocess.run([sys.executable, example], check=True, capture_output=True, text=True, timeout=120)

@@ -46,6 +46,7 @@ def mypy(*arguments: str, cwd: Path) -> subprocess.CompletedProcess[str]:
         ('import podstripe\npodstripe.place([], [], algorithm="stripe")\n', "incompatible type"),
     ],
 )
+@pytest.mark.exhaustive
 def test_mypy_strict(program: str, fault: str | None, tmp_path: Path) -> None:
     (tmp_path / "program.py").write_text(program)
     ran = mypy("mypy", "--strict", "--cache-dir", str(tmp_path / "cache"), "program.py", cwd=tmp_path)

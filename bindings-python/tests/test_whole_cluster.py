@@ -156,6 +156,7 @@ def outcome(function, **arguments):
 
 @pytest.mark.parametrize("way", COPIES)
 @pytest.mark.parametrize("kind", LOADED)
+@pytest.mark.exhaustive
 def test_a_copy_gives_the_same_answers(kind, way):
     original = LOADED[kind]
     other = COPIES[way](original)

@@ -65,6 +65,7 @@ def test_a_function_answers_as_the_loaded_cluster_does(name):
 
 
 @pytest.mark.parametrize("name", [name for name, source in SOURCES.items() if source.format and source.arguments])
+@pytest.mark.exhaustive
 def test_the_command_answers_as_the_loaded_cluster_does(name, tmp_path):
     source = SOURCES[name]
     for argument, given in arguments(source).items():

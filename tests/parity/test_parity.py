@@ -130,7 +130,10 @@ def comparable(call, result):
     return {key: value for key, value in result.items() if key != "notes" and (call, key) != ("generate", "current")}
 
 
-@pytest.mark.parametrize("call", CALLS)
+@pytest.mark.parametrize(
+    "call",
+    [pytest.param(it, marks=() if it in ("place", "audit", "drain") else pytest.mark.exhaustive) for it in CALLS],
+)
 def test_all_routes_agree(folder, javascript, call):
     results = in_python(folder, call) | by_command(folder, call) | javascript[0][call] | javascript[1][call]
     expected = comparable(call, results["Python, object, snapshot"])

@@ -134,6 +134,7 @@ def survey(seeds):
 
 
 @pytest.mark.parametrize("kind", [*EVIDENCE, "deleted", "needless", "differs"])
+@pytest.mark.exhaustive
 def test_no_route_misjudges_a_change(kind):
     faults, seen = survey(range(24))
     assert faults[kind] == []

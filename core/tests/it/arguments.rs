@@ -50,7 +50,7 @@ fn entries_keep_their_order_and_may_be_given_twice() {
 }
 
 #[test]
-fn what_has_no_end_is_refused_where_the_budget_ends() {
+fn exhaustive_what_has_no_end_is_refused_where_the_budget_ends() {
     let deep = usize::try_from(MAX_DEPTH).unwrap();
     assert!(
         Value::arguments(&format!("[{}{}]", "[".repeat(deep + 1), "]".repeat(deep + 1)), Vec::new()).is_ok()

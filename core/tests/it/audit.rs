@@ -617,7 +617,7 @@ fn audited_whole(state: &ClusterState) -> podstripe::analysis::Audit {
 }
 
 #[test]
-fn a_million_partitions_are_one_walk() {
+fn exhaustive_a_million_partitions_are_one_walk() {
     let fine = topic_of(
         1_000_000,
         |id| {
@@ -637,7 +637,7 @@ fn a_million_partitions_are_one_walk() {
 }
 
 #[test]
-fn very_many_partitions_that_are_all_wrong_are_all_named() {
+fn exhaustive_very_many_partitions_that_are_all_wrong_are_all_named() {
     // Broker 20 is not there; 0 and 3 are in one rack; a canary is among ordinary ones, and the other way round.
     let wrong = topic_of(100_000, |id| vec![0, 3, if id % 10 == 9 { 20 } else { 6 }], Some(&[20]));
     let audit = audited_whole(&wrong);
@@ -731,7 +731,7 @@ proptest! {
     }
 
     #[test]
-    fn what_stands_is_judged_as_the_rules_say(
+    fn exhaustive_what_stands_is_judged_as_the_rules_say(
         (brokers, rows) in brokers().prop_flat_map(|brokers| {
             let ids: Vec<BrokerId> = brokers.iter().map(|broker| broker.id).collect();
             let row = subsequence(ids.clone(), 1..=ids.len().min(4)).prop_shuffle();
@@ -792,7 +792,7 @@ proptest! {
     }
 
     #[test]
-    fn whatever_an_audit_finds_once_a_plan_is_applied_was_found_before(
+    fn exhaustive_whatever_an_audit_finds_once_a_plan_is_applied_was_found_before(
         brokers in brokers(), interval in 0..6_i32, factor in 1..=3_i16, partitions in 1..40_i32,
         seeds in any::<[i64; 2]>(), moved in proptest::collection::vec(any::<bool>(), 40), shape in 0..4_usize,
     ) {

@@ -207,7 +207,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: crate::support::quick_or_long(300, 2000), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
-    fn reports_agree(
+    fn exhaustive_reports_agree(
         rows in prop::collection::vec(
             (prop::sample::subsequence((0..8).collect::<Vec<i32>>(), 1..5).prop_shuffle(), any::<u8>(), prop::bool::weighted(0.9), 0..8_u8),
             1..12,

@@ -49,7 +49,7 @@ fn crashers(target: &str) -> Vec<(String, Vec<u8>)> {
 }
 
 #[test]
-fn no_kept_text_breaks_what_holds_for_any() {
+fn exhaustive_no_kept_text_breaks_what_holds_for_any() {
     for target in checks::targets() {
         let mut is_answered = false;
         for (name, bytes) in kept(&target).into_iter().chain(crashers(&target)) {
@@ -108,7 +108,7 @@ fn known_fields(message: &str) -> Vec<String> {
 }
 
 #[test]
-fn every_field_of_every_call_is_in_the_dictionary() {
+fn exhaustive_every_field_of_every_call_is_in_the_dictionary() {
     let words = files::read("tests/fuzz/words.dict");
     let words: BTreeSet<&str> =
         words.lines().filter_map(|line| line.strip_prefix(r#""\""#)?.strip_suffix(r#"\"""#)).collect();

@@ -72,7 +72,7 @@ fn too_many_partitions_are_refused_and_the_most_are_placed() {
 }
 
 #[test]
-fn a_placement_that_comes_back_has_the_same_most_partitions_in_one_list_as_in_many() {
+fn exhaustive_a_placement_that_comes_back_has_the_same_most_partitions_in_one_list_as_in_many() {
     let back = |count: u64, factor: i64, item: Value| {
         let replicas = Value::List(vec![item; usize::try_from(count).unwrap()]);
         let topic = [
@@ -125,7 +125,7 @@ fn too_many_topics_are_refused_and_the_most_are_placed() {
 }
 
 #[test]
-fn too_many_brokers_are_refused_and_the_most_are_placed_on() {
+fn exhaustive_too_many_brokers_are_refused_and_the_most_are_placed_on() {
     let message = "brokers: 100001 brokers, the limit is 100000";
     assert_limit(&refused(&one_topic(brokers(MAX_BROKERS + 1), 1, 1)), "brokers", message);
     assert!(place(&one_topic(brokers(MAX_BROKERS), 1, 3)).is_ok());
@@ -222,7 +222,7 @@ fn a_replication_factor_beyond_the_cluster_is_refused_before_a_partition_is_plac
 }
 
 #[test]
-fn deeply_nested_json_is_a_parse_error() {
+fn exhaustive_deeply_nested_json_is_a_parse_error() {
     let opened = ["[".repeat(100_000), r#"{"a":"#.repeat(100_000), "[".repeat(10_000_000)];
     for text in &opened {
         let table = "[{\"id\": 1}]";

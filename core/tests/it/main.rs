@@ -1,5 +1,6 @@
 //! All integration tests of the crate, in one binary so that it is linked once.
 //!
+//! `make test` skips the tests whose names begin with `exhaustive_`, and `make test-exhaustive` runs them.
 //! Run one module with `cargo test --test it audit::`.
 
 mod advice;

@@ -88,7 +88,7 @@ fn an_answer_takes_four_bytes_a_replica() {
 }
 
 #[test]
-fn an_answer_becomes_json_in_memory_that_goes_with_its_length() {
+fn exhaustive_an_answer_becomes_json_in_memory_that_goes_with_its_length() {
     // Many topics, many pods, many brokers: none of them may be multiplied by another.
     let text = |topics: i32, brokers: i32| {
         let broker = |id: i32| {

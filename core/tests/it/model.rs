@@ -83,7 +83,7 @@ fn a_fault_in_a_snapshot_names_its_field() {
 }
 
 #[test]
-fn sizes_may_exceed_the_limit_of_other_json() {
+fn exhaustive_sizes_may_exceed_the_limit_of_other_json() {
     let padded =
         |text: &str| text.replace("\"version\":1", &format!("\"version\":{}1", " ".repeat(MAX_JSON_BYTES)));
     let text = load(&snapshot()).unwrap().to_json(false);

@@ -642,7 +642,7 @@ proptest! {
     }
 
     #[test]
-    fn scenarios_come_true(cluster in cluster(), interval in 1..7_u32, factor in 1..5_u32) {
+    fn exhaustive_scenarios_come_true(cluster in cluster(), interval in 1..7_u32, factor in 1..5_u32) {
         let rules = json!([{"pod": "p0", "interval": interval}]);
         let answer = answer(&json!({"brokers": drawn(&cluster), "rules": rules, "replicationFactors": [factor]}));
         let declared = cluster.iter().any(|broker| broker.0 == Some(0));

@@ -228,7 +228,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 300, ..ProptestConfig::default() })]
 
     #[test]
-    fn a_plan_reaches_its_goal_and_leads_back(
+    fn exhaustive_a_plan_reaches_its_goal_and_leads_back(
         rows in prop::collection::vec((Just((0..9).collect::<Vec<i64>>()).prop_shuffle().prop_map(|mut ids| { ids.truncate(3); ids }), any::<bool>()), 1..12),
         fenced in 0_usize..20,
     ) {

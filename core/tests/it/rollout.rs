@@ -141,7 +141,7 @@ proptest! {
 }
 
 #[test]
-fn a_large_cluster_is_ordered() {
+fn exhaustive_a_large_cluster_is_ordered() {
     let rows: Vec<Vec<i32>> =
         (0..200_000).map(|at| (0..3).map(|next| (at * 7 + next * (1 + at % 331)) % 1000).collect()).collect();
     let current = state(&rows.iter().map(Vec::as_slice).collect::<Vec<_>>());

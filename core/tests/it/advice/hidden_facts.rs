@@ -156,7 +156,7 @@ fn unsafe_results(cluster: &Cluster, partial: &Value, seed: u32) -> Vec<(&'stati
 }
 
 #[test]
-fn a_result_is_safe_or_names_the_missing_fact() {
+fn exhaustive_a_result_is_safe_or_names_the_missing_fact() {
     let mut mattered = BTreeSet::new();
     for seed in 0..quick_or_long(4, 14) {
         let cluster = cluster(seed);

@@ -212,7 +212,7 @@ fn a_deployment_that_could_not_finish_or_is_not_known_to_be_safe_does_not_start(
 }
 
 #[test]
-fn a_driver_may_crash_at_any_point() {
+fn exhaustive_a_driver_may_crash_at_any_point() {
     for seed in 0..runs(100) {
         let _context = Seed(seed);
         let (dice, mut deployer) = (&mut Dice::new(seed), Deployer::new());

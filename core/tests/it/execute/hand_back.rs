@@ -140,7 +140,7 @@ fn an_order_that_kafka_does_not_restore_is_reported_and_does_not_stop_the_undo()
 }
 
 #[test]
-fn a_run_that_is_killed_at_any_step_restores_the_order() {
+fn exhaustive_a_run_that_is_killed_at_any_step_restores_the_order() {
     let mut whole = watching(blocking);
     whole.finish();
     // The quick form leaves out the steps that only wait.
@@ -173,7 +173,7 @@ fn a_run_that_is_killed_at_any_step_restores_the_order() {
 }
 
 #[test]
-fn seeded_runs_lose_no_record_and_leave_other_reassignments_alone() {
+fn exhaustive_seeded_runs_lose_no_record_and_leave_other_reassignments_alone() {
     for seed in 0..runs(40) {
         let _context = Seed(seed);
         let dice = &mut Dice::new(seed);

@@ -169,7 +169,7 @@ fn held_at_contact(runs: u32) -> usize {
 }
 
 #[test]
-fn seeded_applications_hold_a_deployment_only_if_they_stop() {
+fn exhaustive_seeded_applications_hold_a_deployment_only_if_they_stop() {
     let runs = quick_or_long(4, 20);
     assert_eq!(held_at_contact(runs), runs as usize);
     assert!((0..runs).all(|seed| {

@@ -127,7 +127,7 @@ fn run(dice: &mut Dice, driver: &mut Driver, plan: &Plan, faults: usize) -> pods
 }
 
 #[test]
-fn every_run_is_safe_ends_with_a_reason_and_restores_the_throttles() {
+fn exhaustive_every_run_is_safe_ends_with_a_reason_and_restores_the_throttles() {
     let mut outcomes: BTreeMap<String, u32> = BTreeMap::new();
     // In the last two, a broker's disk must keep room for a copy that waits for a failed directory or an offline source.
     for seed in (0..runs(300)).chain([4860, 6702]) {
@@ -223,7 +223,7 @@ fn assert_matches(kafka: &Kafka, plan: &Plan) {
 }
 
 #[test]
-fn copying_takes_little_longer_than_the_busiest_link_needs() {
+fn exhaustive_copying_takes_little_longer_than_the_busiest_link_needs() {
     let mut ratios = Vec::new();
     for seed in 0..runs(300).div_ceil(100) {
         let dice = &mut Dice::new(seed);

@@ -218,12 +218,12 @@ fn caught(runs: u32) -> [(Build, usize); 5] {
 }
 
 #[test]
-fn good_soaks_pass() {
+fn exhaustive_good_soaks_pass() {
     assert_eq!(false_alarms(quick_or_long(3, 10), 500), []);
 }
 
 #[test]
-fn bad_soaks_are_caught() {
+fn exhaustive_bad_soaks_are_caught() {
     let runs = quick_or_long(4, 30);
     for (build, caught) in caught(runs) {
         assert_eq!(caught, runs as usize, "{build:?}");

@@ -280,13 +280,13 @@ proptest! {
     }
 
     #[test]
-    fn no_text_behind_a_heading_makes_a_reader_panic(text in any::<String>(), has_state in any::<bool>()) {
+    fn exhaustive_no_text_behind_a_heading_makes_a_reader_panic(text in any::<String>(), has_state in any::<bool>()) {
         let state = if has_state { "STATE " } else { "" };
         read_everywhere(&format!("ID HOST PORT RACK {state}ENDPOINT_TYPE\n1 k 9092 {text} unfenced broker\n{text}"));
     }
 
     #[test]
-    fn no_changed_text_makes_a_reader_panic(
+    fn exhaustive_no_changed_text_makes_a_reader_panic(
         text in select(valid_texts()),
         edits in proptest::collection::vec(edit(), 1..5),
     ) {
@@ -299,7 +299,7 @@ proptest! {
     }
 
     #[test]
-    fn no_request_makes_a_placement_panic(request in nearly_a_request()) {
+    fn exhaustive_no_request_makes_a_placement_panic(request in nearly_a_request()) {
         read_everywhere(&request.to_string());
     }
 }

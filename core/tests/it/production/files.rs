@@ -136,7 +136,7 @@ fn converted_text_stays_text() {
 }
 
 #[test]
-fn the_topic_limit_applies_to_a_plan_used_as_state() {
+fn exhaustive_the_topic_limit_applies_to_a_plan_used_as_state() {
     let rows: Value = (0..=MAX_TOPICS)
         .map(|at| json!({"topic": at.to_string(), "partition": 0, "replicas": [1]}))
         .collect();

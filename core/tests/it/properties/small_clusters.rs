@@ -72,7 +72,7 @@ fn request(brokers: &[Broker]) -> PlaceRequest {
 }
 
 #[test]
-fn every_cluster_of_up_to_five_brokers_places_exactly_what_it_can_hold() {
+fn exhaustive_every_cluster_of_up_to_five_brokers_places_exactly_what_it_can_hold() {
     let mut seen = 0;
     for brokers in (0..=5).flat_map(|count| clusters(count, 3, fencing)) {
         let usable = brokers.iter().filter(|broker| takes_replicas(broker)).count();
@@ -107,7 +107,7 @@ fn every_cluster_of_up_to_five_brokers_places_exactly_what_it_can_hold() {
 }
 
 #[test]
-fn every_cluster_of_up_to_four_brokers_in_pods_ends_without_an_internal_error() {
+fn exhaustive_every_cluster_of_up_to_four_brokers_in_pods_ends_without_an_internal_error() {
     let mut seen = 0;
     for brokers in (1..=4).flat_map(|count| clusters(count, 4, pods)) {
         for interval in 1..=3 {
