@@ -78,7 +78,8 @@ lint-rust: $(VENV)/check.group
 	RUSTDOCFLAGS="-D warnings" cargo doc -q --no-deps -p podstripe-placement -p podstripe --target-dir target/site-rust
 	$(BIN)/cargo-deny --locked check licenses bans sources
 
-PYTHON_FOLDERS := bindings-python tests examples tools/site tools/compat tools/generate tools/test_features.py tools/test_need.py
+PYTHON_FOLDERS := bindings-python tests examples tools/site tools/compat tools/generate tools/install_wheel.py \
+  tools/test_features.py tools/test_need.py
 lint-python: $(VENV)/check.group npm-tools
 	$(BIN)/ruff check $(PYTHON_FOLDERS)
 	$(BIN)/ruff format --check $(PYTHON_FOLDERS)
@@ -110,7 +111,7 @@ public-api:
 	cargo run -q -p podstripe-public-api -- --write
 
 # The tests that need only Rust, Python and Node, on development builds.
-.PHONY: test test-rust test-python test-js test-vectors test-parity
+.PHONY: test test-rust test-python test-js test-vectors test-parity test-exhaustive
 
 # Cargo builds one thing at a time. So pip runs while it compiles the core, and the Python tests while it compiles the rest.
 test:
@@ -121,17 +122,24 @@ test:
 
 test-rust:
 	@tools/need rust
-	cargo test -q
+	cargo test -q -- --skip exhaustive_
 
 test-python: $(VENV)/test.group python
-	$(BIN)/pytest -q -n auto --dist worksteal -m "not integration and not slow" bindings-python/tests tools
+	$(BIN)/pytest -q -n auto --dist worksteal -m "not (integration or exhaustive or slow)" bindings-python/tests tools
 
 test-js: js
 	tests/js/run
 
 # The command, the cluster object and the older functions agree, no input loses a fact, and no harmful change is fine.
+PARITY := tests/parity tests/matrix tests/verdicts
 test-parity: $(VENV)/test.group python js
-	$(BIN)/pytest -q -m "not slow" tests/parity tests/matrix tests/verdicts
+	$(BIN)/pytest -q -m "not (exhaustive or slow)" $(PARITY)
+
+# The matrices and large inputs that `make test` leaves out.
+test-exhaustive: $(VENV)/test.group python js
+	cargo test -q --test it exhaustive_
+	$(BIN)/pytest -q -m "exhaustive and not slow" bindings-python/tests
+	$(BIN)/pytest -q -m "exhaustive and not slow" $(PARITY)
 
 DIR ?= tests/vectors
 test-vectors: python js $(BUILT)/conformance
@@ -139,7 +147,7 @@ test-vectors: python js $(BUILT)/conformance
 
 # One test of each feature that needs Kafka, a browser, another host or a package manager.
 .PHONY: test-integration test-live test-built prepared installed test-browser test-calculator lint-go test-go \
-  test-jvm test-fleet test-readme test-packages test-npm-packages test-other-packages test-install test-source-install \
+  test-jvm test-fleet test-readme test-packages test-npm-packages test-other-packages test-install test-source-install test-command \
   live-suites beside-live-suites engines vectors kafka-diff kafka-live kafka-releases test-console test-sandbox
 
 # Selects the live, fleet and packaging tests by their pytest markers. The default is all of them.
@@ -158,8 +166,8 @@ test-live: prepared
 	$(MAKE) test-console
 
 test-built: prepared
-	$(MAKE) $(IN_PARALLEL) engines test-calculator test-install test-browser test-go test-jvm test-fleet test-readme \
-	  test-npm-packages vectors kafka-diff $(QUICK) N=500
+	$(MAKE) $(IN_PARALLEL) engines test-exhaustive test-calculator test-install test-command test-browser test-go test-jvm \
+	  test-fleet test-readme test-npm-packages vectors kafka-diff $(QUICK) N=500
 
 live-suites:
 	$(MAKE) kafka-live
@@ -181,6 +189,7 @@ installed:
 	$(MAKE) $(VENV)/integration.group
 	$(MAKE) $(VENV)/docs.group
 	$(MAKE) python js npm-tools
+	$(MAKE) python-installed
 	@tools/rust-src
 	for folder in examples/calculator examples/console tests/packaging/npm; do tools/npm-install $$folder || exit 1; done
 	tests/conformance/kafka/run classpath >/dev/null
@@ -230,13 +239,18 @@ test-npm-packages: npm-tools npm-packages
 	tests/packaging/npm/run
 
 # After test-jvm, because both use Maven's build folder.
+INSTALL_TESTS := tests/packaging/test_install.py tests/packaging/test_documented_installs.py
 test-install: $(VENV)/test.group packages go test-jvm
-	$(BIN)/pytest -q -m "$(MARKS)" --durations=5 tests/packaging/test_*install*.py --deselect $(SOURCE_INSTALL)
+	$(BIN)/pytest -q -m "$(MARKS)" --durations=5 $(INSTALL_TESTS) --deselect $(SOURCE_INSTALL)
 
-# The README's pip command. It has its own target because it compiles the core, and needs no built package.
+# The README's pip command. It reuses the development build, and so must not run while maturin packages that.
 SOURCE_INSTALL := tests/packaging/test_install.py::test_the_pip_command_of_the_readme
-test-source-install: $(VENV)/test.group
+test-source-install: $(VENV)/test.group $(if $(filter dev,$(NATIVE)),python-release)
 	$(BIN)/pytest -q $(SOURCE_INSTALL)
+
+# The examples of docs/commands.md, without constraints.txt: make test-command VERSIONS=lowest
+test-command: $(VENV)/test.group python python-installed
+	$(WITH_INSTALLED) $(BIN)/pytest -q tests/packaging/test_installed_command.py
 
 engines: js-release python-release go jvm $(BUILT)/conformance
 	@tools/need chromium
@@ -251,16 +265,19 @@ SEED ?= 1
 kafka-diff: engines
 	@$(WITH_RELEASE) $(BIN)/python tests/conformance/python/kafka_diff.py "$(N)" "$(SEED)" target/kafka-diff
 
-kafka-live: $(VENV)/test.group python js jvm
+# The live tests run the command as a user has installed it.
+LIVE_TEST = $(WITH_INSTALLED) $(BIN)/pytest --disable-warnings --durations=20
+
+kafka-live: $(VENV)/test.group python python-installed js jvm
 	tools/npm-install tests/live/js
 	tools/node-current
 	cargo build -q -p podstripe-draws
-	$(BIN)/pytest --disable-warnings --durations=5 -m "$(MARKS)" tests/live $(addprefix --ignore tests/live/,console production long test_sandbox.py)
+	$(LIVE_TEST) -m "$(MARKS)" tests/live $(addprefix --ignore tests/live/,console production long test_sandbox.py)
 
 # The sandbox has its own cluster, which must not run beside that of the other tests.
-test-sandbox: $(VENV)/test.group python
+test-sandbox: $(VENV)/test.group python python-installed
 	@tools/need java
-	$(BIN)/pytest --disable-warnings --durations=5 -m "$(MARKS)" tests/live/test_sandbox.py
+	$(LIVE_TEST) -m "$(MARKS)" tests/live/test_sandbox.py
 
 test-console: $(VENV)/test.group python jvm npm-tools $(BUILT)/console
 	@tools/need chromium
@@ -269,18 +286,28 @@ test-console: $(VENV)/test.group python jvm npm-tools $(BUILT)/console
 # Secured clusters of older releases: make kafka-releases KAFKA_RELEASES=3.9.1-zookeeper
 # SELECT is an expression for pytest's -k.
 SELECT :=
-kafka-releases: $(VENV)/test.group python js
+kafka-releases: $(VENV)/test.group python python-installed js
 	@tools/need java
 	tools/npm-install tests/live/js
-	$(BIN)/pytest --disable-warnings --durations=5 -m "$(MARKS)" -k "$(SELECT)" tests/live/production
+	$(LIVE_TEST) -m "$(MARKS)" -k "$(SELECT)" tests/live/production
 
 # Repetitions, older Kafka releases, long seeded runs, and the fully optimised wheel and addon.
-.PHONY: test-long test-slow test-rust-long test-calculator-long
+.PHONY: test-long test-slow test-rust-long test-calculator-long test-lowest test-peers
 
 test-long: prepared
 	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites MARKS=slow BESIDE="packages test-rust-long test-slow bench-memory"
 	$(MAKE) $(IN_PARALLEL) engines test-calculator-long test-browser test-fleet test-install vectors kafka-diff \
 	  MARKS="not release"
+	$(MAKE) test-peers test-lowest
+
+# The lowest versions that pyproject.toml allows: the examples, the tutorial, and the key stores of a secured cluster.
+test-lowest:
+	$(MAKE) test-command test-sandbox kafka-releases VERSIONS=lowest MARKS="not slow"
+
+# The newest releases of the npm packages' peers, in place of those in the lock file.
+test-peers: npm-tools npm-packages
+	@tools/need chromium
+	tests/packaging/npm/run --newest-peers
 
 # The long seeded runs use the development builds, for their overflow checks.
 test-rust-long:
@@ -324,18 +351,34 @@ kafka-upgrade:
 synthetic-soaks:
 	APPLY_RUNS=10000 cargo test -q --release --test it -- execute::soaks execute::holds --ignored --nocapture
 
-# Builds and checks the packages for every platform. Nothing is uploaded.
-.PHONY: release-check msrv test-bundlers test-wheels
+# Builds and checks the packages for every platform. Nothing is uploaded. Each part also runs alone.
+RELEASE_PARTS := release-rust release-python release-npm release-hosts release-kafka release-list
+.PHONY: release-check $(RELEASE_PARTS) msrv test-bundlers test-wheels
 
 release-check:
 	@tools/need rust python node java chromium musl mingw
-	$(MAKE) test-long
-	$(MAKE) $(VENV)/release.group msrv test-packages test-source-install test-install test-bundlers lint-go test-go \
-	  test-jvm test-wheels addons crates
-	$(BIN)/pytest -q tests/packaging/test_addons.py
-	$(MAKE) kafka-releases KAFKA_RELEASES="2.8.2-zookeeper 3.9.1-zookeeper"
+	for part in test-long $(RELEASE_PARTS); do $(MAKE) $$part || exit 1; done
+
+release-rust: $(VENV)/test.group npm-tools msrv crates
 	$(BIN)/cargo-deny --locked check licenses bans sources
+	$(BIN)/pytest -q $(addprefix tests/packaging/test_,crates.py new_field.py version.py install.py::test_cargo)
+
+release-python: $(VENV)/release.group python-release test-wheels
+	$(BIN)/pytest -q tests/packaging/test_python.py
+	$(BIN)/pytest -q $(INSTALL_TESTS) -k pip
 	$(BIN)/twine check --strict dist/*.tar.gz dist/wheels/*.whl
+
+# Takes every test of an installation that no other part has.
+release-npm: $(VENV)/release.group test-npm-packages test-bundlers addons
+	$(BIN)/pytest -q tests/packaging/test_addons.py $(INSTALL_TESTS) -k "not (pip or test_cargo or test_go or test_maven)"
+
+release-hosts: $(VENV)/test.group lint-go test-go test-jvm
+	$(BIN)/pytest -q $(addprefix tests/packaging/test_install.py::,test_go test_maven)
+
+release-kafka:
+	$(MAKE) kafka-releases KAFKA_RELEASES="2.8.2-zookeeper 3.9.1-zookeeper"
+
+release-list: $(VENV)/release.group packages wheels addons crates
 	$(BIN)/python tools/release.py
 
 msrv:

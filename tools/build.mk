@@ -1,7 +1,7 @@
 # The build rules of the Makefile. A stamp in target/built records each finished build, so that it runs again only after
 # one of its inputs has changed.
 
-.PHONY: python python-quick python-release js js-release npm-tools hosts go jvm calculator-built packages npm-packages wheels addons crates
+.PHONY: python python-quick python-installed python-release js js-release npm-tools hosts go jvm calculator-built packages npm-packages wheels addons crates
 
 BUILT := target/built
 STAMP = @mkdir -p $(@D) && touch $@
@@ -80,6 +80,17 @@ $(VENV)/podstripe.usable:
 	@rm -f $(VENV)/podstripe.built
 	@log=$$(CARGO_INCREMENTAL=0 $(DEVELOP) --config profile.dev.package.podstripe.opt-level=0 2>&1) || { echo "$$log" >&2; exit 1; }
 	@echo
+	$(STAMP)
+
+# A new environment with the wheel and its extras, as a user has it. VERSIONS selects the newest or the lowest dependencies.
+VERSIONS := newest
+WITH_INSTALLED := INSTALLED="$(CURDIR)/target/installed/$(VERSIONS)"
+python-installed: $(BUILT)/installed-$(VERSIONS)
+$(BUILT)/installed-$(VERSIONS): $(PYTHON_PACKAGE) tools/install_wheel.py | $(VENV)/demo.group
+	@tools/need rust
+	rm -f target/installed/*.whl
+	$(BIN)/maturin build -q -m bindings-python/Cargo.toml -o target/installed
+	$(BIN)/python tools/install_wheel.py target/installed/*.whl target/installed/$(VERSIONS) $(VERSIONS)
 	$(STAMP)
 
 python-release: $(BUILT)/wheel

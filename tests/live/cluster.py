@@ -21,6 +21,8 @@ from class_archive import archive_option
 from kafka_tool import CLASSES
 
 ROOT = Path(__file__).parents[2]
+INSTALLED = os.environ.get("INSTALLED")
+"""The environment of tools/install_wheel.py whose command the tests run. Without it, they run that of .venv."""
 CONTROLLER = 1000
 RACKS = {1: "a", 2: "b", 3: "c", 4: "a", 5: "b", 6: "c"}
 JAVA = ("java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData")
@@ -72,14 +74,14 @@ def free_port() -> int:
         return int(listener.getsockname()[1])
 
 
-def log_of(folder: Path) -> dict[str, Any]:
-    """A log's folder, bytes and topic id."""
 @cache
 def server_java() -> list[str]:
     """Returns the command that runs the JVM of a server."""
     return [*JAVA, archive_option(JAVA, [free_port(), free_port()])]
 
 
+def log_of(folder: Path) -> dict[str, Any]:
+    """A log's folder, bytes and topic id."""
     metadata = dict(line.split(": ") for line in (folder / "partition.metadata").read_text().splitlines())
     size = sum(segment.stat().st_size for segment in folder.glob("*.log"))
     return {"dir": folder.name, "size": size, "topicId": metadata["topic_id"]}
@@ -121,10 +123,12 @@ class Cluster:
 
     def create(self) -> None:
         self.classpath = kafka_classpath()
+        self.java = server_java()
         (self.home / "bin").mkdir()
         for tool in CLASSES:
-        self.java = server_java()
             (self.home / "bin" / tool).symlink_to(Path(__file__).with_name("kafka_tool.py"))
+        if INSTALLED:
+            (self.home / "bin/podstripe").symlink_to(Path(INSTALLED, "bin/podstripe"))
         self.launch("tools", "tools", str(self.home / "tools"))
         until("the process for the tools listens", (self.home / "tools").exists)
         for node in (CONTROLLER, *RACKS):

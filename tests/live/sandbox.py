@@ -77,7 +77,7 @@ class Sandbox:
 
     def shell_script(self) -> str:
         """Returns the commands that connect a shell, and keep the settings for other clusters out of it."""
-        tools = f"{self.cluster.home / 'bin'}:{ROOT / '.venv/bin'}"
+        tools, fallback = (shlex.quote(str(folder / "bin")) for folder in (self.cluster.home, ROOT / ".venv"))
         variables = {
             "PODSTRIPE_BOOTSTRAP_SERVER": self.cluster.bootstrap,
             "KAFKA_TOOLS": self.cluster.environment["KAFKA_TOOLS"],
@@ -85,7 +85,8 @@ class Sandbox:
         }
         lines = [
             "unset PODSTRIPE_CONFIG $(env | grep -o '^PODSTRIPE_[A-Z_]*')",
-            f'export PATH={shlex.quote(tools)}:"$PATH"',
+            # A podstripe that the user has installed comes before the development build.
+            f'export PATH={tools}:"$PATH":{fallback}',
             *(f"export {name}={shlex.quote(value)}" for name, value in variables.items()),
             f"cd {shlex.quote(str(self.work))}",
         ]

@@ -52,17 +52,18 @@ def clone(tmp_path_factory):
     return folder
 
 
-def placed_after_pip(source, clone, folder):
+def placed_after_pip(source, clone, folder, quick=True, **variables):
     venv.create(folder, symlinks=True)
     pip = (sys.executable, "-m", "pip", "--python", folder / "bin/python")
-    run(*pip, "install", "--no-compile", source, cwd=clone, quick=True)
+    run(*pip, "install", "--no-compile", source, cwd=clone, quick=quick, **variables)
     topic = ("--topic", "orders", "--partitions", "4", "--replication-factor", "3", "--seed", "42")
     return run("bin/podstripe", "place", "--brokers", BROKERS, *topic, "--replica-assignment", cwd=folder)
 
 
-def test_the_pip_command_of_the_readme(clone, tmp_path):
+def test_the_pip_command_of_the_readme(tmp_path):
+    """Runs in the checkout, to reuse its development build. test_documented_installs.py compiles a clone."""
     (source,) = re.findall(r'^pip install "(.+?)"', (ROOT / "README.md").read_text(encoding="utf-8"), re.M)
-    assert placed_after_pip(source, clone, tmp_path) == EXPECTED
+    assert placed_after_pip(source, ROOT, tmp_path, quick=False, MATURIN_PEP517_ARGS="--profile dev") == EXPECTED
 
 
 @pytest.mark.parametrize(

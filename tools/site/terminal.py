@@ -14,13 +14,15 @@ from contextlib import suppress
 from pathlib import Path
 
 ROOT = Path(__file__).parents[2]
+BIN = Path(os.environ["INSTALLED"], "bin") if "INSTALLED" in os.environ else Path(sys.executable).parent
+"""The folder of `podstripe` and `python`. INSTALLED selects an environment of tools/install_wheel.py."""
 ELLIPSIS = "...\n"
 """The line that stands for omitted output."""
 
 
 def run(commands: str, folder: Path) -> subprocess.CompletedProcess[str]:
     """Runs shell commands with a colourless terminal of 120 columns as standard output. Stops at the first failure."""
-    path = f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"
+    path = f"{BIN}{os.pathsep}{os.environ['PATH']}"
     inherited = {name: value for name, value in os.environ.items() if not name.startswith("PODSTRIPE_")}
     settings = {"PATH": path, "COLUMNS": "120", "NO_COLOR": "1", "TERM": "xterm", "PYTHONIOENCODING": "utf-8"}
     reader, writer = pty.openpty()

@@ -1,4 +1,4 @@
-"""docs/commands.md is current, and covers every command and option."""
+"""docs/commands.md covers every command and option. `make test-command` checks that it is current."""
 
 import re
 
@@ -14,10 +14,6 @@ NEED_A_CLUSTER = ("apply", "enforce", "deploy", "probe", "publish")
 def section(name):
     (found,) = re.findall(rf"^##+ {name}\n(.*?)(?=^## |^### [a-z]|\Z)", TEXT, re.M | re.S)
     return found
-
-
-def test_the_page_has_the_current_help_and_the_output_of_its_examples():
-    assert commands.page() == TEXT, "run `make generate` and review the diff"
 
 
 def test_every_shell_block_has_its_output():

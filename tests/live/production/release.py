@@ -7,10 +7,10 @@ import json
 import os
 import socket
 import subprocess
-import sys
 from contextlib import ExitStack, suppress
 from pathlib import Path
 
+import terminal
 from certificates import write_stores
 from cluster import kafka_classpath, server_java, until
 from confluent_kafka import KafkaError, KafkaException
@@ -197,7 +197,7 @@ class Release:
         """Runs the command with these client properties."""
         (self.home / "client.properties").write_text(properties, encoding="latin-1")
         connection = ["--bootstrap-server", server, "--command-config", "client.properties"]
-        command = [sys.executable, "-m", "podstripe", *map(str, arguments), *connection]
+        command = [terminal.BIN / "podstripe", *map(str, arguments), *connection]
         ended = subprocess.run(command, cwd=self.home, capture_output=True, text=True, timeout=150)
         assert "dummy" not in ended.stdout + ended.stderr
         return ended
