@@ -54,3 +54,16 @@ def test_preflight_takes_only_the_brokers_from_a_listing_of_one_topic():
         == load(brokers="1,2,3,4,5,6,7,8", **known).preflight().findings
     )
     assert "heartbeat" in load(brokers="1,2,3,4,5,6,7,8", current=kcat, **known).preflight().to_json()
+
+
+def test_a_filtered_listing_stays_partial_when_topics_are_added():
+    logs = json.loads(LOG_DIRS.read_bytes())
+    for broker in logs["brokers"]:
+        [rows] = (it["partitions"] for it in broker["logDirs"])
+        rows += [rows[0] | {"partition": "secret-0"}]
+    cluster = load(BROKERS, DESCRIBE, log_dirs=logs)
+    # Two unlisted topics among this many would pass for the leftovers of deletions.
+    grown = cluster.after(cluster.place([Topic(f"new-{i}", 1, 3) for i in range(30)], seed=1))
+    for each in (cluster, grown, load(grown.to_json())):
+        assert severities(each.drain([3]))["PARTIAL_VIEW"] == "warning"
+    assert not any(name in grown.to_json(redact=True) for name in ("secret", "deleted"))

@@ -10,7 +10,7 @@ use alloc::{
 };
 use once_cell::race::OnceBox;
 
-use super::cluster::ClusterModel;
+use super::{cluster::ClusterModel, unknowns::LIST_ALL_TOPICS};
 use crate::{
     analysis::{
         Drains, FindingCode, Ledger, Proposal, Severity, Topics, default_min_isr, located, sizes_after,
@@ -126,6 +126,12 @@ impl ClusterModel<'_> {
             details.unknown.push(unknown);
         }
         (model.details, model.listing) = (Arc::new(details), None);
+        // More topics or partitions can hide the sign of a filter. Redaction keeps this note, so it names no topic.
+        if is_partial && model.coverage() != Coverage::Partial {
+            let message =
+                format_args!("this cluster comes from a listing that looks filtered; {LIST_ALL_TOPICS}");
+            model.notes.of(Part::Topics).push(Note::new(NoteCode::TopicsFiltered, message));
+        }
         model.indexed()
     }
 

@@ -10,6 +10,9 @@ use crate::{
     value::{Note, NoteCode, brief},
 };
 
+pub(super) const LIST_ALL_TOPICS: &str =
+    "list all topics, or use a snapshot, which also tells topics from strays";
+
 /// The topics that a result depends on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Needs {
@@ -52,19 +55,18 @@ impl ClusterModel<'_> {
     /// Returns whether the topics are all that the cluster has.
     pub(crate) fn coverage(&self) -> Coverage {
         match self.scope.coverage(self.topics(), &self.details, &self.notes) {
-            Coverage::Unstated if self.sign_of_filter().is_some() => Coverage::Partial,
+            Coverage::Unstated if self.sign_of_filter(&self.unlisted_topics()).is_some() => Coverage::Partial,
             stated => stated,
         }
     }
 
     /// Describes what shows that a listing was filtered, although its tool does not say so.
-    fn sign_of_filter(&self) -> Option<String> {
+    fn sign_of_filter(&self, unlisted: &[&str]) -> Option<String> {
         let topics = &self.topics()?.topics;
         if let Some(topic) = topics.iter().find(|topic| !topic.shows_all_partitions()) {
             return Some(format!("the listing has only some partitions of {}", topic.name));
         }
         // The logs of one topic, or of a tenth as many as are listed, are more likely left over from a deletion.
-        let unlisted = self.unlisted_topics();
         let ordinary = topics.iter().filter(|topic| !is_internal(&topic.name)).count();
         let are_few = unlisted.len() < ordinary && unlisted.len() <= (ordinary / 10).max(1);
         let internal = unlisted.iter().find(|name| is_internal(name));
@@ -106,17 +108,16 @@ impl ClusterModel<'_> {
         if needs != Needs::AllTopics || !is_unstated {
             return notes;
         }
-        let advice = "list all topics, or use a snapshot, which also tells topics from strays";
         let unlisted = self.unlisted_topics();
-        if let Some(sign) = self.sign_of_filter() {
+        if let Some(sign) = self.sign_of_filter(&unlisted) {
             notes.push(Note::new(
                 NoteCode::PartialView,
-                format_args!("{sign}, so it looks filtered; {advice}"),
+                format_args!("{sign}, so it looks filtered; {LIST_ALL_TOPICS}"),
             ));
         } else if !unlisted.is_empty() {
             let message = format_args!(
                 "the listing lacks {}, whose logs are taken for leftovers of a deletion and stay where they are; if that is \
-                 wrong, {advice}",
+                 wrong, {LIST_ALL_TOPICS}",
                 listed(unlisted.iter().map(|name| brief(name)))
             );
             notes.push(Note::new(NoteCode::ListingMayBePartial, message));
