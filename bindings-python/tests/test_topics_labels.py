@@ -56,6 +56,14 @@ def test_a_value_may_be_repeated_in_another_spelling(field):
     assert declared(topic(field, WEEK)) == {"a": (6, 3, WEEK)}
 
 
+@pytest.mark.parametrize("names", [("partitions", "numPartitions"), ("replicationFactor", "rf")])
+@pytest.mark.parametrize("values", [(-1, 3), (3, -1), (2, 3)])
+def test_two_spellings_of_a_count_must_agree(names, values):
+    fields = ", ".join(f"{name}: {value}" for name, value in zip(names, values, strict=True))
+    with pytest.raises(PlacementError, match="is given too, with another value"):
+        declared(f"defaults: {{partitions: 6, replicas: 3}}\ntopics: [{{name: a, {fields}}}]")
+
+
 @pytest.mark.parametrize(
     ("field", "configs"),
     [
@@ -109,6 +117,14 @@ def test_a_field_beside_the_topics_matters_only_if_a_topic_lacks_that_setting():
     assert declared(text) == {"a": (6, 3, {})}
     with pytest.raises(PlacementError, match="replicationFactor under defaults"):
         declared(text + "- {name: b, partitions: 6}", default_replication_factor=3)
+
+
+def test_a_field_beside_the_topics_gets_a_note_if_the_defaults_have_that_setting():
+    text = "retention: {}\ndefaults: {{partitions: 6, replicas: 3, retentionDays: 7}}\ntopics: [a]"
+    assert declared(text.format("short")) == {"a": (6, 3, WEEK)}
+    assert "retention" in notes(text.format("short"))
+    with pytest.raises(PlacementError, match="would not be used"):
+        declared(text.format("1d"))
 
 
 def test_a_resource_may_repeat_a_count():

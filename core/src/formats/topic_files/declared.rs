@@ -54,8 +54,13 @@ impl<'f> Declared<'f> {
         self.cluster.extend(value.and_then(scalar).filter(|name| !name.is_empty()).map(|name| (what, name)));
     }
 
-    /// Returns the topic's own count or config.
+    /// Returns the topic's own count or config. A count of -1 leaves the choice to the cluster, so it is none.
     fn value_of(&self, meaning: Meaning) -> Option<String> {
+        self.stated(meaning).filter(|value| meaning.is_config() || value.parse() != Ok(DEFAULT))
+    }
+
+    /// Returns a count or a config as the file states it.
+    fn stated(&self, meaning: Meaning) -> Option<String> {
         let topic = &self.topic;
         let count = match meaning {
             Meaning::Partitions => topic.partitions,
@@ -68,12 +73,12 @@ impl<'f> Declared<'f> {
                     .map(|(_, it)| it.clone());
             }
         };
-        count.filter(|count| *count != DEFAULT).map(|count| count.to_string())
+        count.map(|count| count.to_string())
     }
 
     /// Reads a count or one config, which may be repeated with the same value. Returns `false` for any other meaning.
     pub(super) fn set(&mut self, meaning: Meaning, field: &Field<'_>) -> Result<bool, Error> {
-        let earlier = self.value_of(meaning);
+        let earlier = self.stated(meaning);
         let topic = &mut self.topic;
         match meaning {
             Meaning::Partitions => {
@@ -91,7 +96,7 @@ impl<'f> Declared<'f> {
             }
             _ => return Ok(false),
         }
-        if earlier.is_some() && earlier != self.value_of(meaning) {
+        if earlier.is_some() && earlier != self.stated(meaning) {
             let what = format_args!("{} is given too, with another value", meaning.name());
             return Err(field.error(ErrorCode::InvalidRequest, what));
         }
