@@ -284,6 +284,7 @@ def test_apply_elects_a_new_replica_that_had_nothing_to_copy():
         ("connect-call-status", "delete", None),
         ("connect-status", "delete", "error"),
         ("connect-cluster-offsets", None, "error"),
+        ("Connect-Cluster-Offsets", None, "error"),
         ("product-price-changelog", None, None),
         ("stock-daily-repartition", None, None),
         ("product-changelog", "compact", None),
@@ -298,3 +299,15 @@ def test_a_topic_that_only_has_a_name_like_a_protected_one_may_grow(name, policy
     grown = load(facts).add_partitions(name, partitions=2)
     assert codes(grown).get("PROTECTED_TOPIC") == codes(load(facts).validate(grown)).get("PROTECTED_TOPIC") == severity
     assert ("PROTECTED_TOPIC" in grown.warnings) == bool(severity)
+
+
+@pytest.mark.parametrize("policy", ["delete", "compact"])
+def test_every_report_tells_a_topic_of_connect_from_one_with_a_similar_name(policy):
+    name, is_shared = "device-connect-status", policy == "compact"
+    topics = {name: [([1], GB)], "orders": [([1 + (i + j) % 6 for j in range(3)], GB) for i in range(60)]}
+    facts = json.loads(snapshot(brokers_in("abcabc"), topics))
+    for topic in facts["topics"]:
+        topic["configs"] = {"cleanup.policy": policy}
+    cluster = load(facts)
+    assert ("SINGLE_REPLICA" in codes(cluster.audit())) == is_shared
+    assert (name in cluster.recommend().exempt.topics) == is_shared

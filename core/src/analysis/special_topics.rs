@@ -11,17 +11,20 @@ use crate::{
 };
 
 const REMOTE_LOG_METADATA: &str = "__remote_log_metadata";
+const SEPARATORS: [char; 3] = ['-', '_', '.'];
 const CONNECT: &str = "Kafka Connect";
 const CONNECT_WORDS: [&str; 3] = ["connect", "mm2", "mirrormaker2"];
 const CONNECT_STORES: [&str; 4] = ["offsets", "configs", "status", "statuses"];
 
+fn is_one_of(word: &str, words: &[&str]) -> bool {
+    words.iter().any(|other| word.eq_ignore_ascii_case(other))
+}
+
 /// Returns the service that keeps the state of all its users in a topic. Kafka does not mark such topics as internal.
 ///
 /// Kafka Connect's topics have no fixed names, so they are recognized by the usual ones.
-fn service_of(topic: &str) -> Option<&'static str> {
-    let has_word = |words: &[&str]| {
-        topic.split(['-', '_', '.']).any(|word| words.iter().any(|w| word.eq_ignore_ascii_case(w)))
-    };
+fn service_by_name(topic: &str) -> Option<&'static str> {
+    let has_word = |words: &[&str]| topic.split(SEPARATORS).any(|word| is_one_of(word, words));
     match topic {
         REMOTE_LOG_METADATA | "_confluent-tier-state" => Some("tiered storage"),
         "_schemas" => Some("the schema registry"),
@@ -30,23 +33,28 @@ fn service_of(topic: &str) -> Option<&'static str> {
     }
 }
 
+/// Returns the service whose users in every pod depend on a topic. Only its name decides if the topic is not `listed`.
+fn service_of(name: &str, listed: Option<&TopicState>) -> Option<&'static str> {
+    service_by_name(name).filter(|_| !listed.is_some_and(is_namesake))
+}
+
 /// Returns whether the users of a service in every pod depend on a topic.
-pub(crate) fn is_shared(topic: &str) -> bool {
-    service_of(topic).is_some()
+pub(crate) fn is_shared(name: &str, listed: Option<&TopicState>) -> bool {
+    service_of(name, listed).is_some()
 }
 
 /// Returns whether a topic's configs show that it only has a name like those of Kafka Connect or Kafka Streams.
 ///
 /// Both set the cleanup policy of their topics: `compact`, except on those that repartition. Older releases of Connect
 /// accept a topic without it, so their default names always count.
-pub(super) fn is_namesake(topic: &TopicState) -> bool {
+fn is_namesake(topic: &TopicState) -> bool {
     let name = topic.name.as_str();
     if topic.configs.is_none() || topic.is_compacted() {
         return false;
     }
-    if service_of(name) == Some(CONNECT) {
-        let mut words = name.split(['-', '_', '.']).filter(|word| !["", "cluster"].contains(word));
-        let is_next_in = |word: Option<&str>, words: &[&str]| word.is_some_and(|word| words.contains(&word));
+    if service_by_name(name) == Some(CONNECT) {
+        let mut words = name.split(SEPARATORS).filter(|word| !is_one_of(word, &["", "cluster"]));
+        let is_next_in = |word: Option<&str>, words: &[&str]| word.is_some_and(|word| is_one_of(word, words));
         return !(is_next_in(words.next(), &CONNECT_WORDS) && is_next_in(words.next(), &CONNECT_STORES));
     }
     name.ends_with("-changelog") || name.ends_with("-repartition") && topic.config(CLEANUP_POLICY).is_none()
@@ -59,7 +67,15 @@ fn is_named_by_streams(topic: &str) -> bool {
 }
 
 /// Returns a finding if others depend on the partition count of a topic that grows, or if its owner should create it.
-pub(crate) fn protected_topic(topic: &str, grows: bool, allows_growth: bool) -> Option<Finding> {
+pub(crate) fn protected_topic(
+    topic: &str,
+    listed: Option<&TopicState>,
+    grows: bool,
+    allows_growth: bool,
+) -> Option<Finding> {
+    if listed.is_some_and(is_namesake) {
+        return None;
+    }
     let owner = match topic {
         RULE_TOPIC | PROBE_TOPIC => Some("podstripe"),
         _ if is_internal(topic) || topic == REMOTE_LOG_METADATA => Some("Kafka"),
@@ -76,7 +92,7 @@ pub(crate) fn protected_topic(topic: &str, grows: bool, allows_growth: bool) -> 
         format!(
             "{topic}: by its name, this topic belongs to {}, which finds records by the partition count and loses \
              track of them if the topic grows; that cannot be undone",
-            owner.or_else(|| service_of(topic))?
+            owner.or_else(|| service_by_name(topic))?
         )
     } else {
         format!(
@@ -103,8 +119,7 @@ pub(super) fn special_topics(
     let (mut shared, mut constrained) = (BTreeMap::new(), BTreeMap::new());
     for rows in plan.chunk_by(|left, right| left.topic == right.topic) {
         let Some(Row { topic, .. }) = rows.first() else { continue };
-        let is_ordinary = topics.get(topic).is_some_and(is_namesake);
-        let service = if is_ordinary { None } else { service_of(topic) };
+        let service = service_of(topic, topics.get(topic));
         let constraints = topics.get(topic).and_then(|topic| topic.config(CONSTRAINTS));
         let has_constraints = constraints.is_some_and(|value| !value.trim().is_empty());
         for row in rows.iter().filter(|_| service.is_some() || has_constraints) {
@@ -150,8 +165,8 @@ pub(super) fn special_topics(
 }
 
 /// Reports a topic that has a single replica if it is internal or shared, unless the cluster has only one broker.
-pub(super) fn single_replica(name: &str, judge: &Judge<'_>) -> Option<Finding> {
-    let is_weak = judge.index().ids().len() > 1 && (is_internal(name) || is_shared(name));
+pub(super) fn single_replica(name: &str, listed: Option<&TopicState>, judge: &Judge<'_>) -> Option<Finding> {
+    let is_weak = judge.index().ids().len() > 1 && (is_internal(name) || is_shared(name, listed));
     is_weak.then(|| {
         let message = format!(
             "{name}: the replication factor is 1, so any restart can stop the clients that depend on it"

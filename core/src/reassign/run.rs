@@ -159,7 +159,7 @@ fn unknown_exemptions(judge: &Judge<'_>, current: &ClusterState) -> Option<Findi
     let exempt =
         judge.eligibility().active_rules().iter().flat_map(|rule| rule.matcher.exemptions().topics());
     let unknown: Vec<String> = exempt
-        .filter(|name| topics.get(name.as_str()).is_none() && !is_internal(name) && !is_shared(name))
+        .filter(|name| topics.get(name.as_str()).is_none() && !is_internal(name) && !is_shared(name, None))
         .cloned()
         .collect();
     let message = format!("the rule exempts topics that the input does not list: {}", listed(&unknown));

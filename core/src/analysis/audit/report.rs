@@ -234,7 +234,7 @@ impl<'a> Walk<'a> {
             self.out.findings.push(needs_all_replicas(&topic.name, min_isr, fewest));
         }
         if topic.partitions.iter().any(|now| now.target_count() == 1) {
-            self.out.findings.extend(single_replica(&topic.name, self.judge));
+            self.out.findings.extend(single_replica(&topic.name, Some(topic), self.judge));
         }
         self.out.findings.extend(leftover_throttle(topic));
         let is_wanted = options.replication_factor.is_none_or(|wanted| factors == Factors::all(wanted));

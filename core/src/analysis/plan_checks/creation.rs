@@ -14,7 +14,7 @@ use super::{change::Known, outcome::Review};
 use crate::{
     analysis::{
         Finding, FindingCode, Judge, NotChecked, Severity, Topics, known_min_isr, located,
-        partitions::blocked_writes::CAPS_MIN_ISR, protected_topic, special_topics::is_namesake,
+        partitions::blocked_writes::CAPS_MIN_ISR, protected_topic,
     },
     cluster::BrokerId,
     error::{count_of, listed, named},
@@ -112,9 +112,12 @@ pub(super) fn check_creations<'c>(
             continue;
         }
         accepted.push(creation);
-        if !creation.existing.is_some_and(is_namesake) {
-            review.findings.extend(protected_topic(topic, *partition > 0, details.allows_protected_growth));
-        }
+        review.findings.extend(protected_topic(
+            topic,
+            creation.existing,
+            *partition > 0,
+            details.allows_protected_growth,
+        ));
         if let Some(Collision { other, .. }) = collisions.get(topic) {
             let what =
                 format!("its name collides with {other} in this plan, so Kafka may reject the later one");

@@ -210,9 +210,10 @@ impl ClusterModel<'_> {
     fn default_exemptions(&self, rule: Option<&IsolationRule>, more: &Exemptions) -> Exemptions {
         let none = Exemptions::NONE;
         let given = rule.map_or(&none, |rule| rule.matcher.exemptions());
-        let names = self.topics().into_iter().flat_map(|state| &state.topics).map(|topic| &topic.name);
-        let topics: Vec<&str> = names
-            .filter(|name| is_shared(name))
+        let listed = self.topics().into_iter().flat_map(|state| &state.topics);
+        let topics: Vec<&str> = listed
+            .filter(|topic| is_shared(&topic.name, Some(topic)))
+            .map(|topic| &topic.name)
             .chain(given.topics())
             .chain(more.topics())
             .map(String::as_str)

@@ -226,7 +226,7 @@ pub(crate) fn run(
         warnings.extend(on_fenced(&ready.cluster, &topics));
         warnings.extend(pods_without_rule(request));
         for topic in &request.topics {
-            let finding = protected_topic(&topic.name, topic.start_partition > 0, false);
+            let finding = protected_topic(&topic.name, None, topic.start_partition > 0, false);
             warnings.extend(finding.map(|it| PlacementWarning::of_finding(WarningKind::ProtectedTopic, &it)));
         }
     }

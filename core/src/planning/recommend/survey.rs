@@ -166,8 +166,8 @@ impl Survey {
         let longest = longest.map_or(0, |last| last.unsigned_abs() + 1);
         let partitions = current.topics.iter().map(|topic| topic.partitions.len() as u64).sum();
         // The interval after the longest topic has no canary, and ends the grid.
-        let awaits_topics =
-            longest == 0 && current.topics.iter().all(|it| is_internal(&it.name) || is_shared(&it.name));
+        let awaits_topics = longest == 0
+            && current.topics.iter().all(|it| is_internal(&it.name) || is_shared(&it.name, Some(it)));
         let only = problem.interval.or(awaits_topics.then(|| safe_interval(problem.max_exposure_percent)));
         let intervals = only.map_or_else(|| intervals_up_to(longest), |interval| vec![interval]);
         let mut demands: Vec<Demand> =
