@@ -7,6 +7,7 @@ import { after, test } from "node:test";
 import { gzipSync } from "node:zlib";
 
 import vue from "@vitejs/plugin-vue";
+import { build as bundle } from "esbuild";
 import { build, preview } from "vite";
 
 import { example, run, tarball, tool, unpacked } from "./setup.mjs";
@@ -327,6 +328,15 @@ test("a cluster works in the reactive state of Vue and React", async (context) =
     await shows(SUMMARY);
     await page.getByText("0 violations").waitFor();
   }
+});
+
+test("PlacementDiagram rejects a React that would not set its properties", async () => {
+  const [react, outfile] = [join(root, "react-18.mjs"), join(root, "with-react-18.mjs")];
+  await writeFile(react, 'export const version = "18.3.1"; export let createElement, useSyncExternalStore;');
+  const entryPoints = [join(root, "node_modules/podstripe-elements/react-diagram.js")];
+  await bundle({ entryPoints, outfile, bundle: true, format: "esm", packages: "external", alias: { react } });
+  const { PlacementDiagram } = await import(outfile);
+  assert.throws(() => PlacementDiagram({}), /needs React 19, because React 18\.3\.1 /);
 });
 
 test("only prefixed tags are registered", async (context) => {
