@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import shutil
 import signal
-import socket
 import subprocess
 import tempfile
 import time
@@ -19,6 +18,7 @@ from typing import Any
 
 from class_archive import archive_option
 from kafka_tool import CLASSES
+from servers import CLUSTER_ID, free_port, kafka_jars, until
 
 ROOT = Path(__file__).parents[2]
 INSTALLED = os.environ.get("INSTALLED")
@@ -53,31 +53,15 @@ SETTINGS = {
 }
 
 
-def until(what: str, reached: Callable[[], object], seconds: float = 90) -> None:
-    """Polls until the condition holds."""
-    end = time.monotonic() + seconds
-    while not reached():
-        if time.monotonic() > end:
-            raise TimeoutError(f"not reached within {seconds} s: {what}")
-        time.sleep(0.2)
-
-
 def kafka_classpath() -> str:
     """Returns the jars of the newest Kafka and of podstripe."""
-    kafka = subprocess.check_output([ROOT / "tests/conformance/kafka/run", "classpath"], text=True).strip()
-    return os.pathsep.join((kafka, str(ROOT / "target/jvm/*")))
-
-
-def free_port() -> int:
-    with socket.socket() as listener:
-        listener.bind(("127.0.0.1", 0))
-        return int(listener.getsockname()[1])
+    return os.pathsep.join((kafka_jars(), str(ROOT / "target/jvm/*")))
 
 
 @cache
 def server_java() -> list[str]:
     """Returns the command that runs the JVM of a server."""
-    return [*JAVA, archive_option(JAVA, [free_port(), free_port()])]
+    return [*JAVA, archive_option(JAVA)]
 
 
 def log_of(folder: Path) -> dict[str, Any]:
@@ -133,7 +117,7 @@ class Cluster:
         until("the process for the tools listens", (self.home / "tools").exists)
         for node in (CONTROLLER, *RACKS):
             settings = self.write_settings(node)
-            self.run(f"kafka-storage.sh format --cluster-id MkU3OEVBNTcwNTJENDM2Qg --config {settings}")
+            self.run(f"kafka-storage.sh format --cluster-id {CLUSTER_ID} --config {settings}")
         for node in (CONTROLLER, *RACKS):
             self.launch(node, "server", str(self.settings(node)))
         self.wait_for(RACKS)

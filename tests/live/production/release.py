@@ -22,6 +22,7 @@ from confluent_kafka.admin import (
     ScramMechanism,
     UserScramCredentialUpsertion,
 )
+from servers import CLUSTER_ID
 
 NEWEST = "4.4.0"
 RACKS = {1: "a", 2: "b", 3: "a", 4: "b", 5: "a"}
@@ -140,7 +141,7 @@ class Release:
         files = {node: self.write(node, self.settings(node)) for node in RACKS}
         if self.is_kraft:
             for node, file in files.items():
-                self.launch(node, "kafka.tools.StorageTool", "format", "-t", "MkU3OEVBNTcwNTJENDM2Qg", "-c", file)
+                self.launch(node, "kafka.tools.StorageTool", "format", "-t", CLUSTER_ID, "-c", file)
             assert not any(process.wait(120) for process in self.processes.values()), (self.home / "1.log").read_text()
         else:
             port = {"clientPortAddress": "127.0.0.1", "clientPort": self.ports[1, "CONTROLLER"]}
