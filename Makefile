@@ -135,10 +135,18 @@ PARITY := tests/parity tests/matrix tests/verdicts
 test-parity: $(VENV)/test.group python js
 	$(BIN)/pytest -q -m "not (exhaustive or slow)" $(PARITY)
 
-# The matrices and large inputs that `make test` leaves out.
-test-exhaustive: $(VENV)/test.group python js
+# The matrices and large inputs that `make test` leaves out. Only those of the Python package have timeouts.
+.PHONY: test-exhaustive-rust test-exhaustive-python test-exhaustive-parity
+test-exhaustive: test-exhaustive-rust test-exhaustive-python test-exhaustive-parity
+
+test-exhaustive-rust:
+	@tools/need rust
 	cargo test -q --test it exhaustive_
+
+test-exhaustive-python: $(VENV)/test.group python
 	$(BIN)/pytest -q -m "exhaustive and not slow" bindings-python/tests
+
+test-exhaustive-parity: $(VENV)/test.group python js
 	$(BIN)/pytest -q -m "exhaustive and not slow" $(PARITY)
 
 DIR ?= tests/vectors
@@ -162,12 +170,13 @@ test-integration:
 # timeouts runs beside them, at the lowest priority.
 test-live: prepared
 	$(MAKE) $(IN_PARALLEL) --jobs=3 live-suites beside-live-suites $(QUICK) \
-	  BESIDE="packages $(BUILT)/console docs test-source-install lint-go test-other-packages"
+	  BESIDE="packages $(BUILT)/console docs test-source-install lint-go test-go test-other-packages test-exhaustive-rust test-exhaustive-parity"
 	$(MAKE) test-console
 
+# The longest tests come first, so that both cores are busy until the end.
 test-built: prepared
-	$(MAKE) $(IN_PARALLEL) engines test-exhaustive test-calculator test-install test-command test-browser test-go test-jvm \
-	  test-fleet test-readme test-npm-packages vectors kafka-diff $(QUICK) N=500
+	$(MAKE) $(IN_PARALLEL) engines test-calculator test-jvm test-exhaustive-python test-install test-npm-packages test-browser \
+	  vectors kafka-diff test-readme test-fleet test-command $(QUICK) N=500
 
 live-suites:
 	$(MAKE) kafka-live
