@@ -136,6 +136,10 @@ export interface ApplyStepRequest {
   inspections?: readonly Inspection[] | null;
   /** The losses of records to accept: `records`, or `records:` and a topic. */
   acceptChanges?: readonly string[] | null;
+  /** Brokers that get neither replicas nor leaders, besides those that the inputs record. */
+  retiring?: readonly number[] | string | null;
+  /** Brokers that lead only if no other replica can, besides those that the inputs record. */
+  demoted?: readonly number[] | string | null;
 }
 
 export interface AssignPartitionsRequest {
@@ -199,11 +203,14 @@ export interface BalanceLeadersRequest {
   minInsyncReplicas?: number | null;
   /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
   logDirs?: LogDirsLike | null;
-  /** The topics to change. Defaults to all that are not internal. */
+  /** The topics to change. Defaults to all; `internal_topics` decides about the internal ones. */
   topics?: readonly string[] | null;
   /** The topics to leave unchanged. */
   excludeTopics?: readonly string[] | null;
-  /** Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them. */
+  /**
+   * Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a demotion, does so
+   * unless topics are selected or excluded.
+   */
   internalTopics?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
@@ -755,6 +762,10 @@ export interface LoadOptions {
   kafkaVersion?: string | null;
   /** The cluster that the pods and rules are meant for. Inputs that show another cluster id are an error. */
   clusterId?: string | null;
+  /** Brokers that get neither replicas nor leaders, besides those that the inputs record. */
+  retiring?: readonly number[] | string | null;
+  /** Brokers that lead only if no other replica can, besides those that the inputs record. */
+  demoted?: readonly number[] | string | null;
 }
 
 export interface MergeRequest {
@@ -876,11 +887,14 @@ export interface PlannerOptions {
   minInsyncReplicas?: number | null;
   /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
   logDirs?: LogDirsLike | null;
-  /** The topics to change. Defaults to all that are not internal. */
+  /** The topics to change. Defaults to all; `internal_topics` decides about the internal ones. */
   topics?: readonly string[] | null;
   /** The topics to leave unchanged. */
   excludeTopics?: readonly string[] | null;
-  /** Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them. */
+  /**
+   * Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a demotion, does so
+   * unless topics are selected or excluded.
+   */
   internalTopics?: boolean | null;
   /** The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of it. */
   canary?: Canary | null;
@@ -1038,11 +1052,14 @@ export interface ReassignRequest {
   minInsyncReplicas?: number | null;
   /** Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a snapshot. */
   logDirs?: LogDirsLike | null;
-  /** The topics to change. Defaults to all that are not internal. */
+  /** The topics to change. Defaults to all; `internal_topics` decides about the internal ones. */
   topics?: readonly string[] | null;
   /** The topics to leave unchanged. */
   excludeTopics?: readonly string[] | null;
-  /** Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them. */
+  /**
+   * Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a demotion, does so
+   * unless topics are selected or excluded.
+   */
   internalTopics?: boolean | null;
   /** The maximum number of replica moves. */
   maxMoves?: number | null;
@@ -1188,7 +1205,10 @@ export interface RulesOptions {
 }
 
 export interface SavePlanRequest {
-  /** A plan, or a result of `place`, which needs no current topics. */
+  /**
+   * A plan, the result of a planner, whose goal is saved too, or a result of `place`, which needs no current
+   * topics.
+   */
   plan: string | object;
   /** The current topics. Any other fact in this input applies too, unless the request gives it. */
   current?: CurrentLike | null;
@@ -1355,4 +1375,6 @@ export interface ValidateRequest {
   rules?: readonly Rule[] | null;
   /** Whether replicas are spread over racks. Defaults to true. */
   rackAware?: boolean | null;
+  /** Whether to judge as `apply` does without options. The errors are then what it would refuse on this input. */
+  forApply?: boolean | null;
 }

@@ -102,7 +102,8 @@ export type NoteCode =
   | "TOPICS_FILTERED"
   | "CHANGE_REJECTED"
   | "DEFAULT_USED"
-  | "REPLICA_LACKS_DATA";
+  | "REPLICA_LACKS_DATA"
+  | "DEMOTED_BROKER";
 /** A Kafka placement algorithm. */
 export type Algorithm = "striped" | "classic" | "balanced";
 /** How partitions are passed to the placer: `"controller"` restarts it for each consecutive run, as Kafka does, and `"grouped"` places all partitions of a broker set together. */
@@ -144,8 +145,10 @@ export type WarningCode =
   | "SINGLE_REPLICA";
 /** A stable code to match on. See docs/codes.md. */
 export type FindingCode =
+  | "ALREADY_UNDER_MIN_ISR"
   | "BROKER_CORDONED"
   | "BROKER_FENCED"
+  | "BROKER_NOT_CORDONED"
   | "BROKER_NOT_REGISTERED"
   | "BROKER_SHUTTING_DOWN"
   | "CANARY_NOT_DEPLOYED"
@@ -155,6 +158,7 @@ export type FindingCode =
   | "CONFLICTING_POD_RULES"
   | "COORDINATORS_OUTSIDE_POD"
   | "CREATION_REJECTED"
+  | "DEMOTED_BROKER"
   | "DIRECTORIES_IGNORED"
   | "DIRECTORIES_UNKNOWN"
   | "DIRECTORY_MOVE"
@@ -168,11 +172,13 @@ export type FindingCode =
   | "DRAINED_BROKER"
   | "DRAIN_INCOMPLETE"
   | "DUPLICATE_REPLICA"
+  | "EMPTY_BROKER_FILLED"
   | "EXPOSURE_BELOW_INTENDED"
   | "EXPOSURE_CAN_GROW"
   | "EXPOSURE_TOO_HIGH"
   | "FENCED_BROKERS_NEEDED"
   | "FRAGILE"
+  | "GOAL_NOT_RECORDED"
   | "HAND_BACK_UNAVAILABLE"
   | "INTERNAL_TOPICS"
   | "INTERNAL_TOPICS_ISOLATED"
@@ -432,7 +438,7 @@ export interface PartitionMetadata {
 }
 /** The state of a cluster as one document. A part that was not read is absent. */
 export interface Snapshot {
-  /** The format version: 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1. */
+  /** The format version: 4 if `settings` has `retiring` or any `demoted` brokers, 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1. */
   podstripeSnapshot: 1;
   /** The cluster id. */
   clusterId?: string;
@@ -495,6 +501,10 @@ export interface Settings {
   minInsyncReplicas?: number;
   /** What the cluster itself declares, or `null` if it has neither the rule topic nor the configs of KIP-1095. */
   published?: Published;
+  /** The brokers that get neither replicas nor leaders, besides those in `published`. */
+  retiring?: number[];
+  /** The brokers that lead only if no other replica can, besides those in `published`. */
+  demoted?: number[];
 }
 /** An isolation rule, in the form that `rules` accepts. */
 export interface IsolationRule {
@@ -522,7 +532,7 @@ export interface Published {
   rules: IsolationRule[];
   /** The brokers of each pod. */
   pods: Record<string, number[]>;
-  /** The brokers that a plan has drained. `enforce` moves no replica to them. */
+  /** The brokers that the rule topic records as retiring. */
   drained: number[];
   /** Who published or withdrew the rules, as that client has named itself. */
   by?: string;
@@ -530,6 +540,8 @@ export interface Published {
   at?: string;
   /** Why the rules are unknown, or `null` if they are known. */
   problem?: string;
+  /** The brokers that the rule topic records as demoted. */
+  demoted?: number[];
 }
 /** A broker. */
 export interface Broker {
@@ -1230,6 +1242,8 @@ export interface Reassigned {
   progress?: BalanceStep[];
   /** One row per partition of the plan, for tables and data frames. */
   moves: PartitionMove[];
+  /** The brokers or the replication factor that were asked for, or `null` if the planner takes neither. It travels only with the whole result, so pass that to `after`, `validate` and `savePlan`. */
+  goal?: PlanGoal;
 }
 /** The number of findings of each severity. */
 export interface Counts {
@@ -1313,6 +1327,23 @@ export interface PartitionMove {
   bytes: string | null;
   /** `bytes` as a number, or `null` beyond 2^53 - 1. */
   bytesNumber: SafeInteger;
+}
+/** What a plan was asked to do. No check warns about that, and `after` and `apply` remember it. */
+export interface PlanGoal {
+  /** The brokers that it empties. They are retiring afterwards. */
+  empties?: number[];
+  /** The brokers that were named to receive replicas. */
+  fills?: number[];
+  /** The brokers that it demotes. */
+  demotes?: number[];
+  /** The retiring or demoted brokers that it returns to service. */
+  restores?: number[];
+  /** The replication factor that it sets. */
+  replicationFactor?: number;
+  /** Whether it drains or demotes brokers for only some topics. The brokers then stay in service. */
+  someTopics?: boolean;
+  /** Whether a limit has left part of the work for another plan. */
+  partial?: boolean;
 }
 /** A plan split into batches that run one after another. */
 export interface Batches {

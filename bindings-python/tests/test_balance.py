@@ -107,7 +107,6 @@ def test_no_rule_is_broken_and_no_rack_is_lost_on_uneven_and_degraded_clusters()
     [
         ({"fenced": [3]}, {}, "UNAVAILABLE_BROKERS_LISTED"),
         ({"inControlledShutdown": [3]}, {}, "UNAVAILABLE_BROKERS_LISTED"),
-        ({}, {"drained": [3]}, "UNAVAILABLE_BROKERS_LISTED"),
         ({}, {"used": {3: 910 * GB}}, "DISK_NEARLY_FULL"),
     ],
 )
@@ -117,6 +116,14 @@ def test_a_troubled_broker_is_used_only_if_its_rack_has_no_other(states, facts, 
 
     assert 3 not in held(placed("abcabc")) and code not in warned(placed("abcabc"))
     assert held(placed("abcab"))[3] == 30 and warned(placed("abcab"))[code].brokers == (3,)
+
+
+def test_a_retiring_broker_is_used_only_if_the_others_are_too_few():
+    def placed(racks):
+        return load(snapshot(brokers_in(racks), drained=[3])).place([Topic("t", 30, 3)], seed=1, balance=True)
+
+    assert 3 not in held(placed("abcab")) and "UNAVAILABLE_BROKERS_LISTED" not in warned(placed("abcab"))
+    assert held(placed("abc"))[3] == 30 and warned(placed("abc"))["UNAVAILABLE_BROKERS_LISTED"].brokers == (3,)
 
 
 def test_a_cordoned_broker_is_never_used_and_the_lost_rack_is_named():

@@ -50,7 +50,7 @@ def test_a_large_disk_may_hold_more_replicas():
     loaded = cluster.load()
     even = loaded.after(loaded.rebalance(bytes_only=True))
     assert findings(even.audit())["REPLICA_SKEW"] == "info"
-    assert not even.fill(broker_ids=[2, 3, 5, 6, 8, 9]).moves
+    assert even.fill(broker_ids=[2, 3, 5, 6, 8, 9]).summary.replicas_added == 0
 
 
 @pytest.mark.parametrize(("use", "has_room"), [(0.4, True), (0.99, False)])

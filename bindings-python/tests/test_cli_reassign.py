@@ -51,7 +51,7 @@ def test_the_report_answers_first() -> None:
     assert (ended.code, ended.err) == (0, "")
     rows = ended.out.splitlines()
     assert rows[0] == (
-        "9 partitions change: 14 new replicas (2503345 bytes), 3 preferred leaders change; isolation violations: 9 -> 0"
+        "9 partitions change: 14 new replicas (2503345 bytes), 5 preferred leaders change; isolation violations: 9 -> 0"
     )
     assert "  canary  a          3        2  ->  0  -2         6  ->  1  -5" in rows
     assert "time      at least 15 min 39 s at 1000 bytes per second" in rows
@@ -65,7 +65,7 @@ def test_the_report_answers_first() -> None:
 
 def test_the_costs_are_those_that_impact_shows(tmp_path: Path) -> None:
     plan = tmp_path / "plan.json"
-    plan.write_text(podstripe(*ISOLATE, "--reassignment-json").out)
+    plan.write_text(podstripe(*ISOLATE, "--log-dirs", LOG_DIRS, "--reassignment-json").out)
     costs = podstripe("impact", plan, *CLUSTER, *RULE, "--log-dirs", LOG_DIRS).out
     summary = costs.split("\n\n")[1]
     assert summary.startswith("copied") and summary in podstripe(*ISOLATE, "--log-dirs", LOG_DIRS).out
@@ -173,7 +173,7 @@ def test_topics_by_a_pattern() -> None:
         assert ended.err.startswith(f"podstripe: --topic-regex: {fault}")
 
 
-def test_the_skew_of_a_drain_is_reported_but_does_not_fail() -> None:
+def test_an_emptied_broker_is_no_skew() -> None:
     files = ("--brokers", KAFKA / "list-endpoints.txt", "--current", KAFKA / "describe.txt")
     ended = podstripe("drain", *files, "--broker-list", 0, "--reassignment-json")
-    assert ended.code == 0 and "REPLICA_SKEW" in ended.err
+    assert (ended.code, ended.err) == (0, "")

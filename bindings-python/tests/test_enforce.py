@@ -65,7 +65,7 @@ def test_without_consent_it_only_reports_and_writes_no_file(cluster):
     line = json.loads(event.to_json())
     assert (line["violations"], line["bytes"]) == (1, 700)
     # Broker 1 already leads the other topic.
-    assert line["moves"] == [{"topic": "new", "partition": 0, "replicas": [2, 1, 3]}]
+    assert line["moves"] == [{"topic": "new", "partition": 0, "replicas": [3, 1, 2]}]
     cluster.journal.touch()
     assert (cluster.once(yes=False).status, cluster.changes) == ("planned", [])
 

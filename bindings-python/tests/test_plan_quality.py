@@ -57,7 +57,7 @@ def test_no_plan_or_batch_overfills_a_disk_silently(job, brokers, seed):
     limit = draw.choice([None, 75, 85])
     planned, percent = cluster.plan(max_disk_percent=limit), limit or 100
     request = cluster.request() | {"plan": planned.plan, "max_disk_percent": limit}
-    assert set(planned.findings) >= set(podstripe.validate(**request).findings)
+    assert set(planned.findings) >= set(podstripe.validate(**request | {"plan": planned}).findings)
 
     over, errors = overfilled(cluster, cluster.rows, cluster.after(planned.plan), percent), disk_errors(planned)
     assert over.keys() == errors.keys() and not (over and job in ("fill", "rebalance"))

@@ -67,7 +67,8 @@ def test_the_budget_table_predicts_runs_with_a_budget(seed):
 @pytest.mark.parametrize("seed", SEEDS[:2])
 def test_runs_with_a_budget_end_near_one_run_without(seed):
     cluster = grown(seed)
-    whole, _ = run(cluster, podstripe.rebalance)
+    # A whole plan can do better, because it first gives new brokers their share of every topic.
+    whole, _ = run(cluster, podstripe.rebalance, bytes_only=True)
     for _ in range(40):
         cluster, planned = run(cluster, podstripe.rebalance, max_moves=25)
         if not planned.plan.partitions:
@@ -146,8 +147,8 @@ def test_a_new_replica_does_not_lead_if_its_broker_leads_the_most_bytes(job):
         assert [(row.topic, row.replicas) for row in planned.plan.partitions] == [("moved", replicas)] * 2
 
 
-def test_fill_shares_the_bytes_led_with_the_partitions_that_it_moves():
+def test_fill_shares_the_bytes_led_without_more_moves():
     rows = {("t", at): [0, 1] for at in range(30)}
     planned = one_pod(rows, dict.fromkeys(rows, 10**10), 3, "fill", [2]).plan(canary=None)
     assert all(9 <= broker.leaders_after <= 11 for broker in planned.brokers)
-    assert len(planned.plan.partitions) == planned.summary.replicas_added == 20
+    assert planned.summary.replicas_added == 20

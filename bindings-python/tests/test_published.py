@@ -140,15 +140,15 @@ def test_a_run_is_not_resumed_against_a_rule_that_was_published_since():
     assert apply_step(snapshot(), 1, journal=journal, first=True, allow_isolation_violations=True).actions
 
 
-def test_a_drain_marks_its_broker_but_isolating_does_not():
-    def marks(topics, move):
-        step = apply_step(snapshot(topics), 0, plan=move, first=True)
+def test_only_a_goal_changes_the_records_of_brokers():
+    def marks(move):
+        step = apply_step(snapshot(), 0, plan=move, first=True)
+        assert step.status == "confirm"
         return {record.key: record.value is not None for record in step.records}
 
-    assert marks(TOPICS, plan(orders={1: [6, 5]})) == {"drained/4": True, "drained/6": False}
-    assert marks(TOPICS | {"__consumer_offsets": [[3, 1]]}, plan(secret={1: [2, 1]})) == {"drained/3": True}
-    assert marks(TOPICS, plan(orders={0: [1, 3]})) == {}
-    assert marks({"single": [[4, 1]]}, plan(single={0: [2, 1]})) == {}
+    replacement = load(snapshot()).drain([4], to=[6])
+    assert marks(replacement) == {"drained/4": True, "drained/6": False}
+    assert marks(replacement.plan) == {}
 
 
 def test_the_rule_topic_stays_out_of_the_pod_and_moves_in_a_drain():
@@ -195,7 +195,7 @@ def test_enforce_refuses_another_interval_and_avoids_a_drained_broker(enforced):
     assert enforced.once(pods=None, canary=None).status == "compliant"
     assert enforced.replicas("orders")[1] == [4, 5]
     enforced.create("wide", [1, 2, 3], [1, 2, 3])
-    assert "drained or have no pod: 6" in enforced.once(pods=None, canary=None).message
+    assert "retiring or have no pod: 6" in enforced.once(pods=None, canary=None).message
 
 
 def test_enforce_follows_a_rule_that_replaces_its_own(enforced):

@@ -8,7 +8,7 @@ from test_balance import GB, brokers_in, held, snapshot
 from test_fair_shares import codes
 from test_pickles import COMPAT
 
-from podstripe import Canary, Topic, apply_step, load
+from podstripe import Canary, InvalidRequestError, Topic, apply_step, load
 
 ROWS = [[1, 2, 3], [2, 3, 1], [3, 1, 2]]
 # Brokers 1, 4 and 5 share a rack, and broker 4 is empty.
@@ -45,12 +45,13 @@ def test_planners_avoid_a_drained_or_failed_broker(make):
     assert 4 not in held(cluster.place([Topic("new", 6, 3)], balance=True, seed=1))
 
 
-def test_a_drained_broker_is_used_on_request_and_with_a_warning_if_nothing_else_works():
+def test_a_drained_broker_is_used_only_on_request():
     cluster = cluster_of("abcaa", BESIDE_FOUR, drained=[4])
-    plans = [cluster.fill([4]), cluster.drain([1], to=[4]), cluster.drain([1, 5])]
-    assert [receivers(it) for it in plans] == [{4}] * 3
-    assert [codes(it)["DRAINED_BROKER"] for it in plans] == ["info", "info", "warning"]
-    assert codes(cluster.rebalance())["DRAINED_BROKER"] == "info"
+    for planned in (cluster.fill([4]), cluster.drain([1], to=[4])):
+        assert (receivers(planned), codes(planned)["DRAINED_BROKER"]) == ({4}, "info")
+    refused = cluster.drain([1, 5])
+    assert not refused.moves and codes(refused)["TOO_FEW_BROKERS"] == "error"
+    assert codes(refused)["DRAINED_BROKER"] == codes(cluster.rebalance())["DRAINED_BROKER"] == "info"
 
 
 def test_drained_brokers_are_not_recommended():
@@ -190,10 +191,12 @@ def test_audit_warns_of_a_running_move_that_does_not_fit(capacity, verdict):
     assert load(facts).audit().verdict == verdict
 
 
-def test_drained_brokers_become_the_pod_if_they_are_needed_anyway():
+def test_drained_brokers_become_the_pod_only_after_they_return_to_service():
     cluster = cluster_of("abcabc", {"t": [(row, GB) for row in ROWS * 10]}, drained=[4, 5, 6])
-    best = cluster.recommend().choices[0]
-    assert best.pod_brokers == (4, 5, 6) and cluster.adopt(best).isolate().verdict == "fine"
+    assert not cluster.recommend().choices
+    with pytest.raises(InvalidRequestError, match="retiring; fill returns a broker to service"):
+        cluster.recommend(include=[4])
+    assert cluster.after(cluster.fill([4, 5, 6])).recommend().choices
 
 
 def test_an_unknown_isr_stays_unknown_after_a_plan():
@@ -210,7 +213,7 @@ def test_planners_neither_prefer_nor_keep_a_replica_that_may_lack_records():
     facts["topics"][0]["configs"]["segment.bytes"] = str(GB // 100)
     cluster = load(facts)
     for planned in (cluster.balance_leaders(), cluster.balance_leaders([1]), cluster.rebalance()):
-        assert {move.after[0] for move in planned.moves} == {3}
+        assert {move.after[0] for move in planned.moves if move.after[0] != move.before[0]} == {3}
     assert {move.removed for move in cluster.change_replication_factor(2).moves} == {(2,)}
 
 

@@ -39,6 +39,8 @@ FACTS = {
     "published": lambda it: settings(it).get("published", {}).get("rules") == RULE,
     "unread rule": lambda it: "RULE_UNKNOWN" in it["notes"],
     "rack awareness": lambda it: settings(it).get("rackAware") is False,
+    "retiring": lambda it: settings(it).get("retiring") == [3],
+    "demoted": lambda it: settings(it).get("demoted") == [2],
     "replicas": lambda it: sorted(second_partition(it).get("replicas", ())) == [4, 5, 6],
     "leader": lambda it: second_partition(it).get("leader") == 4,
     "isr": lambda it: sorted(second_partition(it).get("isr", ())) == [4, 5],
@@ -85,5 +87,7 @@ FIELDS = {
         "rackAware": "rack awareness",
         "minInsyncReplicas": "min ISR",
         "published": "published",
+        "retiring": "retiring",
+        "demoted": "demoted",
     },
 }

@@ -121,10 +121,10 @@ def own_brokers():
 
 def saved_snapshot():
     groups = [{"id": "billing", "topics": ["orders"]}]
-    settings = {"rules": RULE, "rackAware": False, "minInsyncReplicas": 3}
+    settings = {"rules": RULE, "rackAware": False, "minInsyncReplicas": 3, "retiring": [3], "demoted": [2]}
     topics = [{"name": "orders", "partitions": [{"partition": at, "replicas": ids} for at, ids, _ in ROWS]}]
     parts = {"brokers": json.loads(own_brokers()), "topics": topics, "groups": groups, "settings": settings}
-    return json.dumps({"podstripeSnapshot": 3, **parts, "unknown": [{"what": "hiddenTopics", "why": "denied"}]})
+    return json.dumps({"podstripeSnapshot": 4, **parts, "unknown": [{"what": "hiddenTopics", "why": "denied"}]})
 
 
 STATE = "replicas, leader, isr"
@@ -136,7 +136,7 @@ SOURCES = {
     ),
     "saved snapshot": Source(
         saved_snapshot(),
-        "stopping, rule, rack awareness, min ISR, group, undescribed topic",
+        "stopping, rule, rack awareness, min ISR, retiring, demoted, group, undescribed topic",
         "brokers current groups voters",
         "snapshot",
     ),

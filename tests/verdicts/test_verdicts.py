@@ -19,7 +19,7 @@ EVIDENCE = {
     "disk": ({"DISK_FULL", "SIZES_UNKNOWN", "UNAVAILABLE_BROKER"}, ["disk"]),
     "protected": ({"PROTECTED_TOPIC"}, []),
     "exists": ({"CREATION_REJECTED", "PLAN_STALE", "PARTIAL_VIEW"}, ["exist already", "what the plan changes"]),
-    "leftover": ({"PARTIAL_VIEW", "TOO_FEW_BROKERS", "NOTHING_TO_COPY_FROM"}, ["may omit"]),
+    "leftover": ({"PARTIAL_VIEW", "TOO_FEW_BROKERS", "NOTHING_TO_COPY_FROM", "DRAIN_INCOMPLETE"}, ["may omit"]),
 }
 # These are true of a change that does none of the harms above: it is what was asked for, or leaves the load uneven.
 SIDE_EFFECTS = {
@@ -55,6 +55,8 @@ def routes(view, result, plan, creates):
     saved = cluster.save_plan(change)
     found = {"validate": cluster.validate(change), "saved": cluster.validate(saved)}
     if view.name == "snapshot":
+        if getattr(result, "goal", None):
+            found["goal"] = cluster.validate(cluster.save_plan(result))
         found["apply"] = podstripe.apply_step(cluster.to_json(), 0, plan=saved, first=True)
         if creates:
             found["create"] = cluster.create_step(result)
@@ -98,16 +100,11 @@ def judge(view, call, intent, seen):
     seen.update([*harms, *["needless"] * is_plain, "differs", *["deleted"] * view.name.startswith("two")])
     results = {"own": own} | (routes(view, result, plan, creates) if rows else {})
     for route, found in results.items():
-        # Only the planner knows that a broker was to be emptied.
-        for harm in harms if route == "own" else harms - {"leftover"}:
+        # Kafka's format cannot state that a broker was to be emptied.
+        for harm in harms if route in ("own", "goal") else harms - {"leftover"}:
             if not is_reported(harm, found, view):
                 yield harm, route
-        # A plan does not state its purpose, so `apply` must warn about exactly those that may be incomplete drains.
-        is_like_drain = is_plain and route == "apply" and view.truth.leaves_only_internal_topics(rows)
-        required = {"DRAIN_INCOMPLETE"} if is_like_drain else set()
-        if required - serious(found):
-            yield "leftover", route
-        if is_plain and serious(found) - required - (set() if creates else SIDE_EFFECTS):
+        if is_plain and serious(found) - (set() if creates else SIDE_EFFECTS):
             yield "needless", f"{route} {serious(found)}"
         if rows and not agree(route, serious(found), serious(results["validate"]), creates):
             yield "differs", f"{route} {serious(found)} {serious(results['validate'])}"
@@ -118,6 +115,9 @@ def agree(route, found, expected, creates):
         return "CREATION_REJECTED" in expected
     if creates or route == "saved":
         return found == expected
+    if route in ("own", "goal"):
+        # What was asked for is no warning.
+        expected = expected - {"REPLICATION_FACTOR_CHANGE", "LEADER_SKEW", "REPLICA_SKEW"}
     # A planner adds findings about its goal. Batches and `apply` order the moves, and `apply` has a lower disk limit.
     return found >= expected - ({"DISK_PEAK", "DISK_NEARLY_FULL"} if route in ("apply", "batches") else set())
 

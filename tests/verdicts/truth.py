@@ -102,15 +102,6 @@ class Truth:
                 volume.logs = [log for log in volume.logs if id in later.replicas[log]]
         return later, receivers
 
-    def leaves_only_internal_topics(self, rows):
-        """Returns whether a change only takes replicas from some broker, which then has just internal ones."""
-        later = self.replicas | rows
-        for id in self.nodes:
-            before, after = ({key for key, ids in it.items() if id in ids} for it in (self.replicas, later))
-            if after and after < before and all(topic.startswith("__") for topic, _ in after):
-                return True
-        return False
-
     def harms(self, rows, *, creates=False, size=0, drains=None):
         """Returns the kinds of harm in a change, which maps partitions to their replicas."""
         if creates and any(self.replicas.get(key, replicas) != replicas for key, replicas in rows.items()):

@@ -247,6 +247,7 @@ from ._results.publish_step import PublishStep as PublishStep
 from ._results.reassigned import (
     BalanceStep as BalanceStep,
     PartitionMove as PartitionMove,
+    PlanGoal as PlanGoal,
     Reassigned as Reassigned,
     Unreachable as Unreachable,
 )

@@ -85,6 +85,8 @@ def load(
     min_insync_replicas: int | None = None,
     kafka_version: str | None = None,
     cluster_id: str | None = None,
+    retiring: IdsLike | None = None,
+    demoted: IdsLike | None = None,
 ) -> Cluster:
     """Load a cluster from snapshots and tool outputs in any format, parsing each once.
 
@@ -112,6 +114,8 @@ def load(
         kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the latest
             known.
         cluster_id: The cluster that the pods and rules are meant for. Inputs that show another cluster id are an error.
+        retiring: Brokers that get neither replicas nor leaders, besides those that the inputs record.
+        demoted: Brokers that lead only if no other replica can, besides those that the inputs record.
 
     >>> brokers = [{"id": 1, "rack": None}, {"id": 2, "rack": None}]
     >>> topics = [{"name": "t", "partitions": [{"partition": at, "replicas": [2]} for at in range(2)]}]
@@ -359,9 +363,10 @@ def isolate(
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
-        topics: The topics to change. Defaults to all that are not internal.
+        topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         exclude_topics: The topics to leave unchanged.
-        internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
+        internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
+            demotion, does so unless topics are selected or excluded.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -426,9 +431,10 @@ def drain(
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
-        topics: The topics to change. Defaults to all that are not internal.
+        topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         exclude_topics: The topics to leave unchanged.
-        internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
+        internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
+            demotion, does so unless topics are selected or excluded.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -494,9 +500,10 @@ def fill(
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
-        topics: The topics to change. Defaults to all that are not internal.
+        topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         exclude_topics: The topics to leave unchanged.
-        internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
+        internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
+            demotion, does so unless topics are selected or excluded.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -555,9 +562,10 @@ def fix(
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
-        topics: The topics to change. Defaults to all that are not internal.
+        topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         exclude_topics: The topics to leave unchanged.
-        internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
+        internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
+            demotion, does so unless topics are selected or excluded.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -616,9 +624,10 @@ def change_replication_factor(
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
-        topics: The topics to change. Defaults to all that are not internal.
+        topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         exclude_topics: The topics to leave unchanged.
-        internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
+        internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
+            demotion, does so unless topics are selected or excluded.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -676,9 +685,10 @@ def balance_leaders(
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
-        topics: The topics to change. Defaults to all that are not internal.
+        topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         exclude_topics: The topics to leave unchanged.
-        internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
+        internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
+            demotion, does so unless topics are selected or excluded.
         canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out of
             it.
         rules: Further isolation rules.
@@ -729,9 +739,10 @@ def rebalance(
         min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
         log_dirs: Replica sizes and disk capacities, such as the output of kafka-log-dirs. Defaults to those of a
             snapshot.
-        topics: The topics to change. Defaults to all that are not internal.
+        topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         exclude_topics: The topics to leave unchanged.
-        internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
+        internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
+            demotion, does so unless topics are selected or excluded.
         max_moves: The maximum number of replica moves.
         max_moves_per_broker: The maximum number of replicas that a broker receives.
         max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -898,6 +909,7 @@ def validate(
     canary: CanaryLike | None = None,
     rules: RulesLike | None = None,
     rack_aware: bool | None = None,
+    for_apply: bool | None = None,
 ) -> Validation:
     """Check a plan against brokers, rules, current topics and disks. Checks that need an unknown fact are skipped.
 
@@ -919,6 +931,8 @@ def validate(
             it.
         rules: Further isolation rules.
         rack_aware: Whether replicas are spread over racks. Defaults to true.
+        for_apply: Whether to judge as `apply` does without options. The errors are then what it would refuse on this
+            input.
 
     >>> plan = '{"partitions": [{"topic": "t", "partition": 0, "replicas": [1, 9]}]}'
     >>> [finding.code for finding in validate(plan, brokers=[{"id": 1}]).findings]
@@ -1410,7 +1424,8 @@ def save_plan(current: CurrentLike | None, plan: PlanLike) -> str:
     A snapshot also supplies the cluster's id. A result of `place` becomes a plan that creates its partitions.
 
     Args:
-        plan: A plan, or a result of `place`, which needs no current topics.
+        plan: A plan, the result of a planner, whose goal is saved too, or a result of `place`, which needs no current
+            topics.
         current: The current topics. Any other fact in this input applies too, unless the request gives it.
 
     >>> rows = [{"topic": "t", "partition": 0, "replicas": [3, 2]}]
@@ -1448,6 +1463,8 @@ def apply_step(
     created: Mapping[str, int] | None = None,
     inspections: Sequence[Mapping[str, Any]] | None = None,
     accept_changes: Sequence[str] | None = None,
+    retiring: IdsLike | None = None,
+    demoted: IdsLike | None = None,
 ) -> ApplyStep:
     """Return the next actions for applying a plan, or the reason to wait or stop. Changes nothing.
 
@@ -1488,6 +1505,8 @@ def apply_step(
         inspections: In a first call, the answers to each `inspecting` so far. Start with none, and a snapshot that has
             `retention.ms`. Without this field, only sizes show that a future leader lacks records.
         accept_changes: The losses of records to accept: `records`, or `records:` and a topic.
+        retiring: Brokers that get neither replicas nor leaders, besides those that the inputs record.
+        demoted: Brokers that lead only if no other replica can, besides those that the inputs record.
     """
     result: ApplyStep = call("applyStep", locals())
     return result

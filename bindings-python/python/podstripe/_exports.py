@@ -144,6 +144,7 @@ HOMES = {
     "PlacementError": "_errors",
     "PlacementWarning": "_results.common",
     "Plan": "_results.common",
+    "PlanGoal": "_results.reassigned",
     "PlanPartition": "_results.common",
     "PlanTime": "_results.impact",
     "PodDisk": "_results.common",

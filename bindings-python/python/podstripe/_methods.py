@@ -309,10 +309,10 @@ class Methods(Loaded):
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
                 latest known.
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
-            topics: The topics to change. Defaults to all that are not internal.
+            topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
             exclude_topics: The topics to leave unchanged.
-            internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt
-                them.
+            internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
+                demotion, does so unless topics are selected or excluded.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -365,10 +365,10 @@ class Methods(Loaded):
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
                 latest known.
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
-            topics: The topics to change. Defaults to all that are not internal.
+            topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
             exclude_topics: The topics to leave unchanged.
-            internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt
-                them.
+            internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
+                demotion, does so unless topics are selected or excluded.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -423,10 +423,10 @@ class Methods(Loaded):
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
                 latest known.
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
-            topics: The topics to change. Defaults to all that are not internal.
+            topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
             exclude_topics: The topics to leave unchanged.
-            internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt
-                them.
+            internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
+                demotion, does so unless topics are selected or excluded.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -472,10 +472,10 @@ class Methods(Loaded):
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
                 latest known.
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
-            topics: The topics to change. Defaults to all that are not internal.
+            topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
             exclude_topics: The topics to leave unchanged.
-            internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt
-                them.
+            internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
+                demotion, does so unless topics are selected or excluded.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -523,10 +523,10 @@ class Methods(Loaded):
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
                 latest known.
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
-            topics: The topics to change. Defaults to all that are not internal.
+            topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
             exclude_topics: The topics to leave unchanged.
-            internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt
-                them.
+            internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
+                demotion, does so unless topics are selected or excluded.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -572,10 +572,10 @@ class Methods(Loaded):
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
                 latest known.
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
-            topics: The topics to change. Defaults to all that are not internal.
+            topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
             exclude_topics: The topics to leave unchanged.
-            internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt
-                them.
+            internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
+                demotion, does so unless topics are selected or excluded.
             canary: The canary rule: every `interval`th partition of each topic goes to the pod, and all others stay out
                 of it.
             rules: Further isolation rules.
@@ -612,10 +612,10 @@ class Methods(Loaded):
             kafka_version: The controller's Kafka release, such as "4.2". Defaults to that of a snapshot, or else the
                 latest known.
             min_insync_replicas: The `min.insync.replicas` of topics that do not show their own. Defaults to 1.
-            topics: The topics to change. Defaults to all that are not internal.
+            topics: The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
             exclude_topics: The topics to leave unchanged.
-            internal_topics: Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt
-                them.
+            internal_topics: Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a
+                demotion, does so unless topics are selected or excluded.
             max_moves: The maximum number of replica moves.
             max_moves_per_broker: The maximum number of replicas that a broker receives.
             max_bytes: The maximum number of bytes to copy. Needs replica sizes.
@@ -736,6 +736,7 @@ class Methods(Loaded):
         canary: CanaryLike | None = None,
         rules: RulesLike | None = None,
         rack_aware: bool | None = None,
+        for_apply: bool | None = None,
     ) -> Validation:
         """Check a plan against brokers, rules, current topics and disks. Checks that need an unknown fact are skipped.
 
@@ -753,6 +754,8 @@ class Methods(Loaded):
                 of it.
             rules: Further isolation rules.
             rack_aware: Whether replicas are spread over racks. Defaults to true.
+            for_apply: Whether to judge as `apply` does without options. The errors are then what it would refuse on
+                this input.
         """
         result: Validation = call("validate", locals())
         return result
@@ -1112,7 +1115,8 @@ class Methods(Loaded):
         A snapshot also supplies the cluster's id. A result of `place` becomes a plan that creates its partitions.
 
         Args:
-            plan: A plan, or a result of `place`, which needs no current topics.
+            plan: A plan, the result of a planner, whose goal is saved too, or a result of `place`, which needs no
+                current topics.
         """
         result: str = call("savePlan", locals())
         return result

@@ -1,6 +1,7 @@
 //! Measures how evenly the brokers of each eligible set share its partitions.
 //!
-//! Brokers of different pods are not compared, and neither are those that are fenced, shutting down or cordoned.
+//! Brokers of different pods are not compared, and neither are those that are fenced, shutting down, cordoned or
+//! retiring. The leaders of demoted brokers are not compared either.
 //!
 //! A set is skewed if one broker has more than twice an even share, or 1.5 times that and twice as much as another. The
 //! difference must be more than chance, so 4 of 8 leaders on one of four brokers are no skew, but 40 of 80 are. It must
@@ -236,7 +237,9 @@ impl<'j> SetCount<'j> {
     /// Returns the preferred leaders of each broker, with the share that its replicas allow.
     fn leader_portions(&self, judge: &Judge<'_>) -> Vec<Portion> {
         let is_compared = self.compared(judge);
-        let brokers = || self.brokers().zip(&self.sole).filter(|((id, _), _)| is_compared(*id));
+        let brokers = || {
+            self.brokers().zip(&self.sole).filter(|((id, _), _)| is_compared(*id) && judge.takes_leaders(*id))
+        };
         let groups: Vec<Group> = brokers()
             .map(|((_, carried), sole)| Group {
                 brokers: 1,
@@ -260,7 +263,7 @@ impl<'j> SetCount<'j> {
     }
 
     pub(super) fn has_uneven_leaders(&self, judge: &Judge<'_>) -> bool {
-        self.preferred_leaders(|id| judge.takes_replicas(id)).is_skewed()
+        self.preferred_leaders(|id| judge.takes_leaders(id)).is_skewed()
     }
 
     /// Returns the skews of preferred leaders and of replicas.

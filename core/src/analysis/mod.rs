@@ -92,11 +92,19 @@ pub use plan_checks::diff::{BrokerChange, ChangeKind, Diff, DiffSummary, Partiti
 pub(crate) use plan_checks::diff::{diff_totals, diff_with_recreated};
 pub(crate) use plan_checks::directory_moves::DirectoryMoves;
 pub use plan_checks::directory_moves::{DirectoryCost, DirectoryMove, DirectoryPeak};
-pub(crate) use plan_checks::origin::{RECREATED, other_cluster, staleness};
+pub(crate) use plan_checks::origin::{RECREATED, other_cluster, other_rule, staleness};
 pub(crate) use plan_checks::unfinishable::unfinishable;
 pub(crate) use plan_checks::validate::leaders_left_skewed;
 pub use plan_checks::validate::{PlanOptions, check_plan};
-pub(crate) use plan_checks::{drains::Drains, receivers::without_directory};
+pub(crate) use plan_checks::{
+    change::{Consent, Purpose},
+    severities::unless_accepted,
+};
+pub(crate) use plan_checks::{
+    in_sync::shortfall,
+    marked_brokers::{incomplete_demotion, incomplete_drain},
+    receivers::without_directory,
+};
 pub(crate) use plan_checks::{outcome::Review, review::sizes_or_directories};
 pub use preflight::{
     Even, FactorFit, IntervalLoad, Outcome, PlannedTopic, PodLoad, PodReadiness, PodState, Preflight, Range,

@@ -26,6 +26,7 @@ mod rule_topic;
 mod saved_plan;
 
 pub use action::{ActionKind, ClusterAction, StepStatus};
+pub(crate) use apply::APPLY_DISK_PERCENT;
 pub use apply::{
     journal::ApplyJournal,
     request::{ActionFailure, ApplyRequest},
@@ -63,7 +64,7 @@ pub use probe::{
 };
 pub(crate) use rule_topic::{
     layout::{Layout, REQUIRED_CONFIGS},
-    publication::{drained_record, rule_record},
+    publication::{mark_records, rule_record},
 };
 pub use rule_topic::{
     lease::{LeaseRequest, LeaseStatus, LeaseStep, lease_step},

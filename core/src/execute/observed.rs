@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use crate::{
     analysis::{
         BrokerIndex, BrokerStatus, Condition, DiskLimits, Finding, FindingCode, Judge, KafkaVersion, Known,
-        Severity, Sizes, Topics, min_isr, other_cluster, place_of, topics_of,
+        Severity, Sizes, Topics, min_isr, other_cluster, other_rule, place_of, topics_of,
     },
     cluster::{Broker, BrokerId, Cluster, Rack},
     error::{Error, ErrorCode, are, count_of, named},
@@ -14,7 +14,7 @@ use crate::{
     planning::ruled_cluster::RuledCluster,
     sorting::CollectByInsertion as _,
     state::{
-        BrokerThrottle, ClusterState, Coverage, Fact, PartitionState, Settings, Snapshot, TopicState,
+        BrokerThrottle, ClusterState, Coverage, Fact, Marks, PartitionState, Settings, Snapshot, TopicState,
         ids_where, lists_unread_rule,
     },
 };
@@ -82,7 +82,6 @@ impl<'a> Observed<'a> {
             min_isr: settings.min_insync_replicas,
             version: kafka_version.as_deref().and_then(KafkaVersion::parse),
             details: Some(self.snapshot),
-            published: settings.published.as_ref(),
             totals: None,
         }
     }
@@ -96,6 +95,11 @@ impl<'a> Observed<'a> {
     /// Returns an error if a plan or journal names another cluster.
     pub(super) fn other_cluster(&self, what: &str, expected: Option<&str>) -> Option<Finding> {
         other_cluster(what, expected?, self.snapshot.cluster_id.as_deref().unwrap_or("unknown"))
+    }
+
+    /// Returns the brokers that the cluster or `labels` have as retiring or demoted.
+    pub(super) fn marks(&self, labels: Option<&RuledCluster>) -> Marks {
+        self.snapshot.settings.marks().with(labels.map_or(&Marks::default(), |it| &it.marks))
     }
 
     /// Returns the observed brokers under the rules, pods and racks of `labels`.
@@ -112,6 +116,7 @@ impl<'a> Observed<'a> {
             }
         }
         let mut ruled = RuledCluster::new(Cluster::new(brokers)?);
+        ruled.marks = self.marks(labels);
         if let Some(labels) = labels {
             (ruled.rules, ruled.rack_aware) = (labels.rules.clone(), labels.rack_aware);
         } else if let Some(published) = &self.snapshot.settings.published {
@@ -128,12 +133,7 @@ impl<'a> Observed<'a> {
             let note = settings.rule_note(self.brokers, lists_unread_rule(Some(self.state), &[]))?;
             return Some(Finding::new(FindingCode::RuleUnknown, Severity::Warning, note.message));
         };
-        let (code, message) = if let Some(problem) = &published.problem {
-            (FindingCode::RuleUnknown, format!("the cluster's rule is unknown: {problem}"))
-        } else {
-            (FindingCode::RuleConflict, published.difference(ruled.cluster.brokers(), &ruled.rules)?)
-        };
-        Some(Finding::new(code, if is_ignored { Severity::Warning } else { Severity::Error }, message))
+        other_rule(published, ruled.cluster.brokers(), &ruled.rules, is_ignored)
     }
 
     pub(super) fn health(&self) -> Baseline {

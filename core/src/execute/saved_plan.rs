@@ -5,17 +5,16 @@ use serde::Serialize;
 use xxhash_rust::xxh3::xxh3_64;
 
 use crate::{
-    analysis::{Drains, Judge},
     cluster::BrokerId,
     error::{Error, ErrorCode},
     formats::{
-        SAVED_PLAN, TOPIC_CONFIGS, details_from, is_placement, placed_rows, placement_details_from,
-        plan_from, topic_name,
+        SAVED_PLAN, TOPIC_CONFIGS, details_from, goal_from, ids_in, is_placement, placed_rows,
+        placement_details_from, plan_from, topic_name,
     },
-    limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TOPICS},
+    limits::{MAX_NAME_BYTES, MAX_TOPICS},
     reassign::rollback,
     sorting::OrderBy as _,
-    state::{ClusterState, Details, PlacementDetails, Plan, Row, Start, Unplaced},
+    state::{ClusterState, Details, PlacementDetails, Plan, PlanGoal, Row, Start, Unplaced},
     value::{Decimal, Field, Object, ToJson, Value, quoted},
 };
 
@@ -47,6 +46,7 @@ pub(super) struct Target {
 ///
 /// A plan with `topicConfigs` has version 2 in both fields, so that Kafka's tool and older releases reject it. One with
 /// `partitionBytes`, `maxDiskPercent`, `allowProtectedGrowth`, `desiredState` or `drains` has 3 as its `podstripePlan`.
+/// One whose [`goal`](PlanGoal) says more than `drains` has 4.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SavedPlan {
@@ -69,9 +69,11 @@ pub struct SavedPlan {
     /// Whether it was made from topics files.
     #[serde(skip_serializing_if = "core::ops::Not::not")]
     desired_state: bool,
-    /// The brokers that it left with only internal topics when it was made.
+    /// The brokers that the goal retires.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub(super) drains: Vec<BrokerId>,
+    drains: Vec<BrokerId>,
+    #[serde(skip_serializing_if = "PlanGoal::only_empties")]
+    pub(super) goal: PlanGoal,
 }
 
 impl SavedPlan {
@@ -89,10 +91,11 @@ impl SavedPlan {
             max_disk_percent: None,
             desired_state: false,
             drains: Vec::new(),
+            goal: PlanGoal::NONE,
         }
     }
 
-    /// Adds a placement's cluster id, and the configs and expected sizes of its topics.
+    /// Adds a planner's goal, or a placement's cluster id and the configs and expected sizes of its topics.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` for a topic that was not placed, or for configs of one that is not created.
@@ -116,8 +119,14 @@ impl SavedPlan {
         self.allow_protected_growth |= details.allows_protected_growth;
         self.max_disk_percent = self.max_disk_percent.or(details.max_disk_percent);
         self.desired_state |= details.is_desired_state;
+        if self.goal.is_none() {
+            self.goal.clone_from(&details.goal);
+        }
+        self.drains = self.goal.retires().to_vec();
         let has_limits = self.max_disk_percent.is_some() || !self.partition_bytes.is_empty();
-        if self.allow_protected_growth || self.desired_state || has_limits || !self.drains.is_empty() {
+        if !self.goal.only_empties() {
+            self.podstripe_plan = 4;
+        } else if self.allow_protected_growth || self.desired_state || has_limits || !self.drains.is_empty() {
             self.podstripe_plan = 3;
         }
         Ok(self)
@@ -147,6 +156,7 @@ impl SavedPlan {
         details.max_disk_percent = self.max_disk_percent;
         details.is_desired_state = self.desired_state;
         details.starts = starts;
+        details.goal.clone_from(&self.goal);
         details
     }
 
@@ -192,14 +202,6 @@ impl SavedPlan {
         }
         self.cluster_id = self.cluster_id.or(cluster_id.map(Into::into));
         Ok(self)
-    }
-
-    /// Records the brokers that it drains, so that `apply` can tell if they have gained a topic since.
-    pub(crate) fn with_drains(mut self, current: &ClusterState, judge: &Judge<'_>) -> Result<Self, Error> {
-        let rows: Vec<Row<'_>> = self.partitions.iter().map(Target::row).collect();
-        // Conflicting rules are no reason not to save a plan. Its check reports them.
-        self.drains = Drains::new(&rows, current, judge).unwrap_or_default().marks_after(&self.drains);
-        self.with_details(&PlacementDetails::NONE)
     }
 
     /// The format of a saved plan has no log directories.
@@ -262,8 +264,8 @@ impl SavedPlan {
             if is_strict { field.object(what, names) } else { field.open_object(what) }
         };
         let version = field.open_object("a saved plan")?.required(SAVED_PLAN, "the format version")?;
-        if !(1..=3).any(|known| version.value().is_int(known)) {
-            return Err(version.expected(format_args!("the number 1, 2 or 3")));
+        if !(1..=4).any(|known| version.value().is_int(known)) {
+            return Err(version.expected(format_args!("the number 1, 2, 3 or 4")));
         }
         let root = open(
             field,
@@ -279,6 +281,7 @@ impl SavedPlan {
                 "maxDiskPercent",
                 "desiredState",
                 "drains",
+                "goal",
             ],
         )?;
         let plan = if is_empty { Plan::default() } else { plan_from(field, &mut Vec::new())? };
@@ -304,9 +307,10 @@ impl SavedPlan {
         saved.allow_protected_growth = root.flag_or("allowProtectedGrowth", false)?;
         saved.desired_state = root.flag_or("desiredState", false)?;
         saved.max_disk_percent = root.optional_number("maxDiskPercent", 100, ErrorCode::InvalidRequest)?;
-        if let Some(ids) = root.get("drains")? {
-            saved.drains = ids.ids("broker ids", MAX_BROKERS)?;
-        }
+        saved.goal = match root.get("goal")? {
+            Some(goal) => goal_from(&goal)?,
+            None => PlanGoal { empties: ids_in(&root, "drains")?, ..PlanGoal::NONE },
+        };
         if let Some(sizes) = root.get("partitionBytes")? {
             for (topic, field) in sizes.entries("sizes by topic", MAX_TOPICS)? {
                 let bytes = u64::try_from(field.wide_integer()?)

@@ -16,12 +16,13 @@ use toml::de::{DeTable, DeValue};
 
 use super::{
     records::{exempting, topic_name},
-    text::{Joined, Line, refused},
+    text::{Joined, Line, broker_ids, refused},
 };
 use crate::{
     error::{Error, ErrorCode},
+    limits::MAX_BROKERS,
     placement::{CanarySpec, DEFAULT_CANARY_POD, Exemptions, IsolationRules},
-    state::{ClusterFacts, Overrides},
+    state::{ClusterFacts, Marks, Overrides},
     value::{Note, NoteCode, Top, Value, brief, opens_json, quoted},
 };
 
@@ -50,6 +51,8 @@ impl SettingsFile {
         "exempt-internal-topics",
         "cluster-id",
         "balance",
+        "retiring",
+        "demoted",
     ];
     /// The maximum size of the file.
     pub const MAX_BYTES: usize = 16 << 10;
@@ -163,6 +166,12 @@ impl SettingsFile {
             kafka_version: self.get("kafka-version").map(Into::into),
             cluster_id: self.get("cluster-id").map(Into::into),
         };
+        let ids = |name| {
+            self.get(name).map_or(Ok(Vec::new()), |list| {
+                broker_ids(&format!("{source}: {name}"), list.trim(), ',', MAX_BROKERS)
+            })
+        };
+        facts.snapshot.settings.add_marks(&Marks::new(&ids("retiring")?, &ids("demoted")?));
         facts.snapshot.cluster_id.clone_from(&facts.pending.overrides.cluster_id);
         facts.other_notes.extend(self.skipped());
         Ok(facts)
@@ -188,7 +197,16 @@ fn text_of(name: &str, value: &DeValue<'_>) -> Result<String, &'static str> {
         let word = item.as_str().filter(|word| !word.is_empty() && !word.contains(char::is_whitespace));
         word.map(String::from).ok_or("a list of names")
     };
+    let id = |item: &DeValue<'_>| {
+        let id = item.as_integer().and_then(|it| i32::from_str_radix(it.as_str(), it.radix()).ok());
+        id.filter(|id| *id >= 0).map(|id| id.to_string()).ok_or("a list of broker ids")
+    };
     let text = match (name, value) {
+        ("retiring" | "demoted", DeValue::Array(items)) => {
+            items.iter().map(|item| id(item.get_ref())).collect::<Result<Vec<_>, _>>()?.join(",")
+        }
+        ("retiring" | "demoted", DeValue::String(list)) => list.to_string(),
+        ("retiring" | "demoted", _) => id(value)?,
         ("exempt-internal-topics" | "balance", _) => value.as_bool().ok_or("true or false")?.to_string(),
         ("exempt-topic" | "exempt-prefix", DeValue::Array(items)) => {
             items.iter().map(|item| word(item.get_ref())).collect::<Result<Vec<_>, _>>()?.join(",")

@@ -9,6 +9,7 @@ use crate::{
     formats::{Note, NoteCode},
     placement::{Eligibility, IsolationRules},
     setter::setter,
+    state::Marks,
 };
 
 /// A cluster with its isolation rules and rack awareness setting.
@@ -23,13 +24,14 @@ pub struct RuledCluster {
     pub rules: IsolationRules,
     /// Whether rack awareness is enabled.
     pub rack_aware: bool,
+    pub(crate) marks: Marks,
 }
 
 impl RuledCluster {
     /// Creates a rack-aware cluster without rules.
     #[must_use]
     pub fn new(cluster: Cluster) -> Self {
-        Self { cluster, rules: IsolationRules::default(), rack_aware: true }
+        Self { cluster, rules: IsolationRules::default(), rack_aware: true, marks: Marks::default() }
     }
 
     setter!(fn with_rules, rules: IsolationRules);
@@ -42,7 +44,7 @@ impl RuledCluster {
     pub(crate) fn judged<T>(&self, act: impl FnOnce(&Judge<'_>) -> Result<T, Error>) -> Result<T, Error> {
         let view = self.view();
         let (eligibility, _) = Eligibility::new(&view, &self.rules);
-        let judge = Judge::new(&self.cluster, &eligibility, self.rack_aware);
+        let judge = Judge::with_marks(&self.cluster, &eligibility, self.rack_aware, self.marks.clone());
         act(&judge).map_err(|error| if error.field().is_none() { error.with_field("rules") } else { error })
     }
 

@@ -6,7 +6,7 @@ use serde::Serialize;
 use crate::{
     analysis::{BrokerChange, BrokerDisk, Cause, Counts, DiffSummary, Finding, NotChecked, Verdict},
     cluster::BrokerId,
-    state::Plan,
+    state::{PlacementDetails, Plan, PlanGoal},
     value::{Decimal, Note},
 };
 
@@ -72,6 +72,18 @@ pub struct Reassigned {
     pub progress: Vec<BalanceStep>,
     /// One row per partition of the plan, for tables and data frames.
     pub moves: Vec<PartitionMove>,
+    /// The brokers or the replication factor that were asked for, or `None` if the planner takes neither. It travels only
+    /// with the whole result, so pass that to `after`, `validate` and `savePlan`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub goal: Option<PlanGoal>,
+}
+
+impl Reassigned {
+    /// Returns the details that carry the goal to `after_with`, `validate` and `save_plan_with`.
+    #[must_use]
+    pub fn details(&self) -> PlacementDetails {
+        self.goal.clone().unwrap_or_default().into()
+    }
 }
 
 /// The change that a plan makes to one partition.

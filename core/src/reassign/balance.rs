@@ -2,20 +2,21 @@
 
 use super::{
     change::{Change, Slot},
+    dense::Index,
     goal::Access,
-    leaders::Givers,
     level::{Share, level},
     planner::Planner,
     search::{
         fill::fill,
         improve::Search,
+        racks::close_small_racks,
         rebalance::{Rebalanced, rebalance},
         setup::Scope,
     },
     urgency::Urgency,
 };
 use crate::{
-    analysis::Sizes,
+    analysis::{BrokerStatus, Sizes},
     cluster::BrokerId,
     error::Error,
     state::{NO_SIZES, repeated},
@@ -26,10 +27,11 @@ impl Planner<'_> {
     pub(super) fn fill(&mut self, brokers: &[BrokerId]) -> Result<(), Error> {
         self.collect_movable()?;
         let is_limited = self.limits.bound_moves();
-        let left = self.search(Scope::Towards(brokers), |board| fill(board, is_limited));
+        let (small, left) =
+            self.search(Scope::Towards(brokers), |board| (close_small_racks(board), fill(board, is_limited)));
+        self.note_small_racks(&small);
         self.obstacles.remaining += left as u64;
-        self.keep_changed();
-        self.weigh_changed_leaders(Givers::Filled);
+        self.order_selected();
         Ok(())
     }
 
@@ -44,50 +46,66 @@ impl Planner<'_> {
             is_healthy
         });
         let limits = self.limits;
-        let rebalanced = self.search(Scope::WithinPods, |board| rebalance(board, limits));
+        let (small, rebalanced) =
+            self.search(Scope::WithinPods, |board| (close_small_racks(board), rebalance(board, limits)));
+        self.note_small_racks(&small);
         self.obstacles.remaining += rebalanced.remaining;
-        if self.fullness.has_sizes() && !limits.bytes_only {
-            self.changes.iter_mut().for_each(|change| change.prefer_whole_logs(self.judge));
-            self.weigh_leaders(self.sizes, Givers::Overloaded);
+        if limits.bytes_only {
+            self.keep_changed();
+            self.respect_demotions();
+        } else {
+            self.order_selected();
         }
-        self.keep_changed();
         Ok(rebalanced)
     }
 
-    /// Reorders replicas to even out the preferred leaders. The sorted `demoted` brokers go last.
-    pub(super) fn balance_leaders(&mut self, demoted: &[BrokerId], sizes: &Sizes) -> Result<(), Error> {
+    fn note_small_racks(&mut self, takers: &[Index]) {
+        let ids = self.judge.index().ids();
+        self.obstacles.in_small_racks =
+            takers.iter().filter_map(|at| ids.get(*at as usize)).copied().collect();
+    }
+
+    /// Orders the replicas of the moved partitions and, unless another plan must follow, those of all sound ones.
+    fn order_selected(&mut self) {
+        let (judge, min_isr, is_last) = (self.judge, self.options.min_isr, self.obstacles.remaining == 0);
+        self.changes.retain_mut(|change| {
+            change.prefer_whole_logs(judge);
+            let Change { topic, now, set, .. } = *change;
+            // A new order would make the plan answer for faults that it does not repair.
+            let is_sound = || {
+                Urgency::of(topic, now, Some(judge), min_isr).is_healthy()
+                    && judge.misplaced(set, &now.replicas).is_empty()
+                    && judge.narrow(set, &now.replicas).or(judge.crowded(set, &now.replicas)).is_none()
+            };
+            change.differs() || (is_last && !change.is_tiered() && is_sound())
+        });
+        self.order_replicas();
+        self.keep_changed();
+    }
+
+    /// Reorders replicas to even out the preferred leaders. `demotes` are the brokers that it is asked to demote.
+    pub(super) fn balance_leaders(&mut self, demotes: &[BrokerId], sizes: &Sizes) -> Result<(), Error> {
         self.collect_free()?;
         for (_, now) in self.partitions(Access::Internal) {
-            let are_demoted_last = now.target().is_sorted_by_key(|id| demoted.binary_search(id).is_ok());
+            let are_demoted_last = now.target().is_sorted_by_key(|id| demotes.binary_search(id).is_ok());
             self.obstacles.internal += u64::from(!are_demoted_last);
         }
         self.changes.sort_by_cached_key(Change::interleaved);
-        let is_demoted = |slot: &Slot| slot.broker().is_some_and(|id| demoted.binary_search(&id).is_ok());
-        for change in self.changes.iter_mut().filter(|change| change.slots.first().is_some_and(is_demoted)) {
-            let able = change
-                .brokers()
-                .into_iter()
-                .filter(|id| !demoted.contains(id) && self.judge.is_up(*id) && change.is_in_sync(*id));
-            let Some(leader) =
-                able.min_by_key(|id| (!self.pools.may_lead(change, *id), self.pools.load(*id).leaders))
-            else {
-                self.obstacles.lack_leader(change);
-                continue;
-            };
-            change.promote(leader);
-            self.pools.recount(&change.before(), &change.slots);
-        }
+        self.replace_demoted_leaders(demotes);
         if sizes.mean().is_some() {
-            self.weigh_leaders(sizes, Givers::All);
+            self.even_leaders(sizes, true);
         } else {
             self.count_leaders();
         }
         for change in &mut self.changes {
             let leader = change.slots.first().copied();
             change.slots = change.before();
-            change.slots.sort_by_key(|slot| (Some(*slot) != leader, is_demoted(slot)));
+            change.slots.sort_by_key(|slot| Some(*slot) != leader);
         }
+        self.put_demoted_last();
         self.keep_changed();
+        self.spread_successors();
+        self.changes.retain(Change::differs);
         Ok(())
     }
 
@@ -105,7 +123,7 @@ impl Planner<'_> {
                 search.spread_topics();
             });
         }
-        self.weigh_leaders(&NO_SIZES, Givers::All);
+        self.even_leaders(&NO_SIZES, true);
     }
 
     /// Starts an empty change for each partition that a plan may name.
@@ -140,8 +158,18 @@ impl Planner<'_> {
             let mut grown = change.clone();
             grown.slots.push(Slot::New(None));
             let target = self.pools.complete(&grown);
+            let sizes = self.sizes.of(change.topic);
+            // A replica in a failed directory never catches up, although its broker runs.
+            let status = |id| match self.judge.status(id) {
+                BrokerStatus::Registered { cordoned, .. }
+                    if change.now.lagging().contains(&id) && sizes.is_on_failed_disk(change.now, id) =>
+                {
+                    BrokerStatus::Registered { live: false, cordoned }
+                }
+                status => status,
+            };
             target.is_none_or(|target| {
-                self.obstacles.can_finish(change, &target, self.judge, self.options.kafka_version)
+                self.obstacles.can_finish(change, &target, status, self.options.kafka_version)
             })
         });
         self.changes = changes;
@@ -155,7 +183,7 @@ impl Planner<'_> {
                 && self.obstacles.can_finish(
                     change,
                     &change.brokers(),
-                    self.judge,
+                    |id| self.judge.status(id),
                     self.options.kafka_version,
                 )
         });

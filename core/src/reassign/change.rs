@@ -32,12 +32,14 @@ impl Slot {
 
 /// Why a replica is missed less than others. The highest goes first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[expect(clippy::struct_excessive_bools, reason = "they are compared in this order")]
 pub(super) struct Standing {
     /// The partition's rule keeps its broker out.
     is_kept_out: bool,
     is_down: bool,
     /// It is not in sync. A reassignment that only removes replicas waits until all that stay are.
     lags: bool,
+    is_retiring: bool,
 }
 
 /// A partition that a plan changes.
@@ -54,6 +56,8 @@ pub(super) struct Change<'a> {
     pub(super) size: Option<u64>,
     /// The replicas in the ISR that seem to lack records. A hollow one is treated like one that lags.
     pub(super) short: Box<[ShortReplica]>,
+    /// The followers that are clearly larger than a new replica, with the difference. Removing one frees that much more.
+    pub(super) oversized: Box<[(BrokerId, u64)]>,
     /// Whether the goal leaves open which replicas are removed.
     pub(super) may_choose: bool,
 }
@@ -90,8 +94,9 @@ impl Change<'_> {
     pub(super) fn standing(&self, judge: &Judge<'_>, broker: BrokerId) -> Standing {
         Standing {
             is_kept_out: judge.members(self.set).is_none_or(|set| set.place(broker).is_none()),
-            is_down: !judge.is_up(broker),
+            is_down: !judge.is_active(broker),
             lags: !self.is_in_sync(broker),
+            is_retiring: judge.marks().is_retiring(broker),
         }
     }
 
@@ -99,6 +104,11 @@ impl Change<'_> {
     pub(super) fn is_in_sync(&self, broker: BrokerId) -> bool {
         self.now.isr.as_ref().is_none_or(|isr| isr.contains(&broker))
             && !self.short.iter().any(|it| it.broker == broker && it.is_hollow)
+    }
+
+    /// Returns the bytes by which the replica on a broker exceeds a new one.
+    pub(super) fn surplus_on(&self, broker: BrokerId) -> u64 {
+        self.oversized.iter().find(|(id, _)| *id == broker).map_or(0, |(_, bytes)| *bytes)
     }
 
     /// The brokers that lose their replica because fewer are wanted.
@@ -162,8 +172,7 @@ impl Change<'_> {
         if !self.slots.first().is_some_and(|slot| slot.is_new()) || !self.is_tiered() {
             return;
         }
-        let is_live =
-            |id| judge.broker(id).is_some_and(|broker| !broker.fenced && !broker.in_controlled_shutdown);
+        let is_live = |id| judge.is_active(id) && !judge.marks().contains(id);
         let can_lead = |slot: &Slot| matches!(*slot, Slot::Kept(id) if is_live(id) && self.is_in_sync(id));
         if let Some(slots) = self.slots.iter().position(can_lead).and_then(|at| self.slots.get_mut(..=at)) {
             slots.rotate_right(1);

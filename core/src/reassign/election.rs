@@ -12,7 +12,7 @@ use crate::{
     cluster::BrokerId,
     error::{count_of, listed},
     sorting::OrderBy as _,
-    state::{ClusterState, Leader, PartitionState, Plan, Row},
+    state::{ClusterState, Leader, Marks, PartitionState, Plan, Row},
     value::{Note, NoteCode},
 };
 
@@ -84,31 +84,41 @@ pub fn election(
     found
 }
 
-/// Removes the elections that would make other replicas delete records, and notes them.
-pub(crate) fn leave_out_hollow(
+/// Removes the elections of demoted and retiring brokers, and those that would make other replicas delete records.
+pub(crate) fn leave_out_harmful(
     found: &mut Election,
     current: &ClusterState,
     plan: Option<&Plan>,
     sizes: &Sizes,
+    marks: &Marks,
 ) {
     let after = plan.map(|plan| current.after(plan));
     let (topics, planned) = (topics_of(current), topics_of(after.as_ref().unwrap_or(current)));
-    let mut skipped = Vec::new();
-    found.partitions.retain(|Elected { topic, partition }| {
-        let row = Row { topic, partition: *partition, replicas: &[], log_dirs: None, removing: 0 };
-        let states = located(&topics, &row).zip(located(&planned, &row));
-        let is_hollow = states.is_some_and(|((topic, now), (_, then))| {
-            sizes.of(topic).risk_of_loss(topic, now, &then.target()).is_some()
-        });
-        if is_hollow {
-            skipped.push(format!("{topic}-{partition}"));
-        }
-        !is_hollow
+    let (mut marked, mut hollow) = (Vec::new(), Vec::new());
+    found.partitions.retain(|Elected { topic: name, partition }| {
+        let row = Row { topic: name, partition: *partition, replicas: &[], log_dirs: None, removing: 0 };
+        let Some(((topic, now), (_, then))) = located(&topics, &row).zip(located(&planned, &row)) else {
+            return true;
+        };
+        let target = then.target();
+        let skipped = if sizes.of(topic).risk_of_loss(topic, now, &target).is_some() {
+            &mut hollow
+        } else if now.leader != Leader::None && target.first().is_some_and(|id| marks.contains(*id)) {
+            &mut marked
+        } else {
+            return true;
+        };
+        skipped.push(format!("{name}-{partition}"));
+        false
     });
-    if !skipped.is_empty() {
-        let message =
-            format!("skipped because the preferred leader seems to have lost records: {}", listed(&skipped));
-        found.notes.push(Note::new(NoteCode::ReplicaLacksData, message));
+    for (code, why, skipped) in [
+        (NoteCode::ReplicaLacksData, "seems to have lost records", hollow),
+        (NoteCode::DemotedBroker, "is demoted or retiring", marked),
+    ] {
+        if !skipped.is_empty() {
+            let message = format!("skipped because the preferred leader {why}: {}", listed(&skipped));
+            found.notes.push(Note::new(code, message));
+        }
     }
 }
 

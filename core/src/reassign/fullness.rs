@@ -92,14 +92,14 @@ impl<'j> Fullness<'j> {
 
     /// Accounts for a change, or with a `sign` of -1 reverts that.
     pub(super) fn apply(&mut self, change: &Change<'_>, positions: usize, sign: i128) {
-        let weight = sign * i128::from(self.weight(change.size));
-        change.now.target().iter().take(positions).for_each(|id| self.add(*id, -weight));
-        change
-            .slots
-            .iter()
-            .take(positions)
-            .filter_map(|slot| slot.broker())
-            .for_each(|id| self.add(id, weight));
+        let (weight, has_sizes) = (i128::from(self.weight(change.size)), self.has_sizes());
+        let on = |id| sign * (weight + if has_sizes { change.surplus_on(id).into() } else { 0 });
+        for id in change.now.target().iter().take(positions) {
+            self.add(*id, -on(*id));
+        }
+        for id in change.slots.iter().take(positions).filter_map(|slot| slot.broker()) {
+            self.add(id, on(id));
+        }
     }
 
     /// Returns a broker's level in steps of about 0.1%, so that replica counts decide between nearly equal brokers.

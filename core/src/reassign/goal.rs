@@ -36,7 +36,7 @@ pub struct Limits {
     pub topics: Option<Vec<String>>,
     /// The topics to skip, sorted.
     pub exclude_topics: Vec<String>,
-    /// Whether to include internal topics when `topics` is `None`.
+    /// Whether to include internal topics when `topics` is `None`. A job that needs them always does.
     pub internal_topics: bool,
     /// Whether to plan for the partitions that can reach the goal if others cannot.
     pub partial: bool,
@@ -63,6 +63,16 @@ impl Limits {
     /// Whether they may leave partitions for another plan.
     pub(super) const fn bound_moves(&self) -> bool {
         self.max_moves.is_some() || self.max_moves_per_broker.is_some() || self.max_bytes.is_some()
+    }
+
+    /// Returns whether the caller has selected or excluded topics.
+    pub(super) const fn has_topic_filter(&self) -> bool {
+        self.topics.is_some() || !self.exclude_topics.is_empty()
+    }
+
+    /// Returns whether a topic is among the selected ones. Without a selection, all are.
+    pub(super) fn selects(&self, topic: &TopicState) -> bool {
+        self.topics.as_ref().is_none_or(|names| names.binary_search(&topic.name).is_ok())
     }
 
     /// Whether a topic may be changed.

@@ -4,7 +4,7 @@ use super::goal::{Goal, Limits};
 use crate::{
     analysis::{DiskLimits, KafkaVersion, Known, Sizes},
     cluster::BrokerId,
-    state::ClusterState,
+    state::{ClusterState, Marks, PlanGoal},
 };
 
 /// The inputs of a planner, besides the brokers and rules.
@@ -49,5 +49,27 @@ impl<'a> PlanInput<'a> {
             counts_only: false,
             known: Known::default(),
         }
+    }
+
+    /// Returns the goal that the plan states, on a cluster with these marks.
+    pub(super) fn stated_goal(&self, marks: &Marks) -> PlanGoal {
+        let mut stated = PlanGoal::NONE;
+        match self.goal {
+            Goal::Drain(brokers) => {
+                stated.empties.clone_from(brokers);
+                stated.fills = self.limits.to.clone().unwrap_or_default();
+                stated.restores = stated.fills.iter().copied().filter(|id| marks.is_retiring(*id)).collect();
+            }
+            Goal::Fill(brokers) => {
+                stated.fills.clone_from(brokers);
+                stated.restores = brokers.iter().copied().filter(|id| marks.contains(*id)).collect();
+            }
+            Goal::BalanceLeaders => stated.demotes = self.demote.to_vec(),
+            Goal::ReplicationFactor(factor) => stated.replication_factor = u32::try_from(*factor).ok(),
+            Goal::Isolate | Goal::Fix => {}
+        }
+        stated.some_topics =
+            self.limits.has_topic_filter() && !(stated.empties.is_empty() && stated.demotes.is_empty());
+        stated
     }
 }

@@ -1,7 +1,7 @@
 //! Plans that change an existing assignment with the fewest moves.
 //!
 //! Like Kafka's tool, `generate` ignores the current assignment. This module replaces only the replicas that the goal
-//! requires, and keeps the others at their index in the replica list, unless one becomes the preferred leader:
+//! requires:
 //!
 //! | Goal | Replicas replaced |
 //! |---|---|
@@ -9,14 +9,16 @@
 //! | drain | those on the given brokers |
 //! | replication factor | none; replicas are added or removed |
 //! | fix | duplicates, those on unregistered brokers, and enough to span all racks |
-//! | fill | enough to give the given brokers an even share |
+//! | fill | enough to use the given brokers' racks, and to give them an even share |
+//! | rebalance | enough to even out racks, bytes, topics and counts |
 //! | balance leaders | none; replicas are reordered |
 //!
 //! # Method
 //! `docs/moves.md` defines the objective. The number of replicas to replace is independent for each partition, so the total
 //! is minimal. New replicas are placed largest first, in the partition's least used rack, on the emptiest broker. A local
 //! search then improves bytes, topics, counts and leader succession without adding moves. Without sizes, every replica
-//! counts the same, and chains of moves first make the counts optimal.
+//! counts the same, and chains of moves first make the counts optimal. Every planner ends by reordering replicas, which
+//! copies nothing: it evens out the preferred leaders, and then spreads their successors.
 //!
 //! # Plan quality
 //! The Python package's `test_reassign.py` compares these plans with integer programming solutions on 2,400 random
@@ -54,6 +56,7 @@ mod election;
 mod fullness;
 mod goal;
 mod input;
+mod internal_topics;
 mod leaders;
 mod level;
 mod load;
@@ -79,7 +82,7 @@ pub use batches::{
     split::{Batch, batches},
 };
 pub(crate) use creation::{BalanceFn, BalanceRequest, Balanced, NewPartitions, balance};
-pub(crate) use election::leave_out_hollow;
+pub(crate) use election::leave_out_harmful;
 pub use election::{Elected, Election, election};
 pub use goal::{Goal, Limits};
 pub(crate) use input::PlanInput;

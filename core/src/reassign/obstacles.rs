@@ -5,7 +5,7 @@ use core::fmt;
 
 use super::{answer::Unreachable, change::Change, pools::Pools};
 use crate::{
-    analysis::{Feasibility, Finding, FindingCode, Judge, KafkaVersion, Severity, VACUOUS},
+    analysis::{BrokerStatus, Feasibility, Finding, FindingCode, Judge, KafkaVersion, Severity, VACUOUS},
     cluster::BrokerId,
     error::{count_of, named},
     state::{PartitionState, TopicState},
@@ -42,6 +42,8 @@ pub(super) struct Obstacles {
     outgrown: BTreeMap<(usize, usize), u64>,
     /// Partitions that stay in too few racks.
     narrow: Option<LeftAlone>,
+    /// The brokers of the racks that have too little disk space for the partitions that could use them.
+    pub(super) in_small_racks: Vec<BrokerId>,
     /// By eligible set and number of replicas: partitions for which there are too few brokers.
     unreachable: BTreeMap<(usize, usize), u64>,
     /// Partitions of Kafka's internal topics that miss the goal.
@@ -74,10 +76,10 @@ impl Obstacles {
         &mut self,
         change: &Change<'_>,
         target: &[BrokerId],
-        judge: &Judge<'_>,
+        status: impl Fn(BrokerId) -> BrokerStatus,
         version: KafkaVersion,
     ) -> bool {
-        let judged = Feasibility::new(change.now, target, version, |id| judge.status(id));
+        let judged = Feasibility::new(change.now, target, version, status);
         if let Some(block) = judged.blocks.first() {
             self.leave(change.topic, change.now, (block.code(), block.message(version)));
         }
@@ -101,7 +103,7 @@ impl Obstacles {
 
     /// Records a partition that only a demoted broker can lead.
     pub(super) fn lack_leader(&mut self, change: &Change<'_>) {
-        let why = "no other replica is in sync and complete, so a demoted broker stays its preferred leader. Use drain to move it";
+        let why = "every other replica is demoted, out of sync or incomplete, so a demoted broker stays its preferred leader. Use drain to move it";
         self.leave(change.topic, change.now, (FindingCode::NoOtherLeader, why.to_owned()));
     }
 
@@ -166,6 +168,15 @@ impl Obstacles {
         if let Some(whose) = &self.narrow {
             let message = format!("too few racks: {whose}: no broker in another rack can accept a replica");
             findings.push(Finding::new(FindingCode::RacksNarrow, Severity::Warning, message));
+        }
+        if !self.in_small_racks.is_empty() {
+            let message = format!(
+                "some partitions stay in too few racks, because a replica of each would overfill {}; add brokers to \
+                 that rack, and then run rebalance",
+                named(&self.in_small_racks)
+            );
+            let finding = Finding::new(FindingCode::RacksNarrow, Severity::Info, message);
+            findings.push(finding.with_brokers(self.in_small_racks.clone()));
         }
         if self.tiered_followers > 0 {
             let message = format!(

@@ -59,7 +59,9 @@ impl<'a> Planner<'a> {
         self.last_topic.set(Some((topic, topic_index, sizes)));
         let slots = now.target().iter().copied().map(Slot::Kept).collect();
         let short = sizes.short_replicas(topic, now).into();
-        Change { topic, topic_index, now, set, slots, size: sizes.partition(now), short, may_choose: false }
+        let size = sizes.partition(now);
+        let oversized = size.map(|size| sizes.oversized_replicas(now, size)).unwrap_or_default().into();
+        Change { topic, topic_index, now, set, slots, size, short, oversized, may_choose: false }
     }
 
     pub(super) fn urgency(&self, topic: &TopicState, now: &PartitionState) -> Urgency {

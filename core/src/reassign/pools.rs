@@ -104,7 +104,7 @@ impl<'j> Pools<'j> {
     ) -> Self {
         let (mut all, mut members) = (Vec::new(), BTreeMap::<BrokerId, Member>::new());
         for (set, brokers) in judge.all_members().enumerate() {
-            let spread = RackCounts::new(judge, &judge.located(brokers.ids())).len();
+            let spread = RackCounts::new(judge, &judge.lasting(brokers.ids())).len();
             let mut pool = Pool { spread, ..Pool::default() };
             for broker in brokers.ids() {
                 if judge.takes_replicas(*broker) && excluded.binary_search(broker).is_err() {
@@ -119,6 +119,11 @@ impl<'j> Pools<'j> {
             all.push(pool);
         }
         Self { judge, loads, by_set: all, members, most_received: most_received.unwrap_or(u32::MAX) }
+    }
+
+    /// Returns pools with the same loads that exclude other brokers.
+    pub(super) fn with_excluded(&self, excluded: &[BrokerId]) -> Self {
+        Self::new(self.judge, self.loads.clone(), excluded, None)
     }
 
     /// Updates the disk use by which a broker is ordered.
@@ -142,11 +147,14 @@ impl<'j> Pools<'j> {
         self.members.get(&broker).is_some_and(|member| member.sets.contains(&set))
     }
 
-    /// Returns whether a replica may become the preferred leader.
+    /// Returns whether a replica may become the preferred leader. A new one of a tiered topic may lack part of the log.
     pub(super) fn may_lead(&self, change: &Change<'_>, broker: BrokerId) -> bool {
-        self.has(change.set, broker)
-            && change.is_in_sync(broker)
-            && change.short.iter().all(|it| it.broker != broker)
+        let is_whole = if change.slots.contains(&Slot::New(Some(broker))) {
+            !change.is_tiered()
+        } else {
+            change.is_in_sync(broker) && change.short.iter().all(|it| it.broker != broker)
+        };
+        is_whole && self.has(change.set, broker) && !self.judge.marks().is_demoted(broker)
     }
 
     /// Whether it may get one more.

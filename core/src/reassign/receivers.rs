@@ -1,4 +1,4 @@
-//! Decides when a plan may use brokers that should get no replica, and reports those that it leaves out.
+//! Reports the brokers that get no replica although the caller would expect it, and those that get some unexpectedly.
 
 use alloc::{format, vec::Vec};
 
@@ -6,25 +6,13 @@ use super::{answer::Reassigned, goal::Goal, input::PlanInput};
 use crate::{
     analysis::{Finding, FindingCode, Judge, Severity, canary_brokers},
     cluster::BrokerId,
-    error::named,
-    state::missing,
+    error::{are, named},
 };
 
 /// Returns whether the planner chooses the brokers that get replicas.
 pub(super) fn chooses_receivers(input: &PlanInput<'_>) -> bool {
     input.rebalances
         || (input.limits.to.is_none() && !matches!(input.goal, Goal::Fill(_) | Goal::BalanceLeaders))
-}
-
-/// Makes the use of a drained broker a warning, unless the caller has named it, or it is in the pod to isolate.
-pub(super) fn warn_of_drained(judge: &Judge<'_>, input: &PlanInput<'_>, findings: &mut [Finding]) {
-    for finding in findings.iter_mut().filter(|it| it.code == FindingCode::DrainedBroker) {
-        let fills_pod = *input.goal == Goal::Isolate
-            && missing(&finding.brokers, &canary_brokers(judge, None)).is_empty();
-        if chooses_receivers(input) && !fills_pod {
-            finding.severity = Severity::Warning;
-        }
-    }
 }
 
 /// The findings of a plan that more brokers might cure. The fields are compared in order.
@@ -45,20 +33,59 @@ impl Shortfalls {
 }
 
 /// Reports the brokers that the caller would expect to get replicas, and that get none.
-pub(super) fn left_empty(judge: &Judge<'_>, input: &PlanInput<'_>) -> Option<Finding> {
-    let those = |ids: &[BrokerId], can_take: bool| {
-        let ids: Vec<BrokerId> =
-            ids.iter().copied().filter(|id| judge.takes_replicas(*id) == can_take).collect();
-        (!ids.is_empty()).then_some(ids)
-    };
-    if input.rebalances {
-        let ids = those(input.known.drained(), true)?;
-        let message =
-            format!("nothing moves to {}, which an earlier plan has drained; use fill for that", named(&ids));
-        return Some(Finding::new(FindingCode::DrainedBroker, Severity::Info, message).with_brokers(ids));
+pub(super) fn left_empty(judge: &Judge<'_>, input: &PlanInput<'_>, planned: &Reassigned) -> Option<Finding> {
+    let (ids, code, severity, message);
+    if let Goal::Fill(brokers) = input.goal {
+        ids = brokers.iter().copied().filter(|id| !judge.takes_replicas(*id)).collect::<Vec<BrokerId>>();
+        (code, severity) = (FindingCode::UnavailableBroker, Severity::Warning);
+        message = format!("{} cannot be filled while down, shutting down or cordoned", named(&ids));
+    } else if input.rebalances || !planned.unreachable.is_empty() {
+        let is_named = |id| matches!(input.goal, Goal::Drain(brokers) if brokers.contains(&id));
+        ids = judge
+            .marks()
+            .retiring
+            .iter()
+            .copied()
+            .filter(|id| judge.is_active(*id) && !is_named(*id))
+            .collect();
+        (code, severity) = (FindingCode::DrainedBroker, Severity::Info);
+        message = format!(
+            "nothing moves to {}, which {} retiring; fill returns a broker to service",
+            named(&ids),
+            are(ids.len())
+        );
+    } else {
+        return None;
     }
-    let Goal::Fill(brokers) = input.goal else { return None };
-    let ids = those(brokers, false)?;
-    let message = format!("{} cannot be filled while down, shutting down or cordoned", named(&ids));
-    Some(Finding::new(FindingCode::UnavailableBroker, Severity::Warning, message).with_brokers(ids))
+    (!ids.is_empty()).then(|| Finding::new(code, severity, message).with_brokers(ids))
+}
+
+/// Reports the empty brokers that get replicas without being named. Nothing tells a new one from one that was drained.
+pub(super) fn filled_unnamed(
+    judge: &Judge<'_>,
+    input: &PlanInput<'_>,
+    planned: &Reassigned,
+) -> Option<Finding> {
+    let pod = if *input.goal == Goal::Isolate { canary_brokers(judge, None) } else { Vec::new() };
+    let filled = planned.brokers.iter().filter(|it| it.replicas_before == 0 && it.replicas_after > 0);
+    let ids: Vec<BrokerId> = filled.map(|it| it.broker).filter(|id| !pod.contains(id)).collect();
+    let message = format!(
+        "replicas go to empty {}; if you have drained a broker to remove it, mark it as retiring and plan again",
+        named(&ids)
+    );
+    (chooses_receivers(input) && !ids.is_empty())
+        .then(|| Finding::new(FindingCode::EmptyBrokerFilled, Severity::Info, message).with_brokers(ids))
+}
+
+/// Reports the brokers that are down and keep their replicas in `fix`, which cannot tell whether they will return.
+pub(super) fn kept_while_down(judge: &Judge<'_>, planned: &Reassigned) -> Option<Finding> {
+    let hosts = planned.brokers.iter().filter(|it| it.replicas_after > 0).map(|it| it.broker);
+    let ids: Vec<BrokerId> = hosts.filter(|id| judge.broker(*id).is_some_and(|it| it.fenced)).collect();
+    let message = format!(
+        "replicas stay on {}, which {} down but still registered; use drain for a broker that will not return",
+        named(&ids),
+        are(ids.len())
+    );
+    (!ids.is_empty())
+        .then(|| Finding::new(FindingCode::UnavailableBrokerKept, Severity::Info, message).with_brokers(ids))
 }

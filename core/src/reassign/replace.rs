@@ -83,7 +83,12 @@ impl<'a> Planner<'a> {
             self.obstacles.lack_brokers(&change);
             return;
         };
-        if !self.obstacles.can_finish(&change, &target, self.judge, self.options.kafka_version) {
+        if !self.obstacles.can_finish(
+            &change,
+            &target,
+            |id| self.judge.status(id),
+            self.options.kafka_version,
+        ) {
             return;
         }
         let Some(budget) = self.budget.after(&change) else {

@@ -1,6 +1,6 @@
 //! Runs the planner for a goal, and validates its plan.
 
-use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
+use alloc::{borrow::Cow, collections::BTreeSet, format, string::String, vec::Vec};
 
 use super::{
     answer::{PartitionMove, Reassigned},
@@ -9,66 +9,75 @@ use super::{
     fullness::Fullness,
     goal::{Goal, Limits},
     input::PlanInput,
-    leaders::Givers,
+    internal_topics::{needs_internal_topics, without_coordinators},
     load::Loads,
     obstacles::Obstacles,
     planner::Planner,
     podless::{podless_bystanders, podless_replicas},
     pools::Pools,
-    receivers::{Shortfalls, chooses_receivers, left_empty, warn_of_drained},
+    receivers::{Shortfalls, chooses_receivers, filled_unnamed, kept_while_down, left_empty},
     search::{rebalance::Rebalanced, removals::polish, setup::Scope},
 };
 use crate::{
     analysis::{
         BrokerChange, Counts, CurrentUse, Diff, DiskUse, Finding, FindingCode, Judge, Known, Ledger,
-        PlanOptions, Proposal, Review, Severity, by_name, diff_totals, hollow_in_plan, is_shared,
-        leaders_left_skewed, topics_of, without_directory,
+        PlanOptions, Proposal, Purpose, Review, Severity, Sizes, by_name, diff_totals, hollow_in_plan,
+        is_shared, leaders_left_skewed, topics_of, without_directory,
     },
     cluster::BrokerId,
     error::{Error, are, count_of, listed, named},
-    state::{ClusterState, NO_SIZES, Plan, Row, is_internal, missing},
+    state::{ClusterState, NO_SIZES, PlacementDetails, Plan, PlanGoal, Row, is_internal, missing},
     value::{Note, NoteCode},
 };
 
 /// Returns the plan with the fewest moves that reaches a goal.
 ///
-/// Brokers that were drained or have no working disk get replicas only if the caller names them, or if the goal needs them.
+/// Retiring brokers get replicas only if the caller names them. So do those without a working disk, unless the goal needs them.
 pub(crate) fn plan(judge: &Judge<'_>, input: &PlanInput<'_>) -> Result<Reassigned, Error> {
+    let stated = input.stated_goal(judge.marks());
     let mut avoided = Vec::new();
     if chooses_receivers(input) {
         avoided.extend(without_directory(input.sizes));
-        avoided.extend(input.known.drained());
     }
-    let planned = plan_avoiding(judge, input, &avoided)?;
+    let planned = plan_avoiding(judge, input, &stated, &avoided)?;
     if avoided.is_empty() || input.rebalances || Shortfalls::of(&planned) == Shortfalls::default() {
         return Ok(planned);
     }
-    let with_all = plan_avoiding(judge, input, &[])?;
+    let with_all = plan_avoiding(judge, input, &stated, &[])?;
     Ok(if Shortfalls::of(&with_all) < Shortfalls::of(&planned) { with_all } else { planned })
 }
 
+/// Returns the limits with the defaults of the goal.
+fn limits_for(judge: &Judge<'_>, input: &PlanInput<'_>, stated: &PlanGoal) -> Limits {
+    let limits = input.limits;
+    Limits {
+        internal_topics: limits.internal_topics || needs_internal_topics(judge, input, stated),
+        to: limits.to.clone().filter(|_| matches!(input.goal, Goal::Drain(_))),
+        ..limits.clone()
+    }
+}
+
 fn plan_avoiding(
-    judge: &Judge<'_>,
+    before: &Judge<'_>,
     input: &PlanInput<'_>,
+    stated: &PlanGoal,
     avoided: &[BrokerId],
 ) -> Result<Reassigned, Error> {
-    let PlanInput { current, goal, limits, sizes, kafka_version, min_isr, .. } = *input;
-    let options = PlanOptions { min_isr, kafka_version };
-    // A rule that exempts the internal topics asks for them to be kept out of its pod.
-    let mut internal = current.topics.iter().filter(|topic| is_internal(&topic.name));
-    let moves_internal =
-        *goal == Goal::Isolate && internal.all(|topic| judge.eligibility().exempts(&topic.name));
-    let to = limits.to.clone().filter(|_| matches!(goal, Goal::Drain(_)));
-    let others = to.as_ref().map(|to| missing(judge.index().ids(), to));
-    let limits = &Limits { internal_topics: limits.internal_topics || moves_internal, to, ..limits.clone() };
-    let (excluded, sizes, positions) = match goal {
-        Goal::Drain(brokers) => (others.as_deref().unwrap_or(brokers), sizes, usize::MAX),
-        Goal::BalanceLeaders => (input.demote, &NO_SIZES, 1),
-        _ => (&[][..], sizes, usize::MAX),
-    };
-    let mut closed = [excluded, avoided].concat();
+    let PlanInput { goal, sizes, kafka_version, min_isr, .. } = *input;
+    let judge = &before.pursuing(stated);
+    let (options, limits) = (PlanOptions { min_isr, kafka_version }, &limits_for(judge, input, stated));
+    let (mut current, mut closed) = (Cow::Borrowed(input.current), avoided.to_vec());
+    closed.extend(limits.to.iter().flat_map(|to| missing(judge.index().ids(), to)));
+    let (sizes, positions) = if *goal == Goal::BalanceLeaders { (&NO_SIZES, 1) } else { (sizes, usize::MAX) };
+    if *goal == Goal::BalanceLeaders {
+        closed.extend(&judge.marks().demoted);
+        if limits.topics.is_some() {
+            let topics = current.topics.iter().filter(|topic| limits.selects(topic)).cloned().collect();
+            current = Cow::Owned(ClusterState { topics });
+        }
+    }
     closed.sort_unstable();
-    let ledger = Ledger::new(current, sizes, input.disks);
+    let ledger = Ledger::new(input.current, sizes, input.disks);
     let mut loads = Loads::new(judge.index());
     for partition in current.topics.iter().flat_map(|topic| &topic.partitions) {
         loads.add(&partition.target());
@@ -80,7 +89,7 @@ fn plan_avoiding(
         limits,
         options,
         pools: Pools::new(judge, loads, &closed, limits.max_moves_per_broker),
-        fullness: Fullness::new(judge.index(), current, sizes, &ledger, positions),
+        fullness: Fullness::new(judge.index(), &current, sizes, &ledger, positions),
         budget: Budget::new(limits),
         changes: Vec::new(),
         obstacles: Obstacles::default(),
@@ -90,20 +99,49 @@ fn plan_avoiding(
     match goal {
         _ if input.rebalances => rebalanced = Some(planner.rebalance()?),
         Goal::Fill(brokers) => planner.fill(brokers)?,
-        Goal::BalanceLeaders => planner.balance_leaders(excluded, input.sizes)?,
+        Goal::BalanceLeaders => planner.balance_leaders(input.demote, input.sizes)?,
         _ => {
             planner.replace(goal)?;
             if !input.counts_only {
                 planner.search(Scope::Replacements, polish);
-                planner.weigh_changed_leaders(Givers::Replaced);
+                planner.order_replacements(stated, &Vec::from_iter(without_directory(sizes)));
             }
         }
     }
     let mut result = unchecked(planner, input.rebalances);
-    let Diff { summary, brokers, .. } = compare(current, &result.plan);
-    if input.counts_only {
-        return Ok(Reassigned { summary, brokers, ..result });
+    let Diff { summary, brokers, .. } = compare(input.current, &result.plan);
+    (result.summary, result.brokers) = (summary, brokers);
+    if !stated.is_none() {
+        let partial = result.remaining > 0 || (limits.partial && !result.unreachable.is_empty());
+        result.goal = Some(PlanGoal { partial, ..stated.clone() });
     }
+    if input.counts_only {
+        return Ok(result);
+    }
+    let spreads_load = input.rebalances || matches!(goal, Goal::Fill(_));
+    if spreads_load && !limits.internal_topics && !limits.has_topic_filter() {
+        result.findings.extend(without_coordinators(judge, input, &result));
+    }
+    if let Some(rebalanced) = rebalanced {
+        result.findings.extend(shorter_plan(&rebalanced));
+        result.progress = rebalanced.progress;
+    }
+    result.findings.extend(left_empty(judge, input, &result));
+    checked(result, before, input, sizes, ledger)
+}
+
+/// Adds the review of the plan, and the findings of its goal.
+fn checked(
+    mut result: Reassigned,
+    judge: &Judge<'_>,
+    input: &PlanInput<'_>,
+    sizes: &Sizes,
+    ledger: Ledger,
+) -> Result<Reassigned, Error> {
+    let PlanInput { current, goal, kafka_version, min_isr, .. } = *input;
+    // A plan that is withheld pursues no goal, and its error says why.
+    let is_withheld = !result.unreachable.is_empty() && !input.limits.partial;
+    let details = if is_withheld { PlacementDetails::NONE } else { result.details() };
     let rows = result.plan.rows();
     let known = Known {
         judge: Some(judge),
@@ -114,16 +152,18 @@ fn plan_avoiding(
         version: Some(kafka_version),
         ..input.known
     };
-    let change = Proposal { disks: DiskUse::Before(ledger), ..Proposal::moving(&rows) };
+    let change =
+        Proposal { disks: DiskUse::Before(ledger), purpose: Purpose::Plan, ..Proposal::new(&rows, &details) };
     let mut review = Review::of(change, &known)?;
-    if let Some(rebalanced) = &rebalanced {
-        result.findings.extend(shorter_plan(rebalanced));
+    if input.rebalances {
         result.findings.extend(podless_bystanders(judge));
         let disks = CurrentUse::new(input.disks);
         review.findings.extend(disks.findings().filter(|finding| finding.code == FindingCode::DirectorySkew));
     }
-    warn_of_drained(judge, input, &mut review.findings);
-    result.findings.extend(left_empty(judge, input));
+    result.findings.extend(filled_unnamed(judge, input, &result));
+    if *goal == Goal::Fix && !input.rebalances {
+        result.findings.extend(kept_while_down(judge, &result));
+    }
     if *goal == Goal::Isolate {
         result.findings.extend(podless_replicas(judge, current, &result.plan)?);
         result.findings.extend(unknown_exemptions(judge, current));
@@ -132,25 +172,14 @@ fn plan_avoiding(
         // Its review has no sizes, because nothing is copied.
         review.findings.extend(hollow_in_plan(&rows, &topics_of(current), input.sizes));
     }
-    if *goal == Goal::BalanceLeaders && excluded.is_empty() {
+    if *goal == Goal::BalanceLeaders && input.demote.is_empty() && input.limits.topics.is_none() {
         result.findings.extend(leaders_left_skewed(&rows, judge, current)?);
     }
     let causes = review.causes(Some(judge));
     let Review { mut findings, not_checked, disks } = review;
     findings.splice(..0, result.findings);
     let counts = Counts::ordered(&mut findings);
-    Ok(Reassigned {
-        verdict: counts.verdict(),
-        counts,
-        findings,
-        summary,
-        brokers,
-        causes,
-        not_checked,
-        disks,
-        progress: rebalanced.map(|it| it.progress).unwrap_or_default(),
-        ..result
-    })
+    Ok(Reassigned { verdict: counts.verdict(), counts, findings, causes, not_checked, disks, ..result })
 }
 
 /// Reports the exempt topics that the cluster does not have.
@@ -168,12 +197,12 @@ fn unknown_exemptions(judge: &Judge<'_>, current: &ClusterState) -> Option<Findi
 
 /// Points to the plan for the bytes alone, if it has at most half of the moves.
 fn shorter_plan(rebalanced: &Rebalanced) -> Option<Finding> {
-    let (short, all) = (rebalanced.byte_moves, rebalanced.progress.last()?.moves);
+    let (short, all) = (rebalanced.byte_moves?, rebalanced.progress.last()?.moves);
     let message = if short == 0 {
-        "the bytes are as even as moves can make them, so this plan only spreads topics".into()
+        "the bytes are as even as moves can make them, so this plan only evens out topics and counts".into()
     } else {
         format!(
-            "{short} of the {all} moves even out the bytes, and the others spread topics. Set bytesOnly \
+            "{short} of the {all} moves even out the bytes, and the others topics and counts. Set bytesOnly \
              (--bytes-only) to plan only those"
         )
     };

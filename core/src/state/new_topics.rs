@@ -2,7 +2,7 @@
 
 use alloc::{string::String, vec::Vec};
 
-use super::Row;
+use super::{PlanGoal, Row};
 use crate::{cluster::BrokerId, setter::setter, sorting::OrderBy as _};
 
 /// The configs of a topic, sorted by name.
@@ -96,7 +96,7 @@ pub(crate) struct Start {
     pub(crate) topic_id: Option<String>,
 }
 
-/// The cluster id of a placement, and its topics' configs and expected sizes, which a [`Plan`](super::Plan) cannot hold.
+/// What a [`Plan`](super::Plan) cannot hold: a placement's cluster id, configs and expected sizes, or a planner's goal.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PlacementDetails {
     /// Sorted by name, and without the topics that have no details. A map would add a kilobyte to `podstripe/place`.
@@ -113,6 +113,13 @@ pub struct PlacementDetails {
     pub(crate) unplaced: Vec<Unplaced>,
     /// Sorted by topic and partition.
     pub(crate) starts: Vec<Start>,
+    pub(crate) goal: PlanGoal,
+}
+
+impl From<PlanGoal> for PlacementDetails {
+    fn from(goal: PlanGoal) -> Self {
+        Self { goal, ..Self::NONE }
+    }
 }
 
 impl PlacementDetails {
@@ -126,6 +133,7 @@ impl PlacementDetails {
         max_disk_percent: None,
         unplaced: Vec::new(),
         starts: Vec::new(),
+        goal: PlanGoal::NONE,
     };
 
     pub(crate) fn new(mut topics: Vec<(String, Details)>, is_creation: bool) -> Self {

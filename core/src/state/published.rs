@@ -4,7 +4,7 @@ use alloc::{collections::BTreeMap, format, string::String, vec::Vec};
 use serde::Serialize;
 
 use super::{
-    TopicState, ids_where,
+    Marks, TopicState, ids_where,
     rule_data::{as_rules, rules_text},
 };
 use crate::{
@@ -56,7 +56,7 @@ pub struct Published {
     pub rules: IsolationRules,
     /// The brokers of each pod.
     pub pods: BTreeMap<String, Vec<BrokerId>>,
-    /// The brokers that a plan has drained. `enforce` moves no replica to them.
+    /// The brokers that the rule topic records as retiring.
     pub drained: Vec<BrokerId>,
     /// Who published or withdrew the rules, as that client has named itself.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -67,6 +67,9 @@ pub struct Published {
     /// Why the rules are unknown, or `None` if they are known.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<String>,
+    /// The brokers that the rule topic records as demoted.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub demoted: Vec<BrokerId>,
 }
 
 impl Published {
@@ -76,6 +79,14 @@ impl Published {
 
     pub(crate) fn has_rules(&self) -> bool {
         !self.rules.as_slice().is_empty()
+    }
+
+    pub(crate) fn marks(&self) -> Marks {
+        Marks::new(&self.drained, &self.demoted)
+    }
+
+    pub(crate) fn set_marks(&mut self, marks: Marks) {
+        (self.drained, self.demoted) = (marks.retiring, marks.demoted);
     }
 
     pub(crate) fn pod_of(&self, broker: BrokerId) -> Option<&str> {

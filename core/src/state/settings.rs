@@ -1,13 +1,14 @@
 //! The rules and settings that travel with a cluster.
 
+use alloc::vec::Vec;
 use serde::Serialize;
 
 use super::{
-    ClusterState, Published,
+    ClusterState, Marks, Published,
     rule_data::{as_rules, rules_text},
 };
 use crate::{
-    cluster::Broker,
+    cluster::{Broker, BrokerId},
     placement::{IsolationRules, RULE_TOPIC},
     value::{Note, NoteCode},
 };
@@ -20,7 +21,7 @@ use crate::{
 pub struct Settings {
     /// The isolation rules. A canary rule is one with an interval.
     #[serde(serialize_with = "as_rules")]
-    #[cfg_attr(feature = "schema", schemars(with = "alloc::vec::Vec<super::RuleData<'static>>"))]
+    #[cfg_attr(feature = "schema", schemars(with = "Vec<super::RuleData<'static>>"))]
     pub rules: IsolationRules,
     /// Whether replicas are spread over racks. Defaults to true.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -31,9 +32,29 @@ pub struct Settings {
     /// What the cluster itself declares, or `None` if it has neither the rule topic nor the configs of KIP-1095.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub published: Option<Published>,
+    /// The brokers that get neither replicas nor leaders, besides those in `published`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub retiring: Vec<BrokerId>,
+    /// The brokers that lead only if no other replica can, besides those in `published`.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub demoted: Vec<BrokerId>,
 }
 
 impl Settings {
+    /// Returns the retiring and demoted brokers, including the published ones.
+    pub(crate) fn marks(&self) -> Marks {
+        self.own_marks().with(&self.published.as_ref().map(Published::marks).unwrap_or_default())
+    }
+
+    pub(crate) fn own_marks(&self) -> Marks {
+        Marks::new(&self.retiring, &self.demoted)
+    }
+
+    /// Adds retiring and demoted brokers. No input takes a mark away, because it may only be unaware of it.
+    pub(crate) fn add_marks(&mut self, marks: &Marks) {
+        Marks { retiring: self.retiring, demoted: self.demoted } = self.own_marks().with(marks);
+    }
+
     pub(crate) fn has_rules(&self) -> bool {
         !self.rules.as_slice().is_empty()
     }
@@ -48,6 +69,7 @@ impl Settings {
         let differs = self.has_rules() && later.has_rules() && self.rules != later.rules;
         self.rack_aware = later.rack_aware.or(self.rack_aware);
         self.min_insync_replicas = later.min_insync_replicas.or(self.min_insync_replicas);
+        self.add_marks(&later.own_marks());
         if later.has_rules() {
             self.rules = later.rules;
         }

@@ -114,6 +114,8 @@ codes! {
         DefaultUsed = "DEFAULT_USED",
         /// An election is left out, because the preferred leader is far smaller than the current one.
         ReplicaLacksData = "REPLICA_LACKS_DATA",
+        /// An election is left out, because the preferred leader is demoted or retiring.
+        DemotedBroker = "DEMOTED_BROKER",
     }
 }
 

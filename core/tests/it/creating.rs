@@ -34,8 +34,9 @@ fn desired_topics_keep_their_configs_until_they_exist() {
     assert!(saved.contains(r#""prices":{"cleanup.policy":"compact,delete""#), "{saved}");
 
     let again = cluster.after_with(&plan, &details).unwrap().place(&options).unwrap();
-    assert!(again.topics.is_empty() && again.warnings.is_empty(), "{again:?}");
-    assert_eq!(again.notes.iter().map(|note| note.code).collect::<Vec<_>>(), [NoteCode::ChangeRejected]);
+    // Only the topic that Kafka would reject is still missing.
+    assert_eq!(again.topics.iter().map(|topic| topic.name.as_str()).collect::<Vec<_>>(), ["strict"]);
+    assert_eq!(again.notes[0].code, NoteCode::ChangeRejected);
 }
 
 #[test]

@@ -44,7 +44,8 @@ fn fewer_replicas_do_not_stay_on_cordoned_brokers() {
             &json!({"brokers": brokers(4, &[None], cordoned), "current": topic(partitions), "replicationFactor": 2}),
         ))
     };
-    assert_eq!(change(&[1], &[on(&[2, 3, 1]), on(&[2, 3])]), [(0, json!([2, 3]))]);
+    // Broker 2 already leads the other partition.
+    assert_eq!(change(&[1], &[on(&[2, 3, 1]), on(&[2, 3])]), [(0, json!([3, 2]))]);
     let two_gone = change(&[2, 3], &[on(&[2, 4, 3]), on(&[3])]);
     assert_eq!(two_gone, [(0, json!([1, 4])), (1, json!([4, 1]))]);
 }

@@ -100,7 +100,7 @@ fn what_cannot_be_reached_is_said_and_the_rest_is_given_on_request() {
     );
     assert!(replicas(&planned).is_empty());
     request["partial"] = json!(true);
-    assert_eq!(replicas(&call("isolate", &request)), [(0, vec![1, 4])]);
+    assert_eq!(replicas(&call("isolate", &request)), [(0, vec![4, 1])]);
 }
 
 #[test]
@@ -128,10 +128,13 @@ fn a_partition_that_changes_leaves_unregistered_brokers_too() {
 }
 
 #[test]
-fn internal_topics_that_stay_on_a_drained_broker_are_said() {
+fn a_drain_moves_internal_topics_or_reports_that_they_stay() {
     let mut current = rows(&[&[1, 2]]);
     current[0]["name"] = json!("__consumer_offsets");
     let mut request = json!({"brokers": brokers(3), "current": current, "brokerIds": [1]});
+    assert_eq!(replicas(&call("drain", &request)), [(0, vec![3, 2])]);
+    request["current"].as_array_mut().unwrap().push(rows(&[&[1, 2]])[0].take());
+    request["excludeTopics"] = json!([request["current"][1]["name"]]);
     let planned = call("drain", &request);
     assert_eq!(
         (&planned["verdict"], &planned["findings"][0]["code"]),
@@ -146,7 +149,10 @@ fn a_demotion_reports_the_internal_partitions_that_it_skips() {
     // Broker 1 is already last in the third and fourth partition, and absent from the fifth.
     let mut current = rows(&[&[1, 2, 3], &[2, 1, 3], &[3, 2, 1], &[1], &[2, 3]]);
     current[0]["name"] = json!("__consumer_offsets");
-    let mut request = json!({"brokers": brokers(4), "current": current, "brokerIds": [1]});
+    current.as_array_mut().unwrap().push(rows(&[&[2, 3]])[0].take());
+    let excluded = json!([current[1]["name"]]);
+    let mut request =
+        json!({"brokers": brokers(4), "current": current, "brokerIds": [1], "excludeTopics": excluded});
     let skipped = |request: &Value| {
         let planned = call("balanceLeaders", request);
         let mut findings = planned["findings"].as_array().unwrap().iter();
@@ -161,7 +167,7 @@ fn a_demotion_reports_the_internal_partitions_that_it_skips() {
     assert_eq!(skipped(&json!({"brokers": brokers(4), "current": current, "brokerIds": [4]})), None);
     assert_eq!(skipped(&json!({"brokers": brokers(4), "current": current})), None);
 
-    request["internalTopics"] = json!(true);
+    request["excludeTopics"] = json!([]);
     assert_eq!(skipped(&request), None);
     let changed = replicas(&call("balanceLeaders", &request));
     let last: Vec<_> = changed.iter().take(2).map(|(partition, ids)| (*partition, ids[2])).collect();

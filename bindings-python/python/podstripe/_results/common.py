@@ -175,6 +175,10 @@ class Settings:
     """The `min.insync.replicas` of topics that do not show their own."""
     published: Published | None = None
     """What the cluster itself declares, or `None` if it has neither the rule topic nor the configs of KIP-1095."""
+    retiring: tuple[int, ...] = ()
+    """The brokers that get neither replicas nor leaders, besides those in `published`."""
+    demoted: tuple[int, ...] = ()
+    """The brokers that lead only if no other replica can, besides those in `published`."""
 
 
 @with_added_fields
@@ -190,13 +194,15 @@ class Published:
     pods: dict[str, tuple[int, ...]]
     """The brokers of each pod."""
     drained: tuple[int, ...]
-    """The brokers that a plan has drained. `enforce` moves no replica to them."""
+    """The brokers that the rule topic records as retiring."""
     by: str | None = None
     """Who published or withdrew the rules, as that client has named itself."""
     at: str | None = None
     """When that happened, by that client's clock."""
     problem: str | None = None
     """Why the rules are unknown, or `None` if they are known."""
+    demoted: tuple[int, ...] = ()
+    """The brokers that the rule topic records as demoted."""
 
 
 @with_added_fields

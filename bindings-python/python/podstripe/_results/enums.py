@@ -56,6 +56,7 @@ NoteCode = Literal[
     "CHANGE_REJECTED",
     "DEFAULT_USED",
     "REPLICA_LACKS_DATA",
+    "DEMOTED_BROKER",
 ]
 """A stable code to match on. See docs/codes.md."""
 
@@ -185,8 +186,10 @@ WarningCode = Literal[
 """A stable code to match on. See docs/codes.md."""
 
 FindingCode = Literal[
+    "ALREADY_UNDER_MIN_ISR",
     "BROKER_CORDONED",
     "BROKER_FENCED",
+    "BROKER_NOT_CORDONED",
     "BROKER_NOT_REGISTERED",
     "BROKER_SHUTTING_DOWN",
     "CANARY_NOT_DEPLOYED",
@@ -196,6 +199,7 @@ FindingCode = Literal[
     "CONFLICTING_POD_RULES",
     "COORDINATORS_OUTSIDE_POD",
     "CREATION_REJECTED",
+    "DEMOTED_BROKER",
     "DIRECTORIES_IGNORED",
     "DIRECTORIES_UNKNOWN",
     "DIRECTORY_MOVE",
@@ -209,11 +213,13 @@ FindingCode = Literal[
     "DRAINED_BROKER",
     "DRAIN_INCOMPLETE",
     "DUPLICATE_REPLICA",
+    "EMPTY_BROKER_FILLED",
     "EXPOSURE_BELOW_INTENDED",
     "EXPOSURE_CAN_GROW",
     "EXPOSURE_TOO_HIGH",
     "FENCED_BROKERS_NEEDED",
     "FRAGILE",
+    "GOAL_NOT_RECORDED",
     "HAND_BACK_UNAVAILABLE",
     "INTERNAL_TOPICS",
     "INTERNAL_TOPICS_ISOLATED",

@@ -60,6 +60,9 @@ class Reassigned(WithPlan, Answer):
     plan."""
     moves: Rows[PartitionMove] = NOT_SET
     """One row per partition of the plan, for tables and data frames."""
+    goal: PlanGoal | None = None
+    """The brokers or the replication factor that were asked for, or `None` if the planner takes neither. It travels
+    only with the whole result, so pass that to `after`, `validate` and `save_plan`."""
 
 
 @with_added_fields
@@ -115,3 +118,24 @@ class PartitionMove:
     """The brokers that lose their replica."""
     bytes: int | None
     """The bytes that the new replicas copy together, or `None` if the size is unknown."""
+
+
+@with_added_fields
+@dataclass(frozen=True, slots=True)
+class PlanGoal:
+    """What a plan was asked to do. No check warns about that, and `after` and `apply` remember it."""
+
+    empties: tuple[int, ...] = ()
+    """The brokers that it empties. They are retiring afterwards."""
+    fills: tuple[int, ...] = ()
+    """The brokers that were named to receive replicas."""
+    demotes: tuple[int, ...] = ()
+    """The brokers that it demotes."""
+    restores: tuple[int, ...] = ()
+    """The retiring or demoted brokers that it returns to service."""
+    replication_factor: int | None = None
+    """The replication factor that it sets."""
+    some_topics: bool | None = None
+    """Whether it drains or demotes brokers for only some topics. The brokers then stay in service."""
+    partial: bool | None = None
+    """Whether a limit has left part of the work for another plan."""

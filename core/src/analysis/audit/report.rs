@@ -30,7 +30,7 @@ use crate::{
         balance::SetCount,
         by_name, causes,
         causes::remedy::Aims,
-        failed_directories, hollow_replicas,
+        failed_directories, hollow_replicas, incomplete_demotion, incomplete_drain,
         partitions::{
             checks::{About, PODLESS, VACUOUS, ignored_rules, mixed_factors, narrow_pod, needs_all_replicas},
             condition::{is_electable, lagging},
@@ -291,7 +291,8 @@ impl<'a> Walk<'a> {
         let is_live = |id| self.judge.is_up(id);
         let condition = Condition::of(now, min_isr, is_live);
         self.health.add(&condition, now.leader != Leader::Unknown);
-        self.electable += usize::from(!condition.reassigning && is_electable(now, &now.replicas, is_live));
+        let may_lead = |id| is_live(id) && !self.judge.marks().contains(id);
+        self.electable += usize::from(!condition.reassigning && is_electable(now, &now.replicas, may_lead));
         let mut about = About { row, findings: &mut self.out.findings };
         if condition.reassigning {
             about.add(
@@ -339,7 +340,8 @@ impl<'a> Walk<'a> {
         let has_rules = !self.judge.eligibility().active_rules().is_empty();
         let mut joined = Vec::new();
         for host in self.hosts.all(self.health.shows_leaders()) {
-            let is_new = host.first.is_none() && host.broker.is_some_and(|broker| broker.pod.is_none());
+            let is_new = host.first.is_none()
+                && host.broker.is_some_and(|it| it.pod.is_none() && !self.judge.marks().is_retiring(it.id));
             joined.extend((has_rules && is_new).then_some(host.load.broker));
             add_host(&host, has_rules, findings);
             load.push(host.load);
@@ -349,6 +351,8 @@ impl<'a> Walk<'a> {
             findings.extend(narrow_pod(self.judge, set, *most));
         }
         findings.extend(hollow_replicas(cluster.current, cluster.sizes, Severity::Info));
+        findings.extend(incomplete_drain(&self.judge.marks().retiring, &[], cluster.current, Severity::Info));
+        findings.extend(incomplete_demotion(self.judge.marks(), cluster.current));
         let is_uneven = self.sets.iter().any(|count| count.is_uneven(self.judge));
         findings.extend(skews::joined_without_pod(joined, is_uneven));
         skews::check(cluster, &self.sets, isolation.violations == 0, findings, &mut self.aims);

@@ -22,7 +22,7 @@ pub(crate) fn several(code: FindingCode) -> Option<(&'static str, &'static str)>
             ("partition", "follow their rule only once their reassignments have finished")
         }
         FindingCode::UnavailableBroker => {
-            ("topic", "get replicas on brokers that are drained or not in sync")
+            ("topic", "get replicas on brokers that are retiring or not in sync")
         }
         FindingCode::PodRacksNarrow => ("pod", "span too few racks to spread replicas fully"),
         FindingCode::LeaderSkew => ("broker", "have far more preferred leaders than an even share"),
@@ -108,9 +108,7 @@ pub(crate) fn advice(code: FindingCode) -> Option<&'static str> {
         FindingCode::PodlessBroker => "set the pod of the broker",
         FindingCode::PodRacksNarrow => "add brokers in other racks to the pod",
         FindingCode::LeaderSkew => "reorder replicas to balance preferred leaders",
-        FindingCode::ReplicaSkew => {
-            "move replicas to the brokers that have the fewest, unless you are draining those"
-        }
+        FindingCode::ReplicaSkew => "move replicas to the brokers that have the fewest",
         FindingCode::LeadersNotPreferred => "elect the preferred leaders",
         FindingCode::MoveBlocksWrites => {
             "lower min.insync.replicas to the current replication factor until the moves have finished"

@@ -7,10 +7,14 @@ codes! {
     #[derive(PartialOrd, Ord)]
     #[non_exhaustive]
     pub enum FindingCode {
+        /// Partitions in the plan are below min.insync.replicas before it starts.
+        AlreadyUnderMinIsr = "ALREADY_UNDER_MIN_ISR",
         /// All log directories are cordoned on a broker that would receive or keep replicas.
         BrokerCordoned = "BROKER_CORDONED",
         /// A broker with replicas is fenced: it is down or cannot reach the controller.
         BrokerFenced = "BROKER_FENCED",
+        /// Kafka can still place new topics on a broker that a run has emptied.
+        BrokerNotCordoned = "BROKER_NOT_CORDONED",
         /// A broker with replicas is not registered with the cluster.
         BrokerNotRegistered = "BROKER_NOT_REGISTERED",
         /// A broker with replicas is shutting down.
@@ -29,6 +33,8 @@ codes! {
         CoordinatorsOutsidePod = "COORDINATORS_OUTSIDE_POD",
         /// Kafka rejects the creation or growth of a topic.
         CreationRejected = "CREATION_REJECTED",
+        /// A demoted broker is or becomes the preferred leader of partitions.
+        DemotedBroker = "DEMOTED_BROKER",
         /// The plan names log directories, but apply lets Kafka choose the directory of each new replica.
         DirectoriesIgnored = "DIRECTORIES_IGNORED",
         /// The plan names log directories, but the current directories of the replicas are unknown.
@@ -49,12 +55,14 @@ codes! {
         DiskPeak = "DISK_PEAK",
         /// A broker holds over a quarter more data than its disk and its rack call for, and a rebalance would help.
         DiskSkew = "DISK_SKEW",
-        /// A plan uses or leaves out a broker that an earlier plan has drained. It is a warning in `apply`, or if a planner needs one that was not named as a target or in the pod to isolate.
+        /// A plan uses, leaves out or returns to service a broker that is retiring. `apply` and `generate` warn if the plan was not made to use it.
         DrainedBroker = "DRAINED_BROKER",
-        /// A broker that a saved plan drains keeps newer, internal or moving partitions.
+        /// A broker that is being emptied keeps replicas. It is an info in an audit, and if a limit has cut the plan short.
         DrainIncomplete = "DRAIN_INCOMPLETE",
         /// A broker appears twice in a replica list, which Kafka rejects in a plan.
         DuplicateReplica = "DUPLICATE_REPLICA",
+        /// A planner gives replicas to an empty broker that was not named, and that may have been drained.
+        EmptyBrokerFilled = "EMPTY_BROKER_FILLED",
         /// Topics have a smaller share of partitions in the canary pod than the interval implies.
         ExposureBelowIntended = "EXPOSURE_BELOW_INTENDED",
         /// The interval alone does not keep exposure within the limit, so it rises as topics are added.
@@ -65,6 +73,8 @@ codes! {
         FencedBrokersNeeded = "FENCED_BROKERS_NEEDED",
         /// New topics are affected if every broker in a pod is fenced or shutting down.
         Fragile = "FRAGILE",
+        /// Neither the cluster nor the settings record that a run has retired, demoted or restored a broker.
+        GoalNotRecorded = "GOAL_NOT_RECORDED",
         /// Kafka would reject a new order of some replica lists, so a deployment cannot take their leadership from a bad build.
         HandBackUnavailable = "HAND_BACK_UNAVAILABLE",
         /// Partitions of internal topics do not meet the goal, and the plan skips them.
@@ -294,7 +304,6 @@ impl FindingCode {
             | Self::CanaryNotDeployed
             | Self::CreationRejected
             | Self::ExposureTooHigh
-            | Self::IsolationBroken
             | Self::KeptReplicaUnavailable
             | Self::MoveBlocksWrites
             | Self::ObserversLost
@@ -312,11 +321,16 @@ impl FindingCode {
             | Self::NothingToCopyFrom
             | Self::UnavailableBroker
             | Self::TooFewBrokers => &[Error, Warning],
-            Self::NoIsolatedPartition | Self::ReplicaLacksData => &[Error, Warning, Info],
+            Self::IsolationBroken | Self::NoIsolatedPartition | Self::ReplicaLacksData => {
+                &[Error, Warning, Info]
+            }
             Self::DirectoriesUnknown
+            | Self::InternalTopics
+            | Self::RacksNarrow
             | Self::MinIsrNeedsAllReplicas
             | Self::DiskGrowth
             | Self::DrainedBroker
+            | Self::DrainIncomplete
             | Self::PreferredLeaderUnavailable
             | Self::LeaderSkew
             | Self::LimitTooLow
@@ -334,7 +348,12 @@ impl FindingCode {
             | Self::ReassignmentInFlight
             | Self::ThrottleLeftBehind => &[Warning, Info],
             Self::DirectoryMove | Self::PlanStale => &[Error, Info],
-            Self::DiskSkew
+            Self::AlreadyUnderMinIsr
+            | Self::BrokerNotCordoned
+            | Self::DemotedBroker
+            | Self::DiskSkew
+            | Self::EmptyBrokerFilled
+            | Self::GoalNotRecorded
             | Self::ExposureBelowIntended
             | Self::ExposureCanGrow
             | Self::Fragile

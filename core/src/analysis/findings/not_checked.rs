@@ -34,6 +34,9 @@ impl NotChecked {
 
     /// Whether brokers are registered and live.
     pub(crate) const BROKERS: Self = Self { what: "brokers", needs: "the brokers of the cluster" };
+    /// What `apply` refuses, which depends on the reassignments in progress.
+    pub(crate) const APPLY: Self =
+        Self { what: "whether apply accepts the plan", needs: "a complete snapshot" };
     /// Whether racks are spread over.
     pub(crate) const RACKS: Self = Self { what: "racks", needs: "brokers with their racks" };
     /// The rack spread of partitions on stopped brokers.

@@ -13,7 +13,7 @@ use crate::{
     cluster::{Broker, BrokerId, Cluster},
     error::Error,
     placement::{Eligibility, EligibleSet},
-    state::{ClusterState, Quorum, is_stopped_in_unknown_rack, takes_replicas},
+    state::{ClusterState, Marks, PlanGoal, Quorum, is_stopped_in_unknown_rack, takes_replicas},
 };
 
 /// Checks assignments against a cluster and its rules.
@@ -30,6 +30,7 @@ pub struct Judge<'a> {
     racks_known: bool,
     /// How many racks the cluster has.
     racks: usize,
+    marks: Marks,
 }
 
 /// What is asked of a broker for each of its replicas.
@@ -56,6 +57,16 @@ impl<'a> Judge<'a> {
     /// Creates a judge and indexes the sets of eligible brokers.
     #[must_use]
     pub fn new(cluster: &'a Cluster, eligibility: &'a Eligibility<'a>, rack_aware: bool) -> Self {
+        Self::with_marks(cluster, eligibility, rack_aware, Marks::default())
+    }
+
+    /// Creates a judge that knows the retiring and demoted brokers.
+    pub(crate) fn with_marks(
+        cluster: &'a Cluster,
+        eligibility: &'a Eligibility<'a>,
+        rack_aware: bool,
+        marks: Marks,
+    ) -> Self {
         let brokers = cluster.brokers();
         let index = BrokerIndex::of_brokers(brokers);
         let names: BTreeSet<&str> = brokers.iter().filter_map(|broker| broker.rack.name()).collect();
@@ -77,14 +88,30 @@ impl<'a> Judge<'a> {
             index,
             members,
             sets: Vec::new(),
+            marks,
         };
-        judge.racks = judge.racks_of(&judge.located(judge.index.ids()));
+        judge.racks = judge.racks_of(&judge.lasting(judge.index.ids()));
         for set in eligibility.sets() {
-            let rack_sizes = judge.per_rack(&judge.located(&set.brokers));
+            let rack_sizes = judge.per_rack(&judge.lasting(&set.brokers));
             let racks = rack_sizes.len();
             judge.sets.push(Set { brokers: BrokerIndex::of(set.brokers.clone()), racks, rack_sizes });
         }
         judge
+    }
+
+    /// Like `pursuing`, but the racks of the brokers that the goal empties still count, so that their loss is reported.
+    pub(crate) fn reviewing(&self, goal: &PlanGoal) -> Self {
+        let restored = self.pursuing(&PlanGoal { restores: goal.restores.clone(), ..PlanGoal::NONE });
+        Self { marks: self.marks.during(goal), ..restored }
+    }
+
+    /// Returns the judge under which a plan with this goal is made.
+    pub(crate) fn pursuing(&self, goal: &PlanGoal) -> Self {
+        Self::with_marks(self.cluster, self.eligibility, self.rack_aware, self.marks.during(goal))
+    }
+
+    pub(crate) const fn marks(&self) -> &Marks {
+        &self.marks
     }
 
     /// Returns the cluster.
@@ -134,9 +161,14 @@ impl<'a> Judge<'a> {
         self.broker(id).is_some_and(|broker| !broker.fenced && !broker.in_controlled_shutdown)
     }
 
-    /// Returns whether a broker is live, and neither shutting down nor cordoned.
+    /// Returns whether a broker is live, and not shutting down, cordoned or retiring.
     pub(crate) fn takes_replicas(&self, id: BrokerId) -> bool {
-        self.broker(id).is_some_and(takes_replicas)
+        self.broker(id).is_some_and(takes_replicas) && !self.marks.is_retiring(id)
+    }
+
+    /// Returns whether a broker takes replicas and is not demoted.
+    pub(crate) fn takes_leaders(&self, id: BrokerId) -> bool {
+        self.takes_replicas(id) && !self.marks.is_demoted(id)
     }
 
     /// Returns the voters that are not known to be stopped or behind.
@@ -285,6 +317,13 @@ impl<'a> Judge<'a> {
     }
 
     /// Returns the brokers whose racks count towards the possible spread.
+    pub(crate) fn lasting(&self, brokers: &[BrokerId]) -> Vec<BrokerId> {
+        let mut brokers = self.located(brokers);
+        brokers.retain(|id| !self.marks.is_retiring(*id));
+        brokers
+    }
+
+    /// Returns the brokers without those that are stopped and in an unknown rack.
     pub(crate) fn located(&self, brokers: &[BrokerId]) -> Vec<BrokerId> {
         brokers
             .iter()

@@ -3,7 +3,7 @@
 use crate::{
     analysis::{DiskLimits, Judge, KafkaVersion, Ledger, Sizes, Totals, default_min_isr},
     cluster::BrokerId,
-    state::{ClusterState, Coverage, Fact, PlacementDetails, Published, Row, Snapshot},
+    state::{ClusterState, Coverage, Fact, PlacementDetails, Row, Snapshot},
 };
 
 /// Partitions to move or to create.
@@ -13,6 +13,33 @@ pub(crate) struct Proposal<'a> {
     /// Whether a partition that does not exist is created. Otherwise it is an error.
     pub(crate) creates: bool,
     pub(crate) disks: DiskUse,
+    pub(crate) purpose: Purpose,
+}
+
+/// What a change is reviewed for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Purpose {
+    /// A planner or `generate` returns it.
+    Plan,
+    /// It is checked on request, or as part of a placement.
+    Validate,
+    /// Its cost is estimated. That is no gate, so a fact that only its safety depends on does not fail it.
+    Estimate,
+    /// `apply` runs it, and refuses on any error.
+    Apply(Consent),
+    /// A driver without a journal creates it, and refuses on any error.
+    Create(Consent),
+}
+
+/// The risks that the user has accepted. Without consent, each is an error.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "each is an independent option")]
+pub(crate) struct Consent {
+    pub(crate) factor_change: bool,
+    pub(crate) broken_rule: bool,
+    pub(crate) blocked_writes: bool,
+    /// Whether the run takes over moves that are in progress. Its question says so.
+    pub(crate) running_moves: bool,
 }
 
 /// What the caller has already worked out about the disks.
@@ -26,7 +53,13 @@ pub(crate) enum DiskUse {
 
 impl<'a> Proposal<'a> {
     pub(crate) const fn new(rows: &'a [Row<'a>], details: &'a PlacementDetails) -> Self {
-        Self { rows, details, creates: details.is_creation, disks: DiskUse::NotComputed }
+        Self {
+            rows,
+            details,
+            creates: details.is_creation,
+            disks: DiskUse::NotComputed,
+            purpose: Purpose::Validate,
+        }
     }
 
     /// Creates a change that only moves partitions.
@@ -51,7 +84,6 @@ pub(crate) struct Known<'a> {
     pub(crate) version: Option<KafkaVersion>,
     /// The cluster id, the quorum, and the facts that could not be read.
     pub(crate) details: Option<&'a Snapshot>,
-    pub(crate) published: Option<&'a Published>,
     /// The sums of `current`, if they are at hand. They save walks over all topics.
     pub(crate) totals: Option<&'a Totals>,
 }
@@ -79,9 +111,8 @@ impl<'a> Known<'a> {
         }
     }
 
-    /// Returns the brokers that the cluster marks as drained.
-    pub(crate) fn drained(&self) -> &'a [BrokerId] {
-        self.published.map_or(&[], |published| &published.drained)
+    pub(super) fn retiring(&self) -> &'a [BrokerId] {
+        self.judge.map_or(&[], |judge| &judge.marks().retiring)
     }
 
     pub(super) fn lacks(&self, fact: Fact) -> bool {

@@ -23,7 +23,7 @@ pub(super) fn check_new_replicas(
 ) -> Result<(), Error> {
     findings.extend(special_topics(creation.rows, known.judge, topics, true)?);
     let Some(judge) = known.judge else { return Ok(()) };
-    let drained = known.drained();
+    let retiring = known.retiring();
     let has_rules = !judge.eligibility().active_rules().is_empty();
     let is_podless = |id| has_rules && judge.broker(id).is_some_and(|broker| broker.pod.is_none());
     let mut troubled = BTreeSet::<BrokerId>::new();
@@ -34,7 +34,7 @@ pub(super) fn check_new_replicas(
         troubled.extend(
             row.replicas
                 .iter()
-                .filter(|id| !judge.is_active(**id) || drained.contains(id) || is_podless(**id)),
+                .filter(|id| !judge.is_active(**id) || retiring.contains(id) || is_podless(**id)),
         );
     }
     let mut warn = |code, applies: &dyn Fn(BrokerId) -> bool, what: &str| {
@@ -51,7 +51,11 @@ pub(super) fn check_new_replicas(
         &|id| !judge.is_active(id),
         "start under-replicated, because of a stopped broker",
     );
-    warn(FindingCode::UnavailableBroker, &|id| drained.contains(&id), "use a broker that was drained");
+    warn(
+        FindingCode::UnavailableBroker,
+        &|id| retiring.contains(&id),
+        "use a broker that is retiring, which balance avoids if the other brokers are enough",
+    );
     warn(FindingCode::PodlessBroker, &is_podless, &format!("use a broker that {PODLESS}"));
     Ok(())
 }

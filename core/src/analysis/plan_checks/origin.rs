@@ -2,10 +2,12 @@
 
 use alloc::{format, string::String, vec::Vec};
 
+use super::severities::unless_accepted;
 use crate::{
     analysis::{Finding, FindingCode, Severity, Topics, located, partitions::checks::About},
-    cluster::BrokerId,
-    state::{PartitionState, PlacementDetails, Row, missing},
+    cluster::{Broker, BrokerId},
+    placement::IsolationRules,
+    state::{PartitionState, PlacementDetails, Published, Row, missing},
     value::{ToJson as _, brief},
 };
 
@@ -19,6 +21,21 @@ pub(crate) fn other_cluster(what: &str, expected: &str, actual: &str) -> Option<
         brief(actual)
     );
     (expected != actual).then(|| Finding::new(FindingCode::WrongCluster, Severity::Error, message))
+}
+
+/// Returns a finding if the cluster's own rule is unknown, or differs from that of a run.
+pub(crate) fn other_rule(
+    published: &Published,
+    brokers: &[Broker],
+    rules: &IsolationRules,
+    is_accepted: bool,
+) -> Option<Finding> {
+    let (code, message) = if let Some(problem) = &published.problem {
+        (FindingCode::RuleUnknown, format!("the cluster's rule is unknown: {problem}"))
+    } else {
+        (FindingCode::RuleConflict, published.difference(brokers, rules)?)
+    };
+    Some(Finding::new(code, unless_accepted(is_accepted), message))
 }
 
 /// Describes a partition that is neither at the start of its change, nor on the way, nor at the target. `from` is empty

@@ -28,16 +28,8 @@ pub(super) fn unfit_receivers(rows: &[Row<'_>], topics: &Topics<'_>, known: &Kno
     findings
 }
 
-/// Reports the moves to brokers that an earlier plan has drained. That is how such a broker returns to service.
-pub(super) fn refilled(moves: &[Row<'_>], topics: &Topics<'_>, known: &Known<'_>) -> Option<Finding> {
-    let ids = receiving(&known.drained().iter().copied().collect(), moves, topics, known);
-    let message = format!("new replicas go to {}, which an earlier plan has drained", named(&ids));
-    (!ids.is_empty())
-        .then(|| Finding::new(FindingCode::DrainedBroker, Severity::Info, message).with_brokers(ids))
-}
-
 /// Returns the running brokers among these that get a replica.
-fn receiving(
+pub(super) fn receiving(
     among: &BTreeSet<BrokerId>,
     rows: &[Row<'_>],
     topics: &Topics<'_>,

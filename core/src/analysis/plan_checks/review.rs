@@ -6,11 +6,14 @@ use super::{
     change::{DiskUse, Known, Proposal},
     creation::{Creation, already_created, check_creations, split},
     failed_replicas::check_failed_replicas,
+    in_sync::check_in_sync,
+    marked_brokers::{incomplete_drain, promoted, refilled},
     new_replicas::{check_new_replicas, full_disks},
     origin::{other_cluster, stale_moves},
     outcome::Review,
     racks::check_racks,
-    receivers::{refilled, unfit_receivers},
+    receivers::unfit_receivers,
+    severities::Grader,
     validate::{PlanOptions, check_plan, excuse_skews},
     weak_spots::new_weak_spots,
 };
@@ -27,7 +30,9 @@ impl Review {
     /// Reports the harm that a change does, and names each fact that is missing to tell.
     pub(crate) fn of(change: Proposal<'_>, known: &Known<'_>) -> Result<Self, Error> {
         let mut review = Self::default();
-        let Proposal { rows, details, creates, disks } = change;
+        let Proposal { rows, details, creates, disks, purpose } = change;
+        let with_goal = known.judge.filter(|_| !details.goal.is_none()).map(|it| it.reviewing(&details.goal));
+        let known = &Known { judge: with_goal.as_ref().or(known.judge), ..*known };
         let topics = Topics::named_in(rows, known.current);
         let mut sorted = Cow::Borrowed(rows);
         let (creations, moves) = if creates || known.has_implied_topics {
@@ -60,9 +65,20 @@ impl Review {
         let ledger = review.check_disks(&creations, &moves, &topics, known, details, disks);
         excuse_skews(&moves, known, &ledger, &mut review.findings)?;
         review.findings.extend(unfit_receivers(rows, &topics, known));
-        review.findings.extend(refilled(&moves, &topics, known));
+        review.findings.extend(refilled(&moves, &topics, known, &details.goal));
+        review.findings.extend(known.judge.and_then(|judge| promoted(rows, &topics, judge)));
+        if let Some(current) = known.current {
+            review.findings.extend(incomplete_drain(
+                details.goal.retires(),
+                rows,
+                current,
+                Severity::Warning,
+            ));
+        }
         review.findings.extend(known.sizes.and_then(|sizes| hollow_in_plan(&moves, &topics, sizes)));
         check_failed_replicas(&moves, &topics, known, &mut review.findings);
+        check_in_sync(&moves, &topics, known, purpose, &mut review.findings);
+        review.findings = Grader { purpose, rows, details, topics: &topics, known }.grade(review.findings)?;
         Ok(review)
     }
 

@@ -4,8 +4,7 @@ use alloc::{collections::BTreeSet, vec, vec::Vec};
 
 use crate::{
     analysis::{
-        Finding, Judge, Severity, Topics, located, partitions::checks::narrow_pod,
-        special_topics::single_replica,
+        Finding, Judge, Topics, located, partitions::checks::narrow_pod, special_topics::single_replica,
     },
     error::Error,
     state::Row,
@@ -36,8 +35,7 @@ pub(super) fn new_weak_spots(
     let mut findings: Vec<Finding> =
         single.iter().filter_map(|name| single_replica(name, topics.get(name), judge)).collect();
     for (set, most) in most_replicas.into_iter().enumerate() {
-        // No placement can do better under the rule. It is the pod that needs another rack, and `audit` warns of that.
-        findings.extend(narrow_pod(judge, set, most).map(|it| Finding { severity: Severity::Info, ..it }));
+        findings.extend(narrow_pod(judge, set, most));
     }
     Ok(findings)
 }

@@ -1,5 +1,7 @@
 //! The size of a partition and of its replicas.
 
+use alloc::vec::Vec;
+
 use crate::{
     analysis::leader_of,
     cluster::BrokerId,
@@ -44,6 +46,14 @@ impl<'s> TopicSizes<'s> {
     /// Returns the size of the replica on a broker.
     pub(crate) fn replica(self, now: &PartitionState, broker: BrokerId) -> Option<u64> {
         self.log(now, broker).map(|log| log.size.unsigned_abs())
+    }
+
+    /// Returns the replicas that exceed a size by more than an eighth, with the difference. A follower may clean up later.
+    #[cfg_attr(hot_paths, optimize(speed))]
+    pub(crate) fn oversized_replicas(self, now: &PartitionState, size: u64) -> Vec<(BrokerId, u64)> {
+        let surplus = |log: &Log| log.size.unsigned_abs().saturating_sub(size);
+        let logs = current_logs(self.logs, now.partition).filter(|log| surplus(log) > size / 8);
+        logs.map(|log| (self.all.broker_of(log), surplus(log))).collect()
     }
 
     /// Returns the directory of the replica on a broker.

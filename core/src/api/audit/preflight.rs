@@ -60,7 +60,7 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns `INVALID_REQUEST` without a list of brokers.
     pub fn preflight(&self, options: &PreflightOptions) -> Result<Preflight, Error> {
-        let ruled @ RuledCluster { cluster, rules, rack_aware } = self.listed_brokers()?;
+        let ruled @ RuledCluster { cluster, rules, rack_aware, .. } = self.listed_brokers()?;
         let (mut topics, required) = (options.topics.clone(), &options.replication_factors);
         // The one topic of `kcat -L -t` says nothing about the cluster if that output was given for its brokers.
         let is_incidental = self.scope.has_implied_topics && self.coverage() == Coverage::Partial;

@@ -59,7 +59,17 @@ const INSPECTED: &[Declared] = fields! {
 
 pub(crate) const SIGNATURE: Signature = Signature {
     what: "an applyStep request",
-    groups: &[OBSERVATION, RUN, FIELDS, parts::RULES, parts::RACK_AWARE, OVERRIDE, CREATED, INSPECTED],
+    groups: &[
+        OBSERVATION,
+        RUN,
+        FIELDS,
+        parts::RULES,
+        parts::RACK_AWARE,
+        OVERRIDE,
+        CREATED,
+        INSPECTED,
+        parts::MARKS,
+    ],
     required: &["cluster", "now"],
 };
 

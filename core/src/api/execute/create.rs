@@ -9,7 +9,9 @@ use alloc::{
 use serde::Serialize;
 
 use crate::{
-    analysis::{Counts, Creation, Finding, FindingCode, Proposal, Severity},
+    analysis::{
+        Consent, Counts, Creation, Finding, FindingCode, Proposal, Purpose, Severity, unless_accepted,
+    },
     api::{
         model::cluster::ClusterModel,
         placement::export::planned,
@@ -93,17 +95,13 @@ impl ClusterModel<'_> {
         sort_rows(&mut rows);
         let remaining = self.cluster.judged(|judge| Remaining::of(&rows, &details, self.topics(), judge))?;
         let new: Vec<_> = remaining.creations.iter().flat_map(|creation| creation.rows).copied().collect();
-        let mut checked = self.review(Proposal::new(&new, &details), None)?.findings;
-        let severity = if ignores_rule { Severity::Warning } else { Severity::Error };
-        let mut findings = Vec::from_iter(self.rule_finding(placement, &checked, severity));
+        let purpose = Purpose::Create(Consent { broken_rule: ignores_rule, ..Consent::default() });
+        let mut checked = self.review(Proposal { purpose, ..Proposal::new(&new, &details) }, None)?.findings;
+        let mut findings =
+            Vec::from_iter(self.rule_finding(placement, &checked, unless_accepted(ignores_rule)));
         findings.extend(self.earlier_errors(placement));
-        // An unknown rule has been reported, and the actions are as many requests as it takes.
-        checked.retain(|it| !matches!(it.code, FindingCode::RuleUnknown | FindingCode::RequestTooLarge));
-        for finding in &mut checked {
-            if matches!(finding.code, FindingCode::IsolationBroken | FindingCode::RuleIgnored) {
-                finding.severity = severity;
-            }
-        }
+        // The first finding has reported an unknown rule.
+        checked.retain(|it| it.code != FindingCode::RuleUnknown);
         findings.append(&mut checked);
         findings.extend(remaining.finding());
         Counts::ordered(&mut findings);

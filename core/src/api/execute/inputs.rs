@@ -10,7 +10,7 @@ use crate::{
         },
         request::{
             declared::{Declared, fields},
-            inputs::{check_not_withheld, current_from, plan_from_input, time_from},
+            inputs::{check_not_withheld, current_from, goal_of_result, plan_from_input, time_from},
         },
     },
     error::Error,
@@ -73,7 +73,8 @@ pub(super) fn saved_plan_from(field: &Field<'_>) -> Result<SavedPlan, Error> {
         Value::Map(_) => SavedPlan::from_field(&field.open_object("a plan")?.get("plan")?.unwrap_or(*field))?,
         _ => None,
     };
-    own.map_or_else(|| SavedPlan::new(plan_from_input(field, None, &mut Vec::new())?), Ok)
+    let plan = own.map_or_else(|| SavedPlan::new(plan_from_input(field, None, &mut Vec::new())?), Ok)?;
+    plan.with_details(&goal_of_result(field)?.into())
 }
 
 pub(super) const OBSERVATION: &[Declared] = fields! {

@@ -16,12 +16,13 @@ use crate::{
     cluster::{Broker, BrokerId},
     error::{Error, ErrorCode, named},
     execute::{
-        ActionKind, ClusterAction, Layout, REQUIRED_CONFIGS, RuleLog, RuleRecord, StepStatus, rule_record,
+        ActionKind, ClusterAction, Layout, REQUIRED_CONFIGS, RuleLog, RuleRecord, StepStatus, mark_records,
+        rule_record,
     },
     formats::refused,
     limits::{MAX_NAME_BYTES, MAX_RECORD_BYTES},
     placement::RULE_TOPIC,
-    state::{Published, RuleSource, ids_where, pod_members, rules_text, same_rules, unfit_topic},
+    state::{Marks, Published, RuleSource, ids_where, pod_members, rules_text, same_rules, unfit_topic},
     value::{Object, Value, brief, cut, quoted},
 };
 
@@ -99,7 +100,10 @@ impl ClusterModel<'_> {
         let label = |name| Ok::<_, Error>(text(name)?.map(|it| cut(it).into()));
         let mut new = Published { by: label("by")?, at: label("at")?, ..Published::default() };
         let mut findings = Vec::new();
-        if !withdraws {
+        let given = if withdraws { Marks::default() } else { self.settings().own_marks() };
+        // The topic can record brokers on a cluster that has no rule.
+        let only_marks = !given.is_empty() && self.rules().is_empty();
+        if !withdraws && !only_marks {
             (new.rules, new.pods) = (self.cluster.rules.clone(), pod_members(self.brokers()));
             findings = self.risks()?;
         }
@@ -121,6 +125,11 @@ impl ClusterModel<'_> {
         let step =
             PublishStep { revision, has_unreadable_records: stored.is_err(), ..PublishStep::default() };
         let mut changes = changes(old.as_ref().unwrap_or(&Published::default()), &new);
+        let keeps_rule = old.is_some() && changes.is_empty();
+        let marked = old.as_ref().map(Published::marks).unwrap_or_default();
+        let marks = marked.with(&given);
+        let recorded = describe_marks(&marks.without(&marked));
+        changes.extend(recorded.iter().cloned());
         changes.extend(stored.err().map(|problem| format!("discard what cannot be read: {problem}")));
         let (counts, is_unchanged) = (
             Counts::ordered(&mut findings),
@@ -135,7 +144,11 @@ impl ClusterModel<'_> {
             });
         }
         if is_unchanged {
-            let message = format!("the cluster already has {}", rules_text(&new.rules));
+            let message = if only_marks {
+                "the cluster already records these brokers".into()
+            } else {
+                format!("the cluster already has {}", rules_text(&new.rules))
+            };
             return Ok(PublishStep { status: StepStatus::Done, message, ..step });
         }
         let record = rule_record(&new);
@@ -148,12 +161,18 @@ impl ClusterModel<'_> {
             status: StepStatus::Confirm,
             message: if withdraws {
                 "withdraw the rule".into()
+            } else if (only_marks || keeps_rule) && !recorded.is_empty() {
+                recorded.join("; ")
             } else {
                 format!("publish {}", rules_text(&new.rules))
             },
             changes,
             repairs: log.as_ref().map(RuleLog::repairs).unwrap_or_default(),
-            records: vec![record],
+            records: (!keeps_rule)
+                .then_some(record)
+                .into_iter()
+                .chain(mark_records(&marked, &marks))
+                .collect(),
             ..step
         };
         if !holds_rule {
@@ -201,8 +220,10 @@ impl ClusterModel<'_> {
     }
 
     fn is_stable(&self, broker: &Broker) -> bool {
+        let is_outside = |pod: &String| self.rules().iter().all(|it| it.pod != *pod);
         broker.is_usable()
-            && broker.pod.as_ref().is_some_and(|pod| self.rules().iter().all(|it| it.pod != *pod))
+            && !self.cluster.marks.is_retiring(broker.id)
+            && (self.rules().is_empty() || broker.pod.as_ref().is_some_and(is_outside))
     }
 
     /// Adds what creates the rule topic, or what makes one fit that holds no rule yet.
@@ -255,6 +276,12 @@ impl ClusterModel<'_> {
             )
             .collect()
     }
+}
+
+fn describe_marks(marks: &Marks) -> Vec<String> {
+    let states = [(&marks.retiring, "retiring"), (&marks.demoted, "demoted")];
+    let given = states.into_iter().filter(|(ids, _)| !ids.is_empty());
+    given.map(|(ids, state)| format!("record {} as {state}", named(ids))).collect()
 }
 
 fn changes(old: &Published, new: &Published) -> Vec<String> {

@@ -17,7 +17,7 @@ use crate::{
     },
     error::Error,
     execute::SavedPlan,
-    state::{ClusterState, Coverage, Plan},
+    state::{ClusterState, PlacementDetails, Plan},
     value::{ToJson as _, Value},
 };
 
@@ -32,7 +32,7 @@ pub fn save_plan(request: &Value) -> Result<String, Error> {
 }
 
 const FIELDS: &[Declared] = fields! {
-    /// A plan, or a result of `place`, which needs no current topics.
+    /// A plan, the result of a planner, whose goal is saved too, or a result of `place`, which needs no current topics.
     plan: "savedPlan",
 };
 
@@ -54,6 +54,19 @@ impl ClusterModel<'_> {
         self.save(SavedPlan::new(plan.clone())?)
     }
 
+    /// Like [`save_plan`](Self::save_plan), for a plan with its details, such as a planner's goal.
+    ///
+    /// # Errors
+    /// Returns the errors of [`save_plan`](Self::save_plan) and [`SavedPlan::with_details`].
+    pub fn save_plan_with(&self, plan: &Plan, details: &PlacementDetails) -> Result<String, Error> {
+        let plan = if details.is_creation {
+            SavedPlan::creating(plan.clone())
+        } else {
+            SavedPlan::new(plan.clone())
+        };
+        self.save(plan?.with_details(details)?)
+    }
+
     pub(crate) fn save_plan_from(&self, request: &Value) -> Result<String, Error> {
         let (model, plan) = self.with_request(&SIGNATURE, request)?;
         model.save(plan)
@@ -66,11 +79,6 @@ impl ClusterModel<'_> {
             Some(state) => state,
             None => return Err(missing("current", "the topics that the plan was made for")),
         };
-        let plan = plan.starting_from(state, self.details.cluster_id.as_deref())?;
-        // In a part of the topics, any move can look like a drain.
-        if self.coverage() != Coverage::Complete {
-            return Ok(plan.to_json());
-        }
-        Ok(self.cluster.judged(|judge| plan.with_drains(state, judge))?.to_json())
+        Ok(plan.starting_from(state, self.details.cluster_id.as_deref())?.to_json())
     }
 }

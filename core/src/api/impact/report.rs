@@ -10,8 +10,8 @@ use core::num::NonZeroU64;
 use super::{copy_time::amount, other_changes::other_changes_from, partition_logs::logs_from};
 use crate::{
     analysis::{
-        self, Finding, FindingCode, InputFindings, Judge, Known, NotChecked, OtherChanges, Proposal, Review,
-        Severity,
+        self, Finding, FindingCode, InputFindings, Judge, Known, NotChecked, OtherChanges, Proposal, Purpose,
+        Review, Severity,
         impact::{Impact, Input, PartitionLog},
     },
     api::{
@@ -76,14 +76,6 @@ pub(crate) const SIGNATURE: Signature = Signature {
     required: &["brokers", "current", "plan"],
 };
 
-/// The findings that only say that an input is missing.
-const MISSING_FACTS: [FindingCode; 4] = [
-    FindingCode::IsrUnknown,
-    FindingCode::MinIsrUnknown,
-    FindingCode::RacksUnknown,
-    FindingCode::SizesUnknown,
-];
-
 /// A plan that may be empty.
 pub(crate) struct GivenPlan {
     pub(crate) plan: Plan,
@@ -145,7 +137,7 @@ impl ClusterModel<'_> {
             sizes: self.sizes().unwrap_or(&NO_SIZES),
             logs: &options.logs,
             groups: self.groups(),
-            judge: &Judge::new(&ruled.cluster, &eligibility, ruled.rack_aware),
+            judge: &Judge::with_marks(&ruled.cluster, &eligibility, ruled.rack_aware, ruled.marks.clone()),
             exposed: options.exposed_brokers.as_deref(),
             usable: &options.usable_bytes,
             min_isr: self.min_isr,
@@ -202,15 +194,11 @@ impl ClusterModel<'_> {
     ) -> Result<(), Error> {
         let Input { plan, judge, .. } = *input;
         let (rows, limits) = (plan.rows(), self.disk_limits(options.max_disk_percent));
-        let change = Proposal { creates: false, ..Proposal::new(&rows, details) };
+        let change = Proposal { creates: false, purpose: Purpose::Estimate, ..Proposal::new(&rows, details) };
         let model = self.showing_directories(plan);
         let has_implied_topics = self.scope.has_implied_topics;
         let known = Known { has_implied_topics, ..model.known(Some(judge), Some(&limits)) };
         let mut review = Review::of(change, &known)?;
-        // An estimate is no gate, so a fact that only the safety of the plan depends on does not fail it.
-        for finding in review.findings.iter_mut().filter(|it| MISSING_FACTS.contains(&it.code)) {
-            finding.severity = Severity::Info;
-        }
         found.causes = review.causes(Some(judge));
         let known: BTreeSet<_> = review
             .findings

@@ -66,7 +66,8 @@ impl<'a> ClusterModel<'a> {
         let ClusterFacts { mut snapshot, topics, sizes, listing, scope, notes, other_notes, pending } = facts;
         let (brokers, settings) = (snapshot.brokers.take(), core::mem::take(&mut snapshot.settings));
         let has_brokers = brokers.is_some();
-        let cluster = RuledCluster::new(brokers.map(Cluster::new).transpose()?.unwrap_or_default());
+        let mut cluster = RuledCluster::new(brokers.map(Cluster::new).transpose()?.unwrap_or_default());
+        cluster.marks = settings.marks();
         let mut model = Self {
             cluster: cluster.with_rules(settings.rules).with_rack_aware(settings.rack_aware.unwrap_or(true)),
             has_brokers,

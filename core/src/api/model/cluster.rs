@@ -6,15 +6,15 @@ use once_cell::race::OnceBox;
 use crate::{
     analysis::{DiskLimits, Judge, KafkaVersion, Known, Totals},
     api::request::object::missing,
-    cluster::{Broker, Cluster},
+    cluster::{Broker, BrokerId, Cluster},
     error::{Error, ErrorCode},
     formats::{missing_part, nothing, refused},
     placement::{IsolationRule, IsolationRules},
     planning::ruled_cluster::RuledCluster,
     spelling::Name,
     state::{
-        ClusterState, Group, Listing, LogDirs, NO_SIZES, Origin, PROBE_TOPIC, Part, PartNotes, Published,
-        Scope, Settings, Sizes, Snapshot, TopicState, lists_unread_rule,
+        ClusterState, Group, Listing, LogDirs, Marks, NO_SIZES, Origin, PROBE_TOPIC, Part, PartNotes,
+        Published, Scope, Settings, Sizes, Snapshot, TopicState, lists_unread_rule,
     },
     value::Note,
 };
@@ -111,6 +111,20 @@ impl<'a> ClusterModel<'a> {
         self
     }
 
+    /// Adds brokers that get neither replicas nor leaders.
+    #[must_use]
+    pub fn with_retiring(mut self, brokers: &[BrokerId]) -> Self {
+        self.cluster.marks = self.cluster.marks.with(&Marks::new(brokers, &[]));
+        self
+    }
+
+    /// Adds brokers that lead only if no other replica can.
+    #[must_use]
+    pub fn with_demoted(mut self, brokers: &[BrokerId]) -> Self {
+        self.cluster.marks = self.cluster.marks.with(&Marks::new(&[], brokers));
+        self
+    }
+
     /// Sets the `min.insync.replicas` of topics that do not show their own.
     #[must_use]
     pub fn with_min_insync_replicas(self, min_insync_replicas: impl Into<Option<u32>>) -> Self {
@@ -163,7 +177,11 @@ impl<'a> ClusterModel<'a> {
 
     /// Returns the rules, and the settings that differ from the defaults.
     pub(crate) fn settings(&self) -> Settings {
+        let published = self.published.as_ref().map(Published::marks).unwrap_or_default();
+        let Marks { retiring, demoted } = self.cluster.marks.without(&published);
         Settings {
+            retiring,
+            demoted,
             rules: self.cluster.rules.clone(),
             rack_aware: (!self.cluster.rack_aware).then_some(false),
             min_insync_replicas: self.min_isr,
@@ -343,7 +361,6 @@ impl<'a> ClusterModel<'a> {
             min_isr: self.min_isr,
             version: self.kafka_version,
             details: Some(&self.details),
-            published: self.published.as_ref(),
             totals: self.totals.get(),
         }
     }

@@ -56,6 +56,7 @@ pub(crate) const SIGNATURE: Signature = Signature {
         parts::MIN_ISR,
         parts::KAFKA_VERSION,
         IDENTITY,
+        parts::MARKS,
     ],
     required: &[],
 };

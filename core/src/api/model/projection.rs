@@ -3,7 +3,7 @@
 use alloc::{
     borrow::Cow,
     collections::{BTreeMap, BTreeSet},
-    string::ToString as _,
+    string::{String, ToString as _},
     sync::Arc,
     vec,
     vec::Vec,
@@ -12,9 +12,7 @@ use once_cell::race::OnceBox;
 
 use super::{cluster::ClusterModel, unknowns::LIST_ALL_TOPICS};
 use crate::{
-    analysis::{
-        Drains, FindingCode, Ledger, Proposal, Severity, Topics, default_min_isr, located, sizes_after,
-    },
+    analysis::{FindingCode, Ledger, Proposal, Severity, Topics, default_min_isr, located, sizes_after},
     cluster::{Broker, BrokerId, Cluster},
     error::Error,
     formats::{check_rows, read_labels, rule_from},
@@ -29,6 +27,14 @@ use crate::{
 
 /// The log directory of a broker that does not exist yet.
 const NEW_DIRECTORY: &str = "/data";
+/// The errors for which Kafka's controller refuses a creation.
+const REFUSALS: [FindingCode; 5] = [
+    FindingCode::CreationRejected,
+    FindingCode::DuplicateReplica,
+    FindingCode::UnavailableBroker,
+    FindingCode::UnknownBroker,
+    FindingCode::UnknownPartition,
+];
 
 impl ClusterModel<'_> {
     /// Returns the cluster as it is once a plan has completed. Partitions that only the plan names are added.
@@ -43,14 +49,26 @@ impl ClusterModel<'_> {
         self.after_with(plan, &PlacementDetails::NONE)
     }
 
-    /// Like [`after`](Self::after), for the plan and details of a placement. New topics get their configs, and new
-    /// replicas their expected size, or else 0.
+    /// Like [`after`](Self::after), for a plan with its details. New topics get their configs, and new replicas their
+    /// expected size, or else 0. The brokers that its goal empties or demotes are marked.
     ///
     /// # Errors
     /// Returns the errors of [`after`](Self::after).
     pub fn after_with(&self, plan: &Plan, placed: &PlacementDetails) -> Result<ClusterModel<'static>, Error> {
         check_rows("plan", plan)?;
-        let (rows, mut model) = (plan.rows(), self.projected(plan, placed));
+        let change = plan.rows();
+        let checked = self
+            .review(Proposal { creates: true, ..Proposal::new(&change, placed) }, None)
+            .unwrap_or_default();
+        let errors = checked.findings.iter().filter(|finding| finding.severity == Severity::Error);
+        let mut plan = Cow::Borrowed(plan);
+        // The topics that Kafka refuses to create or grow stay as they are.
+        let refusals = errors.clone().filter(|it| placed.is_creation && REFUSALS.contains(&it.code));
+        let refused: BTreeSet<&String> = refusals.filter_map(|it| it.topic.as_ref()).collect();
+        if !refused.is_empty() {
+            plan.to_mut().entries.retain(|entry| !refused.contains(&entry.topic));
+        }
+        let (rows, mut model) = (plan.rows(), self.projected(&plan, placed));
         if let Some(totals) = self.totals.get() {
             let mut totals = totals.clone();
             for name in rows.iter().map(|row| row.topic).collect::<BTreeSet<_>>() {
@@ -59,22 +77,18 @@ impl ClusterModel<'_> {
             }
             model.totals = Arc::new(OnceBox::with_value(totals.into()));
         }
-        if let (Some(published), Some(current), false) =
-            (&mut model.published, self.topics(), placed.is_creation)
-            && self.coverage() == Coverage::Complete
-            && let Ok(drains) = self.cluster.judged(|judge| Drains::new(&rows, current, judge))
-        {
-            published.drained = drains.marks_after(&published.drained);
-        }
         // Reports on the result show conflicting, ignored and broken rules themselves.
-        let checked =
-            self.review(Proposal { creates: true, ..Proposal::new(&rows, placed) }, None).unwrap_or_default();
-        let mut errors = checked.findings.iter().filter(|finding| finding.severity == Severity::Error);
-        if let Some(error) =
-            errors.find(|it| !matches!(it.code, FindingCode::IsolationBroken | FindingCode::RuleIgnored))
+        if let Some(error) = errors
+            .clone()
+            .find(|it| !matches!(it.code, FindingCode::IsolationBroken | FindingCode::RuleIgnored))
         {
             let message = format_args!(
-                "this cluster assumes a change with the error {}: {}",
+                "this cluster {} a change with the error {}: {}",
+                if error.topic.as_ref().is_some_and(|topic| refused.contains(topic)) {
+                    "lacks"
+                } else {
+                    "assumes"
+                },
                 error.code.name(),
                 error.message
             );
@@ -117,6 +131,10 @@ impl ClusterModel<'_> {
             }
         }
         let mut model = self.with_topics(Some(Cow::Owned(topics)));
+        model.cluster.marks = self.cluster.marks.after(&placed.goal);
+        if let Some(published) = &mut model.published {
+            published.set_marks(published.marks().after(&placed.goal));
+        }
         model.sizes = self
             .read_sizes()
             .map(|sizes| Arc::new(sizes_after(current, plan, placed, sizes, &mut details.disks)));

@@ -12,7 +12,7 @@ use crate::{
     formats::{Format, Hints, Input, is_cluster, read_input, read_labels, read_quorum, read_text, refused},
     placement::IsolationRules,
     planning::place::checks::checked_rules,
-    state::{ClusterFacts, Origin, Overrides, Part, Quorum, Rank, Subject},
+    state::{ClusterFacts, Marks, Origin, Overrides, Part, Quorum, Rank, Subject},
     value::{Field, Object, Top, Value, opens_json, quoted},
 };
 
@@ -180,7 +180,7 @@ pub(crate) fn add_labels(facts: &mut ClusterFacts<'_>, name: &str, text: &str) -
     facts.merge(read, Rank::Argument(if has_rule { &[Subject::Settings] } else { &[] }))
 }
 
-/// Merges `canary`, `rules`, `rackAware` and `minInsyncReplicas`. A cluster may stand for the rules.
+/// Merges `canary`, `rules`, `rackAware`, `minInsyncReplicas`, `retiring` and `demoted`. A cluster may stand for the rules.
 pub(crate) fn add_overrides(facts: &mut ClusterFacts<'_>, object: &Object<'_>) -> Result<(), Error> {
     let (canary, rules, mut read) = (object.get("canary")?, object.get("rules")?, ClusterFacts::default());
     read.pending.overrides = match canary.into_iter().chain(rules).find(|field| is_cluster(field.value())) {
@@ -191,6 +191,8 @@ pub(crate) fn add_overrides(facts: &mut ClusterFacts<'_>, object: &Object<'_>) -
         Some(field) => Overrides { rules: rules_in(&field)?, ..settings_in(object)? },
         None => overrides_in(object)?,
     };
+    let ids = |name| object.get(name)?.as_ref().map_or(Ok(Vec::new()), ids_from_input);
+    read.snapshot.settings.add_marks(&Marks::new(&ids("retiring")?, &ids("demoted")?));
     facts.merge(read, Rank::Argument(&[]))
 }
 

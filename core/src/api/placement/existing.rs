@@ -129,12 +129,11 @@ impl ClusterModel<'_> {
             let totals = self.totals();
             let ledger = Ledger::new(if totals.is_in_sync() { &none } else { current }, sizes, &limits);
             let rules = &self.cluster.rules;
-            let drained = self.published.as_ref().map_or(&[][..], |published| &published.drained);
             place_balanced(
                 request,
                 &known,
                 &options.selection(),
-                Loaded { judge, rules, current, sizes, totals, ledger, drained },
+                Loaded { judge, rules, current, sizes, totals, ledger },
                 placers.balance,
             )
         })
@@ -148,6 +147,7 @@ impl ClusterModel<'_> {
             || !self.details.disks.is_empty()
             || self.min_isr.is_some()
             || self.published.is_some()
+            || !self.cluster.marks.is_empty()
             || !self.details.unknown.is_empty()
             || !placement.notes.is_empty();
         let has_options = options.balance

@@ -120,7 +120,7 @@ impl ClusterModel<'_> {
     /// # Errors
     /// Returns `INVALID_REQUEST` without a seed, and the errors of [`generate`](crate::api::generate()).
     pub fn generate(&self, options: &GenerateOptions) -> Result<Generated, Error> {
-        generate_on(self.generate_request(options)?, &self.known(None, None))
+        generate_on(self.generate_request(options)?, &self.known(None, None), self.cluster.marks.clone())
     }
 
     /// Returns the typed request, without the sizes.

@@ -5,8 +5,8 @@ use serde::Serialize;
 
 use crate::{
     analysis::{
-        BrokerDisk, BrokerLoad, Cause, Counts, DiskLimits, DiskUse, Finding, InputFindings, KafkaVersion,
-        Known, NotChecked, Proposal, Review, Topics, Verdict, located,
+        BrokerDisk, BrokerLoad, Cause, Consent, Counts, DiskLimits, DiskUse, Finding, InputFindings,
+        KafkaVersion, Known, NotChecked, Proposal, Purpose, Review, Topics, Verdict, located, other_rule,
     },
     api::{
         model::{
@@ -16,10 +16,11 @@ use crate::{
         request::{adapter::adapter, declared::Signature, inputs::details_of_input, parts},
     },
     error::{Error, listed, plural},
+    execute::APPLY_DISK_PERCENT,
     formats::{Format, notes_of_result, nothing, read_document},
     planning::ruled_cluster::RuledCluster,
     setter::setter,
-    state::{ClusterState, LogDirs, Part, PlacementDetails, Plan, Scope, Snapshot},
+    state::{ClusterState, Fact, LogDirs, Part, PlacementDetails, Plan, Scope, Snapshot},
     value::{Note, NoteCode, Value},
 };
 
@@ -31,8 +32,10 @@ options! {
     max_disk_percent: Option<u32> = DISK_PERCENT,
     /// Whether the plan creates the partitions that do not exist yet. Defaults to true for a result of `place`.
     creates: Option<bool> = FLAG,
+    /// Whether to judge as `apply` does without options. The errors are then what it would refuse on this input.
+    for_apply: bool = FLAG,
     } and {
-        /// The details of the placement that the plan comes from. They imply `creates`.
+        /// The details of the placement that the plan comes from, which imply `creates`, or the goal of its planner.
         pub details: PlacementDetails,
     }
 }
@@ -67,9 +70,10 @@ pub(crate) const SIGNATURE: Signature = Signature {
         parts::MIN_ISR,
         parts::KAFKA_VERSION,
         parts::LOG_DIRS,
-        ValidateOptions::FIELDS,
+        ValidateOptions::FIELDS.split_at(2).0,
         parts::RULES,
         parts::RACK_AWARE,
+        ValidateOptions::FIELDS.split_at(2).1,
     ],
     required: &["plan"],
 };
@@ -104,8 +108,16 @@ impl ClusterModel<'_> {
         if rows.is_empty() && !(creates && details.is_creation) {
             return Err(nothing("plan", "partition"));
         }
-        let change = Proposal { creates, ..Proposal::new(&rows, details) };
-        let mut validation = self.showing_directories(plan).review(change, options.max_disk_percent)?;
+        let (mut change, mut limit) =
+            (Proposal { creates, ..Proposal::new(&rows, details) }, options.max_disk_percent);
+        if options.for_apply {
+            change.purpose = Purpose::Apply(Consent::default());
+            limit = limit.or((!creates && !self.details.disks.is_empty()).then_some(APPLY_DISK_PERCENT));
+        }
+        let mut validation = self.showing_directories(plan).review(change, limit)?;
+        if options.for_apply && self.details.lacks(Fact::Reassignments) {
+            validation.not_checked.push(NotChecked::APPLY);
+        }
         validation.load = BrokerLoad::of_plan(plan, &self.cluster.cluster);
         if creates {
             let topics = Topics::named_in(&rows, self.topics());
@@ -125,6 +137,9 @@ impl ClusterModel<'_> {
     ) -> Result<Validation, Error> {
         let mut notes = self.notes_on_change(change.rows, &PARTS);
         let limits = self.disk_limits(max_disk_percent);
+        let published = self.published.as_ref().filter(|_| matches!(change.purpose, Purpose::Apply(_)));
+        let overruled = published.and_then(|it| other_rule(it, self.brokers(), &self.cluster.rules, false));
+        notes.retain(|note| overruled.is_none() || note.code != NoteCode::RuleUnknown);
         // Batches need the topics, so their caller has asked for those checks.
         let has_implied_topics =
             self.scope.has_implied_topics && !matches!(change.disks, DiskUse::AfterBatches(_));
@@ -134,6 +149,7 @@ impl ClusterModel<'_> {
             Ok((review.causes(known.judge), review))
         })?;
         let (verdict, counts) = InputFindings::take(&mut notes, &self.cluster.cluster)
+            .with(overruled)
             .explained_in(&mut causes)
             .add_to(&mut findings);
         Ok(Validation { verdict, counts, findings, causes, load: Vec::new(), not_checked, notes, disks })
@@ -172,6 +188,8 @@ adapter! {
         pub creates: bool = false => options.creates == Some(true),
         /// The details of the placement that the plan comes from.
         pub details: PlacementDetails = PlacementDetails::NONE => options.details,
+        /// Whether to judge as `apply` does without options.
+        pub for_apply: bool = false => options.for_apply,
         /// What the inputs could show, if the request was read from them.
         scope: Option<Scope> = None => Some(model.scope),
         /// Their cluster id, quorum and unknown facts.
@@ -231,6 +249,7 @@ pub fn validate(request: &ValidateRequest) -> Result<Validation, Error> {
     let options = ValidateOptions {
         max_disk_percent: request.disks.max_percent,
         creates: Some(request.creates),
+        for_apply: request.for_apply,
         details: request.details.clone(),
     };
     let mut model = request.facts().model();

@@ -113,7 +113,11 @@ impl ClusterModel<'_> {
             }
             Ok((batches, more, ledger))
         })?;
-        let change = Proposal { rows: &rows, details, creates: false, disks: DiskUse::AfterBatches(ledger) };
+        let change = Proposal {
+            creates: false,
+            disks: DiskUse::AfterBatches(ledger),
+            ..Proposal::new(&rows, details)
+        };
         let found = self.showing_directories(plan).review(change, max_disk_percent)?;
         let Validation { verdict, counts, findings, causes, not_checked, notes, disks, .. } = found;
         Ok(Batches {

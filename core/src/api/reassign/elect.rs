@@ -10,9 +10,9 @@ use crate::{
     },
     cluster::Cluster,
     error::Error,
-    reassign::{Election, election, leave_out_hollow},
+    reassign::{Election, election, leave_out_harmful},
     setter::setter,
-    state::{ClusterState, Part, Plan},
+    state::{ClusterState, NO_SIZES, Part, Plan},
     value::{Note, Value},
 };
 
@@ -32,16 +32,17 @@ pub(crate) const SIGNATURE: Signature = Signature {
 const PARTS: [Part; 2] = [Part::Topics, Part::Brokers];
 
 impl ClusterModel<'_> {
-    /// Lists the partitions that are not led by their preferred leader, now or after a plan. With sizes, it leaves out
-    /// those whose preferred leader seems to have lost records.
+    /// Lists the partitions that are not led by their preferred leader, now or after a plan. It leaves out those whose
+    /// preferred leader is demoted or retiring, or seems to have lost records.
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` without topics.
     pub fn elect(&self, plan: Option<&Plan>) -> Result<Election, Error> {
         let mut found =
             election(self.current()?, plan, self.kafka_version(), &BrokerStatus::among(self.brokers()));
-        if let Some(sizes) = self.sizes() {
-            leave_out_hollow(&mut found, self.current()?, plan, sizes);
+        if self.sizes().is_some() || !self.cluster.marks.is_empty() {
+            let sizes = self.sizes().unwrap_or(&NO_SIZES);
+            leave_out_harmful(&mut found, self.current()?, plan, sizes, &self.cluster.marks);
         }
         found.notes.splice(..0, self.notes_on(&PARTS));
         Ok(found)

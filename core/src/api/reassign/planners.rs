@@ -47,11 +47,12 @@ pub enum Purpose {
 options! {
     /// Options for the planners of [`ClusterModel`]. Only the first three apply to balancing leaders.
     pub struct PlanOptions {
-        /// The topics to change. Defaults to all that are not internal.
+        /// The topics to change. Defaults to all; `internal_topics` decides about the internal ones.
         topics: Option<Vec<String>> = NAMES,
         /// The topics to leave unchanged.
         exclude_topics: Vec<String> = NAMES,
-        /// Whether to change Kafka's internal topics too. `isolate` always does if the rules exempt them.
+        /// Whether to change Kafka's internal topics too. A job that needs them, such as a drain or a demotion, does so
+        /// unless topics are selected or excluded.
         internal_topics: bool = FLAG,
         /// The maximum number of replica moves.
         max_moves: Option<u32> = COUNT,
@@ -169,12 +170,13 @@ impl ClusterModel<'_> {
         self.run(&self.task(Goal::Isolate, options)?)
     }
 
-    /// Moves all replicas off the selected brokers.
+    /// Moves all replicas off the selected brokers, which are retiring afterwards.
     pub fn drain(&self, brokers: &Failing, options: &PlanOptions) -> Result<Reassigned, Error> {
         self.run(&self.task(Goal::Drain(self.select(brokers)?), options)?)
     }
 
-    /// Moves replicas onto the selected brokers, such as new ones, until they match the others.
+    /// Moves replicas onto the selected brokers, such as new ones, until they match the others. A retiring or demoted
+    /// one returns to service.
     pub fn fill(&self, brokers: &Failing, options: &PlanOptions) -> Result<Reassigned, Error> {
         self.run(&self.task(Goal::Fill(self.select(brokers)?), options)?)
     }
@@ -193,7 +195,7 @@ impl ClusterModel<'_> {
         self.run(&self.task(Goal::ReplicationFactor(factor.get().into()), options)?)
     }
 
-    /// Evens out bytes and topics within each pod. Without sizes, it balances replica counts.
+    /// Evens out racks, bytes, topics, replica counts and leaders within each pod.
     pub fn rebalance(&self, options: &PlanOptions) -> Result<Reassigned, Error> {
         self.run(&Task { rebalances: true, ..self.task(Goal::Fix, options)? })
     }

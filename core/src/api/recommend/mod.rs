@@ -6,7 +6,7 @@ mod trial;
 use alloc::{format, string::String, vec::Vec};
 
 use crate::{
-    analysis::{FindingCode, InputFindings, NotChecked, is_shared, unknowns},
+    analysis::{InputFindings, NotChecked, is_shared, unknowns},
     api::{
         model::{
             cluster::ClusterModel,
@@ -26,7 +26,7 @@ use crate::{
         survey::{Problem, is_healthy},
     },
     spelling::Name,
-    state::{NO_SIZES, Part, ids_where, missing},
+    state::{NO_SIZES, Part, ids_where},
 };
 
 const DEFAULT_EXPOSURE_PERCENT: u32 = 10;
@@ -83,31 +83,13 @@ impl ClusterModel<'_> {
     ///
     /// # Errors
     /// Returns `INVALID_REQUEST` without brokers or topics as input, for a cluster with several rules, or for a required broker
-    /// that is down or also excluded; `BROKER_ID_NOT_REGISTERED` for an unknown broker.
+    /// that is down, retiring or also excluded; `BROKER_ID_NOT_REGISTERED` for an unknown broker.
     pub fn recommend(&self, options: &RecommendOptions) -> Result<Recommendation, Error> {
         self.recommend_checked(options, enlarged::MOST_ENLARGEMENTS)
     }
 
     /// Like [`recommend`](Self::recommend), but its advice to add brokers has not been checked.
     fn search(&self, options: &RecommendOptions) -> Result<Outcome, Error> {
-        let drained = missing(self.known(None, None).drained(), &options.include);
-        let drained = ids_where(self.brokers(), |broker| drained.contains(&broker.id));
-        if !drained.is_empty() {
-            let outcome = self.search_among(&RecommendOptions {
-                exclude: [drained, options.exclude.clone()].concat(),
-                ..options.clone()
-            })?;
-            // If the drained brokers are needed anyway, they are best used as the pod.
-            let best = outcome.found.choices.first();
-            if best.is_some_and(|best| best.findings.iter().all(|it| it.code != FindingCode::DrainedBroker)) {
-                return Ok(outcome);
-            }
-        }
-        self.search_among(options)
-    }
-
-    /// Searches the brokers that the options allow.
-    fn search_among(&self, options: &RecommendOptions) -> Result<Outcome, Error> {
         let (ruled, current) = (self.ruled_brokers()?, self.current()?);
         let sizes = self.sizes().unwrap_or(&NO_SIZES);
         self.check_options(options)?;
@@ -246,6 +228,14 @@ impl ClusterModel<'_> {
             |id: &BrokerId| broker(id).is_some_and(|it| !is_healthy(it, self.sizes().unwrap_or(&NO_SIZES)));
         let down = "down, shutting down, cordoned or missing a log directory";
         reject("include", include, &is_down, ErrorCode::InvalidRequest, down)?;
+        let is_retiring = |id: &BrokerId| self.cluster.marks.is_retiring(*id);
+        reject(
+            "include",
+            include,
+            &is_retiring,
+            ErrorCode::InvalidRequest,
+            "retiring; fill returns a broker to service",
+        )?;
         if options.interval == Some(0) {
             Err(invalid("interval", "expected at least 1"))
         } else if options.pod.as_ref().is_some_and(|pod| pod.trim().is_empty()) {

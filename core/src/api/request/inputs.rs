@@ -11,11 +11,12 @@ use crate::{
     error::{Error, ErrorCode},
     execute::{RuleLog, SavedPlan},
     formats::{
-        Half, Hints, Note, SAVED_PLAN, own_json, parse_broker_list, parse_topics_to_move, part_of_result,
-        placement_details_from, plan_from, read_input, reject_empty, topic_name, topics_to_move_from,
+        Half, Hints, Note, SAVED_PLAN, goal_from, own_json, parse_broker_list, parse_topics_to_move,
+        part_of_result, placement_details_from, plan_from, read_input, reject_empty, topic_name,
+        topics_to_move_from,
     },
     limits::{MAX_BROKERS, MAX_NAME_BYTES, MAX_TEXT_BYTES, MAX_TOPICS},
-    state::{ClusterFacts, ClusterState, Part, PlacementDetails, Plan, Row},
+    state::{ClusterFacts, ClusterState, Part, PlacementDetails, Plan, PlanGoal, Row},
     value::{Field, Object, Top, Value},
 };
 
@@ -128,6 +129,7 @@ pub(crate) fn details_of_input(field: &Field<'_>) -> Result<(PlacementDetails, b
     let read = |field: &Field<'_>| {
         let details = match field.value().at(SAVED_PLAN) {
             Some(_) => SavedPlan::read_saved(field, false)?.details(),
+            None if field.value().at("rollback").is_some() => goal_of_result(field)?.into(),
             None => placement_details_from(field)?,
         };
         let rows = field.value().at("partitions").or(field.value().at("topics"));
@@ -140,11 +142,30 @@ pub(crate) fn details_of_input(field: &Field<'_>) -> Result<(PlacementDetails, b
         Ok((details, is_empty))
     };
     match field.value() {
-        Value::Text(text) if text.contains("\"seed\"") || text.contains(SAVED_PLAN) => {
+        Value::Text(text) if text.contains("\"seed\"") || text.contains(SAVED_PLAN) || has_goal(text) => {
             let path = field.path();
             read(&Top::of_text(&path, &own_json(&path, text).unwrap_or(Value::Null)).field())
         }
         _ => read(field),
+    }
+}
+
+/// Returns whether a text may be the result of a planner that has a goal.
+fn has_goal(text: &str) -> bool {
+    text.contains("\"goal\"") && text.contains("\"rollback\"")
+}
+
+/// Reads the goal of a planner's result, as data or text. Any other input has none.
+pub(crate) fn goal_of_result(field: &Field<'_>) -> Result<PlanGoal, Error> {
+    match field.value() {
+        Value::Text(text) if has_goal(text) => {
+            let path = field.path();
+            goal_of_result(&Top::of_text(&path, &own_json(&path, text).unwrap_or(Value::Null)).field())
+        }
+        value if value.at("rollback").is_some() => {
+            field.open_object("a result")?.get("goal")?.as_ref().map_or(Ok(PlanGoal::NONE), goal_from)
+        }
+        _ => Ok(PlanGoal::NONE),
     }
 }
 

@@ -70,3 +70,10 @@ pub(crate) const SELECTION: &[Declared] = fields! {
     /// Selects the brokers with these ids.
     broker_ids: "ids",
 };
+
+pub(crate) const MARKS: &[Declared] = fields! {
+    /// Brokers that get neither replicas nor leaders, besides those that the inputs record.
+    retiring: "ids",
+    /// Brokers that lead only if no other replica can, besides those that the inputs record.
+    demoted: "ids",
+};

@@ -81,7 +81,7 @@ impl Nodes {
                 rack: judge.rack_number(id)?,
                 is_live: judge.is_active(id),
                 is_located: !is_stopped_in_unknown_rack(judge.broker(id)?),
-                is_drained: request.drained.contains(&id),
+                is_drained: request.judge.marks().is_retiring(id),
                 topic_replicas: 0,
                 topic_leaders: 0,
                 used,

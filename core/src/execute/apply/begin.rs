@@ -6,9 +6,9 @@ use super::{
     adopt::adopt,
     create::{Tense, rejected_creations, summary_of_creations},
     directories::check_directories,
-    drained::drain_records,
+    goal::{records, with_follow_up},
     handovers,
-    journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun, version_for},
+    journal::{ApplyJournal, Mark, Move, Phase, Run, TopicRun},
     leftovers::leftovers,
     outcome::progress,
     pace::Pace,
@@ -16,11 +16,10 @@ use super::{
     result::ApplyStep,
     survey::{survey, topic_of},
     throttles::unreadable,
-    window::shortfall,
 };
 use crate::{
     analysis::{
-        DiskLimits, Drains, Finding, FindingCode, InputFindings, Judge, NotChecked, Proposal, RECREATED,
+        Consent, DiskLimits, Finding, FindingCode, InputFindings, NotChecked, Proposal, Purpose, RECREATED,
         Reassignment, Review, Severity, Sizes, staleness,
     },
     error::{Error, count_of, named},
@@ -31,13 +30,15 @@ use crate::{
         observed::{Observed, partition},
         saved_plan::Target,
     },
+    placement::RULE_TOPIC,
     planning::ruled_cluster::RuledCluster,
     state::{Fact, Plan, Row, missing},
     value::ToJson,
 };
 
 const MOVES_PER_BROKER: u32 = 5;
-const DISK_PERCENT: u32 = 90;
+/// The highest disk use that a run allows by default.
+pub(crate) const DISK_PERCENT: u32 = 90;
 const CLEAR: &str = "remove the throttles that no reassignment uses";
 
 /// The first step of a run.
@@ -114,8 +115,12 @@ fn validate(
     let (new, moved): (Vec<&Target>, Vec<&Target>) =
         open.iter().filter_map(|at| targets.get(*at)).partition(|target| target.is_new());
     let rows: Vec<Row<'_>> = moved.iter().map(|target| target.row()).collect();
-    let drains = ruled.judged(|judge| Drains::new(&rows, observed.state, judge))?;
-    findings.extend(drains.incomplete(&plan.drains));
+    let purpose = Purpose::Apply(Consent {
+        factor_change: request.allow_replication_factor_change,
+        broken_rule: request.allow_isolation_violations,
+        blocked_writes: request.allow_blocked_writes,
+        running_moves: adopted > 0,
+    });
     let step = ruled.judged(|judge| {
         // The default limit is for moves, so it does not apply to a plan that only creates.
         let max_percent = if moved.is_empty() { request.max_disk_percent } else { run.max_disk_percent };
@@ -123,7 +128,7 @@ fn validate(
         let known = observed.known(judge, &sizes, &limits);
         let all: Vec<Row<'_>> = moved.iter().chain(&new).map(|target| target.row()).collect();
         let mut review =
-            Review::of(Proposal { creates: true, ..Proposal::new(&all, &plan.details()) }, &known)?;
+            Review::of(Proposal { creates: true, purpose, ..Proposal::new(&all, &plan.details()) }, &known)?;
         InputFindings::take(&mut Vec::new(), &ruled.cluster).add_to(&mut review.findings);
         if run.max_disk_percent.is_some() && review.not_checked.contains(&NotChecked::SIZES) {
             let message =
@@ -134,20 +139,7 @@ fn validate(
         let skips_validation = !new.is_empty() && known.ignores_validate_only();
         review.not_checked.retain(|check| *check != NotChecked::POLICIES);
         review.not_checked.extend(skips_validation.then_some(NotChecked::VALIDATION));
-        // The run keeps every disk under the limit, and sends as many requests as it takes.
-        review.findings.retain(|it| !matches!(it.code, FindingCode::DiskPeak | FindingCode::RequestTooLarge));
-        if adopted > 0 {
-            // The summary says that these moves are taken over.
-            review
-                .findings
-                .retain(|it| !matches!(it.code, FindingCode::NoOp | FindingCode::PlanChangesNothing));
-        }
-        // The plan may be older than the drain.
-        for finding in review.findings.iter_mut().filter(|it| it.code == FindingCode::DrainedBroker) {
-            finding.severity = Severity::Warning;
-        }
-        require_consent(&mut review.findings, request, plan, &targets, judge)?;
-        review.findings.extend(unsafe_to_run(request, observed, &moved));
+        review.findings.extend(unreadable_facts(request, observed, &moved));
         review.findings.append(&mut findings);
         let step = if review.findings.iter().any(|finding| finding.severity == Severity::Error) {
             ApplyStep::rejected(review.findings, Some(judge))
@@ -166,10 +158,11 @@ fn validate(
     if step.status == StepStatus::Rejected {
         return Ok(step);
     }
+    let rollback = reversed(&targets, run.cluster_id.clone()).with_details(&plan.goal.reversed().into())?;
     Ok(ApplyStep {
         plan: (!rows.is_empty()).then(|| Plan::of(&rows)),
-        rollback: (!rows.is_empty()).then(|| reversed(&targets, run.cluster_id.clone()).to_json()),
-        records: drain_records(observed, &drains, &plan.drains),
+        rollback: (!rows.is_empty()).then(|| rollback.to_json()),
+        records: records(observed, &plan.goal),
         journal: Some(ApplyJournal(run)),
         ..step
     })
@@ -187,8 +180,8 @@ pub(super) fn new_run(
         .filter_map(|it| topic_run(it, plan))
         .collect();
     let adopted = topics.iter_mut().map(|topic| adopt(topic, observed)).sum();
-    let run = Run {
-        podstripe_apply: version_for(&topics),
+    let mut run = Run {
+        podstripe_apply: 0,
         cluster_id: observed.snapshot.cluster_id.clone(),
         plan: plan.digest(),
         phase: Phase::Moving,
@@ -210,7 +203,9 @@ pub(super) fn new_run(
         quiet_since: None,
         focused_since: None,
         skipped_bytes: None,
+        goal: plan.goal.clone(),
     };
+    run.set_version();
     (run, adopted)
 }
 
@@ -223,16 +218,20 @@ fn without_moves(
 ) -> ApplyStep {
     let is_creation = !request.clear_throttles && request.plan.as_ref().is_some_and(SavedPlan::only_creates);
     let leftovers = if is_creation { Vec::from_iter(settled) } else { leftovers(observed) };
+    let records = records(observed, &run.goal);
     let step = if request.clear_throttles && !leftovers.is_empty() {
-        ApplyStep::new(StepStatus::Confirm, CLEAR).with_findings(leftovers, None)
+        ApplyStep { records, ..ApplyStep::new(StepStatus::Confirm, CLEAR).with_findings(leftovers, None) }
+    } else if !records.is_empty() && observed.topics.contains_key(RULE_TOPIC) {
+        let message = format!("record the plan's goal in topic {RULE_TOPIC}; no partition has to change");
+        ApplyStep { records, ..ApplyStep::new(StepStatus::Confirm, message) }
     } else if !run.rates.is_empty() {
         ApplyStep::new(StepStatus::Running, "restoring the throttles of the previous run")
     } else if request.plan.is_none() {
         return ApplyStep::new(StepStatus::Done, "no unused throttle was found");
     } else {
         let prefix = if is_creation { "nothing to create: " } else { "" };
-        return ApplyStep::new(StepStatus::Done, format!("{prefix}the cluster already matches the plan"))
-            .with_findings(leftovers, None);
+        let step = ApplyStep::new(StepStatus::Done, format!("{prefix}the cluster already matches the plan"));
+        return with_follow_up(step.with_findings(leftovers, None), request, observed, &run.goal);
     };
     ApplyStep { journal: Some(ApplyJournal(run)), ..step }
 }
@@ -322,42 +321,8 @@ fn topic_run(targets: &[Target], plan: &SavedPlan) -> Option<TopicRun> {
     Some(TopicRun { name, id, throttled_before: None, moves, configs })
 }
 
-/// Makes errors of the findings that need consent and lack it, and warnings of the others.
-fn require_consent(
-    findings: &mut [Finding],
-    request: &ApplyRequest,
-    plan: &SavedPlan,
-    targets: &[Target],
-    judge: &Judge<'_>,
-) -> Result<(), Error> {
-    fn find<'t>(targets: &'t [Target], finding: &Finding) -> Option<&'t Target> {
-        let key = (finding.topic.as_deref()?, finding.partition?);
-        targets.get(targets.binary_search_by(|it| (it.topic.as_str(), it.partition).cmp(&key)).ok()?)
-    }
-    for finding in findings {
-        let is_allowed = match (finding.code, find(targets, finding)) {
-            // A saved plan was made for the current factor, so it changes it on purpose.
-            (FindingCode::ReplicationFactorChange, _) => {
-                request.allow_replication_factor_change
-                    || find(&plan.partitions, finding).is_some_and(|given| given.from.is_some())
-            }
-            (FindingCode::IsolationBroken, Some(target)) => {
-                let added = missing(&target.replicas, target.from.as_deref().unwrap_or_default());
-                let set = judge.set_for(&target.topic, target.partition)?;
-                request.allow_isolation_violations || judge.misplaced(set, &added).is_empty()
-            }
-            (FindingCode::MoveBlocksWrites, _) => request.allow_blocked_writes,
-            // Nothing can restore the observers afterwards.
-            (FindingCode::ObserversLost, _) => false,
-            _ => continue,
-        };
-        finding.severity = if is_allowed { Severity::Warning } else { Severity::Error };
-    }
-    Ok(())
-}
-
-/// Returns the problems that matter only when a plan is executed here.
-fn unsafe_to_run(request: &ApplyRequest, observed: &Observed<'_>, moved: &[&Target]) -> Vec<Finding> {
+/// Returns the facts that a run needs and cannot read.
+fn unreadable_facts(request: &ApplyRequest, observed: &Observed<'_>, moved: &[&Target]) -> Vec<Finding> {
     let (mut findings, mut copying) = (Vec::new(), Vec::new());
     for target in moved {
         let Some(topic) = observed.topics.get(target.topic.as_str()) else { continue };
@@ -366,10 +331,6 @@ fn unsafe_to_run(request: &ApplyRequest, observed: &Observed<'_>, moved: &[&Targ
         if topic.configs.is_none() {
             let what = "its configs cannot be read; grant the DescribeConfigs permission on the topic";
             findings.push(about(target, FindingCode::PartialView, what));
-        } else if let Some(what) =
-            shortfall(observed, topic, now, &target.replicas, added.len() + now.adding.len())
-        {
-            findings.push(about(target, FindingCode::MoveUnsafe, &what));
         }
         if !added.is_empty() {
             copying.extend(now.replicas.iter().chain(&added));

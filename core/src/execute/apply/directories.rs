@@ -3,7 +3,7 @@
 use alloc::{format, vec::Vec};
 
 use crate::{
-    analysis::{Finding, FindingCode, PlanOptions, Severity, check_plan},
+    analysis::{Consent, Finding, FindingCode, Known, Proposal, Purpose, Review, Severity},
     error::{Error, count_of},
     execute::{SavedPlan, observed::Observed, saved_plan::Target},
     state::{Plan, PlanEntry, Sizes},
@@ -24,10 +24,11 @@ pub(super) fn check_directories(plan: &SavedPlan, observed: &Observed<'_>) -> Re
     }
     let shown = Sizes::new(observed.snapshot.log_dirs.as_ref()).shown_for(&named, observed.state);
     let current = shown.as_ref().unwrap_or(observed.state);
-    let mut findings = check_plan(&named.rows(), None, Some(current), PlanOptions::default())?;
+    let (rows, purpose) = (named.rows(), Purpose::Apply(Consent::default()));
+    let known = Known { current: Some(current), ..Known::default() };
+    let mut findings = Review::of(Proposal { purpose, ..Proposal::moving(&rows) }, &known)?.findings;
     findings.retain(|finding| finding.code == FindingCode::DirectoryMove);
     for finding in &mut findings {
-        finding.severity = Severity::Error;
         finding
             .message
             .push_str(", which apply does not do; remove log_dirs, or use kafka-reassign-partitions");

@@ -6,15 +6,11 @@ use serde::{Deserialize, Serialize};
 use crate::{
     cluster::BrokerId,
     execute::{journal::journal, observed::Baseline},
+    state::PlanGoal,
 };
 
 /// The newest format version.
-const VERSION: u32 = 3;
-
-/// Returns the oldest version that holds these topics, so that older releases can resume a run without configs.
-pub(super) fn version_for(topics: &[TopicRun]) -> u32 {
-    if topics.iter().all(|topic| topic.configs.is_empty()) { 2 } else { VERSION }
-}
+const VERSION: u32 = 4;
 
 journal! {
     /// The state of a run of [`apply_step`](crate::api::apply_step), including the throttles to restore.
@@ -67,6 +63,8 @@ pub(super) struct Run {
     /// The bytes of the moves whose topics the driver has been asked to skip, or `None` if unknown.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(super) skipped_bytes: Option<u64>,
+    #[serde(default, skip_serializing_if = "PlanGoal::is_none")]
+    pub(super) goal: PlanGoal,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -164,6 +162,17 @@ pub(super) enum Mark {
 }
 
 impl Run {
+    /// Sets the oldest version that holds the run, so that older releases can resume as many runs as possible.
+    pub(super) fn set_version(&mut self) {
+        self.podstripe_apply = if !self.goal.is_none() {
+            VERSION
+        } else if self.topics.iter().any(|topic| !topic.configs.is_empty()) {
+            3
+        } else {
+            2
+        };
+    }
+
     /// Returns whether the run only creates partitions. It then leaves nothing to restore, so another may replace it.
     pub(super) fn only_creates(&self) -> bool {
         let mut moves = self.topics.iter().flat_map(|topic| &topic.moves).peekable();

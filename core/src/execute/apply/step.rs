@@ -10,8 +10,9 @@ use super::{
     creating::creation_step,
     elect::elections,
     focus::{carry_bytes, has_skipped, keep_skipped, next_topics},
+    goal::with_follow_up,
     handovers,
-    journal::{AGREEING, ApplyJournal, Mark, Phase, Run, TopicRun, version_for},
+    journal::{AGREEING, ApplyJournal, Mark, Phase, Run, TopicRun},
     leftovers::{clear, leftovers},
     outcome::{add_pace, conclusion, progress, unfinished},
     pace::Pace,
@@ -223,7 +224,7 @@ fn advance(request: &ApplyRequest, observed: &Observed<'_>, mut run: Run) -> App
         forget_restored(&mut run.rates, observed);
         let step = conclusion(&mut run, observed, &progress, findings);
         run.phase = Phase::Closed;
-        step
+        with_follow_up(step, request, observed, &run.goal)
     } else if is_quiet && !is_settled && !is_late {
         ApplyStep::new(StepStatus::Running, "waiting for the brokers' metadata to settle")
     } else if !is_late {
@@ -290,7 +291,7 @@ impl Throttled {
 }
 
 fn adopt_options(run: &mut Run, request: &ApplyRequest) {
-    run.podstripe_apply = version_for(&run.topics);
+    run.set_version();
     run.throttle = request.throttle.or(run.throttle.filter(|_| !request.unthrottled));
     run.shares_slots &= request.max_moves_per_broker.is_none();
     run.may_block_writes |= request.allow_blocked_writes;

@@ -19,7 +19,7 @@ use super::{
     throttles::{MAX_LIST_BYTES, SIDES, entries, unreadable},
 };
 use crate::{
-    analysis::{Feasibility, Ledger, Sizes, Transfer, blocked_writes, known_min_isr, leader_of, min_isr},
+    analysis::{Feasibility, Ledger, Sizes, Transfer, blocked_writes, leader_of, min_isr, shortfall},
     cluster::BrokerId,
     error::named,
     execute::{ClusterAction, action::MAX_ACTIONS, observed::Observed},
@@ -170,7 +170,7 @@ impl Window<'_, '_> {
         if let Some(block) = feasibility.blocks.first() {
             return Some(block.message(observed.version));
         }
-        if let Some(shortfall) = shortfall(observed, topic, now, to, transfer.adds.len()) {
+        if let Some(shortfall) = shortfall(&|id| observed.is_live(id), topic, now, to, transfer.adds.len()) {
             return Some(shortfall);
         }
         if let Some(risk) = self.sizes.of(topic).risk_of_loss(topic, now, to) {
@@ -196,26 +196,6 @@ impl Window<'_, '_> {
             Some((size, room)) => (size > 0 && i128::from(size) > room)
                 .then(|| format!("{size} more bytes would take broker {id} over {percent}% of its disk")),
         })
-    }
-}
-
-/// Explains why a partition would fall below min ISR if it kept only the replicas `kept`, of which `added` are new and in
-/// sync. Replicas that lag are assumed never to catch up.
-pub(super) fn shortfall(
-    observed: &Observed<'_>,
-    topic: &TopicState,
-    now: &PartitionState,
-    kept: &[BrokerId],
-    added: usize,
-) -> Option<String> {
-    let in_sync: Vec<BrokerId> =
-        now.isr.iter().flatten().copied().filter(|id| observed.is_live(*id)).collect();
-    let after = in_sync.len().saturating_sub(missing(&in_sync, kept).len()) + added;
-    match known_min_isr(topic, None) {
-        _ if after >= in_sync.len() => None,
-        None => Some("its min.insync.replicas is unknown".into()),
-        Some(min) => (after < min.max(1) as usize)
-            .then(|| format!("it would have {after} in sync, below its min.insync.replicas of {min}")),
     }
 }
 

@@ -1,4 +1,4 @@
-//! The records of the rule and of drained brokers.
+//! The records of the rule and of the retiring and demoted brokers.
 
 use alloc::{format, string::String, vec::Vec};
 use serde::Serialize;
@@ -11,7 +11,7 @@ use crate::{
     cluster::BrokerId,
     formats::publication_in,
     placement::{IsolationRules, RULE_TOPIC},
-    state::{PodMembers, Published, as_rules},
+    state::{Marks, PodMembers, Published, as_rules},
     value::ToJson as _,
 };
 
@@ -20,7 +20,8 @@ const DRAINED: &str = "drained/";
 
 enum Content {
     Rule(Published),
-    Drained(BrokerId),
+    Retiring(BrokerId),
+    Demoted(BrokerId),
     Lease,
 }
 
@@ -31,7 +32,10 @@ fn content_of(stored: Stored<'_>) -> Result<Content, String> {
             .read("podstripeRule", |field| publication_in(&field.object("a rule", &known)?))
             .map(Content::Rule)
     } else if let Some(Ok(broker)) = stored.key.strip_prefix(DRAINED).map(str::parse) {
-        stored.read("podstripeDrained", |_| Ok(Content::Drained(broker)))
+        stored.read("podstripeDrained", |field| {
+            let is_demoted = field.open_object("a mark")?.flag_or("demoted", false)?;
+            Ok(if is_demoted { Content::Demoted(broker) } else { Content::Retiring(broker) })
+        })
     } else if stored.key.starts_with(PREFIX) {
         LeaseRecord::read(stored).map(|_| Content::Lease)
     } else {
@@ -42,16 +46,18 @@ fn content_of(stored: Stored<'_>) -> Result<Content, String> {
 impl RuleLog {
     /// Returns what the topic declares, `None` if it has no record of a rule, or why a record cannot be read.
     pub(crate) fn publication(&self) -> Result<Option<Published>, String> {
-        let (mut published, mut drained) = (None, Vec::new());
+        let (mut published, mut drained, mut demoted) = (None, Vec::new(), Vec::new());
         for stored in self.stored() {
             match content_of(stored)? {
                 Content::Rule(rule) => published = Some(rule),
-                Content::Drained(broker) => drained.push(broker),
+                Content::Retiring(broker) => drained.push(broker),
+                Content::Demoted(broker) => demoted.push(broker),
                 Content::Lease => {}
             }
         }
         drained.sort_unstable();
-        Ok(published.map(|published| Published { drained, ..published }))
+        demoted.sort_unstable();
+        Ok(published.map(|published| Published { drained, demoted, ..published }))
     }
 
     /// Returns the published pods and rules, which may be unknown. A topic that never had a record declares none.
@@ -104,8 +110,19 @@ pub(crate) fn rule_record(published: &Published) -> RuleRecord {
     RuleRecord { key: RULE.into(), value: Some(value.to_json()) }
 }
 
-/// Returns the record that marks a broker as drained, or removes that mark.
-pub(crate) fn drained_record(broker: BrokerId, is_drained: bool) -> RuleRecord {
-    let value = is_drained.then(|| format!("{{\"podstripeDrained\":{VERSION}}}"));
-    RuleRecord { key: format!("{DRAINED}{broker}"), value }
+/// Returns the records that change the marks of brokers.
+///
+/// A demoted broker has the same key as a retiring one. Older releases reject an unknown key, and would stop working. As it
+/// is, they only give the broker no replicas.
+pub(crate) fn mark_records(before: &Marks, after: &Marks) -> Vec<RuleRecord> {
+    let (new, old) = (after.without(before), before.without(after));
+    let record = |broker: &BrokerId, fields: Option<&str>| RuleRecord {
+        key: format!("{DRAINED}{broker}"),
+        value: fields.map(|fields| format!("{{\"podstripeDrained\":{VERSION}{fields}}}")),
+    };
+    let mut records: Vec<RuleRecord> = new.retiring.iter().map(|id| record(id, Some(""))).collect();
+    records.extend(new.demoted.iter().map(|id| record(id, Some(",\"demoted\":true"))));
+    let restored = old.retiring.iter().chain(&old.demoted).filter(|id| !after.contains(**id));
+    records.extend(restored.map(|id| record(id, None)));
+    records
 }

@@ -74,8 +74,8 @@ impl<'t> SnapshotParts<'t> {
             }
         }
         match self.version() {
-            "1" | "2" | "3" => Ok(self),
-            other => error(VERSION, format_args!("expected version 1, 2 or 3, got {other}"), &other),
+            "1" | "2" | "3" | "4" => Ok(self),
+            other => error(VERSION, format_args!("expected version 1, 2, 3 or 4, got {other}"), &other),
         }
     }
 

@@ -16,8 +16,8 @@ use crate::{
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename = "Snapshot", rename_all = "camelCase")]
 pub(crate) struct SnapshotData<'a> {
-    /// The format version: 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1.
-    #[cfg_attr(feature = "schema", schemars(extend("enum" = [1, 2, 3])))]
+    /// The format version: 4 if `settings` has `retiring` or any `demoted` brokers, 3 if the snapshot has `settings` or `source`, 2 if it has `quorum`, `disks` or `throttles`, and otherwise 1.
+    #[cfg_attr(feature = "schema", schemars(extend("enum" = [1, 2, 3, 4])))]
     podstripe_snapshot: u8,
     /// The cluster id.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -123,9 +123,17 @@ fn write(
 ) -> String {
     let Snapshot { quorum, disks, throttles, unknown, .. } = snapshot;
     let settings = snapshot.settings.if_any();
-    let older = if quorum.is_none() && disks.is_empty() && throttles.is_empty() { 1 } else { 2 };
+    let version = if settings.is_some_and(|it| !it.retiring.is_empty() || !it.marks().demoted.is_empty()) {
+        4
+    } else if settings.is_some() || source.is_some() {
+        3
+    } else if quorum.is_some() || !disks.is_empty() || !throttles.is_empty() {
+        2
+    } else {
+        1
+    };
     let data = SnapshotData {
-        podstripe_snapshot: if settings.is_some() || source.is_some() { 3 } else { older },
+        podstripe_snapshot: version,
         settings,
         source,
         cluster_id: snapshot.cluster_id.as_deref(),

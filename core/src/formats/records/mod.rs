@@ -17,6 +17,7 @@ mod compact;
 mod configs;
 mod disk_logs;
 mod fields;
+mod goal;
 mod groups;
 mod ignored;
 mod members;
@@ -46,6 +47,7 @@ pub(crate) use fields::topic_name;
 pub(super) use fields::{
     broker_ids_from, leader_from, partition_twice, some_broker_ids, topic_partition, versioned,
 };
+pub(crate) use goal::{goal_from, ids_in};
 pub(crate) use groups::{groups_from, names_from};
 pub(super) use ignored::Ignored;
 pub(super) use members::id_in_key;

@@ -2,7 +2,7 @@
 
 use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 
-use super::rules::rules_in;
+use super::{goal::ids_in, rules::rules_in};
 use crate::{
     error::{Error, ErrorCode},
     limits::{MAX_BROKERS, MAX_NAME_BYTES},
@@ -14,12 +14,12 @@ const SOURCES: [(&str, RuleSource); 2] = [("topic", RuleSource::Topic), ("broker
 
 /// Reads the field `published` of a snapshot's settings.
 pub(super) fn published_from(field: &Field<'_>) -> Result<Published, Error> {
-    let known = ["source", "rules", "pods", "drained", "by", "at", "problem"];
+    let known = ["source", "rules", "pods", "drained", "demoted", "by", "at", "problem"];
     let object = field.object("a published rule", &known)?;
-    let drained = object.get("drained")?.map(|ids| ids.ids("broker ids", MAX_BROKERS)).transpose()?;
     Ok(Published {
         source: object.required("source", "the rule's source")?.choice(&SOURCES)?,
-        drained: drained.unwrap_or_default(),
+        drained: ids_in(&object, "drained")?,
+        demoted: ids_in(&object, "demoted")?,
         problem: object.optional_text("problem", "a reason", MAX_NAME_BYTES)?.map(Into::into),
         ..publication_in(&object)?
     })

@@ -1,16 +1,16 @@
 //! Reads the settings of a snapshot.
 
-use super::{published::published_from, rules::rules_in};
+use super::{goal::ids_in, published::published_from, rules::rules_in};
 use crate::{
     error::{Error, ErrorCode},
     state::Settings,
     value::Field,
 };
 
-/// Reads `{rules, rackAware, minInsyncReplicas, published}`.
+/// Reads `{rules, rackAware, minInsyncReplicas, published, retiring, demoted}`.
 pub(crate) fn settings_from(field: &Field<'_>) -> Result<Settings, Error> {
-    let object =
-        field.object("a settings object", &["rules", "rackAware", "minInsyncReplicas", "published"])?;
+    let known = ["rules", "rackAware", "minInsyncReplicas", "published", "retiring", "demoted"];
+    let object = field.object("a settings object", &known)?;
     Ok(Settings {
         rules: rules_in(&object)?,
         rack_aware: object.get("rackAware")?.map(|flag| flag.flag()).transpose()?,
@@ -20,5 +20,7 @@ pub(crate) fn settings_from(field: &Field<'_>) -> Result<Settings, Error> {
             ErrorCode::InvalidRequest,
         )?,
         published: object.get("published")?.as_ref().map(published_from).transpose()?,
+        retiring: ids_in(&object, "retiring")?,
+        demoted: ids_in(&object, "demoted")?,
     })
 }

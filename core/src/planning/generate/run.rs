@@ -28,7 +28,7 @@ use super::request::GenerateRequest;
 use crate::{
     analysis::{
         BlockKind, BrokerStatus, Cause, Feasibility, Finding, InputFindings, KafkaVersion, Known, NotChecked,
-        Proposal, Review, Sizes,
+        Proposal, Purpose, Review, Sizes,
     },
     cluster::{Broker, BrokerId, Cluster},
     error::{Error, ErrorCode, listed, named},
@@ -43,7 +43,9 @@ use crate::{
     planning::{place::checks::checked_rules, ruled_cluster::RuledCluster},
     sorting::{CollectByInsertion as _, OrderBy as _},
     spelling::Name,
-    state::{ClusterState, Leader, PartitionState, PrintedPlan, Row, TopicState, ids_where, takes_replicas},
+    state::{
+        ClusterState, Leader, Marks, PartitionState, PrintedPlan, Row, TopicState, ids_where, takes_replicas,
+    },
     value::{Decimal, Note, brief, quoted},
 };
 
@@ -89,15 +91,19 @@ pub struct Generated {
 /// - Any error from [`place`](crate::api::place()).
 pub fn generate(request: GenerateRequest) -> Result<Generated, Error> {
     let sizes = request.log_dirs.as_ref().map(Sizes::from);
-    generate_on(request, &Known { sizes: sizes.as_ref(), ..Known::default() })
+    generate_on(request, &Known { sizes: sizes.as_ref(), ..Known::default() }, Marks::default())
 }
 
 /// Proposes an assignment, and checks it with the known sizes instead of the request's.
-pub(crate) fn generate_on(mut request: GenerateRequest, known: &Known<'_>) -> Result<Generated, Error> {
+pub(crate) fn generate_on(
+    mut request: GenerateRequest,
+    known: &Known<'_>,
+    marks: Marks,
+) -> Result<Generated, Error> {
     let (brokers, whole) =
         (request.place.brokers.clone(), request.topics.as_ref().map(|_| request.current.clone()));
     let mut generated = propose(&mut request)?;
-    let cluster = RuledCluster::new(Cluster::new(brokers)?)
+    let cluster = RuledCluster { marks, ..RuledCluster::new(Cluster::new(brokers)?) }
         .with_rules(checked_rules(request.place.canary.as_ref(), &request.place.rules)?)
         .with_rack_aware(request.place.rack_aware);
     (generated.causes, generated.findings, generated.not_checked) = cluster.judged(|judge| {
@@ -110,7 +116,7 @@ pub(crate) fn generate_on(mut request: GenerateRequest, known: &Known<'_>) -> Re
             version,
             ..*known
         };
-        let mut review = Review::of(Proposal::moving(&rows), &known)?;
+        let mut review = Review::of(Proposal { purpose: Purpose::Plan, ..Proposal::moving(&rows) }, &known)?;
         Ok((review.causes(Some(judge)), review.findings, review.not_checked))
     })?;
     InputFindings::take(&mut generated.notes.clone(), &cluster.cluster)

@@ -34,7 +34,6 @@ pub(crate) struct Loaded<'a> {
     pub(crate) sizes: &'a Sizes,
     pub(crate) totals: &'a Totals,
     pub(crate) ledger: Ledger,
-    pub(crate) drained: &'a [BrokerId],
 }
 
 /// Places the request's topics. `known` has the current state and the stated replica size of each.
@@ -77,7 +76,6 @@ pub(crate) fn place_balanced(
         totals: cluster.totals,
         ledger: cluster.ledger,
         candidates: &candidates,
-        drained: cluster.drained,
         seed: request.seed,
     });
     let (mut assignments, mut topics) = (assignments.into_iter(), Vec::new());

@@ -13,7 +13,6 @@ use crate::{
     analysis::{Share, largest_factor},
     cluster::BrokerId,
     error::{count_of, listed, named},
-    state::takes_replicas,
     value::brief,
 };
 
@@ -148,7 +147,8 @@ fn why_no_pod(
     let closest = screened.sizes.values().flatten().max().copied().unwrap_or(Obstacle::Members);
     let missing = missing_brokers(survey, survey.pod_factor, survey.factor);
     let brokers = problem.judge.cluster().brokers().iter();
-    let mut down: Vec<BrokerId> = brokers.filter(|it| !takes_replicas(it)).map(|it| it.id).collect();
+    let mut down: Vec<BrokerId> =
+        brokers.map(|it| it.id).filter(|id| !problem.judge.takes_replicas(*id)).collect();
     down.sort_unstable();
     let restart = if down.is_empty() {
         String::new()

@@ -299,7 +299,7 @@ fn nodes_of(problem: &Problem<'_>, ledger: &Ledger) -> (Vec<Node>, Vec<Option<St
     let judge = problem.judge;
     let mut brokers: Vec<&Broker> = judge.cluster().brokers().iter().collect();
     brokers.order_by_key(|broker| broker.id);
-    brokers.retain(|broker| !judge.located(&[broker.id]).is_empty());
+    brokers.retain(|broker| !judge.lasting(&[broker.id]).is_empty());
     let rack_of = |broker: &Broker| broker.rack.name().filter(|_| judge.knows_racks()).map(String::from);
     let mut racks: Vec<_> = brokers.iter().map(|broker| rack_of(broker)).collect();
     racks.sort_unstable();

@@ -15,7 +15,6 @@ use crate::{
     placement::Assignment,
     reassign::dense::{Index, Table as _},
     sorting::OrderBy as _,
-    state::is_stopped_in_unknown_rack,
 };
 
 /// The bits of a seed that count, as in Kafka's placer.
@@ -80,11 +79,13 @@ impl ClusterLoad<'_> {
         rows
     }
 
-    /// Returns the indexes of a set's candidates. A stopped broker in an unknown rack is left out unless it is needed,
-    /// because it would count as a rack of its own.
+    /// Returns the indexes of a set's candidates. Unless they are needed, it leaves out retiring brokers, and stopped ones
+    /// in an unknown rack, which would count as a rack of its own.
     fn members(&self, candidates: &[BrokerId], factor: usize) -> Vec<Index> {
-        let is_located = |id: &&BrokerId| !self.judge.broker(**id).is_some_and(is_stopped_in_unknown_rack);
-        let needs_all = candidates.iter().filter(is_located).count() < factor;
-        candidates.iter().filter(|id| needs_all || is_located(id)).map(|id| self.index(*id)).collect()
+        let is_enough =
+            |ids: &Vec<BrokerId>| ids.len() >= factor && ids.iter().any(|id| self.judge.is_active(*id));
+        let choices = [self.judge.lasting(candidates), self.judge.located(candidates)];
+        let chosen = choices.into_iter().find(is_enough).unwrap_or_else(|| candidates.to_vec());
+        chosen.into_iter().map(|id| self.index(id)).collect()
     }
 }

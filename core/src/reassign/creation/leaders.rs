@@ -61,7 +61,7 @@ impl ClusterLoad<'_> {
 
     /// Returns the order in which brokers take their turns.
     fn standing(&self, broker: Index, topic: &Placing) -> (bool, i32) {
-        (self.nodes.at(broker).is_drained, topic.leaders_on(broker))
+        (!self.nodes.at(broker).should_lead(), topic.leaders_on(broker))
     }
 
     /// Returns the `wanted` brokers of a turn that lead the last of `count` new partitions.
@@ -83,7 +83,7 @@ impl ClusterLoad<'_> {
 
         let numbers = live.iter().map(|at| self.nodes.at(*at).rack as usize + 1).max().unwrap_or(0);
         let (mut racks, mut all) = (vec![Rack::default(); numbers], Rack::default());
-        for at in live.iter().filter(|at| !self.nodes.at(**at).is_drained) {
+        for at in live.iter().filter(|at| self.nodes.at(**at).should_lead()) {
             let add = |rack: &mut Rack| {
                 rack.brokers += 1;
                 rack.leaders += i64::from(topic.leaders_on(*at));

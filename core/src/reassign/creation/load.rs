@@ -27,9 +27,16 @@ pub(super) struct Node {
     pub(super) id: BrokerId,
     pub(super) rack: u32,
     pub(super) is_live: bool,
-    /// Whether it was drained, or has no working disk.
+    /// Whether it is retiring, or has no working disk.
     pub(super) is_drained: bool,
+    pub(super) is_demoted: bool,
     pub(super) disk: Disk,
+}
+
+impl Node {
+    pub(super) const fn should_lead(&self) -> bool {
+        !self.is_drained && !self.is_demoted
+    }
 }
 
 /// The level of a broker without and with one more replica.
@@ -70,7 +77,7 @@ pub(super) struct Placing {
 impl<'j> ClusterLoad<'j> {
     /// Measures the cluster. Without sizes, a replica is taken to have the mean size that the new topics state.
     pub(super) fn new(request: BalanceRequest<'j>) -> Self {
-        let BalanceRequest { topics, expected_mean, judge, totals, ledger, drained, sizes, .. } = request;
+        let BalanceRequest { topics, expected_mean, judge, totals, ledger, sizes, .. } = request;
         let failed = without_directory(sizes);
         let (ids, totals) = (judge.index().ids(), totals.clone());
         let typical = totals.mean_size().or(expected_mean.map(i128::from)).unwrap_or(0);
@@ -95,7 +102,8 @@ impl<'j> ClusterLoad<'j> {
             id: *id,
             rack: judge.rack_number(*id).unwrap_or(0),
             is_live: judge.is_active(*id),
-            is_drained: drained.contains(id) || failed.contains(id),
+            is_drained: judge.marks().is_retiring(*id) || failed.contains(id),
+            is_demoted: judge.marks().is_demoted(*id),
             disk,
         };
         let nodes = ids.iter().zip(disks).map(node).collect();

@@ -202,7 +202,7 @@ impl ClusterLoad<'_> {
             Objection::Down
         } else if room.is_some_and(|room| room < topic.stated.unwrap_or(0).into()) {
             Objection::Full
-        } else if node.is_drained {
+        } else if node.is_drained || (node.is_demoted && topic.factor == 1) {
             Objection::Drained
         } else if topic.avoided_racks.contains(&node.rack) {
             Objection::OverfullRack

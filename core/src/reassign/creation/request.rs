@@ -29,7 +29,6 @@ pub(crate) struct BalanceRequest<'a> {
     pub(crate) ledger: Ledger,
     /// The brokers that may get replicas, for each eligible set.
     pub(crate) candidates: &'a [Vec<BrokerId>],
-    pub(crate) drained: &'a [BrokerId],
     pub(crate) seed: i64,
 }
 

@@ -30,7 +30,7 @@ struct Inheritance {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Cost {
     is_down: bool,
-    is_drained: bool,
+    should_not_lead: bool,
     of_topic_without_rack: i32,
     of_topic_from_leader: i32,
     of_cluster: i128,
@@ -73,7 +73,7 @@ impl ClusterLoad<'_> {
         let (node, of_topic) = (self.nodes.at(heir), self.inheritance(&topic.totals, leader, heir));
         let mut cost = Cost {
             is_down: !node.is_live,
-            is_drained: node.is_drained,
+            should_not_lead: !node.should_lead(),
             of_topic_without_rack: of_topic.own.count + of_topic.from_rack.count,
             of_topic_from_leader: of_topic.from_leader.count,
             of_cluster: 0,

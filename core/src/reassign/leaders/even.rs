@@ -1,4 +1,4 @@
-//! Balances all preferred leaders with few changes, for `balance-leaders`.
+//! Balances the preferred leaders with few changes.
 //!
 //! # Goals
 //! 1. Every broker leads within 5% of its pod's mean bytes.
@@ -16,12 +16,11 @@
 //! ```
 //!
 //! Which steps count as an improvement depends on neither the order of replicas nor earlier steps, so a second run
-//! finds none. `rebalance` takes only the single moves from brokers that lead too many bytes. It uses the same cost, so
-//! the two planners do not undo each other's changes.
+//! finds none, whichever planner makes it.
 
 use alloc::{collections::BTreeSet, vec, vec::Vec};
 
-use super::state::{BYTES_WEIGHT, Givers, Leaders, MAX_PASSES, MEAN, Partition};
+use super::state::{BYTES_WEIGHT, Leaders, MAX_PASSES, MEAN, Partition};
 use crate::{
     reassign::dense::{Index, NONE, Table as _, Tally, index},
     state::BASE_BYTES,
@@ -92,14 +91,17 @@ struct Balancer<'a> {
     pairs: Vec<(Index, Index, Index)>,
 }
 
-pub(super) fn balance(leaders: &mut Leaders) {
+/// With `spreads_all`, every topic is spread as evenly as possible, and not only one that is crowded.
+pub(super) fn balance(leaders: &mut Leaders, spreads_all: bool) {
     let original: Vec<Index> = leaders.partitions.iter().map(|partition| partition.leader).collect();
     cap_sizes(leaders);
     let mut balancer = Balancer::new(leaders);
+    if spreads_all {
+        balancer.crowded.extend(balancer.leaders.partitions.iter().map(|partition| partition.topic));
+    }
     for _ in 0..MAX_PASSES {
         while balancer.shift() {}
-        if balancer.leaders.givers == Givers::Overloaded || !(balancer.exchange() || balancer.undo(&original))
-        {
+        if !(balancer.exchange() || balancer.undo(&original)) {
             break;
         }
     }
@@ -144,12 +146,16 @@ impl<'a> Balancer<'a> {
         let mut fixed: Vec<i128> = leaders.brokers.iter().map(|broker| broker.bytes).collect();
         let mut movable = vec![0; fixed.len()];
         let mut topic_sizes = Tally::new(leaders.by_topic.rows().len());
+        for (cells, topic) in leaders.by_topic.rows().zip(0..) {
+            for (broker, count) in cells {
+                topic_sizes.add(topic, pod_of(*broker), *count);
+            }
+        }
         let mut shares = Vec::with_capacity(leaders.partitions.len());
-        for Partition { topic, size, leader, .. } in &leaders.partitions {
+        for Partition { size, leader, .. } in &leaders.partitions {
             let share = share(*leader, i128::from(*size)).unwrap_or(0);
             fixed.update(*leader, |bytes| *bytes -= i128::from(*size));
             movable.update(*leader, |sum| *sum += share);
-            topic_sizes.add(*topic, pod_of(*leader), 1);
             shares.push(share);
         }
         // A load is a sum of rounded shares, so that it is the same when a second run computes it.
@@ -183,9 +189,6 @@ impl<'a> Balancer<'a> {
 
     fn is_uneven(&self, from: Index, to: Index) -> bool {
         let (from, to) = (self.loads.get(from as usize), self.loads.get(to as usize));
-        if self.leaders.givers == Givers::Overloaded {
-            return from.is_some_and(|load| load.bytes > MEAN + TOLERANCE);
-        }
         from.is_some_and(Load::is_high) || to.is_some_and(Load::is_low)
     }
 

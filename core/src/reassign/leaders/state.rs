@@ -1,10 +1,16 @@
 //! What each broker leads, and which replicas may lead each partition.
 
-use alloc::vec::Vec;
+use alloc::{vec, vec::Vec};
+use core::cmp::Reverse;
 
-use crate::reassign::{
-    change::Change,
-    dense::{Index, Table as _, Tally},
+use crate::{
+    analysis::Sizes,
+    cluster::BrokerId,
+    reassign::{
+        dense::{Index, NONE, Table as _, Tally, index},
+        planner::Planner,
+    },
+    state::BASE_BYTES,
 };
 
 /// The mean load of a pod, as a fixed-point number.
@@ -12,30 +18,6 @@ pub(super) const MEAN: i128 = 1 << 24;
 /// The cost of a deviation in bytes, relative to the same deviation in counts.
 pub(super) const BYTES_WEIGHT: i128 = 32;
 pub(super) const MAX_PASSES: usize = 100;
-
-/// The brokers that may give up leaders.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::reassign) enum Givers {
-    All,
-    /// Those that lead over 5% more bytes than the mean. Tiered topics are left alone.
-    Overloaded,
-    /// Those that a plan made the preferred leader in place of a replica that it removes.
-    Replaced,
-    /// Like `Replaced`, and a leader that stays may also yield to a new replica.
-    Filled,
-}
-
-impl Givers {
-    /// Returns whether the preferred leader of a partition may change.
-    pub(super) fn includes(self, change: &Change<'_>) -> bool {
-        match self {
-            Self::All => true,
-            Self::Overloaded => !change.is_tiered(),
-            Self::Replaced => change.loses_leader(),
-            Self::Filled => change.loses_leader() || (change.moves() > 0 && !change.is_tiered()),
-        }
-    }
-}
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Broker {
@@ -70,7 +52,6 @@ pub(super) struct Leaders {
     pub(super) partitions: Vec<Partition>,
     pub(super) candidates: Vec<Index>,
     pub(super) by_topic: Tally,
-    pub(super) givers: Givers,
 }
 
 impl Leaders {
@@ -90,5 +71,82 @@ impl Leaders {
             });
         }
         self.partitions.update(at, |partition| partition.leader = to);
+    }
+}
+
+impl Planner<'_> {
+    /// Returns the groups of brokers whose leaders are compared. Pods that share no partition are apart even without a rule.
+    fn leader_groups(&self) -> Vec<Vec<BrokerId>> {
+        let (pods, mut groups) = (self.pools.pods(), self.pools.groups());
+        let pod_of = |id: &BrokerId| self.judge.broker(*id).map(|broker| &broker.pod);
+        let spans_pods = |ids: &[BrokerId]| ids.iter().any(|id| pod_of(id) != ids.first().and_then(pod_of));
+        let mut partitions = self.topics.iter().flat_map(|topic| &topic.partitions);
+        if pods.len() > groups.len()
+            && !partitions.any(|now| spans_pods(&now.replicas))
+            && !self.changes.iter().any(|change| spans_pods(&change.brokers()))
+        {
+            groups = pods;
+        }
+        for group in &mut groups {
+            group.retain(|id| self.judge.takes_leaders(*id));
+        }
+        groups
+    }
+
+    /// Returns what each broker leads after the changes. If topics are selected, only those count.
+    #[cfg_attr(hot_paths, optimize(speed))]
+    pub(super) fn leaders(&self, sizes: &Sizes, reorders_tiered: bool) -> Leaders {
+        let mean = sizes.mean();
+        let weight =
+            |size: Option<u64>| mean.map_or(0, |mean| size.unwrap_or(mean).saturating_add(BASE_BYTES));
+        let at = |id: BrokerId| self.fullness.index(id);
+        let groups = self.leader_groups();
+        let mut brokers = vec![Broker::default(); self.fullness.disks.len()];
+        let mut pods = vec![Pod::default(); groups.len()];
+        for (group, pod) in groups.iter().zip(0..) {
+            for id in group {
+                brokers.update(at(*id), |broker| broker.pod = Some(pod));
+            }
+            pods.update(pod, |pod| pod.brokers = group.len() as i128);
+        }
+        let mut order: Vec<_> = self.changes.iter().zip(0..).collect();
+        order.sort_by_key(|(change, _)| (change.topic_index, change.now.partition));
+        let mut changes = order.into_iter().peekable();
+        let (mut partitions, mut candidates) = (Vec::new(), Vec::new());
+        let mut by_topic = Tally::new(self.topics.len());
+        for (state, topic) in self.topics.iter().zip(0..).filter(|(it, _)| self.limits.selects(it)) {
+            let sizes = sizes.of(state);
+            for now in &state.partitions {
+                let size = weight(sizes.partition(now));
+                let change = changes.next_if(|(change, _)| core::ptr::eq(change.now, now));
+                let first = change.map_or_else(
+                    || now.target().first().copied(),
+                    |(change, _)| change.slots.first()?.broker(),
+                );
+                let leader = first.map_or(NONE, at);
+                by_topic.add(topic, leader, 1);
+                brokers.update(leader, |broker| {
+                    (broker.bytes, broker.count) = (broker.bytes + i128::from(size), broker.count + 1);
+                });
+                // Leadership never leaves a pod, so these totals are the same in every run.
+                let Some(pod) = brokers.at(leader).pod else { continue };
+                pods.update(pod, |pod| {
+                    (pod.bytes, pod.count) = (pod.bytes + i128::from(size), pod.count + 1);
+                });
+                let Some((change, position)) = change else { continue };
+                if change.is_tiered() && !reorders_tiered && !change.loses_leader() {
+                    continue;
+                }
+                let start = candidates.len();
+                let brokers_of_change = change.slots.iter().filter_map(|slot| slot.broker());
+                let able = brokers_of_change.filter(|id| self.pools.may_lead(change, *id)).map(at);
+                candidates.extend(able.filter(|other| brokers.at(*other).pod == Some(pod)));
+                candidates.get_mut(start..).unwrap_or_default().sort_unstable();
+                let candidates = (index(start), index(candidates.len()));
+                partitions.push(Partition { change: position, topic, size, leader, candidates });
+            }
+        }
+        partitions.sort_by_key(|partition| Reverse(partition.size));
+        Leaders { brokers, pods, partitions, candidates, by_topic }
     }
 }

@@ -1,12 +1,16 @@
 //! The state of the search: where each replica is, where it may go, and what each broker holds.
 
-use alloc::vec::Vec;
+use alloc::{collections::BTreeSet, vec::Vec};
 
 use super::replica_set::ReplicaSet;
 use crate::{
     analysis::{fair_share::Disk, is_wasteful, keeps_racks},
     reassign::dense::{Index, NONE, Table as _, Tally},
 };
+
+/// The budget of a board that has none.
+pub(super) const ANY_MOVES: i64 = u32::MAX as i64;
+pub(super) const ANY_BYTES: i128 = i128::MAX / 2;
 
 /// A range of rows in a table.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -38,11 +42,18 @@ pub(super) struct Replica {
     pub(super) freedom: Freedom,
     /// Whether relocating it removes a leader that could stay.
     pub(super) is_kept_leader: bool,
+    /// The bytes by which it exceeds its partition's size while it is at home.
+    pub(super) surplus: u64,
 }
 
 impl Replica {
     pub(super) const fn is_moved(&self) -> bool {
         self.broker != self.home
+    }
+
+    /// Returns the space that it takes on a broker, given the size of its partition.
+    pub(super) const fn bytes_on(&self, broker: Index, size: u64) -> i128 {
+        size as i128 + if broker == self.home { self.surplus as i128 } else { 0 }
     }
 }
 
@@ -95,17 +106,28 @@ pub(crate) struct Board {
     pub(super) bytes_left: i128,
     /// The part of each replica's weight that is not copied.
     pub(super) padding: i128,
+    /// The median size of the partitions.
+    pub(super) median_size: u64,
     pub(super) has_sizes: bool,
     pub(super) has_full_disk: bool,
+    /// The pods and racks whose disks cannot hold a replica of every partition that could use them.
+    pub(super) small_racks: BTreeSet<(Index, u32)>,
     pub(super) stays_in_pod: bool,
 }
 
 impl Board {
     /// Returns a copy without the limits on moves and bytes.
     pub(super) fn without_budget(&self) -> Self {
-        let mut board = Self { moves_left: u32::MAX.into(), bytes_left: i128::MAX / 2, ..self.clone() };
-        board.nodes.iter_mut().for_each(|node| node.quota = u32::MAX.into());
+        let mut board = Self { moves_left: ANY_MOVES, bytes_left: ANY_BYTES, ..self.clone() };
+        board.nodes.iter_mut().for_each(|node| node.quota = ANY_MOVES);
         board
+    }
+
+    /// Returns whether the moves on a copy from `without_budget` fit the budget of its original.
+    pub(super) fn fits_budget_of(&self, original: &Self) -> bool {
+        ANY_MOVES - self.moves_left <= original.moves_left
+            && ANY_BYTES - self.bytes_left <= original.bytes_left
+            && self.nodes.iter().zip(&original.nodes).all(|(own, node)| ANY_MOVES - own.quota <= node.quota)
     }
 
     /// Returns a copy without the limits on moves, bytes and disks.
@@ -197,7 +219,8 @@ impl Board {
     #[cfg_attr(hot_paths, optimize(speed))]
     fn count(&mut self, at: Index, sign: i32) {
         let (replica, partition) = (self.replicas.at(at), self.partition_of(at));
-        let (broker, bytes) = (replica.broker, i128::from(sign) * i128::from(partition.size));
+        let (broker, bytes) =
+            (replica.broker, i128::from(sign) * replica.bytes_on(replica.broker, partition.size));
         let position = at - partition.replicas.0;
         let list = |set: &mut ReplicaSet| set.set(at, sign > 0);
         self.held.update(broker, list);

@@ -71,13 +71,12 @@ impl Board {
         let (mut effect, mut received, mut copied) = (Effect::default(), Net::<Index, i64>::default(), 0);
         let mut is_optional = false;
         for hop in step {
-            let (replica, size) =
-                (self.replicas.at(hop.replica), i128::from(self.partition_of(hop.replica).size));
+            let (replica, size) = (self.replicas.at(hop.replica), self.partition_of(hop.replica).size);
             let (was, is) = (i64::from(replica.is_moved()), i64::from(hop.to != replica.home));
-            effect.bytes.add(replica.broker, -size);
-            effect.bytes.add(hop.to, size);
+            effect.bytes.add(replica.broker, -replica.bytes_on(replica.broker, size));
+            effect.bytes.add(hop.to, replica.bytes_on(hop.to, size));
             effect.moves += is - was;
-            copied += (size - self.padding) * i128::from(is - was);
+            copied += (i128::from(size) - self.padding) * i128::from(is - was);
             is_optional |= replica.home != NONE;
             if replica.freedom == Freedom::Copy {
                 received.add(replica.broker, -was);

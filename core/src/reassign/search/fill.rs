@@ -1,7 +1,7 @@
 //! Gives brokers, typically new ones, their share of the replicas.
 //!
-//! While some broker has at least two replicas more than the emptiest taker, one of them moves there. No plan reaches even
-//! counts with fewer moves:
+//! Takers in a new rack first get a replica of each partition that could use it. Then, while some broker has at least two
+//! replicas more than the emptiest taker, one of them moves there. No plan reaches even counts with fewer moves:
 //!
 //! ```text
 //! 7 6 0 0  fill 3 and 4  ->  4 3 3 3   6 moves
@@ -21,6 +21,7 @@ use core::cmp::Reverse;
 use super::{
     board::{Board, Hop, Replica, Span},
     improve::Search,
+    racks::widen,
     replica_set::ReplicaSet,
     shortage::{Shortage, headroom, missing_bytes},
 };
@@ -72,6 +73,17 @@ pub(crate) fn fill(board: &mut Board, is_limited: bool) -> usize {
     blocked + deferred
 }
 
+/// Fills some of the takers of a board that has no budget, and leaves it ready for other moves.
+pub(super) fn fill_only(board: &mut Board, brokers: &BTreeSet<Index>) {
+    let (takers, nodes) = (board.takers.clone(), board.nodes.clone());
+    board.takers.iter_mut().for_each(|takers| takers.retain(|it| brokers.contains(it)));
+    fill(board, false);
+    board.takers = takers;
+    for (node, before) in board.nodes.iter_mut().zip(nodes) {
+        node.disk.share = before.disk.share;
+    }
+}
+
 /// Returns whether the disk of some taker has no room for the largest replica.
 fn is_nearly_full(board: &Board) -> bool {
     let largest = board.partitions.first().map_or(0, |partition| partition.size.into());
@@ -105,6 +117,12 @@ fn adopt(board: &mut Board, whole: &Board) -> usize {
 
 /// Evens out the counts, and then improves bytes and topics. Returns the same count as [`fill`].
 fn plan(board: &mut Board, is_limited: bool) -> usize {
+    if !Shortage::new(board, &counts(board)).is_large(board) {
+        // Racks or disks explain the counts. Evening them out would make moves that `rebalance` takes back.
+        widen_into_new_racks(board);
+        while top_up(board, Shortage::new) {}
+        return 0;
+    }
     // In a small cluster a few large partitions decide the result, and the search can get stuck, so it starts over.
     let restarts = if board.has_sizes { (5_000 / board.replicas.len().max(1)).min(5) } else { 0 };
     let others: Vec<_> = (0..restarts).map(|_| board.clone()).collect();
@@ -150,17 +168,13 @@ fn trim(board: &mut Board) {
     }
 }
 
-/// Returns whether any move would reduce a shortage, on a board without moves.
-fn is_needed(board: &mut Board) -> bool {
-    let budget = board.moves_left;
-    board.moves_left = budget.min(1);
-    top_up(board, Shortage::new);
-    let moved = board.moved.iter().flat_map(ReplicaSet::iter).next().copied();
-    if let Some(replica) = moved {
-        board.apply(Hop { replica, to: board.replicas.at(replica).home });
-    }
-    board.moves_left = budget;
-    moved.is_some()
+/// Returns whether any move would gain a rack or reduce a shortage.
+fn is_needed(board: &Board) -> bool {
+    let budget = board.moves_left.min(1);
+    let mut trial = Board { moves_left: budget, ..board.clone() };
+    widen_into_new_racks(&mut trial);
+    top_up(&mut trial, Shortage::new);
+    trial.moves_left < budget
 }
 
 /// Makes moves that reduce a shortage, and returns whether there were any.
@@ -173,8 +187,9 @@ fn top_up(board: &mut Board, shortage: fn(&Board, &[u32]) -> Shortage) -> bool {
     board.moves_left < budget
 }
 
-/// Evens out the counts, and returns the number of moves and of changed partitions.
+/// Spreads partitions over the new racks and evens out the counts. Returns the number of moves and of changed partitions.
 fn construct(board: &mut Board, seed: i64) -> (usize, usize) {
+    widen_into_new_racks(board);
     let counts = counts(board);
     let mut search = Search::new(board);
     search.random = JavaRandom::new(seed);
@@ -185,6 +200,16 @@ fn construct(board: &mut Board, seed: i64) -> (usize, usize) {
         .filter(|each| each.replicas.of(&board.replicas).iter().any(Replica::is_moved))
         .count();
     (board.moved.iter().map(ReplicaSet::len).sum(), partitions)
+}
+
+/// Spreads partitions over the racks in which only takers hold replicas. In any other rack, the takers would get more than
+/// their neighbours.
+fn widen_into_new_racks(board: &mut Board) {
+    let takers: BTreeSet<Index> = board.takers.iter().flatten().copied().collect();
+    let others = board.nodes.iter().zip(0..).filter(|(node, at)| node.replicas > 0 && !takers.contains(at));
+    let used: BTreeSet<(Index, u32)> = others.map(|(node, _)| (node.pod, node.rack)).collect();
+    let is_new: Vec<bool> = board.nodes.iter().map(|node| !used.contains(&(node.pod, node.rack))).collect();
+    widen(board, &|taker| is_new.at(taker));
 }
 
 /// Counts each broker's replicas of the selected topics.

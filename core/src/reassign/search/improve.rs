@@ -36,6 +36,9 @@ const MAJOR_GAIN: usize = 32;
 const PARTNERS: usize = 6;
 /// The destinations that are drawn for a crowded replica.
 const DRAWS: usize = 16;
+/// A follower is exchanged with one of so many next smaller replicas, if their sizes differ by at most one part in so many.
+const MIXED_NEIGHBOURS: usize = 48;
+const MIXED_PARTS: u64 = 32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Aim {
@@ -82,6 +85,43 @@ impl<'b> Search<'b> {
     /// Creates a search that may remove leaders to even out bytes.
     pub(super) fn removing_leaders(board: &'b mut Board) -> Self {
         Self { may_remove_leaders: true, ..Self::new(board) }
+    }
+
+    /// Exchanges new followers among partitions of nearly equal size.
+    ///
+    /// Brokers that got one partition together are equally full afterwards, and so get the next one together too. Each would
+    /// pass its leaders to the same few others. In a large plan, the search has too few trials to undo that.
+    pub(super) fn mix_followers(&mut self) {
+        let replicas = index(self.board.replicas.len());
+        if self.board.moved.iter().map(ReplicaSet::len).sum::<usize>() * TRIALS_PER_MOVE <= MAX_TRIALS {
+            return;
+        }
+        let is_new_follower = |board: &Board, at: Index| {
+            board.replicas.at(at).freedom == Freedom::Copy && board.partition_of(at).replicas.0 != at
+        };
+        for at in 0..replicas {
+            let (own, partition) = (self.board.replicas.at(at), self.board.partition_of(at));
+            let new =
+                partition.replicas.of(&self.board.replicas).iter().filter(|it| it.freedom == Freedom::Copy);
+            if !is_new_follower(self.board, at) || new.count() < 2 {
+                continue;
+            }
+            for _ in 0..PARTNERS {
+                let partner = partition.replicas.1 + self.below(MIXED_NEIGHBOURS);
+                let Some(other) = self.board.replicas.get(partner as usize) else { continue };
+                let step = [Hop { replica: at, to: other.broker }, Hop { replica: partner, to: own.broker }];
+                if is_new_follower(self.board, partner)
+                    && partition.size - self.board.partition_of(partner).size <= partition.size / MIXED_PARTS
+                    && step.iter().all(|hop| self.board.allows(*hop))
+                    && self.board.crowding(&step) <= 0
+                {
+                    for hop in step {
+                        self.board.apply(hop);
+                    }
+                    break;
+                }
+            }
+        }
     }
 
     pub(super) fn even_bytes(&mut self) {

@@ -8,9 +8,11 @@
 mod bands;
 pub(super) mod board;
 mod cost;
+mod counts;
 pub(super) mod fill;
 pub(super) mod improve;
 mod progress;
+pub(super) mod racks;
 pub(super) mod rebalance;
 pub(super) mod removals;
 mod replica_set;

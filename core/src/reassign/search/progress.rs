@@ -58,7 +58,7 @@ impl Rebalancer<'_> {
         progress
     }
 
-    fn balance(&self) -> BalanceStep {
+    pub(super) fn balance(&self) -> BalanceStep {
         let board = &*self.board;
         let above_mean = |broker: &Index| {
             let mean = self.means.at(*broker);

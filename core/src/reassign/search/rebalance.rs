@@ -1,13 +1,18 @@
-//! Evens out bytes and then topics within each pod.
+//! Evens out racks, bytes, topics and replica counts within each pod, in that order.
 //!
 //! ```text
+//! spread each partition over the racks that it could use
 //! repeat until nothing moves:
 //!     while a broker is outside the tolerance: move a replica from the fullest broker that can give one
 //!     for each small replica of a crowded topic: move or exchange it, if that stays within the tolerance
+//!     while a broker has clearly more replicas than another: move its smallest, if that stays within the tolerance
 //! ```
 //!
 //! Whether some step is taken depends only on where the replicas are, and not on earlier steps or on chance. A second run
 //! therefore finds nothing, and a run with a budget makes the first moves of a run without one.
+//!
+//! Those moves would fill a new broker with the largest partitions alone. So if the budget allows the whole plan, new brokers
+//! first get their share of every topic, as in `fill`.
 
 use alloc::{
     collections::{BTreeMap, BTreeSet},
@@ -18,7 +23,9 @@ use core::cmp::Reverse;
 
 use super::{
     bands::Band,
-    board::{Board, Hop, Span},
+    board::{ANY_MOVES, Board, Hop, Span},
+    fill::fill_only,
+    racks::widen,
 };
 use crate::{
     analysis::fair_share::{
@@ -35,8 +42,8 @@ use crate::{
 /// A step copies less than this many bytes for each byte by which it lowers the fuller broker.
 const MAX_COPIED_PER_RELIEF: i128 = 8;
 /// The takers per rack, the takers in all, and the replicas on either side of the ideal size that a move is chosen from.
-const TAKERS_PER_RACK: usize = 3;
-const TAKERS: usize = 12;
+pub(super) const TAKERS_PER_RACK: usize = 3;
+pub(super) const TAKERS: usize = 12;
 const NEIGHBOURS: usize = 8;
 /// The further replicas that a move is chosen from, so that brokers do not all get the same partitions.
 const OTHERS: usize = 4;
@@ -45,9 +52,13 @@ const SAMPLES: Index = 16;
 /// A large prime, which turns consecutive counts into distant offsets.
 const SCATTER: u32 = 2_654_435_761;
 const MAX_ROUNDS: usize = 50;
+/// A broker is new if its bytes and its replicas are both below this level.
+const NEW_BELOW: i128 = FAIR * 3 / 4;
 
 /// A rebalance in progress.
 pub(super) struct Rebalancer<'b> {
+    /// Followers move first. Leaders must follow, or a second run would move those that this one turns into followers.
+    moves_leaders: bool,
     pub(super) board: &'b mut Board,
     /// The brokers that take part, by pod.
     pub(super) pods: BTreeMap<Index, BTreeSet<Index>>,
@@ -67,8 +78,8 @@ pub(super) struct Rebalancer<'b> {
 pub(crate) struct Rebalanced {
     /// The balance along the way.
     pub(crate) progress: Vec<BalanceStep>,
-    /// The moves that even out the bytes. They come first.
-    pub(crate) byte_moves: u64,
+    /// The moves that even out the bytes, or `None` if moves for the racks come before them.
+    pub(crate) byte_moves: Option<u64>,
     /// The partitions that would also change without a budget.
     pub(crate) remaining: u64,
 }
@@ -76,8 +87,18 @@ pub(crate) struct Rebalanced {
 /// Makes the moves that fit the budget.
 pub(crate) fn rebalance(board: &mut Board, limits: &Limits) -> Rebalanced {
     let mut rebalancer = Rebalancer::new(board);
+    if let Some(whole) = rebalancer.with_new_brokers_filled(limits) {
+        // The first rows of the table are what a smaller budget gives.
+        let byte_moves = rebalancer.even_bytes(limits);
+        let mut progress = rebalancer.progress(0);
+        rebalancer.follow(&whole);
+        let last = rebalancer.balance();
+        progress.retain(|row| row.moves < last.moves);
+        progress.push(last);
+        return Rebalanced { progress, byte_moves, remaining: 0 };
+    }
     let byte_moves = rebalancer.run(limits);
-    let progress = rebalancer.progress(byte_moves);
+    let progress = rebalancer.progress(byte_moves.unwrap_or(0));
     let mut remaining = 0;
     if limits.bound_moves() {
         let mut whole = board.without_budget();
@@ -114,6 +135,7 @@ impl<'b> Rebalancer<'b> {
         let has_alike_sizes = board.near_size(largest).1 == NONE;
         let bands = vec![Band::default(); board.nodes.len()];
         Self {
+            moves_leaders: false,
             budget: board.moves_left,
             board,
             pods,
@@ -125,26 +147,79 @@ impl<'b> Rebalancer<'b> {
         }
     }
 
-    /// Evens out the bytes, and then the topics. Returns the number of moves for the bytes.
-    fn run(&mut self, limits: &Limits) -> u64 {
+    /// Returns the whole plan if there are new brokers to fill, and if it fits the budget.
+    fn with_new_brokers_filled(&self, limits: &Limits) -> Option<Board> {
+        if !self.board.has_sizes || limits.bytes_only {
+            return None;
+        }
+        let mut new = BTreeSet::new();
+        for pod in self.pods.values() {
+            let node = |broker: &Index| self.board.nodes.at(*broker);
+            let replicas: i128 = pod.iter().map(|it| i128::from(node(it).replicas)).sum();
+            let shares: i128 = pod.iter().map(|it| node(it).disk.share).sum();
+            let bands = self.board.bands(pod);
+            new.extend(pod.iter().filter(|it| {
+                let count =
+                    i128::from(node(it).replicas) * shares * FAIR / (replicas * node(it).disk.share).max(1);
+                self.load(**it, 0).max(count) < bands.at(node(it).rack).lowest * NEW_BELOW / FAIR
+            }));
+        }
+        if new.is_empty() {
+            return None;
+        }
+        let mut whole = self.board.without_budget();
+        widen(&mut whole, &|_| true);
+        fill_only(&mut whole, &new);
+        Rebalancer::new(&mut whole).run(limits);
+        (whole.moves_left < ANY_MOVES && whole.fits_budget_of(self.board)).then_some(whole)
+    }
+
+    /// Puts every replica where another board has it.
+    fn follow(&mut self, other: &Board) {
+        for (there, replica) in other.replicas.iter().zip(0..) {
+            if there.broker != self.board.replicas.at(replica).broker {
+                self.board.apply(Hop { replica, to: there.broker });
+            }
+        }
+    }
+
+    /// Makes the moves for the racks and the bytes. Returns the number of the latter, if they come first.
+    fn even_bytes(&mut self, limits: &Limits) -> Option<u64> {
+        if !limits.bytes_only {
+            self.steps.extend(widen(self.board, &|_| true).into_iter().map(|hop| vec![hop]));
+        }
+        let has_widened = !self.steps.is_empty();
         while self.shed() {}
-        let byte_moves = self.moves();
+        (!has_widened).then(|| self.moves())
+    }
+
+    /// Makes all moves. Returns the same number as `even_bytes`.
+    fn run(&mut self, limits: &Limits) -> Option<u64> {
+        let byte_moves = self.even_bytes(limits);
         if limits.bytes_only {
             return byte_moves;
         }
-        let median = self.board.partitions.get(self.board.partitions.len() / 2).map_or(0, |it| it.size);
-        let first_small = if limits.spread_topics { 0 } else { self.board.first_up_to(median.into()) };
+        let first_small =
+            if limits.spread_topics { 0 } else { self.board.first_up_to(self.board.median_size.into()) };
         // The widest gaps close first, in case the budget ends.
         for gap in [8, 4] {
             self.spread_topics(first_small, gap);
         }
-        for _ in 0..MAX_ROUNDS {
+        for round in 0..MAX_ROUNDS {
+            self.moves_leaders = round > 0;
             let has_spread = self.spread_topics(first_small, 2);
-            if !self.shed() && !has_spread {
+            // Without sizes, even bytes are even counts.
+            let has_evened = self.board.has_sizes && self.even_counts();
+            if !self.shed() && !has_spread && !has_evened && self.moves_leaders {
                 break;
             }
         }
         byte_moves
+    }
+
+    /// Returns whether a replica may move for the sake of topics or counts.
+    pub(super) fn may_move(&self, replica: Index) -> bool {
+        self.moves_leaders || !self.board.replicas.at(replica).is_kept_leader
     }
 
     pub(super) const fn moves(&self) -> u64 {
@@ -166,7 +241,7 @@ impl<'b> Rebalancer<'b> {
     ///
     /// If another replica of the partition has left that broker, it returns, and this one takes its place.
     #[cfg_attr(hot_paths, optimize(speed))]
-    fn route(&self, hop: Hop) -> Option<Vec<Hop>> {
+    pub(super) fn route(&self, hop: Hop) -> Option<Vec<Hop>> {
         let span = self.board.partition_of(hop.replica).replicas;
         let siblings = span.of(&self.board.replicas);
         (siblings.iter().all(|other| other.broker != hop.to) && self.board.suits(hop)).then_some(())?;
@@ -179,7 +254,7 @@ impl<'b> Rebalancer<'b> {
         )
     }
 
-    fn take(&mut self, step: Vec<Hop>) {
+    pub(super) fn take(&mut self, step: Vec<Hop>) {
         for hop in &step {
             self.board.apply(*hop);
         }
@@ -245,7 +320,8 @@ impl<'b> Rebalancer<'b> {
                 if effect.unevenness < 0 && relief > least {
                     let crowds =
                         self.has_alike_sizes && self.lead(board.partition_of(replica).topic, giver, to) < 2;
-                    let rank = (board.replicas.at(replica).is_kept_leader, crowds, size > 2 * needed);
+                    let freed = board.replicas.at(replica).bytes_on(giver, board.partition_of(replica).size);
+                    let rank = (board.replicas.at(replica).is_kept_leader, crowds, freed > 2 * needed);
                     // Empty brokers would all take the same largest partitions, and so hold their only copies.
                     let gain = effect.unevenness / (1 + self.moved_siblings(replica).pow(2));
                     steps.push((rank, gain, replica, to, step));
@@ -293,7 +369,7 @@ impl<'b> Rebalancer<'b> {
     }
 
     /// Returns how many more rounds of a topic one broker has than another. With equal disks, that is replicas.
-    fn lead(&self, topic: Index, from: Index, to: Index) -> i32 {
+    pub(super) fn lead(&self, topic: Index, from: Index, to: Index) -> i32 {
         let round =
             |broker, less| self.paces.at(broker).round(self.board.topic_replicas.get(topic, broker) - less);
         round(from, 1).saturating_sub(round(to, 0)).saturating_add(1)
@@ -334,7 +410,7 @@ impl<'b> Rebalancer<'b> {
         let board = &*self.board;
         let (replica, partition, has) = (board.replicas.at(at), board.partition_of(at), board.siblings(at));
         let from = replica.broker;
-        (has >= gap && self.means.at(from) > 0 && !replica.is_kept_leader).then_some(())?;
+        (has >= gap && self.means.at(from) > 0 && self.may_move(at)).then_some(())?;
         // Large clusters try fewer takers per replica, and each partition tries different ones.
         let (takers, tries) =
             (board.takers_of(partition.set), (1_000_000 / board.replicas.len()).clamp(2, 32));
@@ -358,7 +434,7 @@ impl<'b> Rebalancer<'b> {
                 nearest.copied().find_map(|partner| {
                     let other = board.partition_of(partner);
                     let is_useful = other.topic != partition.topic
-                        && !board.replicas.at(partner).is_kept_leader
+                        && self.may_move(partner)
                         && gain.saturating_add(self.lead(other.topic, *to, from)) > 2
                         && self.stays_even(from, *to, size - i128::from(other.size));
                     let back = is_useful.then(|| self.route(Hop { replica: partner, to: from }))??;
@@ -369,7 +445,7 @@ impl<'b> Rebalancer<'b> {
     }
 
     /// Returns whether moving bytes takes two brokers no further outside the tolerance.
-    fn stays_even(&self, from: Index, to: Index, bytes: i128) -> bool {
+    pub(super) fn stays_even(&self, from: Index, to: Index, bytes: i128) -> bool {
         let outside = |broker, added| {
             let load = self.load(broker, added);
             (load - HIGHEST).max(LOWEST - load).max(0).pow(2)

@@ -16,6 +16,7 @@ const MAX_REPLICAS: usize = 100_000;
 
 /// Improves all objectives of a plan whose moves are required.
 pub(crate) fn polish(board: &mut Board) {
+    Search::new(board).mix_followers();
     Search::new(board).even_bytes();
     let is_small = board.has_sizes && board.replicas.len() <= MAX_REPLICAS;
     // Removing a leader interrupts its clients, so it is the last resort.

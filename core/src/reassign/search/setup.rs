@@ -4,7 +4,7 @@ use alloc::{collections::BTreeMap, vec, vec::Vec};
 use core::cmp::Reverse;
 
 use super::{
-    board::{Board, Freedom, Node, Partition, Replica, Span},
+    board::{ANY_BYTES, Board, Freedom, Node, Partition, Replica, Span},
     replica_set::ReplicaSet,
 };
 use crate::{
@@ -17,7 +17,7 @@ use crate::{
         goal::Limits,
         pools::Pools,
     },
-    state::{TopicState, missing},
+    state::{TopicState, is_internal, missing},
 };
 
 /// What the search may change.
@@ -76,11 +76,20 @@ impl Setup<'_> {
             board.held.update(replica.broker, |set| set.set(at, true));
             board.moved.update(replica.broker, |set| set.set(at, replica.is_moved()));
         }
+        board.median_size = self.median_size(&board.partitions);
         let result = search(&mut board);
         for (partition, (_, at)) in board.partitions.iter().zip(order) {
             changes.update(at, |change| self.write(partition.replicas.of(&board.replicas), change));
         }
         result
+    }
+
+    /// Leaves out internal topics unless there are no others, because one run may include them and the next may not.
+    fn median_size(&self, partitions: &[Partition]) -> u64 {
+        let are_internal: Vec<bool> = self.topics.iter().map(|topic| is_internal(&topic.name)).collect();
+        let mut ordinary = partitions.iter().filter(|it| !are_internal.at(it.topic));
+        let middle = ordinary.clone().count() / 2;
+        ordinary.nth(middle).or(partitions.get(partitions.len() / 2)).map_or(0, |it| it.size)
     }
 
     const fn positions(&self) -> usize {
@@ -117,7 +126,7 @@ impl Setup<'_> {
                 .and_then(|moves| u32::try_from(moves).ok())
                 .unwrap_or(u32::MAX)
                 .into(),
-            bytes_left: limits.max_bytes.filter(|_| fullness.has_sizes()).map_or(i128::MAX / 2, i128::from),
+            bytes_left: limits.max_bytes.filter(|_| fullness.has_sizes()).map_or(ANY_BYTES, i128::from),
             padding: fullness.padding.into(),
             has_sizes: fullness.has_sizes(),
             has_full_disk: fullness.has_full_disk,
@@ -184,6 +193,7 @@ impl Setup<'_> {
                 home,
                 freedom,
                 is_kept_leader,
+                surplus: if self.fullness.has_sizes() { change.surplus_on(id) } else { 0 },
             });
         }
         let (size, replicas) = (self.fullness.weight(change.size), Span(first, index(board.replicas.len())));

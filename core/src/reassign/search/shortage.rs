@@ -62,6 +62,16 @@ impl Shortage {
     pub(super) fn lacks_replicas(&self, taker: Index) -> bool {
         self.0.at(taker)
     }
+
+    /// Returns whether some taker lacks replicas, or a quarter of the data of the fullest broker in its rack.
+    pub(super) fn is_large(&self, board: &Board) -> bool {
+        board.takers.iter().flatten().any(|taker| {
+            let own = board.nodes.at(*taker);
+            let neighbours = board.nodes.iter().filter(|it| (it.pod, it.rack) == (own.pod, own.rack));
+            let fullest = neighbours.map(|it| it.disk.level(0)).max().unwrap_or(0);
+            self.lacks_replicas(*taker) || own.disk.level(0) * 4 <= fullest * 3
+        })
+    }
 }
 
 /// Returns the bytes that a taker can gain before it is clearly fuller than all brokers of its pod that are not being

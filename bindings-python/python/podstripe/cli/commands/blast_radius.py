@@ -8,6 +8,7 @@ from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion
 from ..framework.command import REPORT, Result, command
 from ..framework.groups import Without
+from ..framework.marks import MarkOptions
 from ..framework.options import option
 from ..framework.run import Run
 from ..framework.shared import BrokerSelection, Plot, Voters, WhatIfOptions
@@ -17,7 +18,7 @@ from ..framework.shared import BrokerSelection, Plot, Voters, WhatIfOptions
 def blast_radius(
     run: Run,
     selection: BrokerSelection,
-    options: Annotated[ClusterOptions, Without(GroupsFile, KafkaVersion)],
+    options: Annotated[ClusterOptions, Without(GroupsFile, MarkOptions, KafkaVersion)],
     what_if: WhatIfOptions,
     group_ids: Annotated[
         list[str] | None, option("--group", "Show this group's coordinator. Can be repeated.", metavar="ID")

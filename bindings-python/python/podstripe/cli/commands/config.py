@@ -23,9 +23,8 @@ def config(run: Run, source: Annotated[Source, Without(SnapshotFile, ClusterId)]
 
     Settings are read from the file named by PODSTRIPE_CONFIG, or from podstripe.toml in the working directory. Its keys
     are option names, and its paths are relative to the file. Environment variables override the file, and command-line
-    options override both. In a variable, the lists exempt-topic and exempt-prefix are comma-separated, and
-    exempt-internal-topics and balance are true or false. With a bootstrap server, it also shows what that cluster has
-    published.
+    options override both. In a variable, lists are comma-separated, and exempt-internal-topics and balance are true or
+    false. With a bootstrap server, it also shows what that cluster has published.
 
     \b
     Examples:

@@ -7,6 +7,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Annotated
 
 from ..errors import FOUND, CommandError, naming, only_one_of
+from ..framework.groups import Without
+from ..framework.marks import MarkOptions
 from ..framework.options import PROBE, file, number, option, seconds
 from ..framework.probe_options import ProbeOptions, naming_thresholds
 from ..framework.session import IgnoreClusterRule, Session, TakeOver, changing, resumable
@@ -77,7 +79,7 @@ def deploy(
     probing: ProbeOptions,
     take_over: TakeOver = False,
     ignore_cluster_rule: IgnoreClusterRule = False,
-    session: Session,
+    session: Annotated[Session, Without(MarkOptions)],
 ) -> int:
     """Deploy a build, canary pod first.
 

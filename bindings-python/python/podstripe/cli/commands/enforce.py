@@ -122,6 +122,7 @@ def enforce(
                 progress=log.write,
                 timeout=session.timeout or DEFAULT_SECONDS,
                 **rules,
+                **cluster.marks.arguments(),
                 **{name: value for name, value in optional.items() if value is not None},
             )
         except ExecutionError as error:

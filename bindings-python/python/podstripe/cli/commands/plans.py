@@ -9,6 +9,7 @@ from typing import Annotated
 from ..framework.cluster import BrokersFile, ClusterOptions, CurrentFile, KafkaVersion, Source
 from ..framework.command import AsJson, OutputFile, Result, command
 from ..framework.groups import Only
+from ..framework.marks import MarkOptions
 from ..framework.options import file
 from ..framework.run import Run
 from ..framework.shared import Half, PlanFile
@@ -18,7 +19,7 @@ from ..framework.topic_filter import TopicFilter
 @command(AsJson, OutputFile)
 def elect(
     run: Run,
-    options: Annotated[ClusterOptions, Only(BrokersFile, CurrentFile, Source, TopicFilter, KafkaVersion)],
+    options: Annotated[ClusterOptions, Only(BrokersFile, MarkOptions, CurrentFile, Source, TopicFilter, KafkaVersion)],
     half: Half = None,
     plan: Annotated[Path | None, file("--plan", "Assume that this plan is executed first.")] = None,
 ) -> Result:

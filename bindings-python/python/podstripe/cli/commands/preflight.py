@@ -10,6 +10,7 @@ from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, MinIsr
 from ..framework.command import FINDINGS, Result, command
 from ..framework.groups import Without
+from ..framework.marks import MarkOptions
 from ..framework.options import number, numbers, option
 from ..framework.run import Run
 from ..framework.shared import MaxDiskPercent, WhatIfOptions
@@ -19,7 +20,7 @@ from ..framework.topic_filter import TopicFilter
 @command(*FINDINGS)
 def preflight(
     run: Run,
-    options: Annotated[ClusterOptions, Without(GroupsFile, TopicFilter, MinIsr, KafkaVersion)],
+    options: Annotated[ClusterOptions, Without(GroupsFile, MarkOptions, TopicFilter, MinIsr, KafkaVersion)],
     what_if: WhatIfOptions,
     max_disk_percent: MaxDiskPercent = None,
     topic: Annotated[list[str] | None, option("--topic", "Planned topic. Can be repeated.", metavar="NAME")] = None,

@@ -8,6 +8,7 @@ from typing import Annotated
 from ..errors import FOUND, INCONCLUSIVE, CommandError, naming, only_one_of
 from ..framework.cluster import KafkaVersion
 from ..framework.groups import Without
+from ..framework.marks import MarkOptions
 from ..framework.options import PROBE, file, numbers, seconds
 from ..framework.probe_options import ProbeOptions, naming_thresholds
 from ..framework.session import Session, Yes, changing, interruptible
@@ -30,7 +31,7 @@ def probe(
         Path | None, file("--save-baseline", "Before the rollout, only save the traffic, configs and replicas.", PROBE)
     ] = None,
     probing: ProbeOptions,
-    session: Annotated[Session, Without(Yes, KafkaVersion)],
+    session: Annotated[Session, Without(Yes, MarkOptions, KafkaVersion)],
 ) -> int:
     """Test the canary brokers as a client.
 

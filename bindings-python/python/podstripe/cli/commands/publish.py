@@ -33,11 +33,13 @@ def publish(
     Shows the change and asks, then writes it to the compacted topic __podstripe_rule, which it creates if necessary.
     From then on, every command finds the rule without any file, and only one apply, deploy or enforce changes the
     cluster at a time. Pods or rules that are not given stay as they are. No partition moves.
+    The topic also records retiring and demoted brokers, with or without a rule. Once it exists, apply does that itself.
 
     \b
     Examples:
       podstripe publish --bootstrap-server b:9092 --pods pods.json \\
           --canary-name canary --canary-interval 10
+      podstripe publish --bootstrap-server b:9092 --retiring 3
       podstripe publish --bootstrap-server b:9092 --withdraw
     \b
     Exit codes: 0 success, 1 rejected or declined,
@@ -46,9 +48,11 @@ def publish(
     from ..reports.publish import PublishLog
 
     run, options, log = Run("publish"), session.cluster, PublishLog(session.as_json)
+    contents = ("--pods", "--rules", "--retiring", "--demoted", *flags_of(options_of(RuleOptions)).values())
     if not withdraw:
         given = options.rules.arguments(run) | {"pods": run.read("pods", "--pods", options.pods, read_document)}
-    elif flag := next(filter(is_typed, ("--pods", "--rules", *flags_of(options_of(RuleOptions)).values())), None):
+        given |= options.marks.arguments()
+    elif flag := next(filter(is_typed, contents), None):
         raise CommandError(f"--withdraw and {flag} cannot be used together")
     else:
         given = {}

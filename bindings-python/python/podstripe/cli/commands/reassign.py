@@ -77,15 +77,11 @@ def _plan(
     options: PlannerOptions,
     planner: Callable[..., Reassigned],
     selection: BrokerSelection | None = None,
-    requested: tuple[str, ...] = (),
     *,
     moves: bool = True,
     **goal: Any,
 ) -> Result:
-    """Calls a planner with the options of its goal.
-
-    `requested` has the codes of findings that only describe the goal. `moves` is whether replicas may move.
-    """
+    """Calls a planner with the options of its goal. `moves` is whether replicas may move."""
     from ..reports.reassign import without_plan, write_plan_report
     from ..reports.sections.findings import finding_lines
 
@@ -106,15 +102,11 @@ def _plan(
     server = options.cluster.source.bootstrap_server
     return Result(
         planned,
-        lambda page: write_plan_report(
-            page, cluster.brokers, planned, impact, throttle, requested, run.saved_as, server
-        ),
+        lambda page: write_plan_report(page, cluster.brokers, planned, impact, throttle, run.saved_as, server),
         formats={"--reassignment-json": planned.plan.to_json, "--rollback-json": planned.rollback.to_json},
         remarks=[*remarks, without_plan(planned)] if is_empty else remarks,
         keeps_output=is_empty and bool(planned.unreachable or planned.remaining),
-        # A planner never adds a violation, so those that `validate` finds were there before.
-        accepted=(*requested, "ISOLATION_BROKEN"),
-        saved=lambda: cluster.save_plan(planned.plan),
+        saved=lambda: cluster.save_plan(planned),
     )
 
 
@@ -139,26 +131,28 @@ def drain(
 ) -> Result:
     """Move all replicas off the given brokers.
 
-    Replicas of internal topics stay in place by default. Pass --internal-topics if you are decommissioning the brokers.
+    Includes internal topics, unless you select or exclude topics. Afterwards the brokers are retiring: once that is
+    recorded, no other plan gives them replicas.
 
     \b
     Examples:
       podstripe drain --bootstrap-server b:9092 --broker-list 3 \\
-          --internal-topics --save plan.json
+          --save plan.json
       podstripe drain --brokers brokers.txt --current describe.txt \\
-          --broker-list 3 --internal-topics
+          --broker-list 3
       podstripe drain ... --rack a --max-moves 100
-      podstripe drain ... --broker-list 3 --to 7 --internal-topics
+      podstripe drain ... --broker-list 3 --to 7
     """
-    requested = ("LEADER_SKEW", "REPLICA_SKEW")
-    return _plan(run, options, Cluster.drain, _required(selection), requested, partial=partial, to=to)
+    return _plan(run, options, Cluster.drain, _required(selection), partial=partial, to=to)
 
 
 @_planner(FEW_MOVES)
 def fill(run: Run, options: PlannerOptions, selection: BrokerSelection) -> Result:
     """Move replicas onto new brokers.
 
-    Moves replicas until the given brokers have their share of the replicas, of each topic and of the bytes.
+    Moves replicas until the given brokers have their share of the replicas, of each topic and of the bytes, and a new
+    rack has every partition that could use it. Then it evens out the leaders. A retiring or demoted broker returns to
+    service.
 
     \b
     Examples:
@@ -177,13 +171,13 @@ def rebalance(
         bool, option("--spread-topics", "Also copy partitions above the median size to spread their topics.")
     ] = False,
     bytes_only: Annotated[
-        bool, option("--bytes-only", "Stop once the bytes are even, without spreading topics or balancing leaders.")
+        bool, option("--bytes-only", "Stop once the bytes are even, and leave racks, topics, counts and leaders.")
     ] = False,
 ) -> Result:
-    """Even out bytes and topics within each pod.
+    """Even out bytes, replicas and leaders in each pod.
 
-    Makes the most useful moves first, and shows what each part of the budget achieves. Set the budget with --max-moves
-    or --max-bytes. Without sizes, replica counts stand in for bytes.
+    Also spreads partitions over all racks. Makes the most useful moves first, and shows what each part of the budget
+    achieves. Set the budget with --max-moves or --max-bytes. Without sizes, replica counts stand in for bytes.
 
     \b
     Examples:
@@ -227,7 +221,6 @@ def change_replication_factor(
         run,
         options,
         Cluster.change_replication_factor,
-        requested=("REPLICATION_FACTOR_CHANGE",),
         replication_factor=replication_factor,
         partial=partial,
     )
@@ -243,7 +236,9 @@ def balance_leaders(
 
     Only reorders replicas, so no data is copied. With sizes, it also balances the bytes that each broker leads. The
     change takes effect after a leader election; see podstripe elect.
-    Brokers selected with --broker-list, --pod or --rack are demoted to the end of every replica list.
+    With --topic, it evens out only the leaders of those topics.
+    Brokers selected with --broker-list, --pod or --rack are demoted to the end of every replica list, until you fill
+    them.
 
     \b
     Examples:
@@ -252,5 +247,4 @@ def balance_leaders(
           --current describe.txt --internal-topics
       podstripe balance-leaders ... --broker-list 3
     """
-    requested = ("LEADER_SKEW",) if selection.flag() else ()
-    return _plan(run, options, Cluster.balance_leaders, selection, requested, moves=False)
+    return _plan(run, options, Cluster.balance_leaders, selection, moves=False)

@@ -7,6 +7,7 @@ from typing import Annotated
 from ..framework.cluster import ClusterOptions, GroupsFile, KafkaVersion, LogDirsFile
 from ..framework.command import FINDINGS, Result, command
 from ..framework.groups import Without
+from ..framework.marks import MarkOptions
 from ..framework.options import number, option, percentage
 from ..framework.rules import DisableRackAware
 from ..framework.run import Run
@@ -32,7 +33,9 @@ MaxExposure = Annotated[
 @command(*FINDINGS)
 def rollout(
     run: Run,
-    options: Annotated[ClusterOptions, Without(LogDirsFile, GroupsFile, TopicFilter, DisableRackAware, KafkaVersion)],
+    options: Annotated[
+        ClusterOptions, Without(LogDirsFile, MarkOptions, GroupsFile, TopicFilter, DisableRackAware, KafkaVersion)
+    ],
     strict: Annotated[
         bool, option("--strict", "Never restart two replicas of a partition together, even if min ISR allows it.")
     ] = False,

@@ -14,6 +14,7 @@ from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, MinIsr, PodsFile, RacksFile, Source
 from ..framework.command import OutputFile, Result, command
 from ..framework.groups import Only, Without, flags_of, options_of
+from ..framework.marks import MarkOptions
 from ..framework.options import option
 from ..framework.rules import IgnoreUnknownPod, RuleOptions
 from ..framework.run import Run
@@ -24,7 +25,7 @@ from ..io.settings import is_typed
 def snapshot(
     run: Run,
     options: Annotated[
-        ClusterOptions, Only(Source, RacksFile, PodsFile, RuleOptions, MinIsr), Without(IgnoreUnknownPod)
+        ClusterOptions, Only(Source, MarkOptions, RacksFile, PodsFile, RuleOptions, MinIsr), Without(IgnoreUnknownPod)
     ],
     redact: Annotated[bool, option("--redact", "Replace the names of topics, groups and log directories.")] = False,
 ) -> Result:

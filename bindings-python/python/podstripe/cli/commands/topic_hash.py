@@ -8,13 +8,15 @@ from ..errors import CommandError
 from ..framework.cluster import ClusterOptions, KafkaVersion, LogDirsFile, MinIsr, PodsFile
 from ..framework.command import REPORT, Result, command
 from ..framework.groups import Without
+from ..framework.marks import MarkOptions
 from ..framework.rules import RuleOptions
 from ..framework.run import Run
 
 
 @command(*REPORT)
 def topic_hash(
-    run: Run, options: Annotated[ClusterOptions, Without(PodsFile, LogDirsFile, RuleOptions, MinIsr, KafkaVersion)]
+    run: Run,
+    options: Annotated[ClusterOptions, Without(PodsFile, MarkOptions, LogDirsFile, RuleOptions, MinIsr, KafkaVersion)],
 ) -> Result:
     """Compute Kafka's topic and group hashes.
 

@@ -12,6 +12,7 @@ from ..._reads import READS
 from ..errors import CommandError, only_one_of
 from ..io.files import is_snapshot, name_of, read_input, read_json
 from ..io.settings import is_typed
+from .marks import MarkOptions
 from .options import INPUTS, LIVE, file, number, option
 from .rules import RuleOptions
 from .run import Run
@@ -150,6 +151,7 @@ class ClusterOptions:
     groups: GroupsFile = None
     source: Source
     rules: RuleOptions
+    marks: MarkOptions
     topics: TopicFilter
     min_insync_replicas: MinIsr = None
     kafka_version: KafkaVersion = None
@@ -195,7 +197,7 @@ class ClusterOptions:
         keywords["log_dirs"] = run.read("log_dirs", "--log-dirs", self.log_dirs, read_input)
         keywords["groups"] = run.read("groups", "--groups", self.groups, read_json)
         keywords |= {"min_insync_replicas": self.min_insync_replicas, "kafka_version": self.kafka_version}
-        keywords["cluster_id"] = self.source.cluster_id
+        keywords |= {"cluster_id": self.source.cluster_id, **self.marks.arguments()}
         if self.topics:
             texts = {"plan": plan, "current": snapshot if current is None else current}
             texts = self.topics.filtered({name: text for name, text in texts.items() if text is not None})

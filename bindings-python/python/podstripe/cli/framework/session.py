@@ -18,6 +18,7 @@ from ..layout.page import say
 from .cluster import ClusterId, ClusterOptions, CommandConfig, KafkaVersion, PodsFile, RacksFile, Timeout, parts_of
 from .command import Color
 from .groups import Only, Without, call, options_of, typer_command
+from .marks import MarkOptions
 from .options import LIVE, OUTPUT, option
 from .rules import IgnoreUnknownPod, RuleOptions
 from .run import Run
@@ -42,7 +43,9 @@ class Session:
     """The options of every command that changes a cluster."""
 
     cluster: Annotated[
-        ClusterOptions, Only(RacksFile, PodsFile, RuleOptions, KafkaVersion, ClusterId), Without(IgnoreUnknownPod)
+        ClusterOptions,
+        Only(RacksFile, PodsFile, RuleOptions, MarkOptions, KafkaVersion, ClusterId),
+        Without(IgnoreUnknownPod),
     ]
     bootstrap_server: Server = None
     command_config: CommandConfig = None
@@ -74,7 +77,7 @@ class Session:
             if self.cluster.kafka_version is not None:
                 shared["kafka_version"] = self.cluster.kafka_version
             with executing():
-                yield cluster, shared | rules
+                yield cluster, shared | rules | self.cluster.marks.arguments()
 
     @contextmanager
     def connect_for_undo(self) -> Iterator[dict[str, Any]]:

@@ -20,6 +20,7 @@ def published_settings(published: Published) -> dict[str, str]:
     if published.problem is not None:
         return {"problem": published.problem}
     values = {"pods": "; ".join(f"{pod}: {ids(brokers)}" for pod, brokers in published.pods.items())}
+    values |= {"retiring": ids(published.drained), "demoted": ids(published.demoted)}
     if len(published.rules) == 1 and (rule := published.rules[0]).interval is not None:
         values |= {"canary-name": rule.pod, "canary-interval": str(rule.interval)}
         if isinstance(exempt := rule.exempt, Exemptions):
@@ -55,6 +56,6 @@ def write_settings(page: Page, local: Mapping[str, str | None], published: Publi
     if published.problem is not None:
         page.paragraph(f"the cluster's rule is unknown: {published.problem}", Tone.WARNING)
     if published.by is not None:
-        page.paragraph(f"{'published' if published.rules else 'withdrawn'} by {published.by} at {published.at}")
-    if published.drained:
-        page.paragraph(f"drained, so enforce does not fill them: {ids(published.drained)}")
+        page.paragraph(
+            f"{'published' if published.rules else 'left without a rule'} by {published.by} at {published.at}"
+        )

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from ... import BalanceStep, Broker, Impact, Reassigned
 from ..layout.byte_counts import size_cell, size_heading, size_text
 from ..layout.grid import Column, counted, write_table
-from ..layout.listing import numbers
+from ..layout.listing import ids, numbers
 from ..layout.page import BLANK, Page, Span, Tone
 from ..layout.summary import write_summary, write_title
 from .diff import leaders_change, write_broker_changes
@@ -23,22 +23,19 @@ def write_plan_report(
     planned: Reassigned,
     costs: Impact | None,
     throttle: int | None,
-    requested: Sequence[str],
     saved_as: str | None,
     server: str | None,
 ) -> None:
     """Write what the plan changes, what it cannot reach, the load of brokers, and what it costs.
 
-    An empty plan has no costs. The findings are left out if all have `requested` codes. `saved_as` is the
-    file of --save.
+    An empty plan has no costs. `saved_as` is the file of --save.
     """
     page.paragraph(without_plan(planned) if costs is None else _answer(page, planned, costs), Tone.TITLE)
     if planned.remaining:
         page.paragraph(
             f"{counted('partition', planned.remaining)} left for another plan: a limit was reached", Tone.WARNING
         )
-    expected = sum(count for cause in planned.causes for code, count in cause.findings.items() if code in requested)
-    if sum(planned.counts.values()) > expected:
+    if any(planned.counts.values()):
         page.lines([BLANK, (verdict_line(planned),), BLANK])
         write_findings(page, planned)
     if costs is not None:
@@ -75,7 +72,10 @@ def without_plan(planned: Reassigned) -> str:
         others = any(finding.code == "PLAN_WITHHELD" for finding in planned.findings)
         hint = " (pass --partial to plan the rest)" if others else ""
         return f"no plan: {counted('partition', count)} cannot reach the goal{hint}"
-    return "no plan: the limits allow no change" if planned.remaining else "nothing to change"
+    if planned.remaining:
+        return "no plan: the limits allow no change"
+    is_incomplete = any(finding.code == "DRAIN_INCOMPLETE" for finding in planned.findings)
+    return "no plan: the remaining replicas cannot move now" if is_incomplete else "nothing to change"
 
 
 def _answer(page: Page, planned: Reassigned, costs: Impact) -> str:
@@ -91,6 +91,9 @@ def _answer(page: Page, planned: Reassigned, costs: Impact) -> str:
     ]
     change = "changes" if summary.partitions == 1 else "change"
     text = f"{counted('partition', summary.partitions)} {change}: " + ", ".join(text for count, text in parts if count)
+    for finding in planned.findings if planned.counts["info"] else ():
+        if finding.code == "EMPTY_BROKER_FILLED":
+            text += f"; fills empty {'broker' if len(finding.brokers) == 1 else 'brokers'} {ids(finding.brokers)}"
     if costs.canary:
         text += f"; isolation violations: {violations(costs.canary.before)} -> {violations(costs.canary.after)}"
     return text

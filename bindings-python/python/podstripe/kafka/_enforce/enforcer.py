@@ -153,7 +153,7 @@ class Enforcer:
             # `apply` accepts the health that it found as normal, and a broker may have stopped since the survey.
             latest = self._survey()
             if latest.published != survey.published:
-                declined = EnforceEvent("waiting", "the rule or the drained brokers have changed", survey.violations)
+                declined = EnforceEvent("waiting", "the rule or the retiring brokers have changed", survey.violations)
             if declined := declined or self._obstacle(latest):
                 return False
             self._budget.spend(step.progress.bytes)
@@ -211,7 +211,7 @@ class Enforcer:
             return EnforceEvent("waiting", message, survey.violations, findings)
         message = reasons[0].message if reasons else f"the moves of topic {min(held, default='')} failed recently"
         if survey.avoided:
-            message += f"; these brokers are drained or have no pod: {', '.join(map(str, survey.avoided))}"
+            message += f"; these brokers are retiring or have no pod: {', '.join(map(str, survey.avoided))}"
         return EnforceEvent("incomplete", f"some partitions cannot move: {message}", survey.violations, findings)
 
 

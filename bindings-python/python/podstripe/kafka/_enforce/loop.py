@@ -20,7 +20,7 @@ from .metrics import serving
 from .survey import Policy
 
 if TYPE_CHECKING:
-    from ...typing import CanaryLike, RulesLike, TextLike
+    from ...typing import CanaryLike, IdsLike, RulesLike, TextLike
 
 MAX_CHECK_SECONDS = 60
 """The longest time between two checks of a cluster whose layout does not change."""
@@ -56,6 +56,8 @@ def enforce(
     timeout: float = 30,
     cluster_id: str | None = None,
     ignore_cluster_rule: bool = False,
+    retiring: IdsLike | None = None,
+    demoted: IdsLike | None = None,
 ) -> EnforceEvent:
     """Watches a cluster, and moves the partitions that break the rules. Without `yes=True`, it only reports.
 
@@ -65,6 +67,7 @@ def enforce(
 
     If the cluster has published a rule, the given pods and rules are optional and must agree with it at the start.
     From then on, the published ones apply. With `ignore_cluster_rule`, the given ones do. `cluster_id` must match.
+    `retiring` and `demoted` add to the brokers that the cluster records as such.
 
     `progress` receives every event. With `once`, at most one plan is applied and the last event is returned; its
     `status` is `"compliant"` on success. Otherwise the call ends only by an exception, such as one from `progress`.
@@ -83,7 +86,8 @@ def enforce(
     path, budget = Path(journal), Budget(max_bytes)
     policy = Policy(
         inventory={"pods": pods, "racks": racks, "cluster_id": cluster_id},
-        rules={"canary": canary, "rules": rules, "rack_aware": rack_aware, "kafka_version": kafka_version},
+        rules={"canary": canary, "rules": rules, "rack_aware": rack_aware, "kafka_version": kafka_version}
+        | {"retiring": retiring, "demoted": demoted},
         exclude_topics=frozenset(exclude_topics),
         internal_topics=internal_topics,
         max_disk_percent=max_disk_percent,

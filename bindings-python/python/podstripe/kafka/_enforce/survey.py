@@ -62,9 +62,9 @@ class Survey:
                 )
             if self.cluster.summary.conflict is not None:
                 raise LeaseError(self.cluster.summary.conflict, "ignore_cluster_rule")
-        drained = self.published.drained if self.published else ()
-        self.avoided = [it.id for it in self.cluster.brokers if it.pod is None or it.id in drained]
-        """The brokers that get no replica, because they have no pod or were drained."""
+        retiring = (*(settings.retiring if settings else ()), *(self.published.drained if self.published else ()))
+        self.avoided = [it.id for it in self.cluster.brokers if it.pod is None or it.id in retiring]
+        """The brokers that get no replica, because they have no pod or are retiring."""
         self.rules = {"brokers": self.cluster.brokers, **policy.rules}
         """The arguments that give a call the brokers and rules."""
         self.topic_ids = {it.name: it.topic_id for it in self.cluster.topics or ()}

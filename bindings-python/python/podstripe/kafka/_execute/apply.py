@@ -131,7 +131,9 @@ def apply(
                 cluster.require_alter()
             if confirm is not None and not confirm(step):
                 return step
-            lease.write(step.records)
+            if step.records:
+                lease.write(step.records)
+                cluster.forget_rule()
             if step.rollback is not None:
                 write_durably(rollback_path(stored.path), step.rollback)
             stored.store(step.journal)

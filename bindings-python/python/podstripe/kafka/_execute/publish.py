@@ -22,7 +22,7 @@ from .preparation import Preparation
 
 if TYPE_CHECKING:
     from ... import PublishStep
-    from ...typing import CanaryLike, RulesLike, TextLike
+    from ...typing import CanaryLike, IdsLike, RulesLike, TextLike
 
 Result = TypeVar("Result")
 
@@ -41,10 +41,13 @@ def publish(
     ignore_cluster_rule: bool = False,
     timeout: float = 30,
     warn: Callable[[str], None] = warnings.warn,
+    retiring: IdsLike | None = None,
+    demoted: IdsLike | None = None,
 ) -> PublishStep:
     """Stores pods and rules in the cluster through a kafka-python `KafkaAdminClient`, so that every client finds them.
 
     `pods`, `canary`, `rules` and `cluster_id` are as for `podstripe.load`. What is not given stays as it is published.
+    `retiring` and `demoted` add to the brokers that the cluster records as such, and need no rule.
     With `withdraw`, the cluster has no rule afterwards. The first call creates the topic `__podstripe_rule`, or
     replicates and compacts one that holds no rule yet.
 
@@ -54,13 +57,16 @@ def publish(
 
     Raises `ExecutionError` without a permission or the lease, or if the cluster does not respond for `timeout` seconds.
     """
-    if withdraw and any(given is not None for given in (pods, canary, rules)):
-        raise TypeError("withdraw cannot be used together with pods, canary or rules")
+    if withdraw and any(given is not None for given in (pods, canary, rules, retiring, demoted)):
+        raise TypeError("withdraw cannot be used together with pods, canary, rules, retiring or demoted")
     cluster, topic, (by, at) = Cluster(admin, timeout), RuleTopic(admin), identity()
     lease = Lease("publish", lambda: None, warn, take_over=take_over, publishes=True)
 
     def observe() -> Callable[..., PublishStep]:
-        wanted = load(cluster.observe(sizes=False), pods=pods, canary=canary, rules=rules, cluster_id=cluster_id)
+        now = cluster.observe(sizes=False)
+        wanted = load(
+            now, pods=pods, canary=canary, rules=rules, cluster_id=cluster_id, retiring=retiring, demoted=demoted
+        )
         if problem := cluster.rule_facts.get("ruleProblem"):
             raise ExecutionError(problem)
         return partial(publish_step, wanted, withdraw=withdraw, ignore_cluster_rule=ignore_cluster_rule, by=by, at=at)

@@ -1,0 +1,112 @@
+//! Checks what a change does to brokers that are retiring or demoted.
+
+use alloc::{collections::BTreeSet, format, string::ToString, vec, vec::Vec};
+
+use super::{change::Known, receivers::receiving};
+use crate::{
+    analysis::{Finding, FindingCode, Judge, Severity, Topics, located, topics_of},
+    cluster::BrokerId,
+    error::{are, count_of, named},
+    state::{ClusterState, Marks, PlanGoal, Row},
+};
+
+/// Reports the brokers that a plan returns to service, and the moves to those that stay retiring.
+pub(super) fn refilled(
+    moves: &[Row<'_>],
+    topics: &Topics<'_>,
+    known: &Known<'_>,
+    goal: &PlanGoal,
+) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    let ids = receiving(&known.retiring().iter().copied().collect(), moves, topics, known);
+    if !ids.is_empty() {
+        let message = format!("new replicas go to {}, which {} retiring", named(&ids), are(ids.len()));
+        findings.push(Finding::new(FindingCode::DrainedBroker, Severity::Info, message).with_brokers(ids));
+    }
+    if !goal.restores.is_empty() {
+        let message = format!("the plan returns {} to service", named(&goal.restores));
+        findings.push(
+            Finding::new(FindingCode::DrainedBroker, Severity::Info, message)
+                .with_brokers(goal.restores.clone()),
+        );
+    }
+    findings
+}
+
+/// Reports the partitions that get a demoted broker as their preferred leader.
+pub(super) fn promoted(rows: &[Row<'_>], topics: &Topics<'_>, judge: &Judge<'_>) -> Option<Finding> {
+    let (mut ids, mut count) = (BTreeSet::new(), 0_u64);
+    for row in rows {
+        let Some(leader) = row.replicas.first().filter(|id| judge.marks().is_demoted(**id)) else { continue };
+        if located(topics, row).is_none_or(|(_, now)| now.replicas.first() != Some(leader)) {
+            ids.insert(*leader);
+            count += 1;
+        }
+    }
+    let ids = Vec::from_iter(ids);
+    let message = format!("demoted {} would lead {} more", named(&ids), count_of("partition", count));
+    (count > 0).then(|| Finding::new(FindingCode::DemotedBroker, Severity::Info, message).with_brokers(ids))
+}
+
+/// Reports those of the brokers to empty that still have replicas after the moves.
+pub(crate) fn incomplete_drain(
+    brokers: &[BrokerId],
+    moves: &[Row<'_>],
+    current: &ClusterState,
+    severity: Severity,
+) -> Option<Finding> {
+    if brokers.is_empty() {
+        return None;
+    }
+    let mut ids = brokers.to_vec();
+    ids.sort_unstable();
+    let mut counts = vec![0_i64; ids.len()];
+    let mut add = |replicas: &[BrokerId], sign: i64| {
+        for at in replicas.iter().filter_map(|id| ids.binary_search(id).ok()) {
+            counts.get_mut(at).into_iter().for_each(|count| *count += sign);
+        }
+    };
+    // A replica that another reassignment is removing still counts, because that may be cancelled.
+    for now in current.topics.iter().flat_map(|topic| &topic.partitions) {
+        add(&now.replicas, 1);
+    }
+    let topics = topics_of(current);
+    for row in moves {
+        add(located(&topics, row).map_or(&[], |(_, now)| &now.replicas), -1);
+        add(row.replicas, 1);
+    }
+    let left: Vec<BrokerId> =
+        ids.iter().zip(&counts).filter(|(_, count)| **count > 0).map(|it| *it.0).collect();
+    let message = format!(
+        "the drain of {} is incomplete, with {} left; drain again before you remove a broker",
+        named(&left),
+        count_of("replica", counts.iter().map(|count| count.unsigned_abs()).sum::<u64>())
+    );
+    (!left.is_empty())
+        .then(|| Finding::new(FindingCode::DrainIncomplete, severity, message).with_brokers(left))
+}
+
+/// Reports the demoted brokers that are still preferred leaders where a broker in full service has a replica.
+pub(crate) fn incomplete_demotion(marks: &Marks, current: &ClusterState) -> Option<Finding> {
+    if marks.demoted.is_empty() {
+        return None;
+    }
+    let (mut ids, mut count) = (BTreeSet::new(), 0_u64);
+    for now in current.topics.iter().flat_map(|topic| &topic.partitions) {
+        let target = now.target();
+        let Some(leader) = target.first().filter(|id| marks.is_demoted(**id)) else { continue };
+        if target.iter().any(|id| !marks.contains(*id)) {
+            ids.insert(*leader);
+            count += 1;
+        }
+    }
+    let ids = Vec::from_iter(ids);
+    let message = format!(
+        "demoted {} {} still the preferred leader of {}; run balance-leaders --broker-list {}",
+        named(&ids),
+        are(ids.len()),
+        count_of("partition", count),
+        ids.iter().map(ToString::to_string).collect::<Vec<_>>().join(",")
+    );
+    (count > 0).then(|| Finding::new(FindingCode::DemotedBroker, Severity::Info, message).with_brokers(ids))
+}

@@ -1,0 +1,103 @@
+//! The table that gives each finding of a review its severity. No caller changes one afterwards.
+//!
+//! A check reports the severity that `validate` gives to a plan without a goal. The table has every exception.
+
+use alloc::vec::Vec;
+
+use super::change::{Known, Purpose};
+use crate::{
+    analysis::{Finding, FindingCode, Severity, Topics, located},
+    error::Error,
+    state::{PlacementDetails, Row, missing},
+};
+
+/// Returns a warning for a risk that is accepted, and otherwise an error.
+pub(crate) const fn unless_accepted(is_accepted: bool) -> Severity {
+    if is_accepted { Severity::Warning } else { Severity::Error }
+}
+
+/// A change whose findings are graded.
+pub(super) struct Grader<'a> {
+    pub(super) purpose: Purpose,
+    pub(super) rows: &'a [Row<'a>],
+    pub(super) details: &'a PlacementDetails,
+    pub(super) topics: &'a Topics<'a>,
+    pub(super) known: &'a Known<'a>,
+}
+
+impl Grader<'_> {
+    /// Sets the severities, and removes the findings that do not apply.
+    pub(super) fn grade(&self, findings: Vec<Finding>) -> Result<Vec<Finding>, Error> {
+        let (mut graded, mut sorted) = (Vec::with_capacity(findings.len()), Vec::new());
+        for finding in findings {
+            if finding.partition.is_some() && sorted.is_empty() {
+                sorted = self.rows.to_vec();
+                crate::state::sort_rows(&mut sorted);
+            }
+            let key = finding.topic.as_deref().zip(finding.partition);
+            let at = key.and_then(|key| sorted.binary_search_by(|row| row.key().cmp(&key)).ok());
+            if let Some(severity) = self.severity(&finding, at.and_then(|at| sorted.get(at)))? {
+                graded.push(Finding { severity, ..finding });
+            }
+        }
+        Ok(graded)
+    }
+
+    /// The table. Returns `None` for a finding that does not apply.
+    fn severity(&self, finding: &Finding, row: Option<&Row<'_>>) -> Result<Option<Severity>, Error> {
+        use FindingCode as Code;
+        use Purpose::{Apply, Create, Estimate, Plan};
+        let goal = &self.details.goal;
+        let factor = row.and_then(|row| u32::try_from(row.replicas.len()).ok());
+        Ok(Some(match (finding.code, self.purpose) {
+            // What was asked for is never a warning.
+            (Code::ReplicationFactorChange, _) if factor.is_some() && factor == goal.replication_factor => {
+                return Ok(None);
+            }
+            (Code::LeaderSkew | Code::ReplicaSkew, _) if !goal.empties.is_empty() => Severity::Info,
+            (Code::LeaderSkew, _) if !goal.demotes.is_empty() => Severity::Info,
+            (Code::DrainIncomplete, _) if goal.partial => Severity::Info,
+            (Code::DrainedBroker, _) if missing(&finding.brokers, &goal.restores).is_empty() => {
+                Severity::Info
+            }
+
+            // No placement can do better under the rule. It is the pod that needs another rack, and `audit` warns of that.
+            (Code::PodRacksNarrow, _) => Severity::Info,
+            // A planner for another goal is not expected to repair isolation.
+            (Code::IsolationBroken, Plan) if !self.adds_violation(row)? => Severity::Info,
+            (Code::IsrUnknown | Code::MinIsrUnknown | Code::RacksUnknown | Code::SizesUnknown, Estimate) => {
+                Severity::Info
+            }
+
+            // A saved plan was made for the current factor, so it changes it on purpose.
+            (Code::ReplicationFactorChange, Apply(consent)) => unless_accepted(
+                consent.factor_change || row.is_some_and(|row| self.details.start_of(row).is_some()),
+            ),
+            (Code::IsolationBroken, Apply(consent)) => {
+                unless_accepted(consent.broken_rule || !self.adds_violation(row)?)
+            }
+            (Code::IsolationBroken | Code::RuleIgnored, Create(consent)) => {
+                unless_accepted(consent.broken_rule)
+            }
+            (Code::MoveBlocksWrites, Apply(consent)) => unless_accepted(consent.blocked_writes),
+            // Nothing can restore observers afterwards, and a run moves no replica between directories.
+            (Code::ObserversLost | Code::DirectoryMove, Apply(_)) => Severity::Error,
+            // The plan may be older than the drain, or come from Kafka's placer.
+            (Code::DrainedBroker, Apply(_) | Plan) => Severity::Warning,
+            // A run keeps every disk under the limit, and sends as many requests as it takes.
+            (Code::DiskPeak | Code::RequestTooLarge, Apply(_) | Create(_)) => return Ok(None),
+            (Code::NoOp | Code::PlanChangesNothing, Apply(consent)) if consent.running_moves => {
+                return Ok(None);
+            }
+            _ => finding.severity,
+        }))
+    }
+
+    /// Returns whether a partition gets a new replica that breaks its rule, or whether that is unknown.
+    fn adds_violation(&self, row: Option<&Row<'_>>) -> Result<bool, Error> {
+        let Some((row, judge)) = row.zip(self.known.judge) else { return Ok(true) };
+        let before = located(self.topics, row).map(|(_, now)| missing(&now.replicas, &now.adding));
+        let added = missing(row.replicas, &before.unwrap_or_default());
+        Ok(!judge.misplaced(judge.set_for(row.topic, row.partition)?, &added).is_empty())
+    }
+}

@@ -1,0 +1,67 @@
+//! The brokers that are retiring or demoted.
+
+use alloc::vec::Vec;
+
+use super::{PlanGoal, missing};
+use crate::cluster::BrokerId;
+
+/// The brokers that are out of full service. Both lists are sorted, and no broker is in both.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Marks {
+    /// The brokers that get neither replicas nor leaders.
+    pub(crate) retiring: Vec<BrokerId>,
+    /// The brokers that lead only if no other replica can.
+    pub(crate) demoted: Vec<BrokerId>,
+}
+
+impl Marks {
+    /// Creates the marks. A broker that is in both lists is retiring.
+    pub(crate) fn new(retiring: &[BrokerId], demoted: &[BrokerId]) -> Self {
+        let mut marks = Self { retiring: missing(retiring, &[]), demoted: missing(demoted, retiring) };
+        marks.retiring.sort_unstable();
+        marks.demoted.sort_unstable();
+        marks
+    }
+
+    pub(crate) const fn is_empty(&self) -> bool {
+        self.retiring.is_empty() && self.demoted.is_empty()
+    }
+
+    pub(crate) fn is_retiring(&self, broker: BrokerId) -> bool {
+        self.retiring.binary_search(&broker).is_ok()
+    }
+
+    pub(crate) fn is_demoted(&self, broker: BrokerId) -> bool {
+        self.demoted.binary_search(&broker).is_ok()
+    }
+
+    /// Returns whether a broker is retiring or demoted.
+    pub(crate) fn contains(&self, broker: BrokerId) -> bool {
+        self.is_retiring(broker) || self.is_demoted(broker)
+    }
+
+    /// Returns these marks together with others.
+    pub(crate) fn with(&self, other: &Self) -> Self {
+        Self::new(&[&*self.retiring, &other.retiring].concat(), &[&*self.demoted, &other.demoted].concat())
+    }
+
+    /// Returns the marks that the others lack.
+    pub(crate) fn without(&self, other: &Self) -> Self {
+        Self::new(&missing(&self.retiring, &other.retiring), &missing(&self.demoted, &other.demoted))
+    }
+
+    /// Returns the marks under which a plan is made and checked.
+    pub(crate) fn during(&self, goal: &PlanGoal) -> Self {
+        self.without(&Self::restored_by(goal)).with(&Self::new(&goal.empties, &goal.demotes))
+    }
+
+    /// Returns the marks once a plan has run. A goal for only some topics marks no broker.
+    pub(crate) fn after(&self, goal: &PlanGoal) -> Self {
+        if goal.some_topics { self.without(&Self::restored_by(goal)) } else { self.during(goal) }
+    }
+
+    /// Returns both marks for each broker that a plan returns to service.
+    fn restored_by(goal: &PlanGoal) -> Self {
+        Self { retiring: goal.restores.clone(), demoted: goal.restores.clone() }
+    }
+}
