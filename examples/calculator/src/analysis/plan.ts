@@ -101,7 +101,7 @@ export function mended(cluster: Cluster, step: (step: Step) => void): Planned {
   };
   if (!fewest?.plan.partitions.length) return answer;
   begin(1);
-  const costs = lastCosts(subject, fewest.plan, cluster.plan.throttle);
+  const costs = lastCosts(subject, fewest, cluster.plan.throttle);
   answer.moves = {
     summary: fewest.summary,
     costs: { ...costs, checked: beyond(answer.checked, costs.checked) },
@@ -131,14 +131,15 @@ function risksOf(cluster: Cluster, { checked }: Planned, { failures }: Costs): s
   return [...obstacles.map((words) => `this pod does not work: ${words}`), ...strains, ...risks].map(withoutFlags);
 }
 
-function filesOf(cluster: Cluster, { plan, rollback, notes }: Reassigned, planned: Planned, costs: Costs): PlanFiles {
+function filesOf(cluster: Cluster, fewest: Reassigned, planned: Planned, costs: Costs): PlanFiles {
+  const { plan, rollback, notes } = fewest;
   const [subject, task] = [current(cluster), taskOf(cluster)];
   const [{ perBroker }, { throttle }, { settings }] = [cluster.plan, costs, planned];
   const options = { ...subject.planning, throttle, maxMovesPerBroker: perBroker };
-  const batched = perBroker === 0 ? undefined : subject.model.batches(plan, options);
+  const batched = perBroker === 0 ? undefined : subject.model.batches(fewest, options);
   const parts = batched?.batches ?? [];
   const limits = { throttle, perBroker, replacesRule: planned.replacesRule && settings !== undefined };
-  const saved = subject.model.savePlan(plan);
+  const saved = subject.model.savePlan(fewest);
   const verdict = verdictOf(
     subject,
     [planned.checked, costs.checked, ...(batched ? [pick(batched)] : [])],
@@ -168,7 +169,7 @@ function filesOf(cluster: Cluster, { plan, rollback, notes }: Reassigned, planne
 export const fileOf = (plan: Plan): string => `${JSON.stringify(plan)}\n`;
 
 /** `throttle` is unchecked text. It becomes a number only after podstripe has accepted it. */
-export function costsOf(subject: Subject, plan: Plan, throttle = ""): Costs {
+export function costsOf(subject: Subject, planned: Plan | Reassigned, throttle = ""): Costs {
   const { model, planning, topics } = subject;
   const options = {
     ...planning,
@@ -177,7 +178,7 @@ export function costsOf(subject: Subject, plan: Plan, throttle = ""): Costs {
     groups: topics.map(({ name }) => ({ id: name, type: "consumer" as const, topics: [name] })),
   };
   const { moves, leaders, time, exposure, groups, unfinished, bytes, straysLeft, canary, ...found } = model.impact(
-    plan,
+    planned,
     options,
   );
   return {
@@ -188,7 +189,7 @@ export function costsOf(subject: Subject, plan: Plan, throttle = ""): Costs {
     groups,
     unfinished,
     checked: pick(found),
-    failures: failuresOf(subject, plan),
+    failures: failuresOf(subject, "plan" in planned ? planned.plan : planned),
     bytes: bytes.fullLocal,
     throttle: throttle === "" ? null : BigInt(throttle),
     unknownSizes: bytes.unknown.length,

@@ -78,7 +78,7 @@ const isolated = memo(({ model, planning }: Subject, partial: boolean, internalT
 const drained = memo((subject: Subject, partial: boolean, brokers: string) => {
   const { minInsyncReplicas } = subject.settings;
   const brokerIds = JSON.parse(brokers) as number[];
-  return subject.model.drain({ ...ownOptions(subject), minInsyncReplicas, partial, brokerIds, internalTopics: true });
+  return subject.model.drain({ ...ownOptions(subject), minInsyncReplicas, partial, brokerIds });
 });
 
 const rebalanced = memo((subject: Subject, partial: boolean, internalTopics: boolean, maxMoves: number) => {

@@ -1,10 +1,10 @@
 // podstripe's verdict on a plan that is about to be exported. Runs in a worker.
-import { PlacementError, applyStep, type Finding, type NotChecked } from "podstripe";
+import type { Finding, NotChecked, Validation } from "podstripe";
 import { withoutFlags } from "../controls/labels.js";
 import { counted } from "../controls/words.js";
 import type { Checked } from "./checked.js";
 import { messagesOf } from "./objections.js";
-import { isPartialView, omissions } from "./omissions.js";
+import { omissions } from "./omissions.js";
 import type { Subject } from "./subject.js";
 
 export interface Verdict {
@@ -19,27 +19,15 @@ const RACKS_UNKNOWN =
   "broker racks are unknown, so the replicas of a partition may share a rack; " +
   "add the output of kafka-cluster list-endpoints in step 1";
 
-/** The result of `apply`'s first step, which is stricter than `validate`. */
-interface Trial {
-  errors: Finding[];
-  /** Whether the input has the facts for all of its checks. */
-  isComplete: boolean;
+/** Checks a plan as `apply` does, which is stricter than `validate`. */
+function checkedForApply({ model, planning }: Subject, plan: string): Validation {
+  const { brokers, canary, rackAware } = planning;
+  return model.validate(plan, { brokers, canary, rackAware, forApply: true });
 }
 
-function tryApply({ model, planning }: Subject, plan: string): Trial {
-  const { brokers, canary, rackAware } = planning;
-  const rule = canary ? { canary } : { rules: model.rules };
-  try {
-    const request = { cluster: model.toJson(), now: 0, first: true, plan, ignoreClusterRule: true };
-    const { findings } = applyStep({ ...request, ...rule, brokers, rackAware });
-    const errors = findings.filter((finding) => finding.severity === "error");
-    // `apply` reads the live cluster, so a gap in pasted input is no error. It does leave checks undone.
-    return { errors: errors.filter((finding) => !isPartialView(finding)), isComplete: !errors.some(isPartialView) };
-  } catch (fault) {
-    if (fault instanceof PlacementError) return { errors: [], isComplete: false };
-    throw fault;
-  }
-}
+/** The page's pods and rule are a what-if, so they may differ from the published ones. */
+const isRefusal = ({ code, severity }: Finding): boolean =>
+  severity === "error" && code !== "RULE_CONFLICT" && code !== "RULE_UNKNOWN";
 
 /** Combines the checks of a plan. `moves` is the text of a plan that reassigns partitions. `risks` are further warnings. */
 export function verdictOf(
@@ -49,12 +37,10 @@ export function verdictOf(
   risks: readonly string[] = [],
 ): Verdict {
   const errors = messagesOf("error", checks);
-  const notChecked = new Map(checks.flatMap((check) => check.notChecked).map((gap) => [gap.what, gap]));
-  const trial = moves === undefined || errors.length > 0 ? undefined : tryApply(subject, moves);
-  if (trial?.isComplete === false) {
-    notChecked.set("apply", { what: "whether apply accepts the plan", needs: "a complete snapshot" });
-  }
-  const rejected = trial?.errors ?? [];
+  const trial = moves === undefined || errors.length > 0 ? undefined : checkedForApply(subject, moves);
+  const gaps = [...checks, ...(trial ? [trial] : [])].flatMap((check) => check.notChecked);
+  const notChecked = new Map(gaps.map((gap) => [gap.what, gap]));
+  const rejected = trial?.findings.filter(isRefusal) ?? [];
   for (const code of new Set(rejected.map((finding) => finding.code))) {
     const [first, ...more] = rejected.filter((finding) => finding.code === code);
     errors.push(withoutFlags(first?.message ?? code) + (more.length > 0 ? ` (and ${more.length} more like it)` : ""));
