@@ -146,6 +146,8 @@ def test_enforce_gives_way_to_a_drain_does_not_refill_its_broker_and_follows_a_n
     publish = f"podstripe publish {AT} --canary-name canary --exempt-internal-topics --yes"
     shell(f"{publish} --canary-interval 2")
     shell.plan(kept={1: [6, 5]}, heavy={0: [1, 2]})
+    saved = json.loads(shell.read("plan.json")) | {"podstripePlan": 3, "drains": [4]}
+    (shell.folder / "plan.json").write_text(json.dumps(saved))
     drain = f"{APPLY} plan.json --json --throttle"
     with running(shell, f"{enforce(shell)} --throttle 1") as log:
         log.wait_for("moving")
