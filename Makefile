@@ -439,6 +439,7 @@ bench-advice: python python-release
 bench-creating: python python-release
 	mkdir -p target/large
 	$(WITH_RELEASE) $(BIN)/python tests/bench/scorecard.py
+	$(WITH_RELEASE) $(BIN)/python tests/bench/jobs.py
 	$(WITH_RELEASE) $(BIN)/python tests/bench/creating.py target/large
 
 bench-live: $(VENV)/test.group python jvm

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 import podstripe
 
 GB = 10**9
+RULE = podstripe.Canary("canary", 5)
 Rows = list[list[int]]
 
 
@@ -29,11 +30,12 @@ Placer = Callable[[NewTopic], Rows]
 
 @dataclass
 class Cluster:
-    """The brokers, and the replicas and partition size of each topic."""
+    """The brokers, and the replicas and partition size of each topic. With pods, it has the canary rule."""
 
     racks: dict[int, str | None]
     capacities: dict[int, int]
     topics: dict[str, tuple[Rows, int]] = field(default_factory=dict)
+    pods: dict[int, str] = field(default_factory=dict)
 
     def add(self, topic: NewTopic, rows: Rows) -> None:
         """Adds a topic at its full size."""
@@ -63,7 +65,7 @@ class Cluster:
         topics = {name: (list(rows), size) for name, (rows, size) in self.topics.items()}
         for move in planned.moves:
             topics[move.topic][0][move.partition] = list(move.after)
-        return Cluster(self.racks, self.capacities, topics)
+        return Cluster(self.racks, self.capacities, topics, self.pods)
 
     def loaded(self) -> podstripe.Cluster:
         """Returns the cluster as a snapshot shows it."""
@@ -81,14 +83,15 @@ class Cluster:
             {"broker": id, "logDir": "/d", "totalBytes": str(total), "usableBytes": str(max(0, total - used[id]))}
             for id, total in self.capacities.items()
         ]
-        brokers = [{"id": id, "rack": rack} for id, rack in self.racks.items()]
+        brokers = [{"id": id, "rack": rack, "pod": self.pods.get(id)} for id, rack in self.racks.items()]
         parts = {"brokers": brokers, "topics": topics, "logDirs": {"version": 1, "brokers": dirs}, "disks": disks}
-        return podstripe.load(json.dumps({"podstripeSnapshot": 2, **parts}))
+        return podstripe.load(json.dumps({"podstripeSnapshot": 2, **parts}), canary=RULE if self.pods else None)
 
 
 def kafka(cluster: Cluster, draw: random.Random) -> Placer:
     """Returns Kafka's placer, which knows only the brokers."""
-    brokers = podstripe.load([{"id": id, "rack": rack} for id, rack in cluster.racks.items()])
+    listed = [podstripe.Broker(id, rack, cluster.pods.get(id)) for id, rack in cluster.racks.items()]
+    brokers = podstripe.load(listed, canary=RULE if cluster.pods else None)
 
     def place(topic: NewTopic) -> Rows:
         asked = podstripe.Topic(topic.name, topic.partitions, topic.factor)
