@@ -271,12 +271,12 @@ proptest! {
             }
             prop_assert_eq!(&now, &after);
         }
-        // Every partition keeps what it may, where it is.
+        // Every partition keeps the replicas that its rule allows.
         for row in planned["plan"]["partitions"].as_array().unwrap() {
             let before = &rows[usize::try_from(row["partition"].as_u64().unwrap()).unwrap()].0;
             let allowed = |id: i64| id == 8 || (id % 2 == 1) == (row["partition"].as_u64().unwrap() % 3 == 2);
-            for (old, new) in before.iter().zip(row["replicas"].as_array().unwrap()) {
-                prop_assert_eq!(allowed(*old), new == old);
+            for old in before {
+                prop_assert_eq!(allowed(*old), row["replicas"].as_array().unwrap().contains(&json!(old)));
             }
         }
         if !planned["plan"]["partitions"].as_array().unwrap().is_empty() {

@@ -21,8 +21,7 @@ const RACKS_UNKNOWN =
 
 /** Checks a plan as `apply` does, which is stricter than `validate`. */
 function checkedForApply({ model, planning }: Subject, plan: string): Validation {
-  const { brokers, canary, rackAware } = planning;
-  return model.validate(plan, { brokers, canary, rackAware, forApply: true });
+  return model.validate(plan, { ...planning, forApply: true });
 }
 
 /** The page's pods and rule are a what-if, so they may differ from the published ones. */
