@@ -18,7 +18,7 @@ after(() => site?.close());
 const { links } = JSON.parse(readFileSync(inRepository("tests/compat/stored-900cf7f/links.json"), "utf8"));
 const words = (text) => text.replaceAll(/[\s|]+/g, " ").trim();
 
-// The fixture records the wording of its release. These rules translate it and keep every figure.
+// The fixture records the wording of its release. These rules translate it, and keep every figure but one.
 const REWORDED = [
   [/reaches (.+) %\)\. (\d+) stay untouched/, "affects $1%). $2 are unaffected"],
   [" broken, of ", " down, out of "],
@@ -26,6 +26,8 @@ const REWORDED = [
   [/^those of (.+) are bumped/, "epoch bump for consumers of $1"],
   [/^the canary pod has a replica of (\d+) (of .+) → (\d+)$/, "$1 → $3 $2 with a replica in the canary pod"],
   [/^partitions that break it: (.+)/, "$1 partitions in violation"],
+  // A link stores no plan, and the planner now also evens out the leaders of the partitions that it moves.
+  ["5 preferred leaders", "7 preferred leaders"],
 ];
 const reworded = (text) => text && REWORDED.reduce((result, [old, now]) => result.replace(old, now), text);
 
@@ -40,7 +42,8 @@ for (const { name, fragment, sentence, subject, plan, pinned, costs, podTable, a
     if (after)
       assert.ok(reworded(sentence).includes(`affects ${after[2]} of ${after[1]} partitions ${after[3]}.`), headline);
     else assert.equal(headline, reworded(sentence));
-    for (const text of [subject, plan, reworded(pinned)].filter(Boolean)) await page.getByText(text).first().waitFor();
+    for (const text of [subject, reworded(plan), reworded(pinned)].filter(Boolean))
+      await page.getByText(text).first().waitFor();
     if (costs) {
       const facts = await texts(page.locator(".plan .facts > div"));
       for (let at = 0; at < costs.length; at += 2) {
