@@ -84,6 +84,11 @@ impl Reassigned {
     pub fn details(&self) -> PlacementDetails {
         self.goal.clone().unwrap_or_default().into()
     }
+
+    /// Returns the empty brokers that get replicas.
+    pub(super) fn newly_used(&self) -> impl Iterator<Item = BrokerId> {
+        self.brokers.iter().filter(|it| it.replicas_before == 0 && it.replicas_after > 0).map(|it| it.broker)
+    }
 }
 
 /// The change that a plan makes to one partition.

@@ -53,8 +53,7 @@ pub(super) fn without_coordinators(
             judge.set_for(&topic.name, 0).is_ok_and(|set| judge.misplaced(set, &[*id]).is_empty())
         })
     };
-    let filled = planned.brokers.iter().filter(|it| it.replicas_before == 0 && it.replicas_after > 0);
-    let ids: Vec<BrokerId> = filled.map(|it| it.broker).filter(may_host).collect();
+    let ids: Vec<BrokerId> = planned.newly_used().filter(may_host).collect();
     let message = format!(
         "no coordinator moves to {}, because the plan skips internal topics; include them to spread the coordinators",
         named(&ids)

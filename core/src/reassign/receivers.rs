@@ -34,30 +34,32 @@ impl Shortfalls {
 
 /// Reports the brokers that the caller would expect to get replicas, and that get none.
 pub(super) fn left_empty(judge: &Judge<'_>, input: &PlanInput<'_>, planned: &Reassigned) -> Option<Finding> {
-    let (ids, code, severity, message);
-    if let Goal::Fill(brokers) = input.goal {
-        ids = brokers.iter().copied().filter(|id| !judge.takes_replicas(*id)).collect::<Vec<BrokerId>>();
-        (code, severity) = (FindingCode::UnavailableBroker, Severity::Warning);
-        message = format!("{} cannot be filled while down, shutting down or cordoned", named(&ids));
-    } else if input.rebalances || !planned.unreachable.is_empty() {
-        let is_named = |id| matches!(input.goal, Goal::Drain(brokers) if brokers.contains(&id));
-        ids = judge
-            .marks()
-            .retiring
-            .iter()
-            .copied()
-            .filter(|id| judge.is_active(*id) && !is_named(*id))
-            .collect();
-        (code, severity) = (FindingCode::DrainedBroker, Severity::Info);
-        message = format!(
-            "nothing moves to {}, which {} retiring; fill returns a broker to service",
-            named(&ids),
-            are(ids.len())
-        );
-    } else {
-        return None;
+    match input.goal {
+        Goal::Fill(brokers) => unfillable(judge, brokers),
+        _ if input.rebalances || !planned.unreachable.is_empty() => unused_retiring(judge, input.goal),
+        _ => None,
     }
-    (!ids.is_empty()).then(|| Finding::new(code, severity, message).with_brokers(ids))
+}
+
+fn unfillable(judge: &Judge<'_>, brokers: &[BrokerId]) -> Option<Finding> {
+    let ids: Vec<BrokerId> = brokers.iter().copied().filter(|id| !judge.takes_replicas(*id)).collect();
+    let message = format!("{} cannot be filled while down, shutting down or cordoned", named(&ids));
+    (!ids.is_empty())
+        .then(|| Finding::new(FindingCode::UnavailableBroker, Severity::Warning, message).with_brokers(ids))
+}
+
+/// Reports the running brokers that are retiring, other than those that this plan drains.
+fn unused_retiring(judge: &Judge<'_>, goal: &Goal) -> Option<Finding> {
+    let is_named = |id| matches!(goal, Goal::Drain(brokers) if brokers.contains(&id));
+    let mut ids = judge.marks().retiring.clone();
+    ids.retain(|id| judge.is_active(*id) && !is_named(*id));
+    let message = format!(
+        "nothing moves to {}, which {} retiring; fill returns a broker to service",
+        named(&ids),
+        are(ids.len())
+    );
+    (!ids.is_empty())
+        .then(|| Finding::new(FindingCode::DrainedBroker, Severity::Info, message).with_brokers(ids))
 }
 
 /// Reports the empty brokers that get replicas without being named. Nothing tells a new one from one that was drained.
@@ -67,8 +69,7 @@ pub(super) fn filled_unnamed(
     planned: &Reassigned,
 ) -> Option<Finding> {
     let pod = if *input.goal == Goal::Isolate { canary_brokers(judge, None) } else { Vec::new() };
-    let filled = planned.brokers.iter().filter(|it| it.replicas_before == 0 && it.replicas_after > 0);
-    let ids: Vec<BrokerId> = filled.map(|it| it.broker).filter(|id| !pod.contains(id)).collect();
+    let ids: Vec<BrokerId> = planned.newly_used().filter(|id| !pod.contains(id)).collect();
     let message = format!(
         "replicas go to empty {}; if you have drained a broker to remove it, mark it as retiring and plan again",
         named(&ids)

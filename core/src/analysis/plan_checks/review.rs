@@ -78,7 +78,8 @@ impl Review {
         review.findings.extend(known.sizes.and_then(|sizes| hollow_in_plan(&moves, &topics, sizes)));
         check_failed_replicas(&moves, &topics, known, &mut review.findings);
         check_in_sync(&moves, &topics, known, purpose, &mut review.findings);
-        review.findings = Grader { purpose, rows, details, topics: &topics, known }.grade(review.findings)?;
+        let grader = Grader { purpose, rows: &sorted, details, topics: &topics, known };
+        review.findings = grader.grade(review.findings)?;
         Ok(review)
     }
 

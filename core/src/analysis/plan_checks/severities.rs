@@ -2,13 +2,13 @@
 //!
 //! A check reports the severity that `validate` gives to a plan without a goal. The table has every exception.
 
-use alloc::vec::Vec;
+use alloc::{borrow::Cow, vec::Vec};
 
 use super::change::{Known, Purpose};
 use crate::{
     analysis::{Finding, FindingCode, Severity, Topics, located},
     error::Error,
-    state::{PlacementDetails, Row, missing},
+    state::{PlacementDetails, Row, missing, sort_rows},
 };
 
 /// Returns a warning for a risk that is accepted, and otherwise an error.
@@ -28,12 +28,12 @@ pub(super) struct Grader<'a> {
 impl Grader<'_> {
     /// Sets the severities, and removes the findings that do not apply.
     pub(super) fn grade(&self, findings: Vec<Finding>) -> Result<Vec<Finding>, Error> {
-        let (mut graded, mut sorted) = (Vec::with_capacity(findings.len()), Vec::new());
+        let mut sorted = Cow::Borrowed(self.rows);
+        if findings.iter().any(|it| it.partition.is_some()) && !sorted.is_sorted_by_key(Row::key) {
+            sort_rows(sorted.to_mut());
+        }
+        let mut graded = Vec::with_capacity(findings.len());
         for finding in findings {
-            if finding.partition.is_some() && sorted.is_empty() {
-                sorted = self.rows.to_vec();
-                crate::state::sort_rows(&mut sorted);
-            }
             let key = finding.topic.as_deref().zip(finding.partition);
             let at = key.and_then(|key| sorted.binary_search_by(|row| row.key().cmp(&key)).ok());
             if let Some(severity) = self.severity(&finding, at.and_then(|at| sorted.get(at)))? {

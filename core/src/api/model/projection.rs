@@ -60,7 +60,7 @@ impl ClusterModel<'_> {
         let checked = self
             .review(Proposal { creates: true, ..Proposal::new(&change, placed) }, None)
             .unwrap_or_default();
-        let errors = checked.findings.iter().filter(|finding| finding.severity == Severity::Error);
+        let mut errors = checked.findings.iter().filter(|finding| finding.severity == Severity::Error);
         let mut plan = Cow::Borrowed(plan);
         // The topics that Kafka refuses to create or grow stay as they are.
         let refusals = errors.clone().filter(|it| placed.is_creation && REFUSALS.contains(&it.code));
@@ -78,17 +78,13 @@ impl ClusterModel<'_> {
             model.totals = Arc::new(OnceBox::with_value(totals.into()));
         }
         // Reports on the result show conflicting, ignored and broken rules themselves.
-        if let Some(error) = errors
-            .clone()
-            .find(|it| !matches!(it.code, FindingCode::IsolationBroken | FindingCode::RuleIgnored))
+        if let Some(error) =
+            errors.find(|it| !matches!(it.code, FindingCode::IsolationBroken | FindingCode::RuleIgnored))
         {
+            let is_refused = error.topic.as_ref().is_some_and(|topic| refused.contains(topic));
             let message = format_args!(
                 "this cluster {} a change with the error {}: {}",
-                if error.topic.as_ref().is_some_and(|topic| refused.contains(topic)) {
-                    "lacks"
-                } else {
-                    "assumes"
-                },
+                if is_refused { "lacks" } else { "assumes" },
                 error.code.name(),
                 error.message
             );

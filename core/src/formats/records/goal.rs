@@ -1,13 +1,10 @@
 //! Reads the goal of a plan.
 
-use alloc::vec::Vec;
-
+use super::fields::ids_in;
 use crate::{
-    cluster::BrokerId,
     error::{Error, ErrorCode},
-    limits::MAX_BROKERS,
     state::PlanGoal,
-    value::{Field, Object},
+    value::Field,
 };
 
 /// Reads a goal.
@@ -27,9 +24,4 @@ pub(crate) fn goal_from(field: &Field<'_>) -> Result<PlanGoal, Error> {
         some_topics: goal.flag_or("someTopics", false)?,
         partial: goal.flag_or("partial", false)?,
     })
-}
-
-/// Reads an optional list of broker ids.
-pub(crate) fn ids_in(object: &Object<'_>, name: &'static str) -> Result<Vec<BrokerId>, Error> {
-    object.get(name)?.map_or(Ok(Vec::new()), |ids| ids.ids("broker ids", MAX_BROKERS))
 }

@@ -2,7 +2,7 @@
 
 use alloc::{collections::BTreeSet, format, string::String, vec::Vec};
 
-use super::{goal::ids_in, rules::rules_in};
+use super::{fields::ids_in, rules::rules_in};
 use crate::{
     error::{Error, ErrorCode},
     limits::{MAX_BROKERS, MAX_NAME_BYTES},

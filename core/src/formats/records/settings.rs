@@ -1,6 +1,6 @@
 //! Reads the settings of a snapshot.
 
-use super::{goal::ids_in, published::published_from, rules::rules_in};
+use super::{fields::ids_in, published::published_from, rules::rules_in};
 use crate::{
     error::{Error, ErrorCode},
     state::Settings,
